@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(Raftarium VERSION 0.1.0 DESCRIPTION "A desktop program in which a real Raft cluster lives" LANGUAGES CXX)
 
-option(RAFTARIUM_WERROR "Treat compiler warnings as errors" OFF)
+set(RAFTARIUM_WERROR OFF CACHE STRING "Treat compiler warnings as errors: ON, OFF, or AUTO (only with GCC 12)")
 option(RAFTARIUM_TESTS "Build the tests" ON)
 option(RAFTARIUM_BENCHMARKS "Build tests/benchmarks" ON)
 option(RAFTARIUM_UNITY "Compile a folder's files a dozen at a time, and the headers that all need once" OFF)
@@ -41,6 +41,12 @@ if(RAFTARIUM_HAS_GOLD)
   add_link_options(-fuse-ld=gold)
 endif()
 
+# ./run and ./test share one build, so they need the same flags. AUTO keeps the new warnings of a compiler
+# that CI does not use from stopping ./run.
+if(RAFTARIUM_WERROR STREQUAL "AUTO" AND NOT "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 12\\.")
+  set(RAFTARIUM_WERROR OFF)
+endif()
+
 # One warning set, on one target that every library and program of ours links.
 add_library(raftarium_warnings INTERFACE)
 target_compile_options(raftarium_warnings INTERFACE
@@ -49,7 +55,7 @@ target_compile_options(raftarium_warnings INTERFACE
   # With optimization, gcc 12 sees null pointers inside std::variant and std::get_if where there are none.
   $<$<NOT:$<CONFIG:Debug>>:-Wno-null-dereference>
   # Of a dozen files compiled as one, gcc takes all but the first for headers.
-  $<$<BOOL:${RAFTARIUM_UNITY}>:-Wno-subobject-linkage>
+  $<$<AND:$<BOOL:${RAFTARIUM_UNITY}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
   $<$<BOOL:${RAFTARIUM_WERROR}>:-Werror>)
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   # Else it emits one of the two kinds of each constructor of raftcore/consensus/sealed.h, and other files need both.

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 # No widgets anywhere below this line. Each folder links only what stands before it in this list.
 add_subdirectory(consensus)
+add_subdirectory(files)
 add_subdirectory(wire)
 add_subdirectory(storage)
 add_subdirectory(network)

@@ -3,7 +3,6 @@
 # :/i18n/raftarium_<code>.qm. raftarium_en.ts holds the plural forms of the English source strings only.
 #   a new language:        python3 translations/update.py lupdate . translations/raftarium_fr.ts
 #   after changed strings: cmake --build build --target translations-update
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 file(GLOB languages CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/raftarium_*.ts)
 
@@ -14,6 +13,6 @@ qt_add_lrelease(raftarium_translations TS_FILES ${languages} QM_FILES_OUTPUT_VAR
 qt_add_resources(raftarium_translations translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${released})
 
 add_custom_target(translations-update
-  COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/update.py $<TARGET_FILE:Qt6::lupdate> ${PROJECT_SOURCE_DIR} ${languages}
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/update.py $<TARGET_FILE:Qt6::lupdate> ${PROJECT_SOURCE_DIR} ${languages}
   COMMENT "Looking for new source strings"
   VERBATIM)

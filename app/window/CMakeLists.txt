@@ -23,17 +23,6 @@ raftarium_library(app_window
     windowtime.cpp
     windowwhatif.cpp
     windowwhy.cpp
-    actions/actionbuilder.cpp actions/actionbuilder.h
-    actions/actions.h
-    actions/clusteractions.cpp
-    actions/exportactions.cpp
-    actions/faultactions.cpp
-    actions/memberactions.cpp
-    actions/nodeactions.cpp
-    actions/nodefaultactions.cpp
-    actions/runactions.cpp
-    actions/timeactions.cpp
-    actions/viewactions.cpp
     experiments/experimentrunner.cpp experiments/experimentrunner.h
     experiments/experimentsdialog.cpp experiments/experimentsdialog.h
     experiments/experimentwords.cpp experiments/experimentwords.h
@@ -53,3 +42,4 @@ raftarium_library(app_window
        ui_rules ui_scenarios ui_session ui_spacetime ui_theme ui_timeline ui_tuning ui_why raftcore_scenario raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)
+add_subdirectory(actions)

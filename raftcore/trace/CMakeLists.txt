@@ -7,18 +7,6 @@ raftarium_library(raftcore_trace
     blake2b.cpp
     event.cpp
     fault.cpp
-    export/chrometrace.cpp
-    export/clienthistory.cpp
-    export/csv.cpp
-    export/dslogs.cpp
-    export/etcdtla.cpp
-    export/etcdtlamessages.cpp
-    export/etcdtlasteps.cpp
-    export/exporter.cpp
-    export/formats.cpp
-    export/sequence.cpp
-    export/shiviz.cpp
-    export/wording.cpp
     filereader.cpp
     filewriter.cpp
     foldclients.cpp
@@ -43,3 +31,4 @@ raftarium_library(raftcore_trace
     spilledlist.cpp
     store.cpp
   LINK raftcore_consensus ZLIB::ZLIB Threads::Threads)
+add_subdirectory(export)

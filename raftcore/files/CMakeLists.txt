@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: MIT
+raftarium_library(raftcore_files)
