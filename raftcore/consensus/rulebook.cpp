@@ -1,7 +1,26 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/rulebook.h"
 
+#include "raftcore/consensus/ruleset.h"
+
+#include <string>
+
 namespace raft {
+
+namespace {
+
+// "PreVote", "pre-vote" and "preVote" all name the same rule.
+std::string foldedName(std::string_view name)
+{
+    std::string folded;
+    for (const char c : name) {
+        if (c != '-' && c != '_' && c != ' ')
+            folded += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    }
+    return folded;
+}
+
+} // namespace
 
 const std::vector<RuleInfo>& allRules()
 {
@@ -54,9 +73,38 @@ std::string_view toString(Rule rule)
 
 std::optional<Rule> ruleFromString(std::string_view name)
 {
+    const std::string folded = foldedName(name);
     for (const RuleInfo& info : allRules()) {
-        if (info.name == name)
+        if (foldedName(info.name) == folded)
             return info.rule;
+    }
+    return std::nullopt;
+}
+
+std::string_view toString(RuleSet set)
+{
+    return set == RuleSet::Figure2 ? "figure-2" : "production";
+}
+
+std::optional<RuleSet> ruleSetFromString(std::string_view name)
+{
+    for (const RuleSet set : allRuleSets) {
+        if (foldedName(toString(set)) == foldedName(name))
+            return set;
+    }
+    return std::nullopt;
+}
+
+RuleBook rulesOf(RuleSet set)
+{
+    return set == RuleSet::Figure2 ? RuleBook::paper() : RuleBook();
+}
+
+std::optional<RuleSet> ruleSetOf(const RuleBook& rules)
+{
+    for (const RuleSet set : allRuleSets) {
+        if (rulesOf(set) == rules)
+            return set;
     }
     return std::nullopt;
 }
