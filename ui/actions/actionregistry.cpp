@@ -323,14 +323,12 @@ void ActionRegistry::updateTexts(Item& item)
     item.action->setText(name);
     item.action->setIconText(name);
     item.action->setStatusTip(item.reason ? *item.reason : about);
-    QString tip = QStringLiteral("<p style='white-space:pre'><b>%1</b>").arg(name.toHtmlEscaped());
-    if (const QString keys = shortcutText(item.spec.id); !keys.isEmpty())
-        tip += QStringLiteral("&nbsp;&nbsp;") + keys.toHtmlEscaped();
-    tip += QStringLiteral("</p>");
+    const QString keys = shortcutText(item.spec.id);
+    QString tip = keys.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, keys);
     if (!about.isEmpty())
-        tip += QStringLiteral("<p>%1</p>").arg(about.toHtmlEscaped());
+        tip += QLatin1Char('\n') + about;
     if (item.reason)
-        tip += QStringLiteral("<p><i>%1</i></p>").arg(item.reason->toHtmlEscaped());
+        tip += QLatin1Char('\n') + *item.reason;
     item.action->setToolTip(tip);
 }
 

@@ -7,6 +7,7 @@
 #include <QApplication>
 #include <QDir>
 #include <QEvent>
+#include <QLabel>
 #include <QScopedValueRollback>
 #include <QScreen>
 #include <QSettings>
@@ -32,6 +33,13 @@ double desktopScale()
 {
     const QScreen* screen = QGuiApplication::primaryScreen();
     return screen ? std::clamp(screen->logicalDotsPerInch() / 96.0, 0.75, 3.0) : 1.0;
+}
+
+/// By default a label renders whatever looks like HTML, including text that a user typed. Tool tips and message boxes are labels too.
+void stopGuessingMarkup(QObject* object)
+{
+    if (auto* label = qobject_cast<QLabel*>(object); label && label->textFormat() == Qt::AutoText)
+        label->setTextFormat(Qt::PlainText);
 }
 
 } // namespace
@@ -106,6 +114,8 @@ void ThemeManager::applyTo(QApplication& application)
 bool ThemeManager::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
+    if (type == QEvent::Polish)
+        stopGuessingMarkup(watched);
     if (type != QEvent::ApplicationPaletteChange && type != QEvent::ThemeChange)
         return QObject::eventFilter(watched, event);
     if (m_asking)
