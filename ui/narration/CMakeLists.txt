@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_narration
   SOURCES
+    citation.h
+    citationtext.cpp
+    citationtext.h
     commandtext.cpp
     commandtext.h
     faulttext.cpp

@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/event.h"
 #include "raftcore/trace/store.h"
+#include "ui/narration/citation.h"
 
 #include <QCoreApplication>
 #include <QString>
@@ -28,7 +29,8 @@ struct Story {
     Weight weight = Weight::Detail;
     QString subject;  // who: "S5", "S5 → S3", "you"
     QString sentence; // what happened and why, with the numbers; begins in lower case behind the subject
-    QString section;  // of the paper, "§5.2"; empty when it says nothing of this
+    QString section;  // the citation as text, "§5.2"
+    raft::Citation citation{}; // empty if neither the paper nor the dissertation covers the event
 };
 
 // Who sent a packet and what it carried; empty and null when that is not known.

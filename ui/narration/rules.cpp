@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/narration/rules.h"
 
+#include "ui/narration/citationtext.h"
 #include "ui/narration/text.h"
 
 #include <QCoreApplication>
@@ -162,14 +163,22 @@ QString titles(const std::vector<std::string>& names)
     return all.join(QStringLiteral(", "));
 }
 
-QString section(Rule rule)
+std::vector<raft::Citation> citations(Rule rule)
 {
+    std::vector<raft::Citation> all;
     const raft::RuleInfo* info = infoOf(rule);
     if (!info)
-        return {};
-    QString section = QString::fromUtf8(info->section.data(), static_cast<qsizetype>(info->section.size()));
-    section.replace(QStringLiteral("dissertation"), Tr::tr("dissertation", "Ongaro's"));
-    return section.replace(QStringLiteral("erratum of 2015"), Tr::tr("erratum of 2015"));
+        return all;
+    for (const QString& name : QString::fromStdString(std::string(info->section)).split(QStringLiteral(", "))) {
+        if (const auto cited = raft::Citation::fromString(name.toStdString()))
+            all.push_back(*cited);
+    }
+    return all;
+}
+
+QString section(Rule rule)
+{
+    return text::citations(citations(rule));
 }
 
 QString harm(Harm harm)
