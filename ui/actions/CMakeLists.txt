@@ -5,6 +5,7 @@ raftarium_library(ui_actions
     actionmenus.cpp
     actionregistry.cpp
     commandpalette.cpp
+    focuspolicy.cpp
     fuzzymatch.cpp
     palettedelegate.cpp
     palettemodel.cpp

@@ -5,6 +5,7 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/plaintext.h"
 #include "ui/theme/thememanager.h"
 
 #include <QAbstractButton>
@@ -120,7 +121,7 @@ QMenu* ActionRegistry::createContextMenu(const QStringList& ids, const ActionTar
         const auto why = reason(id, target.value);
         const QString name = title(id, target);
         // What follows the tab stands in the column of shortcuts.
-        auto* entry = menu->addAction(name + QLatin1Char('\t') + (why ? *why : shortcutText(id)));
+        auto* entry = menu->addAction(withoutMnemonic(name) + QLatin1Char('\t') + withoutMnemonic(why ? *why : shortcutText(id)));
         entry->setObjectName(id);
         entry->setIcon(item->action->icon());
         entry->setEnabled(!why);
@@ -161,7 +162,7 @@ public:
         connect(qApp, &QApplication::focusChanged, this, [this](QWidget* before, QWidget* now) {
             if (before)
                 before->removeEventFilter(this);
-            if (qobject_cast<QLineEdit*>(now) && !isInPalette(now))
+            if (qobject_cast<QLineEdit*>(now) && !CommandPalette::owns(now))
                 now->installEventFilter(this);
         });
     }
@@ -182,13 +183,6 @@ protected:
     }
 
 private:
-    static bool isInPalette(const QWidget* widget) // where all keys are for it
-    {
-        while (widget && !qobject_cast<const CommandPalette*>(widget))
-            widget = widget->parentWidget();
-        return widget;
-    }
-
     ActionRegistry& m_registry;
 };
 

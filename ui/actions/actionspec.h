@@ -47,6 +47,7 @@ struct ActionSpec {
     bool separatorBefore = false; ///< starts a new group of its menu
     bool inMenus = true;
     bool inPalette = true;
+    QString englishTitle = {}; ///< the palette also finds it in other languages
 };
 
 } // namespace ui

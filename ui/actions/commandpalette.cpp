@@ -101,6 +101,13 @@ void CommandPalette::close()
     m_before = nullptr;
 }
 
+bool CommandPalette::owns(const QWidget* widget)
+{
+    while (widget && !qobject_cast<const CommandPalette*>(widget))
+        widget = widget->parentWidget();
+    return widget != nullptr;
+}
+
 void CommandPalette::search(const QString& query)
 {
     m_model->setQuery(query);

@@ -28,6 +28,8 @@ public:
     /// Opens it empty, or with a query already there.
     void open(const QString& query = {});
     void close();
+    /// Whether the widget is part of a palette, which takes all keys while it is open.
+    [[nodiscard]] static bool owns(const QWidget* widget);
 
     [[nodiscard]] QLineEdit* field() const { return m_field; }
     [[nodiscard]] QListView* list() const { return m_list; }

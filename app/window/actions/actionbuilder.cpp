@@ -18,6 +18,7 @@ ActionBuilder::ActionBuilder(ui::ActionRegistry& registry, const QString& catego
 ActionBuilder& ActionBuilder::words(const char* title, const char* description)
 {
     m_spec.title = [title] { return Tr::tr(title); };
+    m_spec.englishTitle = QString::fromUtf8(title);
     if (description)
         m_spec.description = [description] { return Tr::tr(description); };
     return *this;
