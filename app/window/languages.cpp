@@ -22,7 +22,7 @@ Languages::~Languages() = default;
 
 QList<std::pair<QString, QString>> Languages::available()
 {
-    QList<std::pair<QString, QString>> list{{QString(), tr("As the system")}, {QStringLiteral("en"), QStringLiteral("English")}};
+    QList<std::pair<QString, QString>> list{{QString(), tr("System default")}, {QStringLiteral("en"), QStringLiteral("English")}};
     const QStringList files = QDir(folder).entryList({prefix + QStringLiteral("*.qm")});
     for (const QString& file : files) {
         const QString code = file.mid(prefix.size()).chopped(3);

@@ -115,7 +115,7 @@ int main(int argc, char** argv)
     if (!options->language.isEmpty())
         languages.use(options->language);
     if (!hasDisplay) {
-        app::complain(QCoreApplication::translate("app::start", "There is no display to open a window on. In a terminal, raftarium-cli live shows the same cluster."));
+        app::complain(QCoreApplication::translate("app::start", "There is no display for the window. Use raftarium-cli live to run the same cluster in a terminal."));
         return 1;
     }
 

@@ -61,7 +61,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     connect(&m_refusals, &QTimer::timeout, this, &MainWindow::refreshRefusals);
     connect(&m_refusals, &QTimer::timeout, &m_keeper, &ClusterKeeper::watchRecording);
     const auto isStepping = [this] { return m_session.isFollowing() && m_session.isClusterPaused() && m_session.isRunning(); };
-    const auto wayOut = [] { return tr("The cluster runs on until that happens. Space stops it."); };
+    const auto wayOut = [] { return tr("The cluster is running until the next such event. Space stops it."); };
     connect(&m_refusals, &QTimer::timeout, this, [this, isStepping, wayOut] {
         if (isStepping()) // what it goes to may never come
             say(wayOut());
@@ -162,7 +162,7 @@ void MainWindow::declareActions()
 
 void MainWindow::makeMenus()
 {
-    const ActionMenu menu(m_actions, "view/docks", QT_TRANSLATE_NOOP("app::actions", "Docks"));
+    const ActionMenu menu(m_actions, "view/docks", QT_TRANSLATE_NOOP("app::actions", "Panels"));
     for (const Dock& dock : m_docks) {
         ActionBuilder action = menu.action(QStringLiteral("view.dock.") + dock.widget->objectName());
         // Those that are not there at first have a key that brings them.
@@ -199,8 +199,8 @@ void MainWindow::refreshStatus()
     if (m_session.isOpen()) {
         parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size()));
         if (header.mode != raft::trace::Mode::Imported) // another program's are not known
-            parts << tr("link %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))
-                  << tr("disk + %1").arg(ui::text::duration(header.diskLatency));
+            parts << tr("link delay %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))
+                  << tr("disk latency %1").arg(ui::text::duration(header.diskLatency));
         if (m_session.isLab())
             parts << tr("simulated disks");
         else if (m_session.hasCluster())
@@ -217,7 +217,7 @@ void MainWindow::refreshStatus()
 void MainWindow::showRulesOff()
 {
     const std::vector<std::string>& off = m_session.state().rulesOff;
-    const QString words = off.empty() ? QString() : tr("Without: %1").arg(ui::rules::titles(off));
+    const QString words = off.empty() ? QString() : tr("Rules off: %1").arg(ui::rules::titles(off));
     const QString kind = kindOfRun();
     if (!off.empty())
         setWindowTitle(tr("%n rules off · %1", "kind of cluster", static_cast<int>(off.size())).arg(kind));
@@ -314,12 +314,12 @@ void MainWindow::closeEvent(QCloseEvent* event)
 {
     if (m_saving.isBusy()) {
         event->ignore();
-        say(tr("The cluster is being saved. Then the window can be closed."));
+        say(tr("The cluster is being saved. Close the window when that has finished."));
         return;
     }
     if (m_exporter->isBusy()) {
         event->ignore();
-        say(tr("An export is under way. Wait until it is done, or cancel it; then the window can be closed."));
+        say(tr("An export is in progress. Wait for it or cancel it before you close the window."));
         return;
     }
     if (!m_mayClose && m_keeper.wouldLoseSomething()) {

@@ -23,7 +23,7 @@ Forbidden unlessSome(std::function<std::vector<Command>()> commands, Forbidden b
     return [commands = std::move(commands), before = std::move(before)]() -> std::optional<QString> {
         if (auto no = before())
             return no;
-        return commands().empty() ? std::optional(Tr::tr("Nothing to change: it arrives so anyway, or it is held and arrives when you release it.")) : std::nullopt;
+        return commands().empty() ? std::optional(Tr::tr("Nothing changed: the packet is held, or it already arrives in that order.")) : std::nullopt;
     };
 }
 
@@ -55,8 +55,8 @@ std::optional<QString> PacketHand::noPacket() const
         return no;
     const PacketState* found = packet();
     if (!found)
-        return Tr::tr("Choose a packet on its way first, or point at one.");
-    return found->where == raft::PacketPlace::Inbox ? std::optional(Tr::tr("It has arrived: it waits in the inbox of a paused node.")) : std::nullopt;
+        return Tr::tr("Select or point at a packet in flight first.");
+    return found->where == raft::PacketPlace::Inbox ? std::optional(Tr::tr("Already delivered: the packet is waiting in the inbox of a paused node.")) : std::nullopt;
 }
 
 void PacketHand::give(What what)
@@ -73,44 +73,44 @@ void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
     const ActionMenu menu(actions, "faults/packets", QT_TRANSLATE_NOOP("app::actions", "Packets"));
     const Forbidden no = [this] { return noPacket(); };
     menu.action("packets.deliver", "send")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver this packet now"), QT_TRANSLATE_NOOP("app::actions", "Past delays, holds and all others of its link."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver this packet now"), QT_TRANSLATE_NOOP("app::actions", "Delivers the packet at once, even if it is delayed or held."))
         .keys({QKeySequence(Qt::Key_J)})
         .unless(no)
         .does([this] { give(What::DeliverNow); });
     menu.action("packets.drop", "x")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Drop this packet"), QT_TRANSLATE_NOOP("app::actions", "It is lost by hand."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Drop this packet"), QT_TRANSLATE_NOOP("app::actions", "The packet never arrives."))
         .keys({QKeySequence(Qt::Key_Delete)})
         .unless(no)
         .harmful()
         .does([this] { give(What::Drop); });
     menu.action("packets.duplicate", "copy")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Duplicate this packet"), QT_TRANSLATE_NOOP("app::actions", "A copy of it sets out."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Duplicate this packet"), QT_TRANSLATE_NOOP("app::actions", "Sends a second copy of the packet."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_J)})
         .unless(no)
         .does([this] { give(What::Duplicate); });
     const auto isHeld = [this] { return packet() && ui::isHeld(*packet()); };
     menu.action("packets.hold", "hand-stop")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Hold or release this packet"), QT_TRANSLATE_NOOP("app::actions", "Catches the chosen packet, or that under the pointer, or lets it go on."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Hold or release this packet"), QT_TRANSLATE_NOOP("app::actions", "Holds the packet that you selected or are pointing at, or releases it."))
         .keys({QKeySequence(Qt::Key_G)})
         .unless(no)
         .does([this, isHeld] { give(isHeld() ? What::Release : What::Hold); });
     menu.action("packets.overtake", "arrows-left-right")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Let the next packet overtake it"), QT_TRANSLATE_NOOP("app::actions", "It waits at the end of its link until another one has passed."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Swap with the next packet"), QT_TRANSLATE_NOOP("app::actions", "The packet waits until another packet on its link has arrived."))
         .unless(no)
         .does([this] { give(What::Reorder); });
     const auto first = [this] { return packet() ? raft::cluster::toArriveFirst(m_session.state(), packet()->id) : std::vector<Command>(); };
     const auto last = [this] { return packet() ? raft::cluster::toArriveLast(m_session.state(), packet()->id) : std::vector<Command>(); };
     menu.action("packets.first", "chevron-up")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Let it arrive before the others of its link"), QT_TRANSLATE_NOOP("app::actions", "Those that would arrive earlier wait for it."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver first on its link"), QT_TRANSLATE_NOOP("app::actions", "The other packets on the link wait for this one."))
         .separated()
         .unless(unlessSome(first, no))
         .does([this, first] { m_session.submitAll(first()); });
     menu.action("packets.last", "chevron-down")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Let it arrive behind the others of its link"), QT_TRANSLATE_NOOP("app::actions", "It waits until all that are on this link now have passed."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver last on its link"), QT_TRANSLATE_NOOP("app::actions", "The packet waits for all other packets that are on the link now."))
         .unless(unlessSome(last, no))
         .does([this, last] { m_session.submitAll(last()); });
     menu.action("packets.read", "eye")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Read its fields and bytes"), QT_TRANSLATE_NOOP("app::actions", "Shows the packets on their way, and what the chosen one says."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Inspect this packet"), QT_TRANSLATE_NOOP("app::actions", "Shows the fields and bytes of the selected packet."))
         .does([this] {
             if (const PacketState* found = packet())
                 m_session.select(ui::PacketRef{found->id});
@@ -118,7 +118,7 @@ void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
             m_panel->focusPackets();
         });
     menu.action("packets.manual", "player-pause")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Manual: nothing is delivered until I say so"), QT_TRANSLATE_NOOP("app::actions", "Every packet is held at the end of its link; deliver them one by one."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Manual delivery"), QT_TRANSLATE_NOOP("app::actions", "Holds every packet until you deliver it."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_M)})
         .separated()
         .unless(needsCluster(m_session))
@@ -135,7 +135,7 @@ void PacketHand::declareBreakpointActions(ui::ActionRegistry& actions)
 {
     const ActionMenu menu(actions, "run/breakpoints", QT_TRANSLATE_NOOP("app::actions", "Breakpoints"));
     menu.action("breakpoints.add", "player-stop")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Add a breakpoint"), QT_TRANSLATE_NOOP("app::actions", "Stops the cluster's time before a message arrives, when a leader steps down, when an index is committed …"))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Add a breakpoint"), QT_TRANSLATE_NOOP("app::actions", "Pauses the cluster at an event, such as a message arriving or a leader stepping down."))
         .keys({QKeySequence(Qt::Key_F9)})
         .unless(needsCluster(m_session))
         .does([this] {
@@ -143,17 +143,17 @@ void PacketHand::declareBreakpointActions(ui::ActionRegistry& actions)
             m_panel->focusEditor();
         });
     menu.action("breakpoints.like", "target")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Stop before packets like this one"), QT_TRANSLATE_NOOP("app::actions", "A breakpoint before the receiver gets such a message from this sender."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Break on similar packets"), QT_TRANSLATE_NOOP("app::actions", "Pauses before this receiver gets the same type of message from this sender."))
         .unless([this]() -> std::optional<QString> {
             if (auto no = needsCluster(m_session)())
                 return no;
-            return packet() && packet()->msg ? std::nullopt : std::optional(Tr::tr("Choose a packet on its way first, or point at one."));
+            return packet() && packet()->msg ? std::nullopt : std::optional(Tr::tr("Select or point at a packet in flight first."));
         })
         .does([this] { stopBeforeNextLikeIt(); });
     menu.action("breakpoints.clear", "trash")
         .words(QT_TRANSLATE_NOOP("app::actions", "Remove all breakpoints"))
         .unless([this]() -> std::optional<QString> {
-            return m_book.all().empty() ? std::optional(Tr::tr("There are none.")) : std::nullopt;
+            return m_book.all().empty() ? std::optional(Tr::tr("There are no breakpoints.")) : std::nullopt;
         })
         .does([this] { m_book.clear(); });
 }
@@ -173,7 +173,7 @@ void PacketHand::stopBeforeNextLikeIt()
 
 void PacketHand::onStopped(const raft::cluster::BreakpointHit& hit)
 {
-    Q_EMIT said(tr("Time stands. Breakpoint: %1").arg(ui::BreakpointBook::words(hit)));
+    Q_EMIT said(tr("Paused at a breakpoint: %1").arg(ui::BreakpointBook::words(hit)));
     if (m_session.isFollowing()) {
         if (hit.event == 0 && hit.packet)
             m_session.select(ui::PacketRef{hit.packet->id});

@@ -54,19 +54,19 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     parser.addVersionOption();
     parser.addPositionalArgument(QStringLiteral("recording"), StartTr::tr("A .raftlog file to open instead of a live cluster."), QStringLiteral("[recording]"));
     parser.addOptions({
-        {QStringLiteral("lab"), StartTr::tr("Start a Lab: virtual time, simulated disks, the same run for the same seed.")},
-        {QStringLiteral("nodes"), StartTr::tr("How many nodes, 1 to 50."), QStringLiteral("n"), QStringLiteral("5")},
-        {QStringLiteral("data"), StartTr::tr("Keep the disks in this directory (made if missing, reopened if there)."), QStringLiteral("dir")},
-        {QStringLiteral("rate"), StartTr::tr("Cluster seconds a second, 0.001 to 10; in a Lab any number from 0.001, or max."), QStringLiteral("r"), QStringLiteral("0.04")},
-        {QStringLiteral("seed"), StartTr::tr("Seed of the timeouts and the network's coins; in a Lab 1 where none is given."), QStringLiteral("n"), QStringLiteral("0")},
-        {QStringLiteral("paused"), StartTr::tr("Start with the cluster's time standing still.")},
+        {QStringLiteral("lab"), StartTr::tr("Run in the Lab, with virtual time and simulated disks. The same seed gives the same run.")},
+        {QStringLiteral("nodes"), StartTr::tr("Number of nodes, 1 to 50."), QStringLiteral("n"), QStringLiteral("5")},
+        {QStringLiteral("data"), StartTr::tr("Store the nodes' disks in this directory. If it contains a cluster, reopen that cluster."), QStringLiteral("dir")},
+        {QStringLiteral("rate"), StartTr::tr("Speed relative to real time, 0.001 to 10. The Lab also accepts higher speeds, or max."), QStringLiteral("r"), QStringLiteral("0.04")},
+        {QStringLiteral("seed"), StartTr::tr("Random seed for timeouts and the network. The default is random, or 1 in the Lab."), QStringLiteral("n"), QStringLiteral("0")},
+        {QStringLiteral("paused"), StartTr::tr("Start paused.")},
         {QStringLiteral("listen"), StartTr::tr("Bind to this address instead of loopback; needs --key-file."), QStringLiteral("address")},
-        {QStringLiteral("key-file"), StartTr::tr("File with the key that seals every datagram, 16 bytes at least."), QStringLiteral("file")},
-        {QStringLiteral("scenario"), StartTr::tr("Play a scenario in the Lab: a file, or the name or number of one that comes with the program."), QStringLiteral("file")},
+        {QStringLiteral("key-file"), StartTr::tr("File with the key that authenticates every packet (at least 16 bytes)."), QStringLiteral("file")},
+        {QStringLiteral("scenario"), StartTr::tr("Play a scenario in the Lab: a file, or the name or number of a lesson."), QStringLiteral("file")},
         {QStringLiteral("variant"), StartTr::tr("The variant of the scenario, such as one with a rule off."), QStringLiteral("name")},
-        {QStringLiteral("theme"), StartTr::tr("dark, light, high-contrast or system."), QStringLiteral("name")},
-        {QStringLiteral("font-scale"), StartTr::tr("0.8 to 2.0."), QStringLiteral("factor")},
-        {QStringLiteral("language"), StartTr::tr("en, de, zh_CN."), QStringLiteral("code")},
+        {QStringLiteral("theme"), StartTr::tr("Color theme: dark, light, high-contrast or system."), QStringLiteral("name")},
+        {QStringLiteral("font-scale"), StartTr::tr("Text size, 0.8 to 2.0."), QStringLiteral("factor")},
+        {QStringLiteral("language"), StartTr::tr("Language: en, de or zh_CN."), QStringLiteral("code")},
         {QStringLiteral("size"), StartTr::tr("Size of the window, such as 1440x900."), QStringLiteral("WxH")},
     });
     if (!parser.parse(arguments))
@@ -94,7 +94,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     options.cluster.startPaused = parser.isSet(QStringLiteral("paused"));
     options.cluster.directory = parser.value(QStringLiteral("data"));
     if (options.isLab && parser.isSet(QStringLiteral("data")))
-        return error(StartTr::tr("--data: a Lab has no disks to keep"));
+        return error(StartTr::tr("--data: cannot be used with --lab, whose disks are simulated"));
     if (parser.isSet(QStringLiteral("listen"))) {
         options.cluster.listen = QHostAddress(parser.value(QStringLiteral("listen")));
         if (options.cluster.listen.isNull())
@@ -137,13 +137,13 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     const QStringList files = parser.positionalArguments();
     const bool isStory = parser.isSet(QStringLiteral("scenario"));
     if (isStory && !files.isEmpty())
-        return error(StartTr::tr("Either a scenario or a recording, not both."));
+        return error(StartTr::tr("Open either a scenario or a recording, not both."));
     for (const char* name : {"lab", "nodes", "seed", "rate", "paused", "data", "listen"}) {
         if ((isStory || !files.isEmpty()) && parser.isSet(QString::fromLatin1(name)))
-            return error(StartTr::tr("--%1: it is for a new cluster, not for a scenario or a recording").arg(QString::fromLatin1(name)));
+            return error(StartTr::tr("--%1: applies only to a new cluster, not to a scenario or a recording").arg(QString::fromLatin1(name)));
     }
     if (options.isLab && parser.isSet(QStringLiteral("listen")))
-        return error(StartTr::tr("--listen: a Lab has no sockets"));
+        return error(StartTr::tr("--listen: cannot be used with --lab, whose network is simulated"));
     if (files.size() > 1)
         return error(StartTr::tr("Only one recording can be opened at a time."));
     if (!files.isEmpty())
@@ -151,7 +151,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     options.scenario = parser.value(QStringLiteral("scenario"));
     options.variant = parser.value(QStringLiteral("variant"));
     if (parser.isSet(QStringLiteral("scenario")) && options.scenario.isEmpty())
-        return error(StartTr::tr("--scenario: expected a file, or the name of a scenario"));
+        return error(StartTr::tr("--scenario: expected a file or the name of a lesson"));
     if (parser.isSet(QStringLiteral("variant")) && options.scenario.isEmpty())
         return error(StartTr::tr("--variant: needs --scenario"));
     return options;

@@ -167,8 +167,8 @@ void StatusLine::setRefusals(const raft::cluster::Refusals& refusals)
 void StatusLine::retranslate()
 {
     m_refusals->setVisible(m_shown.total() > 0);
-    m_refusals->setText(tr("%n datagrams refused", nullptr, static_cast<int>(m_shown.total())));
-    QStringList causes{tr("These came to the sockets and were no packet of this cluster:")};
+    m_refusals->setText(tr("%n packets rejected", nullptr, static_cast<int>(m_shown.total())));
+    QStringList causes{tr("These packets arrived but are not valid for this cluster:")};
     causes << refusalLines(m_shown);
     m_refusals->setToolTip(causes.join(QLatin1Char('\n')));
     m_refusals->setAccessibleDescription(m_refusals->toolTip());

@@ -103,16 +103,15 @@ void TopBar::retranslate()
 {
     m_line->setPlaceholderText(tr("set x 3"));
     m_line->setAccessibleName(tr("Entry to append"));
-    m_line->setToolTip(tr("What the state machine understands: set x 3, get x, del x, cas x 3 4. "
-                          "Return appends it. Escape goes back to the picture, where keys such as L and Space act again."));
-    m_target->setAccessibleName(tr("Node to ask"));
-    m_target->setToolTip(tr("Which node the client asks; any node takes any request"));
+    m_line->setToolTip(tr("Type a command and press Return to append it. Examples: set x 3, get x, del x, cas x 3 4."));
+    m_target->setAccessibleName(tr("Target node"));
+    m_target->setToolTip(tr("The node that receives the request. A follower forwards it to the leader."));
     m_leader.caption->setText(tr("LEADER"));
     m_term.caption->setText(tr("TERM"));
     m_committed.caption->setText(tr("COMMITTED"));
     m_safety.caption->setText(tr("SAFETY"));
     m_find->setText(tr("Find any action"));
-    m_find->setToolTip(tr("Find any action by its name (Ctrl+K)"));
+    m_find->setToolTip(tr("Find any action by name (Ctrl+K)"));
     refreshNodes();
     refresh();
     fit();
@@ -167,14 +166,14 @@ void TopBar::refreshSafety()
         switch (ui::safetyOf(m_session.state(), m_session.judgement())) {
         case ui::Safety::Holds: show(m_safety, tr("✓ holds"), theme.color(ColorRole::Good)); break;
         case ui::Safety::AssumptionBroken: show(m_safety, tr("– assumption broken"), theme.color(ColorRole::Fault)); break;
-        case ui::Safety::Broken: show(m_safety, tr("✕ broken"), theme.color(ColorRole::Alarm)); break;
+        case ui::Safety::Broken: show(m_safety, tr("✕ violated"), theme.color(ColorRole::Alarm)); break;
         case ui::Safety::Pending:
             show(m_safety, QStringLiteral("…"), theme.color(ColorRole::TextMuted));
-            hint = tr("This recording is being judged: every property, at every event.");
+            hint = tr("The safety monitor is checking this recording.");
             break;
         case ui::Safety::NotJudged:
             show(m_safety, QStringLiteral("?"), theme.color(ColorRole::TextMuted));
-            hint = tr("The log of another program says too little to judge it. No term had two leaders: that much it proves.");
+            hint = tr("An imported log has too little detail for a full check. It only shows that no term had two leaders.");
             break;
         }
     }
@@ -194,17 +193,17 @@ void TopBar::refreshMode()
     const bool fromLive = lab && origin && origin->mode == raft::trace::Mode::Live;
     const QString mode = nothing     ? tr("No cluster")
                          : recording ? tr("Recording")
-                         : fromLive  ? (past ? tr("Lab · looking back") : tr("◆ Lab · from Live"))
-                         : lab       ? (past ? tr("Lab · looking back") : tr("◆ Lab · seed %1").arg(seed))
-                                     : (past ? tr("Live UDP · looking back") : tr("● Live UDP"));
+                         : fromLive  ? (past ? tr("Lab · rewound") : tr("◆ Lab · fork"))
+                         : lab       ? (past ? tr("Lab · rewound") : tr("◆ Lab · seed %1").arg(seed))
+                                     : (past ? tr("Live UDP · rewound") : tr("● Live UDP"));
     if (m_mode->text() == mode)
         return;
     m_mode->setText(mode);
-    m_mode->setToolTip(nothing     ? tr("Nothing runs and nothing is open: start a cluster, play a scenario, or open a recording.")
-                       : recording ? tr("A recorded run: it can be looked at, but not changed. A fork of it goes on in the Lab.")
-                       : fromLive  ? tr("The Lab: virtual time and simulated disks. It was forked from a live run, whose nodes were made again from what they were given.")
-                       : lab       ? tr("The Lab: virtual time and simulated disks. Seed %1 gives this same run again.").arg(seed)
-                                   : tr("Live: real UDP sockets, real disks, the clock on the wall."));
+    m_mode->setToolTip(nothing     ? tr("Start a cluster, play a lesson or open a recording.")
+                       : recording ? tr("A recording cannot be changed. Fork it to continue the run in the Lab.")
+                       : fromLive  ? tr("The Lab uses virtual time and simulated disks. This run was forked from a live cluster.")
+                       : lab       ? tr("The Lab uses virtual time and simulated disks. Seed %1 reproduces this run.").arg(seed)
+                                   : tr("A live cluster uses real UDP sockets, real disks and the system clock."));
     ui::setKind(m_mode, nothing || recording ? "badge" : lab ? "labbadge" : past ? "badge" : "goodbadge");
     fit(); // it is wider or narrower now
 }

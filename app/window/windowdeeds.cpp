@@ -52,7 +52,7 @@ void MainWindow::openCluster(const raft::cluster::LiveOptions& options, ClusterK
 {
     m_keeper.letGoOf(options.directory);
     const bool isAgreed = m_keeper.wouldLoseSomething(); // who was asked once is not asked again
-    m_preparing.begin(tr("Open cluster"), tr("Reading the logs of all nodes in %1 …").arg(QDir(options.directory).dirName()),
+    m_preparing.begin(tr("Open cluster"), tr("Reading the logs in %1…").arg(QDir(options.directory).dirName()),
                       [this, options, chosen, isAgreed, ifNot = std::move(ifNot)](const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
                           auto created = raft::cluster::LiveCluster::create(options, monitors(), progress);
                           if (!created) {
@@ -143,8 +143,8 @@ bool MainWindow::leaveCluster(Then then, bool isAgreed)
         then();
         return true;
     }
-    QMessageBox box(QMessageBox::Question, tr("The disks of this cluster are temporary"),
-                    tr("What was appended is lost with them. Save the cluster first?"), QMessageBox::Cancel, this);
+    QMessageBox box(QMessageBox::Question, tr("Unsaved cluster"),
+                    tr("This cluster has temporary disks, so its entries will be lost. Save it first?"), QMessageBox::Cancel, this);
     QPushButton* save = box.addButton(tr("Save…"), QMessageBox::AcceptRole);
     QPushButton* drop = box.addButton(tr("Do not save"), QMessageBox::DestructiveRole);
     box.setDefaultButton(save);
@@ -159,15 +159,15 @@ bool MainWindow::leaveCluster(Then then, bool isAgreed)
 bool MainWindow::saveCluster(Then then)
 {
     if (m_saving.isBusy()) {
-        say(tr("The cluster is being saved already."));
+        say(tr("The cluster is already being saved."));
         return false;
     }
     const auto cluster = m_keeper.liveCluster();
-    const QString path = QFileDialog::getSaveFileName(this, tr("Save cluster: name of a new directory"), {}, QString(), nullptr,
+    const QString path = QFileDialog::getSaveFileName(this, tr("Save cluster to a new directory"), {}, QString(), nullptr,
                                                       QFileDialog::DontConfirmOverwrite);
     if (!cluster || path.isEmpty())
         return false;
-    m_saving.begin(tr("Save cluster"), tr("Copying the disks of all nodes …"), [this, cluster, path, then = std::move(then)](const BackgroundWork::Progress& progress) {
+    m_saving.begin(tr("Save cluster"), tr("Copying the nodes' disks…"), [this, cluster, path, then = std::move(then)](const BackgroundWork::Progress& progress) {
         std::promise<raft::Result<raft::Ok>> done;
         cluster->saveTo(path, [&done](raft::Result<raft::Ok> result) { done.set_value(std::move(result)); }, progress);
         return BackgroundWork::Finish([this, path, then, saved = done.get_future().get()] {
@@ -176,7 +176,7 @@ bool MainWindow::saveCluster(Then then)
                 complain(this, Deed::SaveCluster, saved.error());
                 return;
             }
-            say(tr("The cluster is saved in %1.").arg(path));
+            say(tr("Saved the cluster to %1.").arg(path));
             if (then)
                 then();
         });
@@ -188,7 +188,7 @@ void MainWindow::toggleRecording()
 {
     if (m_keeper.isRecording())
         return m_keeper.stopRecording();
-    const QString path = askSavePath(this, tr("Record to"), QStringLiteral("cluster.raftlog"), tr("Recordings (*.raftlog *.raftlog.gz)"),
+    const QString path = askSavePath(this, tr("Record to a file"), QStringLiteral("cluster.raftlog"), tr("Recordings (*.raftlog *.raftlog.gz)"),
                                      {QStringLiteral(".raftlog"), QStringLiteral(".raftlog.gz")});
     if (path.isEmpty())
         return;
@@ -224,7 +224,7 @@ void MainWindow::choosePin(const raft::NodeId& node)
     const int proposed = static_cast<int>(m_session.state().tuning.electionTimeoutMin.count() / 1'000);
     constexpr int longest = 600'000;
     bool isMeant = false;
-    const int ms = QInputDialog::getInt(this, tr("Next election timeout"), tr("Milliseconds that %1 waits the next time").arg(ui::text::of(node)),
+    const int ms = QInputDialog::getInt(this, tr("Next election timeout"), tr("Next election timeout of %1, in milliseconds:").arg(ui::text::of(node)),
                                         std::max(1, proposed), 1, longest, 10, &isMeant);
     if (isMeant)
         m_session.submit(command::PinTimeout{node, std::chrono::milliseconds(ms)});

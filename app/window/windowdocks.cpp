@@ -153,7 +153,7 @@ void MainWindow::makeViews()
     setCentralWidget(centre);
 
     auto* faults = new ui::FaultsPanel(m_session, m_themes, m_actions, this);
-    addDock("faults", [] { return tr("World"); }, new Column(faults, this), Qt::LeftDockWidgetArea);
+    addDock("faults", [] { return tr("Faults"); }, new Column(faults, this), Qt::LeftDockWidgetArea);
     makeFirstSteps(faults);
     m_logs = new ui::LogsView(m_session, m_themes, this);
     connect(m_logs, &ui::LogsView::whyWanted, this, &MainWindow::askWhy);

@@ -17,19 +17,19 @@ void MainWindow::declarePictureActions()
     const ActionMenu view(m_actions, "view/zoom", QT_TRANSLATE_NOOP("app::actions", "Zoom"));
     constexpr double step = 1.4;
     view.action("view.zoomIn", "zoom-in")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Look closer"), QT_TRANSLATE_NOOP("app::actions", "Towards the chosen node: from near there is more to read. The wheel does it at the pointer."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Zoom in"), QT_TRANSLATE_NOOP("app::actions", "Zooms in on the selected node to show more detail. You can also use the mouse wheel."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)})
         .does([this] { m_picture->zoomBy(step); });
     view.action("view.zoomOut", "zoom-out")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Look from farther away"))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Zoom out"))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Minus)})
         .does([this] { m_picture->zoomBy(1 / step); });
     view.action("view.fit", "focus-centered")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Fit the whole cluster"), QT_TRANSLATE_NOOP("app::actions", "Every node is in view again."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Zoom to fit"), QT_TRANSLATE_NOOP("app::actions", "Shows the whole cluster."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_0)})
         .does([this] { m_picture->fit(); });
     ActionBuilder(m_actions, QStringLiteral("node"), "node.move", "pin")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Move it in the picture"), QT_TRANSLATE_NOOP("app::actions", "With the arrow keys; with the mouse: Shift and drag."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Move node in the picture"), QT_TRANSLATE_NOOP("app::actions", "Use the arrow keys, or hold Shift and drag the node."))
         .titleFor(QT_TRANSLATE_NOOP("app::actions", "Move %1 in the picture"))
         .keys({QKeySequence(Qt::Key_O)})
         .doesTo([this](const QVariant& target) {
@@ -49,17 +49,17 @@ void MainWindow::declareArrangements()
             .checkedIf([this, arrangement] { return m_picture && m_picture->layoutOfNodes().arrangement == arrangement; })
             .does([this, arrangement] { m_picture->setArrangement(arrangement); });
     };
-    add("view.ring", "topology-star-3", Qt::Key_1, QT_TRANSLATE_NOOP("app::actions", "Ring"), QT_TRANSLATE_NOOP("app::actions", "Every node sees every other one."), Arrangement::Ring);
-    add("view.grid", "grid-dots", Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Grid"), QT_TRANSLATE_NOOP("app::actions", "In rows, with room for names and logs in a large cluster."), Arrangement::Grid);
-    add("view.datacentres", "server", Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Datacentres"), QT_TRANSLATE_NOOP("app::actions", "Nodes that stand together, in boxes: as you name them, or as a partition parts them."), Arrangement::Datacentres);
-    add("view.free", "route", Qt::Key_4, QT_TRANSLATE_NOOP("app::actions", "Free"), QT_TRANSLATE_NOOP("app::actions", "Where you put them: Shift and drag a node."), Arrangement::Free);
+    add("view.ring", "topology-star-3", Qt::Key_1, QT_TRANSLATE_NOOP("app::actions", "Ring"), QT_TRANSLATE_NOOP("app::actions", "Arranges the nodes in a circle."), Arrangement::Ring);
+    add("view.grid", "grid-dots", Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Grid"), QT_TRANSLATE_NOOP("app::actions", "Arranges the nodes in rows, which suits large clusters."), Arrangement::Grid);
+    add("view.datacentres", "server", Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Data centers"), QT_TRANSLATE_NOOP("app::actions", "Groups the nodes by data center, or by their side of a partition."), Arrangement::Datacentres);
+    add("view.free", "route", Qt::Key_4, QT_TRANSLATE_NOOP("app::actions", "Free"), QT_TRANSLATE_NOOP("app::actions", "Keeps the nodes where you put them. Hold Shift and drag to move one."), Arrangement::Free);
     menu.action("view.nameDatacentres", "world")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Name the datacentres…"), QT_TRANSLATE_NOOP("app::actions", "Says which nodes stand together, and what the place is called."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Edit data centers…"), QT_TRANSLATE_NOOP("app::actions", "Names the data centers and assigns nodes to them."))
         .separated()
-        .unless([this]() -> std::optional<QString> { return m_session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no cluster here yet.")); })
+        .unless([this]() -> std::optional<QString> { return m_session.isOpen() ? std::nullopt : std::optional(Tr::tr("No cluster is open.")); })
         .does([this] { nameDatacentres(); });
     menu.action("view.resetPlaces", "refresh")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Put the nodes back on the ring"), QT_TRANSLATE_NOOP("app::actions", "Forgets where nodes were moved to, and shows all of them."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Reset node positions"), QT_TRANSLATE_NOOP("app::actions", "Puts all nodes back on the ring."))
         .does([this] { m_picture->resetPlaces(); });
 }
 
@@ -94,10 +94,10 @@ void MainWindow::declareLinkActions()
     const auto no = [this]() -> std::optional<QString> {
         if (auto recording = needsCluster(m_session)())
             return recording;
-        return chosenLink() ? std::nullopt : std::optional(Tr::tr("Choose a link first: R goes from link to link of the chosen node."));
+        return chosenLink() ? std::nullopt : std::optional(Tr::tr("Select a link first: R steps through the links of the selected node."));
     };
     menu.action("links.cut", "cut")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Cut or mend this link"), QT_TRANSLATE_NOOP("app::actions", "This direction of it. With the mouse: drag from node to node."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Cut or restore this link"), QT_TRANSLATE_NOOP("app::actions", "Affects one direction only. You can also drag from one node to another."))
         .keys({QKeySequence(Qt::Key_X)})
         .harmful()
         .unless(no)
@@ -106,7 +106,7 @@ void MainWindow::declareLinkActions()
             m_session.submit(command::CutLink{link.from, link.to, !m_session.state().isCut(link.from, link.to)});
         });
     menu.action("links.hold", "hand-stop")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Hold or release this link"), QT_TRANSLATE_NOOP("app::actions", "Its packets wait at a gate until you release it."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Hold or release this link"), QT_TRANSLATE_NOOP("app::actions", "Packets wait on the link until you release it."))
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_X)})
         .harmful()
         .unless(no)
@@ -115,25 +115,25 @@ void MainWindow::declareLinkActions()
             m_session.submit(command::HoldLink{link.from, link.to, !m_session.state().isHeld(link.from, link.to)});
         });
     menu.action("links.next", "arrow-right")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Choose the next link"), QT_TRANSLATE_NOOP("app::actions", "Of the chosen node: first those from it, then those to it."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Select next link"), QT_TRANSLATE_NOOP("app::actions", "Steps through the outgoing and then the incoming links of the selected node."))
         .keys({QKeySequence(Qt::Key_R)})
         .separated()
         .does([this] { m_picture->selectNextLink(1); });
     menu.action("links.previous", "arrow-left")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Choose the previous link"))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Select previous link"))
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_R)})
         .does([this] { m_picture->selectNextLink(-1); });
     const auto nothingFlies = [this]() -> std::optional<QString> {
-        return m_session.state().inFlight.empty() ? std::optional(Tr::tr("No packet is on its way.")) : std::nullopt;
+        return m_session.state().inFlight.empty() ? std::optional(Tr::tr("No packet is in flight.")) : std::nullopt;
     };
     menu.action("packets.next", "arrow-right")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Choose the next packet"), QT_TRANSLATE_NOOP("app::actions", "Of those on their way, in the order of sending."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Select next packet"), QT_TRANSLATE_NOOP("app::actions", "Steps through the packets in flight, oldest first."))
         .keys({QKeySequence(Qt::Key_Y)})
         .separated()
         .unless(nothingFlies)
         .does([this] { m_picture->selectNextPacket(1); });
     menu.action("packets.previous", "arrow-left")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Choose the previous packet"))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Select previous packet"))
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_Y)})
         .unless(nothingFlies)
         .does([this] { m_picture->selectNextPacket(-1); });

@@ -33,7 +33,7 @@ std::optional<QString> MainWindow::noFork() const
     if (m_session.state().n == 0)
         return tr("Nothing has happened yet.");
     if (m_session.header().mode == raft::trace::Mode::Imported)
-        return tr("This is the log of another program: it says too little for the nodes to go on from it.");
+        return tr("An imported log has too little detail to continue the run.");
     return std::nullopt;
 }
 
@@ -62,7 +62,7 @@ void MainWindow::forkHere(const std::vector<cluster::Command>& commands)
         m_session.submitNow(*toDo);
         QStringList words{wordsOfFork(from, id, at)};
         if (!recordedTo.isEmpty())
-            words << tr("The recording to %1 ends here.").arg(recordedTo);
+            words << tr("Stopped recording to %1.").arg(recordedTo);
         say(words.join(QLatin1Char(' ')));
     }, dropsPlan);
 }
@@ -73,10 +73,10 @@ QString MainWindow::wordsOfFork(BranchId from, BranchId to, const QString& at) c
     const ui::branches::BranchTree& tree = m_keeper.branches();
     const QString former = tree.find(from)->name, name = tree.find(to)->name;
     if (m_keeper.labOf(from))
-        return tr("%1 begins at %2. The former course is kept.", "a branch, an instant").arg(name, at);
+        return tr("%1 starts at %2. The original branch is kept.", "a branch, an instant").arg(name, at);
     if (m_keeper.isLive(from))
-        return tr("%1 begins at %2, in the Lab. The live cluster waits meanwhile, as the branch “%3”.", "a branch, an instant, a branch").arg(name, at, former);
-    return tr("%1 begins at %2, in the Lab. What was recorded is kept as the branch “%3”.", "a branch, an instant, a branch").arg(name, at, former);
+        return tr("%1 starts at %2 in the Lab. The live cluster is paused and kept as the branch “%3”.", "a branch, an instant, a branch").arg(name, at, former);
+    return tr("%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.", "a branch, an instant, a branch").arg(name, at, former);
 }
 
 void MainWindow::forkAfter(std::uint64_t n, cluster::LabCluster::Pace pace, std::function<void(BranchId)> done, bool dropsPlan)
@@ -120,11 +120,11 @@ void MainWindow::undo()
         m_picture->moveBack();
         m_movedIn.resize(m_movedIn.size() - 2); // the way back was a move, too
         m_hasMovedBack = true;
-        say(tr("The nodes stand where they stood before. Redo moves them again."));
+        say(tr("Moved the nodes back."));
         return;
     }
     if (!last) {
-        say(tr("There is nothing to undo: nobody has reached into this run."));
+        say(tr("There is nothing to undo in this run."));
         return;
     }
     const BranchId from = m_keeper.branches().current();
@@ -133,7 +133,7 @@ void MainWindow::undo()
     forkAfter(last->events, {m_session.rate(), isPaused, last->at}, [this, from, at](BranchId) {
         m_keeper.noteUndone(from);
         m_hasMovedBack = false;
-        say(tr("Back before what was done at %1. Redo goes to the other branch.", "an instant").arg(at));
+        say(tr("Undid your command at %1. Redo returns to the original branch.", "an instant").arg(at));
     });
 }
 
@@ -142,11 +142,11 @@ void MainWindow::redo()
 {
     if (!m_picture->canMoveAgain() || (m_keeper.canRedo() && !m_hasMovedBack)) {
         m_keeper.redo();
-        say(tr("What was undone is done again."));
+        say(tr("Redid your command."));
         return;
     }
     m_picture->moveAgain();
-    say(tr("The nodes are moved again."));
+    say(tr("Moved the nodes again."));
 }
 
 // A command belongs to the present. The person may be looking at the past, or at a scenario: a Lab forks there.
@@ -156,11 +156,11 @@ void MainWindow::askAboutThePast(const std::vector<cluster::Command>& commands)
         forkHere(commands);
         return;
     }
-    QMessageBox box(QMessageBox::Question, tr("You are looking back"),
-                    tr("The picture shows an earlier instant. The cluster itself has gone on. Do this now, in the present?"), QMessageBox::Cancel, this);
-    box.setInformativeText(tr("Or in a fork: from this instant the nodes go on in the Lab, and the live cluster waits meanwhile, as a branch."));
-    QPushButton* now = box.addButton(tr("Back to now, and do it"), QMessageBox::AcceptRole);
-    QPushButton* fork = box.addButton(tr("Do it in a fork"), QMessageBox::AcceptRole);
+    QMessageBox box(QMessageBox::Question, tr("The playhead is in the past"),
+                    tr("The picture shows an earlier point in the run. Apply this command to the cluster as it is now?"), QMessageBox::Cancel, this);
+    box.setInformativeText(tr("You can also fork the run at the playhead and apply the command in the Lab. This pauses the live cluster."));
+    QPushButton* now = box.addButton(tr("Apply now"), QMessageBox::AcceptRole);
+    QPushButton* fork = box.addButton(tr("Apply in a fork"), QMessageBox::AcceptRole);
     box.setDefaultButton(now);
     box.exec();
     if (box.clickedButton() == fork)
@@ -242,8 +242,8 @@ void MainWindow::removeBranch(BranchId id)
     const auto* branch = m_keeper.branches().find(id);
     if (!branch || m_keeper.branches().size() < 2)
         return;
-    const QString question = m_keeper.isLive(id) ? tr("Delete “%1” and all that happened in it alone? The live cluster is closed with it.").arg(branch->name)
-                                                 : tr("Delete “%1” and all that happened in it alone?").arg(branch->name);
+    const QString question = m_keeper.isLive(id) ? tr("Delete the branch “%1”? This also closes the live cluster.").arg(branch->name)
+                                                 : tr("Delete the branch “%1”?").arg(branch->name);
     const auto answer = QMessageBox::question(this, tr("Delete branch"), question, QMessageBox::Yes | QMessageBox::Cancel, QMessageBox::Cancel);
     if (answer == QMessageBox::Yes)
         m_keeper.removeBranch(id);
@@ -256,7 +256,7 @@ void MainWindow::showBranchMenu(BranchId id, QPoint global)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     QAction* show = menu->addAction(tr("Show this branch"), this, [this, id] { goToBranch(id); });
     show->setEnabled(!isShown);
-    QAction* compare = menu->addAction(tr("Compare with the one shown"), this, [this, id] { m_comparison->compareWith(id); });
+    QAction* compare = menu->addAction(tr("Compare with current branch"), this, [this, id] { m_comparison->compareWith(id); });
     compare->setEnabled(!isShown);
     menu->addSeparator();
     menu->addAction(tr("Rename…"), this, [this, id] { renameBranch(id); });
@@ -301,7 +301,7 @@ void MainWindow::goToBookmark(bool forward)
     if (found)
         showBookmark(*found);
     else
-        say(forward ? tr("No bookmark follows here.") : tr("No bookmark comes before this."));
+        say(forward ? tr("There is no later bookmark.") : tr("There is no earlier bookmark."));
 }
 
 void MainWindow::showBookmark(const ui::Bookmark& bookmark)
@@ -321,7 +321,7 @@ void MainWindow::showBookmarkMenu(std::uint64_t id, QPoint global)
 {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("Go there"), this, [this, id] {
+    menu->addAction(tr("Go to bookmark"), this, [this, id] {
         if (const ui::Bookmark* bookmark = m_session.bookmarks().find(id))
             showBookmark(*bookmark);
     });

@@ -63,9 +63,9 @@ void MainWindow::runBeside(const RunPlan& plan, const ui::WhatIf& difference, ra
         m_goesOnWithoutFork = false;
         const QString name = ui::nameOf(difference);
         m_comparison->compareWith(m_keeper.addBeside(std::move(forked->lab), std::move(forked->history), m_session.rate(), name));
-        QStringList words{tr("On the right the same run: %1.", "a difference").arg(name)};
+        QStringList words{tr("The run on the right has one change (%1).", "a difference").arg(name)};
         if (ofPackets > 0)
-            words << tr("What you did to single packets is left out there: its packets are others.");
+            words << tr("It omits your commands on single packets, because its packets differ.");
         say(words.join(QLatin1Char(' ')));
     });
 }

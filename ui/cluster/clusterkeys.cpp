@@ -124,7 +124,7 @@ void ClusterView::showPacketMenu(const PacketRef& packet, QPoint global)
     };
     const auto flying = m_session.state().inFlight.find(packet.packet);
     if (flying == m_session.state().inFlight.end()) {
-        menu->addAction(tr("Send this packet once more"), this, [this, packet] {
+        menu->addAction(tr("Resend this packet"), this, [this, packet] {
             m_session.submit(command::ReplayPacket{packet.packet.number, packet.packet.copies});
         });
         addWhy(menu, packet);
@@ -138,7 +138,7 @@ void ClusterView::showPacketMenu(const PacketRef& packet, QPoint global)
         add(tr("Release this packet"), "packets.hold", What::Release);
     else
         add(tr("Hold this packet"), "packets.hold", What::Hold);
-    add(tr("Let the next packet overtake it"), "packets.overtake", What::Reorder);
+    add(tr("Swap with the next packet"), "packets.overtake", What::Reorder);
     addPacketActions(menu, m_actions, this);
     addWhy(menu, packet);
     menu->popup(global);
@@ -153,7 +153,7 @@ void ClusterView::showLinkMenu(const LinkRef& link, QPoint global)
     const QString from = text::of(link.from), to = text::of(link.to);
     const bool cut = state.isCut(link.from, link.to), held = state.isHeld(link.from, link.to);
     const auto give = [this](raft::cluster::Command what) { return [this, what] { m_session.submit(what); }; };
-    connect(addEntry(menu, cut ? tr("Mend %1 → %2").arg(from, to) : tr("Cut %1 → %2").arg(from, to), m_actions, "links.cut"), &QAction::triggered, this,
+    connect(addEntry(menu, cut ? tr("Restore %1 → %2").arg(from, to) : tr("Cut %1 → %2").arg(from, to), m_actions, "links.cut"), &QAction::triggered, this,
             give(command::CutLink{link.from, link.to, !cut}));
     connect(addEntry(menu, held ? tr("Release %1 → %2").arg(from, to) : tr("Hold %1 → %2").arg(from, to), m_actions, "links.hold"), &QAction::triggered, this,
             give(command::HoldLink{link.from, link.to, !held}));

@@ -120,7 +120,7 @@ void ClusterView::finishLine()
     if (groups.size() == 2)
         m_session.submit(command::Inflict{raft::trace::fault::Partition{"free", groups}});
     else if (!groups.empty())
-        Q_EMIT m_session.commandRefused(tr("This line parts nothing: all nodes stand on one side of it. Draw it between them."));
+        Q_EMIT m_session.commandRefused(tr("All nodes are on one side of this line. To partition the cluster, draw it between nodes."));
 }
 
 // From node to node: cuts that direction, or mends it if it is cut.
@@ -144,7 +144,7 @@ void ClusterView::finishCrown(QPointF point)
         return;
     const raft::trace::NodeState* leader = m_session.state().leader();
     if (leader && leader->id != m_gestureNode)
-        Q_EMIT m_session.commandRefused(tr("%1 leads an older term only. Drag the crown of %2, which leads term %3.")
+        Q_EMIT m_session.commandRefused(tr("%1 is the leader of an old term. Drag the crown of %2, the leader of term %3.")
                                             .arg(text::of(m_gestureNode), text::of(leader->id), text::of(leader->currentTerm)));
     else
         m_actions.trigger(QStringLiteral("node.transfer"), text::of(target->node)); // or it says why not

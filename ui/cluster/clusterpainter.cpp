@@ -140,7 +140,7 @@ void ClusterPainter::drawBoxName(QPainter& painter, const BoxShape& box) const
     painter.setFont(m_theme.font(FontRole::SmallStrong));
     painter.setPen(m_theme.color(ColorRole::TextMuted));
     const QRectF title = QRectF(box.rect.topLeft(), QSizeF(box.rect.width(), titleHeight(m_theme.scale()))).adjusted(12, 3, -12, 0);
-    const QString name = box.name.empty() ? Tr::tr("Datacentre %1").arg(box.number) : text::plain(box.name);
+    const QString name = box.name.empty() ? Tr::tr("Data center %1").arg(box.number) : text::plain(box.name);
     drawWords(painter, title, Qt::AlignVCenter | Qt::AlignLeft, painter.fontMetrics().elidedText(name, Qt::ElideRight, static_cast<int>(title.width())));
 }
 
@@ -235,7 +235,7 @@ void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture) const
     if (!picture.rulesOff.empty())
         drawNotice(painter, picture, taken, wordsOfRulesOff(picture.rulesOff), ColorRole::Fault, ColorRole::FaultSoft);
     if (picture.broken)
-        drawNotice(painter, picture, taken, Tr::tr("A property of Raft is broken: %1").arg(Narrator::property(*picture.broken)), ColorRole::Alarm, ColorRole::AlarmSoft);
+        drawNotice(painter, picture, taken, Tr::tr("Property violated: %1").arg(Narrator::property(*picture.broken)), ColorRole::Alarm, ColorRole::AlarmSoft);
 }
 
 namespace {

@@ -37,7 +37,7 @@ ClusterView::ClusterView(Session& session, ThemeManager& themes, ActionRegistry&
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("Cluster picture"));
-    setAccessibleDescription(tr("The nodes of the cluster and the messages between them. Left and right select a node, the menu key opens its actions."));
+    setAccessibleDescription(tr("Shows the nodes and their messages. The arrow keys select a node, and the Menu key lists its actions."));
     m_fit->setFocusPolicy(Qt::NoFocus);
     m_fit->setCursor(Qt::ArrowCursor);
     m_fit->hide();
@@ -238,7 +238,7 @@ void ClusterView::showFit()
     m_fit->setVisible(!m_layout.camera.isFit() && !m_original);
     if (!m_fit->isVisible())
         return;
-    m_fit->setText(tr("Fit · %1 %").arg(std::lround(m_layout.camera.zoom * 100)));
+    m_fit->setText(tr("Fit · %1%").arg(std::lround(m_layout.camera.zoom * 100)));
     m_fit->adjustSize();
     constexpr int margin = 8;
     m_fit->move(width() - m_fit->width() - margin, height() - m_fit->height() - margin);
@@ -317,7 +317,7 @@ void ClusterView::paintEvent(QPaintEvent*)
     if (!m_session.isOpen())
         paintNothing(painter);
     if (m_gesture == Gesture::KeyMove)
-        paintHint(painter, tr("The arrow keys move %1. Return: done. Escape: back.").arg(text::of(m_gestureNode)));
+        paintHint(painter, tr("Move %1 with the arrow keys. Return confirms, Escape cancels.").arg(text::of(m_gestureNode)));
     m_focusFrame.paint(painter, rect(), m_themes.theme());
 }
 
@@ -356,7 +356,7 @@ void ClusterView::paintNothing(QPainter& painter) const
     const double middle = ring.middle.y();
     painter.setFont(theme.font(FontRole::Heading));
     painter.setPen(theme.color(ColorRole::Text));
-    painter.drawText(QRectF(room.left(), middle - theme.scaled(70), room.width(), theme.scaled(40)), Qt::AlignCenter, tr("There is no cluster here yet."));
+    painter.drawText(QRectF(room.left(), middle - theme.scaled(70), room.width(), theme.scaled(40)), Qt::AlignCenter, tr("No cluster is open."));
     painter.setFont(theme.font(FontRole::Body));
     painter.setPen(theme.color(ColorRole::TextMuted));
     painter.drawText(QRectF(room.left(), middle - theme.scaled(24), room.width(), theme.scaled(90)), Qt::AlignHCenter | Qt::AlignTop, ways.join(QLatin1Char('\n')));

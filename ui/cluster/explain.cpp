@@ -31,35 +31,35 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         return {};
     const QString name = text::of(id);
     if (!node->up)
-        return tr("%1 is down. Its disk keeps term %2 and the log up to %3.")
+        return tr("%1 is down. Its disk holds term %2 and the log up to index %3.")
             .arg(name, text::of(node->disk.durable.term), text::of(node->disk.durable.lastIndex));
     QStringList lines;
     lines << tr("%1, %2 in term %3").arg(name, Narrator::role(node->role), text::of(node->currentTerm));
     if (const raft::Configuration* members = m_session.state().members(); members && !members->voters.empty()) {
         if (!members->isMember(id))
-            lines << tr("It is no member of the cluster.");
+            lines << tr("It is not a member of the cluster.");
         else if (node->role == raft::Role::Learner)
-            lines << tr("It is a learner: it receives the log and has no vote.");
+            lines << tr("A learner receives the log but does not vote.");
     }
     if (node->transfer && node->transfer->isUnderWay())
-        lines << tr("It hands leadership to %1, and takes no new entries meanwhile.").arg(text::of(node->transfer->to));
+        lines << tr("It is transferring leadership to %1 and accepts no new entries until then.").arg(text::of(node->transfer->to));
     else if (const QString key = m_actions.shortcutText(QStringLiteral("node.transfer")); node->up && node->role == raft::Role::Leader && m_session.hasCluster())
-        lines << (key.isEmpty() ? tr("Drag its crown onto another node to hand leadership over.")
-                                : tr("To hand leadership over, drag the crown onto another node, or choose that node and press %1.").arg(key));
+        lines << (key.isEmpty() ? tr("To transfer leadership, drag the crown onto another node.")
+                                : tr("To transfer leadership, drag the crown onto another node, or select that node and press %1.").arg(key));
     if (node->incoming && node->incoming->total > 0)
-        lines << tr("A snapshot arrives from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
+        lines << tr("It is receiving a snapshot from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
     if (node->paused)
-        lines << tr("Paused: none of its code runs, packets wait in its inbox.");
+        lines << tr("It is paused. Packets wait in its inbox.");
     if (node->role == raft::Role::Follower && node->leader)
         lines << tr("It follows %1.").arg(text::of(*node->leader));
     if (m_session.header().mode == raft::trace::Mode::Imported)
         return lines.join(QLatin1Char('\n')); // no more is known
     lines << (node->votedFor ? tr("It voted for %1 in this term.").arg(text::of(*node->votedFor))
                              : tr("It has not voted in this term."));
-    lines << tr("Log up to %1, durable up to %2, committed up to %3.")
+    lines << tr("Last index %1, durable up to %2, commit index %3.")
                  .arg(text::of(node->log.lastIndex()), text::of(node->durableIndex), text::of(node->commitIndex));
     if (node->electionTimer) {
-        lines << tr("Without word from a leader it starts an election in %1.")
+        lines << tr("Its election timer expires in %1.")
                      .arg(text::duration(std::max(raft::Duration::zero(), node->electionTimer->deadline - m_session.playhead())));
     }
     return lines.join(QLatin1Char('\n'));
@@ -86,9 +86,9 @@ QString ClusterView::explainPacket(const raft::PacketId& id) const
         const PacketState& packet = found->second;
         QString when;
         if (packet.where == raft::PacketPlace::Gate)
-            when = tr("Held at the gate of this link.");
+            when = tr("Held on this link.");
         else if (packet.where == raft::PacketPlace::Inbox)
-            when = tr("In the inbox of the paused receiver.");
+            when = tr("Waiting in the inbox of a paused node.");
         else if (packet.due)
             when = tr("Arrives in %1.").arg(text::duration(*packet.due - m_session.playhead()));
         return describe(packet) + QLatin1Char('\n') + when;
@@ -108,9 +108,9 @@ QString ClusterView::explainLink(const LinkRef& link) const
     const QString from = text::of(link.from), to = text::of(link.to);
     const QString flows = explainFlows(link);
     if (state.isCut(link.from, link.to))
-        return tr("%1 → %2 is cut: what %1 sends this way is lost.").arg(from, to) + flows;
+        return tr("%1 → %2 is cut: all packets in this direction are dropped.").arg(from, to) + flows;
     if (state.isHeld(link.from, link.to))
-        return tr("%1 → %2 is held: packets wait at the gate until it is released.").arg(from, to) + flows;
+        return tr("%1 → %2 is held: packets wait until you release them.").arg(from, to) + flows;
     if (!flows.isEmpty())
         return tr("%1 → %2").arg(from, to) + flows;
     return tr("%1 → %2: drag from %1 to %2 to cut this direction.").arg(from, to);
@@ -129,12 +129,12 @@ QString ClusterView::explainFlows(const LinkRef& link) const
                 parts << part.arg(text::of(std::uint64_t{count}));
         };
         add(tr("%1 arrived"), flow.count - flow.underway - flow.lost);
-        add(tr("%1 on the way"), flow.underway);
+        add(tr("%1 in flight"), flow.underway);
         add(tr("%1 lost"), flow.lost);
         words += QLatin1Char('\n') + tr("%1: %2", "kind of message, what became of them").arg(Narrator::messageName(flow.kind), parts.join(QStringLiteral(", ")));
     }
     if (!words.isEmpty() && m_picture.flowSpan > raft::Duration::zero())
-        words += QLatin1Char('\n') + tr("In the last %1 of the cluster's time.").arg(text::duration(m_picture.flowSpan));
+        words += QLatin1Char('\n') + tr("Counted over the last %1 of cluster time.").arg(text::duration(m_picture.flowSpan));
     return words;
 }
 

@@ -24,19 +24,19 @@ QString lossWords(raft::LossCause cause)
 {
     using raft::LossCause;
     switch (cause) {
-    case LossCause::Cut: return PacketTr::tr("lost: cut");
-    case LossCause::CutInFlight: return PacketTr::tr("lost: cut on the way");
-    case LossCause::Rule: return PacketTr::tr("lost: by a rule");
-    case LossCause::Loss: return PacketTr::tr("lost: by chance");
-    case LossCause::Corrupt: return PacketTr::tr("lost: corrupt");
+    case LossCause::Cut: return PacketTr::tr("lost: link cut");
+    case LossCause::CutInFlight: return PacketTr::tr("lost: cut in flight");
+    case LossCause::Rule: return PacketTr::tr("lost: packet rule");
+    case LossCause::Loss: return PacketTr::tr("lost: random loss");
+    case LossCause::Corrupt: return PacketTr::tr("lost: corrupted");
     case LossCause::QueueFull: return PacketTr::tr("lost: queue full");
     case LossCause::ReceiverDown: return PacketTr::tr("lost: node down");
     case LossCause::InboxFull: return PacketTr::tr("lost: inbox full");
-    case LossCause::StaleDisk: return PacketTr::tr("lost: earlier disk");
-    case LossCause::TooBig: return PacketTr::tr("lost: too big");
+    case LossCause::StaleDisk: return PacketTr::tr("lost: disk replaced");
+    case LossCause::TooBig: return PacketTr::tr("lost: too large");
     case LossCause::Rejected: return PacketTr::tr("lost: rejected");
-    case LossCause::Kernel: return PacketTr::tr("lost: by the system");
-    case LossCause::ByHand: return PacketTr::tr("lost: by hand");
+    case LossCause::Kernel: return PacketTr::tr("lost: dropped by OS");
+    case LossCause::ByHand: return PacketTr::tr("lost: dropped by you");
     }
     return {};
 }
@@ -61,7 +61,7 @@ QString fieldsOf(const raft::Message& msg)
                               const QString place = PacketTr::tr("after %1, commit %2").arg(position(m.prevLogIndex, m.prevLogTerm), text::of(m.leaderCommit));
                               return m.entries.empty() ? place : QStringLiteral("+%1 ").arg(m.entries.size()) + place;
                           },
-                          [](const EntriesAccepted& m) { return PacketTr::tr("agrees up to %1").arg(text::of(m.matchIndex)); },
+                          [](const EntriesAccepted& m) { return PacketTr::tr("matches up to %1").arg(text::of(m.matchIndex)); },
                           [](const EntriesRejected& m) { return PacketTr::tr("no match at %1").arg(text::of(m.prevLogIndex)); },
                           [](const RequestVote& m) { return PacketTr::tr("term %1, log ends at %2").arg(text::of(m.term), position(m.lastLogIndex, m.lastLogTerm)); },
                           [](const Forward& m) { return m.entries.empty() ? QString() : text::data(m.entries.front().data, 20); },

@@ -62,7 +62,7 @@ void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool wi
         return;
     const QString role = !node.up ? QCoreApplication::translate("ui::ClusterPainter", "down")
                          : node.paused ? QCoreApplication::translate("ui::ClusterPainter", "paused")
-                         : !node.member ? QCoreApplication::translate("ui::ClusterPainter", "no member")
+                         : !node.member ? QCoreApplication::translate("ui::ClusterPainter", "not a member")
                          : node.votesHere > 0 ? QCoreApplication::translate("ui::ClusterPainter", "%1 of %2 votes").arg(node.votesHere).arg(node.votesNeeded)
                                        : Narrator::role(node.role);
     painter.setFont(small);
@@ -110,8 +110,8 @@ void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
     const auto words = [&cell] {
         switch (cell.entry->type) {
         case EntryType::Command: return text::plain(cell.entry->data, 16);
-        case EntryType::NoOp: return QCoreApplication::translate("ui::ClusterPainter", "(empty)");
-        case EntryType::Configuration: return QCoreApplication::translate("ui::ClusterPainter", "members");
+        case EntryType::NoOp: return QCoreApplication::translate("ui::ClusterPainter", "no-op");
+        case EntryType::Configuration: return QCoreApplication::translate("ui::ClusterPainter", "config");
         case EntryType::Session: return QCoreApplication::translate("ui::ClusterPainter", "session");
         }
         return QString();

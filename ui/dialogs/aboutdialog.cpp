@@ -15,13 +15,13 @@ namespace ui {
 
 QString AboutDialog::licenceText()
 {
-    return tr("The sources of Raftarium are under the MIT licence.\n\n"
+    return tr("The source code of Raftarium is under the MIT license.\n\n"
               "This program uses Qt %1 under the GNU LGPL, version 3. It also uses Qt Charts, which is under the GNU GPL, version 3: "
               "the program as a whole is therefore distributed under the terms of the GPL, version 3. The command line program, "
               "raftarium-cli, does not use Qt Charts.\n\n"
-              "It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib licence), giflib (MIT), and icons from Tabler Icons (MIT).\n\n"
+              "It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).\n\n"
               "Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. "
-              "The sections that this program names are those of its extended version.")
+              "Section numbers refer to the extended version of that paper, unless they name Ongaro's dissertation.")
         .arg(QString::fromLatin1(qVersion()));
 }
 
@@ -44,7 +44,7 @@ AboutDialog::AboutDialog(ThemeManager& themes, QWidget* parent) : SpokenDialog(p
 
     auto* licences = new QTextBrowser(this);
     say([licences] {
-        licences->setAccessibleName(tr("Licences"));
+        licences->setAccessibleName(tr("Licenses"));
         licences->setPlainText(licenceText());
     });
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);

@@ -52,9 +52,9 @@ BookmarksDialog::BookmarksDialog(Session& session, ThemeManager& themes, QWidget
     connect(&m_session.bookmarks(), &Bookmarks::changed, this, &BookmarksDialog::fill, Qt::QueuedConnection);
     say([this] {
         setWindowTitle(tr("Bookmarks"));
-        m_table->setHorizontalHeaderLabels({tr("Name"), tr("Instant")});
+        m_table->setHorizontalHeaderLabels({tr("Name"), tr("Time")});
         m_table->setAccessibleName(tr("Bookmarks"));
-        m_go->setText(tr("Go there"));
+        m_go->setText(tr("Go to bookmark"));
         m_remove->setText(tr("Delete"));
         fill();
     });

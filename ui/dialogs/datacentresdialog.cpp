@@ -31,8 +31,8 @@ DatacentresDialog::DatacentresDialog(const raft::trace::ClusterState& state, con
         name->setMaxLength(longestName);
         name->setMinimumWidth(themes.theme().pixels(SizeRole::Control) * 4);
         say([name, place] {
-            name->setPlaceholderText(tr("Datacentre %1").arg(place + 1));
-            name->setAccessibleName(tr("Name of datacentre %1").arg(place + 1));
+            name->setPlaceholderText(tr("Data center %1").arg(place + 1));
+            name->setAccessibleName(tr("Name of data center %1").arg(place + 1));
         });
         grid->addWidget(name, 0, static_cast<int>(place) + 1);
         m_names.push_back(name);
@@ -46,7 +46,7 @@ DatacentresDialog::DatacentresDialog(const raft::trace::ClusterState& state, con
         auto* choice = new QButtonGroup(this);
         for (std::size_t place = 0; place < columns; ++place) {
             auto* button = new QRadioButton(content);
-            say([button, id, place] { button->setAccessibleName(tr("%1 into datacentre %2").arg(id).arg(place + 1)); });
+            say([button, id, place] { button->setAccessibleName(tr("%1 in data center %2").arg(id).arg(place + 1)); });
             choice->addButton(button, static_cast<int>(place));
             grid->addWidget(button, row, static_cast<int>(place) + 1, Qt::AlignCenter);
         }
@@ -62,8 +62,8 @@ DatacentresDialog::DatacentresDialog(const raft::trace::ClusterState& state, con
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     auto* forget = buttons->addButton(QString(), QDialogButtonBox::ResetRole);
     say([forget] {
-        forget->setText(tr("Forget them"));
-        forget->setToolTip(tr("The boxes follow from the cluster again: the sides of a partition, else three alike."));
+        forget->setText(tr("Reset"));
+        forget->setToolTip(tr("Groups the nodes automatically: by their side of a partition, or else into three data centers."));
     });
     connect(forget, &QPushButton::clicked, this, [this] {
         m_isForgotten = true;
@@ -76,7 +76,7 @@ DatacentresDialog::DatacentresDialog(const raft::trace::ClusterState& state, con
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     takeRoom({120 + static_cast<int>(columns) * 126, std::min(640, 130 + static_cast<int>(state.nodes.size()) * 32)}, themes.theme());
-    say([this] { setWindowTitle(tr("Datacentres")); });
+    say([this] { setWindowTitle(tr("Data centers")); });
 }
 
 DatacentresDialog::Places DatacentresDialog::places() const

@@ -30,8 +30,8 @@ LimitsDialog::LimitsDialog(const raft::RaftTuning& former, ThemeManager& themes,
     QPushButton* usual = buttons->button(QDialogButtonBox::RestoreDefaults);
     connect(usual, &QPushButton::clicked, this, [this] { m_form->setTuning(raft::RaftTuning()); });
     say([this, usual] {
-        setWindowTitle(tr("Limits of the new cluster"));
-        usual->setText(tr("As usual"));
+        setWindowTitle(tr("Limits for the new cluster"));
+        usual->setText(tr("Restore defaults"));
     });
     takeRoom({400, 420}, themes.theme());
 }

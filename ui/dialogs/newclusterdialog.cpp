@@ -120,19 +120,19 @@ void NewClusterDialog::fillForm(QFormLayout* form)
     seed->setContentsMargins(0, 0, 0, 0);
     seed->addWidget(m_seed, 1);
     seed->addWidget(m_dice);
-    form->addRow(say(new QLabel(this), [] { return tr("Kind"); }), kind);
+    form->addRow(say(new QLabel(this), [] { return tr("Mode"); }), kind);
     form->addRow(QString(), m_kindRemark);
     form->addRow(say(new QLabel(this), [] { return tr("Nodes"); }), m_nodes);
-    form->addRow(say(new QLabel(this), [] { return tr("Timings"); }), m_preset);
+    form->addRow(say(new QLabel(this), [] { return tr("Timing"); }), m_preset);
     form->addRow(say(new QLabel(this), [] { return tr("Election timeout"); }), election);
-    form->addRow(say(new QLabel(this), [] { return tr("Heartbeat every"); }), m_heartbeat);
-    form->addRow(say(new QLabel(this), [] { return tr("Delay of a link"); }), m_delay);
+    form->addRow(say(new QLabel(this), [] { return tr("Heartbeat interval"); }), m_heartbeat);
+    form->addRow(say(new QLabel(this), [] { return tr("Link delay"); }), m_delay);
     form->addRow(say(new QLabel(this), [] { return tr("Jitter ±"); }), m_jitter);
     form->addRow(say(new QLabel(this), [] { return tr("Disk latency"); }), m_diskLatency);
     form->addRow(say(new QLabel(this), [] { return tr("Rules"); }), rules);
-    form->addRow(say(new QLabel(this), [] { return tr("Flow and snapshots"); }), limits);
-    for (QLabel* remark : {say(new QLabel(this), [] { return tr("Virtual time and simulated disks, as fast as the machine goes. The same seed gives the same run; any instant can be forked."); }),
-                           say(new QLabel(this), [] { return tr("Real UDP sockets, real disks, the clock on the wall."); })}) {
+    form->addRow(say(new QLabel(this), [] { return tr("Limits"); }), limits);
+    for (QLabel* remark : {say(new QLabel(this), [] { return tr("Virtual time and simulated disks, at any speed. The same seed gives the same run."); }),
+                           say(new QLabel(this), [] { return tr("Real UDP sockets, real disks and the system clock."); })}) {
         remark->setWordWrap(true);
         remark->setAlignment(Qt::AlignTop | Qt::AlignLeading);
         setKind(remark, "muted");
@@ -188,14 +188,14 @@ void NewClusterDialog::speak()
     m_live->setText(tr("Live"));
     m_lab->setText(tr("Lab"));
     m_seed->setAccessibleName(tr("Seed"));
-    m_dice->setToolTip(tr("Another seed, by chance"));
+    m_dice->setToolTip(tr("Pick a random seed"));
     m_dice->setAccessibleName(m_dice->toolTip());
-    m_keep->setText(tr("Keep the disks in"));
+    m_keep->setText(tr("Store disks in"));
     m_choose->setText(tr("Choose…"));
     m_rules->setText(tr("Choose…"));
-    m_rules->setAccessibleName(tr("Choose the rules one by one"));
+    m_rules->setAccessibleName(tr("Choose individual rules"));
     m_limits->setText(tr("Choose…"));
-    m_limits->setAccessibleName(tr("Choose the limits of flow control and snapshots"));
+    m_limits->setAccessibleName(tr("Choose limits for flow control and snapshots"));
     m_ruleSet->setItemText(0, tr("All on"));
     m_ruleSet->setItemText(1, tr("Figure 2 of the paper alone"));
     m_ruleSet->setAccessibleName(tr("Rules"));
@@ -204,11 +204,11 @@ void NewClusterDialog::speak()
     for (QSpinBox* box : {m_electionMin, m_electionMax, m_heartbeat, m_delay, m_jitter, m_diskLatency})
         box->setSuffix(tr(" ms"));
     m_nodes->setAccessibleName(tr("Nodes"));
-    m_preset->setAccessibleName(tr("Timings"));
-    m_electionMin->setAccessibleName(tr("Shortest election timeout"));
-    m_electionMax->setAccessibleName(tr("Longest election timeout"));
-    m_heartbeat->setAccessibleName(tr("Heartbeat every"));
-    m_delay->setAccessibleName(tr("Delay of a link"));
+    m_preset->setAccessibleName(tr("Timing"));
+    m_electionMin->setAccessibleName(tr("Minimum election timeout"));
+    m_electionMax->setAccessibleName(tr("Maximum election timeout"));
+    m_heartbeat->setAccessibleName(tr("Heartbeat interval"));
+    m_delay->setAccessibleName(tr("Link delay"));
     m_jitter->setAccessibleName(tr("Jitter ±"));
     m_diskLatency->setAccessibleName(tr("Disk latency"));
     m_directory->setAccessibleName(tr("Directory for the disks"));
@@ -237,15 +237,15 @@ void NewClusterDialog::apply(Preset preset)
 QString NewClusterDialog::problem() const
 {
     if (m_electionMax->value() < m_electionMin->value())
-        return tr("The longest election timeout is shorter than the shortest.");
+        return tr("The maximum election timeout must not be less than the minimum.");
     if (m_heartbeat->value() >= m_electionMin->value())
-        return tr("The heartbeat must come before the shortest election timeout runs out.");
+        return tr("The heartbeat interval must be shorter than the minimum election timeout.");
     bool isNumber = false;
     const std::uint64_t seed = m_seed->text().toULongLong(&isNumber);
     if (isLab() && (!isNumber || seed >= raft::Term::limit)) // recordings hold no larger number
-        return tr("The seed is a whole number.");
+        return tr("The seed must be a whole number up to 9007199254740991.");
     if (!isLab() && m_keep->isChecked() && m_directory->text().trimmed().isEmpty())
-        return tr("Choose a directory for the disks, or do not keep them.");
+        return tr("Choose a directory for the disks, or clear “Store disks in”.");
     return {};
 }
 
@@ -258,13 +258,13 @@ void NewClusterDialog::check()
     const QString wrong = problem();
     QString remark = wrong;
     if (remark.isEmpty() && m_heartbeat->value() + 2 * (m_delay->value() + m_jitter->value()) >= m_electionMin->value())
-        remark = tr("Heartbeats can take longer than the shortest election timeout: elections will flap, and safety will hold.");
+        remark = tr("The link delay is long for this election timeout. The cluster stays safe, but it may struggle to keep a leader.");
     else if (remark.isEmpty() && m_electionMax->value() == m_electionMin->value())
-        remark = tr("Without a spread, the timers of all nodes meet: split votes again and again.");
+        remark = tr("With a fixed election timeout, nodes time out together, so split votes are likely.");
     else if (remark.isEmpty() && m_nodes->value() % 2 == 0)
-        remark = tr("An even number of nodes bears no more failures than one node less.");
+        remark = tr("An even-sized cluster tolerates no more failures than one with a node fewer.");
     else if (remark.isEmpty() && !isLab() && m_keep->isChecked())
-        remark = tr("If a cluster lives in that directory, it is opened again, with its own nodes, timers, limits and rules, and all that is durable.");
+        remark = tr("If the directory contains a cluster, that cluster is reopened with its own nodes, settings and data.");
     m_remark->setText(remark);
     QPalette palette = m_remark->palette();
     palette.setColor(QPalette::WindowText, m_themes.theme().color(wrong.isEmpty() ? ColorRole::TextMuted : ColorRole::Fault));
@@ -311,7 +311,7 @@ void NewClusterDialog::showChosen()
     limits.electionTimeoutMin = usual.electionTimeoutMin;
     limits.electionTimeoutMax = usual.electionTimeoutMax;
     limits.heartbeatInterval = usual.heartbeatInterval;
-    m_limitsNow->setText(limits == usual ? tr("As usual") : tr("Changed"));
+    m_limitsNow->setText(limits == usual ? tr("Defaults") : tr("Custom"));
 }
 
 raft::cluster::LiveOptions NewClusterDialog::options() const

@@ -41,7 +41,7 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
         auto* choice = new QButtonGroup(this);
         for (int group = 0; group < groupCount; ++group) {
             auto* button = new QRadioButton(content);
-            say([button, name, group] { button->setAccessibleName(tr("%1 into group %2").arg(name).arg(group + 1)); });
+            say([button, name, group] { button->setAccessibleName(tr("%1 in group %2").arg(name).arg(group + 1)); });
             choice->addButton(button, group);
             grid->addWidget(button, row, group + 1, Qt::AlignCenter);
         }
@@ -68,7 +68,7 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
     takeRoom({460, std::min(640, 150 + static_cast<int>(state.nodes.size()) * 32)}, themes.theme());
     say([this] {
         setWindowTitle(tr("Partition"));
-        m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Part them"));
+        m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Partition"));
         check();
     });
 }
@@ -103,9 +103,9 @@ void PartitionDialog::check()
     else if (someHasMajority(true))
         m_remark->setText(tr("One group has a majority: it can elect a leader and commit."));
     else if (someHasMajority(false))
-        m_remark->setText(tr("One group has a majority, but too few of its nodes run: nobody can commit anything until they do."));
+        m_remark->setText(tr("One group has a majority, but too many of its nodes are down or paused. Nothing can be committed."));
     else
-        m_remark->setText(tr("No group has a majority: nobody can commit anything."));
+        m_remark->setText(tr("No group has a majority, so nothing can be committed."));
 }
 
 } // namespace ui

@@ -40,10 +40,10 @@ PreferencesDialog::PreferencesDialog(ThemeManager& themes, QList<std::pair<QStri
     scale->addWidget(m_scaleValue);
     auto* form = new QFormLayout;
     form->addRow(say(new QLabel(this), [] { return tr("Theme"); }), m_theme);
-    form->addRow(say(new QLabel(this), [] { return tr("Size of type"); }), scale);
-    form->addRow(say(new QLabel(this), [] { return tr("Motion"); }), m_motion);
+    form->addRow(say(new QLabel(this), [] { return tr("Text size"); }), scale);
+    form->addRow(say(new QLabel(this), [] { return tr("Animations"); }), m_motion);
     form->addRow(say(new QLabel(this), [] { return tr("Language"); }), m_language);
-    form->addRow(say(new QLabel(this), [] { return tr("For newcomers"); }), m_firstSteps);
+    form->addRow(say(new QLabel(this), [] { return tr("Tour"); }), m_firstSteps);
     setTabOrder(m_theme, m_scale);
     setTabOrder(m_scale, m_motion);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
@@ -61,7 +61,7 @@ PreferencesDialog::PreferencesDialog(ThemeManager& themes, QList<std::pair<QStri
     connect(m_language, &QComboBox::activated, this, [this](int row) { Q_EMIT languageChosen(m_language->itemData(row).toString()); });
     connect(m_firstSteps, &QCheckBox::clicked, this, &PreferencesDialog::firstStepsWanted);
     connect(m_scale, &QSlider::valueChanged, this, [this](int steps) {
-        m_scaleValue->setText(tr("%1 %").arg(steps * 5));
+        m_scaleValue->setText(tr("%1%").arg(steps * 5));
         m_themes.setFontScale(steps / 20.0);
     });
     say([this] { speak(); });
@@ -83,18 +83,18 @@ void PreferencesDialog::dress()
 void PreferencesDialog::speak()
 {
     setWindowTitle(tr("Preferences"));
-    const QStringList themes{tr("As the system"), tr("Dark"), tr("Light"), tr("High contrast")};
+    const QStringList themes{tr("System default"), tr("Dark"), tr("Light"), tr("High contrast")};
     for (int i = 0; i < themes.size(); ++i)
         m_theme->setItemText(i, themes[i]);
-    const QStringList motions{tr("As the system"), tr("Full"), tr("Reduced")};
+    const QStringList motions{tr("System default"), tr("Full"), tr("Reduced")};
     for (int i = 0; i < motions.size(); ++i)
         m_motion->setItemText(i, motions[i]);
     m_theme->setAccessibleName(tr("Theme"));
-    m_motion->setAccessibleName(tr("Motion"));
+    m_motion->setAccessibleName(tr("Animations"));
     m_language->setAccessibleName(tr("Language"));
-    m_scale->setAccessibleName(tr("Size of type"));
-    m_firstSteps->setText(tr("Say what to try first"));
-    m_scaleValue->setText(tr("%1 %").arg(m_scale->value() * 5));
+    m_scale->setAccessibleName(tr("Text size"));
+    m_firstSteps->setText(tr("Show the tour"));
+    m_scaleValue->setText(tr("%1%").arg(m_scale->value() * 5));
 }
 
 } // namespace ui

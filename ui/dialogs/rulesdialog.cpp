@@ -26,7 +26,7 @@ RulesDialog::RulesDialog(const raft::RuleBook& former, ThemeManager& themes, QWi
     });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    say([this] { setWindowTitle(tr("Rules of the new cluster")); });
+    say([this] { setWindowTitle(tr("Rules for the new cluster")); });
     takeRoom({620, 640}, themes.theme());
     m_browser->focusSearch();
 }

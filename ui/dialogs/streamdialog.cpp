@@ -28,20 +28,20 @@ StreamDialog::StreamDialog(const raft::trace::ClusterState& state, ThemeManager&
         m_node->addItem(text::of(node.id), text::of(node.id));
     auto* form = new QFormLayout;
     form->addRow(say(new QLabel(this), [] { return tr("Requests"); }), m_rate);
-    form->addRow(say(new QLabel(this), [] { return tr("At"); }), m_node);
+    form->addRow(say(new QLabel(this), [] { return tr("Send to"); }), m_node);
     auto* remark = say(new QLabel(this), [] {
-        return tr("A second of the cluster's time: at teaching speed (1/25) ten a second are one every two and a half seconds of yours. Zero ends the stream.");
+        return tr("The rate is in cluster time. At 1/25 speed, 10 per second means one request every 2.5 real seconds. A rate of 0 stops the stream.");
     });
     remark->setWordWrap(true);
     remark->setFont(themes.theme().font(FontRole::Small));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     say([this, set = buttons->button(QDialogButtonBox::Ok)] {
         setWindowTitle(tr("Append a stream"));
-        m_rate->setSuffix(tr(" a second"));
-        m_rate->setAccessibleName(tr("Requests a second"));
-        m_node->setItemText(0, tr("every node in turn"));
-        m_node->setAccessibleName(tr("Node to ask"));
-        set->setText(tr("Set the stream"));
+        m_rate->setSuffix(tr(" per second"));
+        m_rate->setAccessibleName(tr("Requests per second"));
+        m_node->setItemText(0, tr("each node in turn"));
+        m_node->setAccessibleName(tr("Target node"));
+        set->setText(tr("Apply"));
     });
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(20, 16, 20, 16);

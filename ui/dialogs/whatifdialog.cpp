@@ -41,7 +41,7 @@ QString nameOf(const WhatIf& difference)
                           },
                           [](const whatif::Timeouts& e) { return WhatIfDialog::tr("Election timeouts %1 to %2").arg(text::duration(e.least), text::duration(e.most)); },
                           [](const whatif::Heartbeat& e) { return WhatIfDialog::tr("Heartbeat every %1").arg(text::duration(e.interval)); },
-                          [](const whatif::Delay& e) { return WhatIfDialog::tr("Messages take %1 ± %2").arg(text::duration(e.delay), text::duration(e.jitter)); },
+                          [](const whatif::Delay& e) { return WhatIfDialog::tr("Link delay %1 ± %2").arg(text::duration(e.delay), text::duration(e.jitter)); },
                       },
                       difference);
 }
@@ -52,7 +52,7 @@ WhatIfDialog::WhatIfDialog(RunFacts facts, ThemeManager& themes, QWidget* parent
       m_heartbeat(makeBox(m_facts.tuning.heartbeatInterval, 1)), m_delay(makeBox(m_facts.delay, 0)), m_jitter(makeBox(m_facts.jitter, 0))
 {
     auto* intro = say(new QLabel(this), [] {
-        return tr("The same run once more in the Lab, from its beginning to this instant: the same seed, the same commands, and one thing different.");
+        return tr("Repeats this run in the Lab up to the playhead, with the same seed and commands. Choose one thing to change.");
     });
     intro->setWordWrap(true);
     m_about->setWordWrap(true);
@@ -64,13 +64,13 @@ WhatIfDialog::WhatIfDialog(RunFacts facts, ThemeManager& themes, QWidget* parent
     grid->setColumnStretch(4, 1);
     grid->addWidget(makeChoice(OfRule, [] { return tr("Rule"); }), 0, 0);
     grid->addWidget(m_rules, 0, 1, 1, 4);
-    grid->addWidget(makeChoice(OfTimeouts, [] { return tr("Election timeouts"); }), 1, 0);
+    grid->addWidget(makeChoice(OfTimeouts, [] { return tr("Election timeout"); }), 1, 0);
     grid->addWidget(m_least, 1, 1);
     grid->addWidget(to([] { return tr("to", "from a duration to another"); }), 1, 2, Qt::AlignCenter);
     grid->addWidget(m_most, 1, 3);
-    grid->addWidget(makeChoice(OfHeartbeat, [] { return tr("Heartbeat every"); }), 2, 0);
+    grid->addWidget(makeChoice(OfHeartbeat, [] { return tr("Heartbeat interval"); }), 2, 0);
     grid->addWidget(m_heartbeat, 2, 1);
-    grid->addWidget(makeChoice(OfDelay, [] { return tr("Messages take"); }), 3, 0);
+    grid->addWidget(makeChoice(OfDelay, [] { return tr("Link delay"); }), 3, 0);
     grid->addWidget(m_delay, 3, 1);
     grid->addWidget(new QLabel(QStringLiteral("±"), this), 3, 2, Qt::AlignCenter);
     grid->addWidget(m_jitter, 3, 3);
@@ -78,7 +78,7 @@ WhatIfDialog::WhatIfDialog(RunFacts facts, ThemeManager& themes, QWidget* parent
     m_rules->setMinimumContentsLength(12); // it takes what is free; very large type leaves little
 
     auto* buttons = new QDialogButtonBox(this);
-    m_run = say(new QPushButton(this), [] { return tr("Run it again"); });
+    m_run = say(new QPushButton(this), [] { return tr("Run again"); });
     setKind(m_run, "primary");
     m_run->setDefault(true);
     buttons->addButton(m_run, QDialogButtonBox::AcceptRole);
@@ -106,11 +106,11 @@ WhatIfDialog::WhatIfDialog(RunFacts facts, ThemeManager& themes, QWidget* parent
         setWindowTitle(tr("What if…"));
         fillRules();
         m_rules->setAccessibleName(tr("Rule"));
-        m_least->setAccessibleName(tr("Shortest election timeout"));
-        m_most->setAccessibleName(tr("Longest election timeout"));
-        m_heartbeat->setAccessibleName(tr("Heartbeat every"));
-        m_delay->setAccessibleName(tr("Messages take"));
-        m_jitter->setAccessibleName(tr("more or less"));
+        m_least->setAccessibleName(tr("Minimum election timeout"));
+        m_most->setAccessibleName(tr("Maximum election timeout"));
+        m_heartbeat->setAccessibleName(tr("Heartbeat interval"));
+        m_delay->setAccessibleName(tr("Link delay"));
+        m_jitter->setAccessibleName(tr("Jitter"));
         refresh();
     });
     m_rules->setCurrentIndex(m_rules->findData(static_cast<int>(raft::Rule::PreVote)));
@@ -177,11 +177,11 @@ QString WhatIfDialog::problem() const
     } else if (const auto* heartbeat = std::get_if<whatif::Heartbeat>(&wanted)) {
         tuning.heartbeatInterval = heartbeat->interval;
     } else if (const auto* delay = std::get_if<whatif::Delay>(&wanted)) {
-        return delay->delay == m_facts.delay && delay->jitter == m_facts.jitter ? tr("That is as it was.") : QString();
+        return delay->delay == m_facts.delay && delay->jitter == m_facts.jitter ? tr("The run already uses this value.") : QString();
     } else {
         return {};
     }
-    return tuning == m_facts.tuning ? tr("That is as it was.") : timing::obstacle(tuning);
+    return tuning == m_facts.tuning ? tr("The run already uses this value.") : timing::obstacle(tuning);
 }
 
 void WhatIfDialog::refresh()

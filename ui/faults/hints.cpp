@@ -37,7 +37,7 @@ Running runningOf(const ClusterState& state, const std::vector<raft::NodeId>& vo
 QString hintFor(const ClusterState& state, bool isAlive)
 {
     if (!isAlive)
-        return HintTr::tr("A recording: drag the playhead, or step with the comma and the full stop.");
+        return HintTr::tr("This is a recording. Drag the playhead, or step with the comma and period keys.");
     const NodeState* leader = state.leader();
     const raft::Configuration* members = state.members();
     Running running = runningOf(state, members ? members->voters : std::vector<raft::NodeId>());
@@ -46,25 +46,25 @@ QString hintFor(const ClusterState& state, bool isAlive)
         running = outgoing.isMajority() ? running : outgoing;
     }
     if (state.excusedCount > 0 && state.excusedCount == state.violationCount)
-        return HintTr::tr("An assumption was broken, and this is no bug: look for the fault outside of Raft's model, or the command, among the events.");
+        return HintTr::tr("A fault or command broke one of Raft's assumptions, so this is not a bug. The Events panel shows which.");
     if (state.violationCount > 0)
-        return HintTr::tr("Look at the events in red: they are what led to the broken property.");
+        return HintTr::tr("A property was violated. The red events in the Events panel led to it.");
     if (members && !running.isMajority())
-        return HintTr::tr("Only %1 of %2 nodes run. Without a majority nobody can be elected. Start one with S, or press H.")
+        return HintTr::tr("Only %1 of %2 nodes are up, and an election needs a majority. Press H to restart the others.")
             .arg(running.up)
             .arg(running.all);
     const bool parted = std::any_of(state.faults.begin(), state.faults.end(), [](const ActiveFault& f) { return std::holds_alternative<fault::Partition>(f.fault); });
     if (parted && leader)
-        return HintTr::tr("Append on both sides with “Append at…”: only one side can commit. Then heal with H, and watch which entries are replaced.");
+        return HintTr::tr("Right-click a node on each side and append an entry. Only a majority can commit. Then press H to heal, and watch the logs.");
     if (!leader)
-        return HintTr::tr("No leader: watch the rings drain. Whose runs out first starts the next election. T fires the chosen node's timer now.");
+        return HintTr::tr("There is no leader. The first node whose ring runs out starts an election. Press T to make the selected node time out now.");
     if (state.highestCommit.value() <= 1)
-        return HintTr::tr("Press A to append an entry. It is dashed until a majority has it on disk.");
+        return HintTr::tr("Press A to append an entry. It has a dashed outline until it is committed.");
     if (state.highestTerm.value() <= 1)
         return HintTr::tr("Press L to kill the leader %1, and watch who takes over.").arg(text::of(leader->id));
     if (running.up < running.all)
-        return HintTr::tr("Press H: the node comes back as a follower, with what its disk kept.");
-    return HintTr::tr("Draw a line across the picture with the mouse: the nodes on its two sides no longer hear each other.");
+        return HintTr::tr("Press H to restart the node. It returns as a follower, with the log from its disk.");
+    return HintTr::tr("Drag a line across the picture to partition the cluster.");
 }
 
 std::vector<ActiveFault> wrongNow(const ClusterState& state)

@@ -142,7 +142,7 @@ void RulesBrowser::showDetails()
     const QString lesson = tr("Lesson %1").arg(info.lesson);
     const QString link = QStringLiteral("<a href=\"%1\">%2</a>");
     const QString section = rules::section(info.rule).toHtmlEscaped() + QStringLiteral(" · ");
-    m_lesson->setText(section + (m_offersLessons ? link.arg(lessonLink, lesson) + QStringLiteral(" · ") + link.arg(withoutLink, tr("without the rule")) : lesson));
+    m_lesson->setText(section + (m_offersLessons ? link.arg(lessonLink, lesson) + QStringLiteral(" · ") + link.arg(withoutLink, tr("Play it without this rule")) : lesson));
 }
 
 void RulesBrowser::offerLessons()
@@ -170,11 +170,11 @@ void RulesBrowser::retranslate()
     m_search->setPlaceholderText(tr("Find a rule"));
     m_search->setAccessibleName(tr("Find a rule"));
     m_offOnly->setText(tr("Changed"));
-    m_offOnly->setToolTip(tr("Only the rules that are not as Raft needs them"));
+    m_offOnly->setToolTip(tr("Show only the rules that differ from the rule set"));
     m_allOn->setText(tr("Restore"));
-    m_allOn->setToolTip(tr("Sets every rule back as Raft needs it"));
-    m_list->setAccessibleName(tr("Rules of Raft"));
-    m_list->setAccessibleDescription(tr("Space switches the chosen rule on or off."));
+    m_allOn->setToolTip(tr("Reset all rules to the rule set"));
+    m_list->setAccessibleName(tr("Raft rules"));
+    m_list->setAccessibleDescription(tr("Space turns the selected rule on or off."));
     m_model.retranslate();
     showDetails();
 }

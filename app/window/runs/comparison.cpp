@@ -29,7 +29,7 @@ QString sentence(const raft::trace::TraceStore& store, std::uint64_t n, raft::Ti
 {
     raft::trace::Event event;
     if (n == 0 || !store.read(n, event))
-        return app::Comparison::tr("nothing of the kind");
+        return app::Comparison::tr("no such event");
     // What came of a command says more, where it is a fault: who it was that led, for one.
     if (raft::trace::Event next; std::holds_alternative<raft::trace::CommandGiven>(event.body) && store.read(n + 1, next)
         && std::holds_alternative<raft::trace::FaultBegan>(next.body))
@@ -104,13 +104,13 @@ Comparison::~Comparison() = default; // the window's session and keeper have gon
 
 void Comparison::retranslate()
 {
-    m_go->setText(tr("Go there"));
+    m_go->setText(tr("Go to difference"));
     m_go->setToolTip(tr("Moves the playhead to the first event that differs."));
     m_swap->setIcon(ui::themedIcon(QStringLiteral("arrows-left-right"), m_themes));
-    m_swap->setToolTip(tr("Show the other branch, and compare it with this one"));
+    m_swap->setToolTip(tr("Swap the two branches"));
     m_swap->setAccessibleName(m_swap->toolTip());
     m_close->setIcon(ui::themedIcon(QStringLiteral("x"), m_themes));
-    m_close->setToolTip(tr("End comparing"));
+    m_close->setToolTip(tr("Stop comparing"));
     m_close->setAccessibleName(m_close->toolTip());
     tell();
 }
@@ -294,16 +294,16 @@ QString Comparison::differenceWords() const
 {
     const auto found = parting();
     if (!found && m_work.isActive())
-        return tr("Looking for the first difference …");
+        return tr("Looking for the first difference…");
     if (!found && m_decision.shifted())
-        return tr("The same decisions so far, at other times from %1 on.").arg(ui::text::clock(*m_decision.shifted()));
+        return tr("The decisions are the same so far, but their timing differs from %1 on.").arg(ui::text::clock(*m_decision.shifted()));
     if (const auto more = found ? std::nullopt : surplus()) {
-        return more->left > 0 ? tr("The same so far. Only here: %1.", "what has happened").arg(sentence(*m_session.trace(), more->left, more->at))
-                              : tr("The same so far. Only there: %1.", "what has happened").arg(sentence(*m_second.trace(), more->right, more->at));
+        return more->left > 0 ? tr("The same so far. Only on the left: %1.", "what has happened").arg(sentence(*m_session.trace(), more->left, more->at))
+                              : tr("The same so far. Only on the right: %1.", "what has happened").arg(sentence(*m_second.trace(), more->right, more->at));
     }
     if (!found)
         return tr("No difference so far.");
-    return tr("They part at %1. Here: %2. There: %3.", "instant, what happens in one branch, in the other")
+    return tr("The runs diverge at %1. Left: %2. Right: %3.", "instant, what happens in one branch, in the other")
         .arg(ui::text::clock(found->at), sentence(*m_session.trace(), found->left, found->at),
              sentence(*m_second.trace(), found->right, found->at));
 }
@@ -324,7 +324,7 @@ void Comparison::tell()
     if (!nodes.empty())
         words << tr("Different now: %1.").arg(ui::text::nodes(nodes));
     else if (isParted)
-        words << tr("The same now.");
+        words << tr("The states are the same now.");
     if (found || nodes.empty()) // else the first difference is not certain yet: one run may still do what the other has done
         words << differenceWords();
     m_words->setWords(words.join(QLatin1Char(' ')));

@@ -75,7 +75,7 @@ Forker::Make Forker::madeBy(ForkPlan plan)
 
 void Forker::fork(Make make, Done done)
 {
-    m_work.begin(tr("Fork"), tr("Running again up to this instant …"),
+    m_work.begin(tr("Fork"), tr("Replaying the run up to the playhead…"),
                  [make = std::move(make), done = std::move(done)](const Progress& progress) -> BackgroundWork::Finish {
                      auto result = std::make_shared<raft::Result<Forked>>(run(make, progress));
                      return [done, result] {

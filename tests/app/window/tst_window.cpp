@@ -347,7 +347,7 @@ private Q_SLOTS:
         const Answers answers({choose(path)}); // once
         QVERIFY(window.actions().trigger(QStringLiteral("cluster.save")));
         window.actions().trigger(QStringLiteral("cluster.save"));
-        QVERIFY(says(window, "being saved already"));
+        QVERIFY(says(window, "already being saved"));
         QTRY_VERIFY_WITH_TIMEOUT(raft::storage::ClusterDirectory::holdsCluster(path), 20'000);
         QVERIFY(answers.areGiven());
     }
@@ -474,9 +474,9 @@ private Q_SLOTS:
         QTRY_COMPARE(lab.window.keeper().branches().size(), std::size_t(2));
         QVERIFY(lab.does("time.compare"));
         const auto* comparison = lab.window.findChild<app::Comparison*>();
-        QTRY_VERIFY(says(*comparison, "The same so far. Only there: you part the cluster"));
+        QTRY_VERIFY(says(*comparison, "The same so far. Only on the right: you part the cluster"));
         QVERIFY(lab.does("time.previousBranch"));
-        QTRY_VERIFY(says(*comparison, "The same so far. Only here: you part the cluster"));
+        QTRY_VERIFY(says(*comparison, "The same so far. Only on the left: you part the cluster"));
     }
 
     void healingAllReleasesWhatAHandHolds()
