@@ -9,7 +9,6 @@ raftarium_library(app_window
     mainwindow.cpp mainwindow.h
     packethand.cpp packethand.h
     presenter.cpp presenter.h
-    returnkey.cpp returnkey.h
     savepath.cpp savepath.h
     startoptions.cpp startoptions.h
     statusline.cpp statusline.h

@@ -5,7 +5,6 @@
 #include "app/window/actions/actions.h"
 #include "app/window/complaint.h"
 #include "app/window/presenter.h"
-#include "app/window/returnkey.h"
 #include "app/window/runs/exporter.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/topbar.h"
@@ -270,12 +269,6 @@ void MainWindow::changeEvent(QEvent* event)
     if (event->type() == QEvent::LanguageChange)
         retranslate();
     QMainWindow::changeEvent(event);
-}
-
-void MainWindow::keyPressEvent(QKeyEvent* event)
-{
-    if (!returnPressesButton(*event, focusWidget()))
-        QMainWindow::keyPressEvent(event);
 }
 
 // ------------------------------------------------------------ layout

@@ -75,7 +75,6 @@ public:
 protected:
     void closeEvent(QCloseEvent* event) override;
     void changeEvent(QEvent* event) override;
-    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     static constexpr int layoutVersion = 5;
@@ -105,6 +104,7 @@ private:
     void goToPanel(int step);
     void askWhy(const ui::Subject& subject);
     void makeMenus();
+    void fillPalette();
     QDockWidget* addDock(const char* id, std::function<QString()> title, QWidget* view, Qt::DockWidgetArea area);
     void defaultLayout();
     void makeRoomForDiagram(QDockWidget* diagram);

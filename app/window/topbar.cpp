@@ -13,7 +13,6 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMouseEvent>
@@ -281,14 +280,6 @@ void TopBar::fold(int level)
     m_buttons.back()->setVisible(level < 8);
     m_leader.box->setVisible(level < 9); // it wears a crown in the picture
     m_buttons[2]->setVisible(level < 10);
-}
-
-void TopBar::keyPressEvent(QKeyEvent* event)
-{
-    if (event->key() == Qt::Key_Escape)
-        Q_EMIT left();
-    else
-        QWidget::keyPressEvent(event);
 }
 
 void TopBar::changeEvent(QEvent* event)

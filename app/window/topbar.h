@@ -34,13 +34,9 @@ public:
     void append(); // what stands in the line, at the chosen node
     void appendAt(const raft::NodeId& node);
 
-Q_SIGNALS:
-    void left(); // by Escape: the keys are to act elsewhere
-
 protected:
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     struct Figure {

@@ -4,11 +4,11 @@
 
 #include "app/window/packethand.h"
 #include "app/window/presenter.h"
-#include "app/window/returnkey.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/exporter.h"
 #include "app/window/topbar.h"
 #include "ui/actions/commandpalette.h"
+#include "ui/actions/focuspolicy.h"
 #include "ui/alight/pageview.h"
 #include "ui/branches/branchstrip.h"
 #include "ui/charts/chartsview.h"
@@ -31,7 +31,7 @@
 
 #include <QDockWidget>
 #include <QHBoxLayout>
-#include <QKeyEvent>
+#include <QEvent>
 #include <QMessageBox>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -105,11 +105,6 @@ protected:
         const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
         return (isFloating() && isKey && m_actions.eventFilter(this, event)) || QDockWidget::event(event);
     }
-    void keyPressEvent(QKeyEvent* event) override
-    {
-        if (!isFloating() || !returnPressesButton(*event, focusWidget()))
-            QDockWidget::keyPressEvent(event);
-    }
 
 private:
     QObject& m_actions;
@@ -134,7 +129,6 @@ void MainWindow::makeViews()
     m_picture = new ui::ClusterView(m_session, m_themes, m_actions, centre);
     connect(m_picture, &ui::ClusterView::moved, this, [this] { m_movedIn.push_back(m_keeper.branches().current()); });
     connect(m_picture, &ui::ClusterView::moved, &m_actions, &ui::ActionRegistry::refresh);
-    connect(m_topBar, &TopBar::left, m_picture, [this] { m_picture->setFocus(Qt::OtherFocusReason); });
     m_comparison = new Comparison(m_session, m_themes, m_actions, m_keeper, centre);
     m_comparison->setPicture(m_picture);
     auto* pictures = new QHBoxLayout;
@@ -202,6 +196,7 @@ void MainWindow::makeViews()
     });
     makeWhy();
     makePresenter();
+    new ui::FocusPolicy(*this, *m_picture);
     defaultLayout();
     m_defaultState = saveState(layoutVersion);
 }
