@@ -35,7 +35,7 @@ BranchStrip::BranchStrip(Session& session, ThemeManager& themes, const BranchTre
 void BranchStrip::retranslate()
 {
     setAccessibleName(tr("Branches"));
-    setAccessibleDescription(tr("The courses that this run has taken. Up and down show another one."));
+    setAccessibleDescription(tr("The branches of this run. Press Up or Down to switch between them."));
 }
 
 void BranchStrip::changeEvent(QEvent* event)
@@ -276,8 +276,8 @@ QString BranchStrip::describe(const Branch& branch) const
     const QString end = text::clock(edgeOf(branch));
     const Branch* parent = m_tree.find(branch.parent);
     if (!parent)
-        return tr("%1\nfrom the beginning to %2", "name of a branch, instant").arg(branch.name, end);
-    return tr("%1\nforked from %2 at %3, goes to %4", "name of a branch, of another, instants").arg(branch.name, parent->name, text::clock(branch.forkAt), end);
+        return tr("%1\nfrom the start to %2", "name of a branch, instant").arg(branch.name, end);
+    return tr("%1\nforked from %2 at %3, ends at %4", "name of a branch, of another, instants").arg(branch.name, parent->name, text::clock(branch.forkAt), end);
 }
 
 bool BranchStrip::event(QEvent* event)

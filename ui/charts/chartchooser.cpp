@@ -27,7 +27,7 @@ ChartChooser::ChartChooser(QWidget* parent)
 
 void ChartChooser::setItems(const QStringList& names, const QList<bool>& on)
 {
-    m_title->setText(tr("What is shown"));
+    m_title->setText(tr("Charts to show"));
     setAccessibleName(m_title->text());
     qDeleteAll(m_row->findChildren<QToolButton*>(QString(), Qt::FindDirectChildrenOnly));
     for (int i = 0; i < names.size(); ++i) {

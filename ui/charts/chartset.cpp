@@ -54,7 +54,7 @@ QString ChartsView::nameOf(Chart chart)
     switch (chart) {
     case Terms: return tr("Terms");
     case Commits: return tr("Commit index");
-    case Behind: return tr("Entries behind");
+    case Behind: return tr("Commit lag");
     case Entries: return tr("Throughput");
     case Latency: return tr("Commit latency");
     case Elections: return tr("Elections");
@@ -62,7 +62,7 @@ QString ChartsView::nameOf(Chart chart)
     case Bytes: return tr("Bytes");
     case Fates: return tr("Lost packets");
     case Writes: return tr("Disk writes");
-    case Pending: return tr("Waiting writes");
+    case Pending: return tr("Pending writes");
     case Outages: return tr("Time without a leader");
     case Leaders:
     case ChartCount: break;

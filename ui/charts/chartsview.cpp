@@ -142,16 +142,16 @@ void ChartsView::retranslate()
     m_span->setCurrentIndex(chosen);
     m_brushWords->setWordWrap(true);
     m_brushWhy->setText(tr("Why?"));
-    m_brushWhy->setToolTip(tr("What happened in this time"));
-    m_brushDrop->setToolTip(tr("Let go of this stretch of time"));
-    m_brushDrop->setAccessibleName(tr("Let go of this stretch of time"));
+    m_brushWhy->setToolTip(tr("Explain what happened in the selected time range"));
+    m_brushDrop->setToolTip(tr("Clear the selection"));
+    m_brushDrop->setAccessibleName(tr("Clear the selection"));
     showBrush();
-    m_span->setAccessibleName(tr("Stretch of time to show"));
-    m_span->setToolTip(tr("In the cluster's time"));
+    m_span->setAccessibleName(tr("Time range"));
+    m_span->setToolTip(tr("The time range to show, in cluster time"));
     m_choose->setText(tr("Choose"));
-    m_choose->setToolTip(tr("Which charts are shown"));
-    m_choose->setAccessibleName(tr("Which charts are shown"));
-    m_nothing->setText(tr("No chart is chosen: press “Choose”."));
+    m_choose->setToolTip(tr("Choose which charts to show"));
+    m_choose->setAccessibleName(tr("Choose which charts to show"));
+    m_nothing->setText(tr("No charts are selected. Click “Choose” to add some."));
     for (const auto& [chart, plot] : m_plots) {
         plot->pane()->setTitle(plot->title());
         plot->pane()->canvas()->chart()->setLocale(QLocale()); // it keeps the one that it was made with
@@ -278,7 +278,7 @@ void ChartsView::showReading()
     const std::uint64_t size = m_session.trace()->size();
     const bool isLong = m_samples.lookedAt() + longRead < size;
     if (isLong)
-        m_reading->setText(tr("Reading the run: %1 %").arg(m_samples.lookedAt() * 100 / size));
+        m_reading->setText(tr("Reading the run: %1%").arg(m_samples.lookedAt() * 100 / size));
     m_reading->setVisible(isLong);
 }
 
@@ -345,7 +345,7 @@ void ChartsView::showBrush()
     if (!brush())
         return;
     const auto [from, to] = *brush();
-    m_brushWords->setText(m_marked && from == to ? tr("From %1: move on with the arrow keys, then Return", "an instant").arg(text::clock(from))
+    m_brushWords->setText(m_marked && from == to ? tr("Selecting from %1: extend with the arrow keys, then press Return", "an instant").arg(text::clock(from))
                                                  : tr("%1 – %2 (%3)", "two instants, and the time between them").arg(text::clock(from), text::clock(to), text::duration(to - from)));
 }
 

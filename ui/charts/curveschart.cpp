@@ -63,7 +63,7 @@ void CurvesChart::setCurves(const charts::Curves& curves)
     m_curves = curves;
     m_told.reset();
     setAccessibleName(curves.title);
-    setAccessibleDescription(tr("Up and down choose a curve, left and right a point of it."));
+    setAccessibleDescription(tr("Up and Down select a curve. Left and Right select a point on it."));
     rebuild();
 }
 

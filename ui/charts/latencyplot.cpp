@@ -40,9 +40,9 @@ const Timings& LatencyPlot::timingsOf(const Samples& samples) const
 QString LatencyPlot::title() const
 {
     switch (m_what) {
-    case What::Commits: return tr("Commit latency in ms");
-    case What::Elections: return tr("Elections in ms");
-    case What::Writes: return tr("Disk writes in ms");
+    case What::Commits: return tr("Commit latency (ms)");
+    case What::Elections: return tr("Election duration (ms)");
+    case What::Writes: return tr("Disk write latency (ms)");
     }
     return {};
 }
@@ -57,12 +57,12 @@ void LatencyPlot::takeTheme(const Theme& theme)
     m_levels[1].line->setPen(QPen(faint, 1.3, Qt::DotLine));
     m_levels[2].line->setPen(QPen(faint, 1.3, Qt::DashDotDotLine));
     m_shade = mixed(theme.color(ColorRole::Surface), accent, 0.5);
-    const QString each = m_what == What::Commits ? tr("an answer") : m_what == What::Elections ? tr("an election") : tr("a write");
+    const QString each = m_what == What::Commits ? tr("request") : m_what == What::Elections ? tr("election") : tr("write");
     pane()->legend()->setItems({{each, accent, LegendItem::Shape::Dot, Qt::NoPen},
-                                {tr("half"), text, LegendItem::Shape::None, Qt::DashLine},
-                                {tr("95 %"), faint, LegendItem::Shape::None, Qt::DotLine},
-                                {tr("99 %"), faint, LegendItem::Shape::None, Qt::DashDotDotLine},
-                                {tr("how often"), m_shade, LegendItem::Shape::Block, Qt::NoPen}});
+                                {tr("median"), text, LegendItem::Shape::None, Qt::DashLine},
+                                {tr("p95"), faint, LegendItem::Shape::None, Qt::DotLine},
+                                {tr("p99"), faint, LegendItem::Shape::None, Qt::DashDotDotLine},
+                                {tr("distribution"), m_shade, LegendItem::Shape::Block, Qt::NoPen}});
 }
 
 void LatencyPlot::update(const PlotInput& input)
@@ -97,9 +97,9 @@ QString LatencyPlot::figures(const Histogram& all) const
 QString LatencyPlot::emptyText() const
 {
     switch (m_what) {
-    case What::Commits: return tr("No answers to clients yet: append something.");
-    case What::Elections: return tr("No election yet.");
-    case What::Writes: return tr("Nothing was written yet.");
+    case What::Commits: return tr("No requests have completed yet. Append an entry.");
+    case What::Elections: return tr("No elections yet.");
+    case What::Writes: return tr("No disk writes yet.");
     }
     return {};
 }
@@ -116,9 +116,9 @@ QString LatencyPlot::explain(const PlotInput& input, Time time) const
     const QString took = text::duration(Duration(static_cast<std::int64_t>(std::llround(nearest->value * 1e3))));
     const QString at = text::clock(nearest->at);
     switch (m_what) {
-    case What::Commits: return tr("answered at %1 after %2").arg(at, took);
-    case What::Elections: return tr("decided at %1 after %2", "an election").arg(at, took);
-    case What::Writes: return tr("durable at %1 after %2").arg(at, took);
+    case What::Commits: return tr("completed at %1, took %2").arg(at, took);
+    case What::Elections: return tr("won at %1, took %2", "an election").arg(at, took);
+    case What::Writes: return tr("durable at %1, took %2").arg(at, took);
     }
     return {};
 }

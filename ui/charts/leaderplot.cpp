@@ -39,7 +39,7 @@ LeaderPlot::LeaderPlot(ChartPane* pane) : Plot(pane)
 
 QString LeaderPlot::title() const
 {
-    return tr("A leader that can commit");
+    return tr("Leader availability");
 }
 
 void LeaderPlot::takeTheme(const Theme& theme)
@@ -65,9 +65,9 @@ void LeaderPlot::update(const PlotInput& input)
     const Samples::Outage outage = input.samples.outage(input.until);
     const double share = input.until.count() > 0 ? 100.0 * static_cast<double>(outage.total.count()) / static_cast<double>(input.until.count()) : 0;
     if (outage.times == 0)
-        pane()->setFigures(tr("always so far"));
+        pane()->setFigures(tr("no outages"));
     else
-        pane()->setFigures(tr("none for %1 of %2 (%3 %)", "unavailability").arg(text::duration(outage.total), text::duration(input.until), rounded(share)));
+        pane()->setFigures(tr("unavailable for %1 of %2 (%3%)", "unavailability").arg(text::duration(outage.total), text::duration(input.until), rounded(share)));
 }
 
 QString LeaderPlot::explain(const PlotInput& input, Time time) const
@@ -79,8 +79,8 @@ QString LeaderPlot::explain(const PlotInput& input, Time time) const
     const Reign& reign = *std::prev(after);
     const Time to = after == reigns.end() ? input.until : after->from;
     const QString length = text::duration(to - reign.from);
-    return reign.leader ? tr("%1 leads term %2 and reaches a majority, for %3").arg(text::of(*reign.leader), text::of(reign.term), length)
-                        : tr("nobody can commit, for %1: no leader runs that reaches a majority with working disks").arg(length);
+    return reign.leader ? tr("%1 is the leader in term %2 and can reach a majority (%3)").arg(text::of(*reign.leader), text::of(reign.term), length)
+                        : tr("Unavailable for %1: no leader can reach a majority of nodes with working disks").arg(length);
 }
 
 // ------------------------------------------------------------ summed up
@@ -92,14 +92,14 @@ OutagePlot::OutagePlot(ChartPane* pane) : Plot(pane), m_edge(new QLineSeries(pan
 
 QString OutagePlot::title() const
 {
-    return tr("Seconds without a leader, summed up");
+    return tr("Total time without a leader (s)");
 }
 
 void OutagePlot::takeTheme(const Theme& theme)
 {
     m_sum->setBrush(QBrush(theme.color(ColorRole::Down), Qt::BDiagPattern));
     m_sum->setPen(QPen(theme.color(ColorRole::Down), theme.scaled(1.6)));
-    pane()->legend()->setItems({{tr("rises while nobody can commit"), theme.color(ColorRole::Down), LegendItem::Shape::Hatch, Qt::NoPen}});
+    pane()->legend()->setItems({{tr("rises while no leader can commit"), theme.color(ColorRole::Down), LegendItem::Shape::Hatch, Qt::NoPen}});
 }
 
 void OutagePlot::update(const PlotInput& input)
@@ -108,7 +108,7 @@ void OutagePlot::update(const PlotInput& input)
     const Samples::Outage outage = input.samples.outage(input.until);
     m_edge->replace(points);
     pane()->canvas()->setScale(scaleFor(std::max(0.1, points.isEmpty() ? 0 : points.last().y()), false, pane()->canvas()->ticks()));
-    pane()->setFigures(tr("%1 in %Ln stretch(es), at most %2", "a duration; how often; a duration", outage.times)
+    pane()->setFigures(tr("%1 in %Ln outage(s), longest %2", "a duration; how often; a duration", outage.times)
                            .arg(text::duration(outage.total), text::duration(outage.longest)));
 }
 

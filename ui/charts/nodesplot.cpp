@@ -58,8 +58,8 @@ QString NodesPlot::title() const
     switch (m_what) {
     case What::Terms: return tr("Terms");
     case What::Commits: return tr("Commit index");
-    case What::Behind: return tr("Entries behind");
-    case What::Pending: return tr("Writes on their way to the disk");
+    case What::Behind: return tr("Commit lag (entries)");
+    case What::Pending: return tr("Pending disk writes");
     }
     return {};
 }
@@ -117,7 +117,7 @@ void NodesPlot::dress(const PlotInput& input)
             legend.append({text::of(nodes[i].id), style.color, shapes[static_cast<std::size_t>(style.shape)], style.line});
     }
     if (many && legend.isEmpty())
-        legend.append({tr("each line is a node"), m_theme.color(ColorRole::Link), LegendItem::Shape::Dot, Qt::SolidLine});
+        legend.append({tr("one line per node"), m_theme.color(ColorRole::Link), LegendItem::Shape::Dot, Qt::SolidLine});
     pane()->legend()->setItems(legend);
 }
 
@@ -179,26 +179,26 @@ void NodesPlot::sumUp(const PlotInput& input, double highest)
     QString figures, empty;
     switch (m_what) {
     case What::Terms:
-        empty = tr("No election yet.");
-        figures = tr("the newest is %1").arg(text::of(input.samples.highestTerm()));
+        empty = tr("No elections yet.");
+        figures = tr("latest term: %1").arg(text::of(input.samples.highestTerm()));
         break;
     case What::Commits:
-        empty = tr("No commits yet: append something.");
+        empty = tr("Nothing is committed yet. Append an entry.");
         figures = tr("committed up to %1").arg(text::of(input.samples.highestCommit()));
         break;
     case What::Behind:
-        empty = input.samples.highestCommit().isZero() ? tr("No commits yet: append something.") : tr("Nobody was ever behind.");
+        empty = input.samples.highestCommit().isZero() ? tr("Nothing is committed yet. Append an entry.") : tr("No node has fallen behind.");
         if (const NodeTracks* last = most([](const NodeTracks& node) { return node.behind.now(); }))
-            figures = tr("now %1 by %2", "a node; so many entries").arg(text::of(last->id), told(last->behind.now()));
+            figures = tr("%1 is behind by %2", "a node; so many entries").arg(text::of(last->id), told(last->behind.now()));
         else
-            figures = tr("now nobody");
+            figures = tr("no node is behind");
         break;
     case What::Pending:
-        empty = tr("Nothing was written yet.");
+        empty = tr("No disk writes yet.");
         if (const NodeTracks* last = most([](const NodeTracks& node) { return node.pending.now(); }))
-            figures = tr("now %1 at %2", "so many writes; a node").arg(told(last->pending.now()), text::of(last->id));
+            figures = tr("%1 pending on %2", "so many writes; a node").arg(told(last->pending.now()), text::of(last->id));
         else
-            figures = tr("now none");
+            figures = tr("none pending");
         break;
     }
     const bool isEmpty = highest <= 0;
@@ -210,9 +210,9 @@ QString NodesPlot::line(const QString& number, const QString& names) const
 {
     switch (m_what) {
     case What::Terms: return tr("term %1: %2").arg(number, names);
-    case What::Commits: return tr("commit %1: %2").arg(number, names);
-    case What::Behind: return tr("%1 behind: %2", "so many entries; nodes").arg(number, names);
-    case What::Pending: return tr("%1 on their way: %2", "so many writes; nodes").arg(number, names);
+    case What::Commits: return tr("commit index %1: %2").arg(number, names);
+    case What::Behind: return tr("behind by %1: %2", "so many entries; nodes").arg(number, names);
+    case What::Pending: return tr("%1 pending: %2", "so many writes; nodes").arg(number, names);
     }
     return {};
 }

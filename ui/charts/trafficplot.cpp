@@ -96,10 +96,10 @@ const Counts& TrafficPlot::countsOf(const Samples& samples) const
 QString TrafficPlot::title() const
 {
     switch (m_what) {
-    case What::Messages: return tr("Messages a second");
-    case What::Bytes: return tr("KiB a second");
-    case What::Fates: return tr("Packets a second, by their end");
-    case What::Entries: return tr("Entries committed a second");
+    case What::Messages: return tr("Messages per second");
+    case What::Bytes: return tr("KiB per second");
+    case What::Fates: return tr("Packets per second, by outcome");
+    case What::Entries: return tr("Entries committed per second");
     }
     return {};
 }
@@ -111,21 +111,21 @@ QString TrafficPlot::name(std::size_t kind) const
     if (m_what == What::Fates) {
         switch (static_cast<Fate>(kind)) {
         case Fate::Delivered: return tr("delivered");
-        case Fate::ByChance: return tr("lost by chance");
-        case Fate::Cut: return tr("cut off");
+        case Fate::ByChance: return tr("random loss");
+        case Fate::Cut: return tr("link cut");
         case Fate::ReceiverDown: return tr("receiver down");
         case Fate::ByRule: return tr("dropped on purpose");
-        case Fate::Full: return tr("no room");
+        case Fate::Full: return tr("overflow or invalid");
         }
         return {};
     }
     switch (static_cast<Traffic>(kind)) {
     case Traffic::Heartbeats: return tr("heartbeats");
-    case Traffic::AppendReplies: return tr("replies to leaders");
+    case Traffic::AppendReplies: return tr("AppendEntries replies");
     case Traffic::Appends: return tr("entries");
-    case Traffic::VoteReplies: return tr("votes");
-    case Traffic::Votes: return tr("requests for votes");
-    case Traffic::Clients: return tr("forwarded");
+    case Traffic::VoteReplies: return tr("vote replies");
+    case Traffic::Votes: return tr("vote requests");
+    case Traffic::Clients: return tr("forwarded requests");
     case Traffic::Snapshots: return tr("snapshots");
     }
     return {};
@@ -183,12 +183,12 @@ QString TrafficPlot::figures(const Counts& counts) const
     case What::Fates: break;
     }
     const std::uint64_t lost = total - counts.totals()[static_cast<std::size_t>(Fate::Delivered)];
-    return tr("%1 of %2 lost (%3 %)").arg(text::of(lost), text::of(total), rounded(100 * static_cast<double>(lost) / static_cast<double>(total)));
+    return tr("%1 of %2 lost (%3%)").arg(text::of(lost), text::of(total), rounded(100 * static_cast<double>(lost) / static_cast<double>(total)));
 }
 
 QString TrafficPlot::emptyText() const
 {
-    return m_what == What::Entries ? tr("No commits yet: append something.") : tr("No messages yet.");
+    return m_what == What::Entries ? tr("Nothing is committed yet. Append an entry.") : tr("No messages yet.");
 }
 
 QString TrafficPlot::explain(const PlotInput& input, Time time) const
@@ -197,7 +197,7 @@ QString TrafficPlot::explain(const PlotInput& input, Time time) const
     QStringList lines;
     for (std::size_t i = m_layers.size(); i-- > 0;) {
         if (rates[i] > 0)
-            lines.append(tr("%1: %2 a second").arg(name(i), m_what == What::Bytes ? text::bytes(static_cast<std::uint64_t>(rates[i])) : rounded(rates[i])));
+            lines.append(tr("%1: %2 per second").arg(name(i), m_what == What::Bytes ? text::bytes(static_cast<std::uint64_t>(rates[i])) : rounded(rates[i])));
     }
     if (!lines.isEmpty())
         return lines.join(QLatin1Char('\n'));

@@ -2,6 +2,7 @@
 #include "ui/clients/clientspanel.h"
 
 #include "ui/clients/historyview.h"
+#include "ui/narration/citationtext.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
@@ -246,9 +247,9 @@ void ClientsPanel::refreshNodes()
         return;
     m_nodes = std::move(nodes);
     m_node->clear();
-    m_node->addItem(tr("asks any node"));
+    m_node->addItem(tr("to any node"));
     for (const raft::NodeId& node : m_nodes)
-        m_node->addItem(tr("asks %1").arg(text::of(node)));
+        m_node->addItem(tr("to %1").arg(text::of(node)));
     m_shown.reset();
 }
 
@@ -268,9 +269,9 @@ void ClientsPanel::refreshSettings(const raft::trace::ClientView* client)
     const bool hasExpired = client && !client->expired.isZero() && (isOpen ? client->session == client->expired : now.session);
     m_inSession->setText(hasExpired ? tr("session %1 has expired").arg(text::of(client->expired))
                          : isOpen   ? tr("in session %1").arg(text::of(client->session))
-                                    : tr("in a session"));
-    m_inSession->setToolTip(hasExpired ? tr("Too many were open, and it was the one that had not been used for the longest time. The next command opens another one (dissertation §6.3).")
-                                       : tr("In a session a request that is sent again takes effect once (dissertation §6.3)"));
+                                    : tr("use a session"));
+    m_inSession->setToolTip(hasExpired ? tr("Too many sessions were open, so the least recently used one expired. The next command opens a new session (%1).").arg(text::citation(raft::cite::dissertation("6.3")))
+                                       : tr("In a session, a retried request is applied only once (%1)").arg(text::citation(raft::cite::dissertation("6.3"))));
     m_limitTitle->setVisible(m_inSession->isChecked());
     m_limit->setVisible(m_inSession->isChecked());
 }
@@ -288,9 +289,9 @@ void ClientsPanel::refresh()
         widget->setEnabled(can);
     const auto* chosen = m_model.request(m_list->currentIndex());
     m_retry->setEnabled(can && chosen);
-    m_sums->setText(client ? tr("%1 ok, %2 refused, %3 unknown").arg(text::of(client->ok), text::of(client->refused), text::of(client->unknown))
-                    : can  ? tr("Nothing asked yet: write a command in the line, and send it.")
-                           : tr("Nothing asked yet."));
+    m_sums->setText(client ? tr("%1 accepted, %2 rejected, %3 unknown").arg(text::of(client->ok), text::of(client->refused), text::of(client->unknown))
+                    : can  ? tr("No requests yet. Type a command and click Send.")
+                           : tr("No requests yet."));
     m_settling = false;
 }
 
@@ -300,11 +301,11 @@ void ClientsPanel::retranslate()
     const int mode = std::max(0, m_mode->currentIndex());
     m_mode->clear();
     m_mode->addItem(tr("Append"));
-    m_mode->setItemData(0, tr("A command goes through the log"), Qt::ToolTipRole);
-    const std::initializer_list<QString> hints{tr("An entry of its own: as slow as a write, and never stale"),
-                                               tr("The leader asks a majority whether it still leads (dissertation §6.4)"),
-                                               tr("The leader answers alone while its lease lasts: needs clocks that run alike (§6.4.1)"),
-                                               tr("The node answers from what it has: may be stale")};
+    m_mode->setItemData(0, tr("Append the command to the replicated log"), Qt::ToolTipRole);
+    const std::initializer_list<QString> hints{tr("The read goes through the log. It is as slow as a write, but never stale."),
+                                               tr("The leader confirms its leadership with a majority before it replies (%1)").arg(text::citation(raft::cite::dissertation("6.4"))),
+                                               tr("The leader replies on its own while it holds a lease. This is safe only if clock drift is bounded (%1).").arg(text::citation(raft::cite::dissertation("6.4.1"))),
+                                               tr("The node replies from its own state machine, so the result may be stale")};
     for (int i = 0; i < 4; ++i) {
         m_mode->addItem(tr("Read: %1").arg(Narrator::readMode(static_cast<ReadMode>(i))));
         m_mode->setItemData(i + 1, *(hints.begin() + i), Qt::ToolTipRole);
@@ -313,23 +314,23 @@ void ClientsPanel::retranslate()
     m_line->setPlaceholderText(mode == 0 ? QStringLiteral("set x 3") : QStringLiteral("get x"));
     m_clients->setAccessibleName(tr("Client"));
     m_clients->clear(); // one of them has a name in every language
-    m_node->setAccessibleName(tr("Whom it asks"));
-    m_mode->setAccessibleName(tr("What to ask"));
-    m_line->setAccessibleName(tr("Command or question"));
-    m_list->setAccessibleName(tr("Requests of this client"));
+    m_node->setAccessibleName(tr("Target node"));
+    m_mode->setAccessibleName(tr("Request type"));
+    m_line->setAccessibleName(tr("Command or query"));
+    m_list->setAccessibleName(tr("This client's requests"));
     m_add->setText(tr("New"));
-    m_add->setToolTip(tr("Another client"));
-    m_limitTitle->setText(tr("sessions open at most"));
-    m_limit->setAccessibleName(tr("How many sessions may be open"));
-    m_limit->setToolTip(tr("In the whole cluster, from the moment at which this client opens one: then the one that was not used for the longest time expires"));
-    m_retriesTitle->setText(tr("tries again"));
-    m_retries->setAccessibleName(tr("How often it tries again"));
-    m_retries->setToolTip(tr("How often a request with an unknown outcome is sent again, to another node"));
-    m_send->setText(tr("Ask"));
-    m_intervals->setText(tr("Intervals"));
-    m_intervals->setToolTip(tr("The requests of all clients as bars from question to answer, and whether one order explains them all"));
-    m_retry->setText(tr("Send again"));
-    m_retry->setToolTip(tr("The chosen request with the same serial, to another node"));
+    m_add->setToolTip(tr("Add a client"));
+    m_limitTitle->setText(tr("Session limit"));
+    m_limit->setAccessibleName(tr("Session limit"));
+    m_limit->setToolTip(tr("The maximum number of sessions in the cluster. If this client opens one too many, the least recently used session expires."));
+    m_retriesTitle->setText(tr("Retries"));
+    m_retries->setAccessibleName(tr("Number of retries"));
+    m_retries->setToolTip(tr("How many times the client retries on another node when the outcome of a request is unknown"));
+    m_send->setText(tr("Send"));
+    m_intervals->setText(tr("History"));
+    m_intervals->setToolTip(tr("Show the requests of all clients on a time axis, and whether they are linearizable"));
+    m_retry->setText(tr("Retry"));
+    m_retry->setToolTip(tr("Send the selected request to another node with the same serial number"));
     m_node->clear(); // read anew
     m_model.retranslate();
     m_settling = false;

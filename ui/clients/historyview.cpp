@@ -34,7 +34,7 @@ HistoryView::HistoryView(Session& session, ThemeManager& themes, QWidget* parent
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::StrongFocus);
-    setAccessibleName(tr("Histories of the clients"));
+    setAccessibleName(tr("Client history"));
     connect(&m_session, &Session::refreshed, this, &HistoryView::refresh);
     connect(&m_session, &Session::opened, this, &HistoryView::refresh);
     connect(&m_themes, &ThemeManager::changed, this, &HistoryView::lay);
@@ -59,23 +59,23 @@ bool HistoryView::isProved() const
 QString HistoryView::verdict() const
 {
     if (m_lanes.empty())
-        return tr("Nothing has been asked yet. Append something, or ask “get x”: each request then stands here from question to answer.");
+        return tr("No requests yet. Send “set x 3” or “get x”. Each request appears as a bar that ends when the reply arrives.");
     if (m_verdict.broken && m_verdict.broken->assumption)
-        return tr("– Not linearizable any more, after a fault that is outside of Raft's model: no order of the requests explains what the clients were told.");
+        return tr("– Not linearizable after a fault that Raft does not tolerate: no valid order of the requests explains the replies.");
     if (m_verdict.broken)
-        return tr("✕ Not linearizable: no order of the requests, each at an instant between its question and its answer, explains what the clients were told.");
+        return tr("✕ Not linearizable: these replies are impossible if each request takes effect at one instant within its bar.");
     if (m_verdict.answered == 0)
-        return tr("No answer has come yet.");
+        return tr("No replies yet.");
     if (m_verdict.scope == Judgement::Scope::LeadersOnly)
-        return tr("? Not judged: the log of another program says too little of what clients asked and were told.");
+        return tr("? Not checked: an imported log has too little information about requests and replies.");
     if (m_verdict.scope == Judgement::Scope::Pending)
-        return tr("… This recording is being judged.");
+        return tr("… Checking this recording.");
     if (m_verdict.undecided > 0)
-        return tr("? Not decided for %n keys: looking for an order of their requests would take too long. For all others there is one.", nullptr,
+        return tr("? Undecided for %n keys: the check would take too long. All other keys are linearizable.", nullptr,
                   static_cast<int>(std::min<std::uint64_t>(m_verdict.undecided, 1'000'000)));
     if (m_verdict.scope == Judgement::Scope::Trace) // what its monitor gave up deciding is not told in a trace
-        return tr("✓ Linearizable as far as judged: every request can be thought of as done at one instant of its bar.");
-    return tr("✓ Linearizable: every request can be thought of as done at one instant of its bar.");
+        return tr("✓ Linearizable as far as checked: each request appears to take effect at one instant within its bar.");
+    return tr("✓ Linearizable: each request appears to take effect at one instant within its bar.");
 }
 
 // ------------------------------------------------------------ layout
@@ -229,11 +229,11 @@ QString HistoryView::itemName(int item) const
     const auto& request = interval.request;
     const QString client = text::plain(m_lanes[bar.lane].client, 40), words = RequestsModel::words(request.request);
     if (interval.fate == Fate::Waiting)
-        return tr("%1, %2: %3, asked at %4, waits for its answer", "client, serial, request, instant").arg(client, QString::number(request.request.serial), words, text::clock(interval.from));
+        return tr("%1, request %2: %3. Sent at %4, no reply yet.", "client, serial, request, instant").arg(client, QString::number(request.request.serial), words, text::clock(interval.from));
     if (interval.fate == Fate::Unknown)
-        return tr("%1, %2: %3, asked at %4; the outcome is unknown: it may have happened, or may happen yet", "client, serial, request, instant")
+        return tr("%1, request %2: %3. Sent at %4, outcome unknown: it may have taken effect, or may still do so.", "client, serial, request, instant")
             .arg(client, QString::number(request.request.serial), words, text::clock(interval.from));
-    return tr("%1, %2: %3, asked at %4, after %5: %6", "client, serial, request, instant, duration, outcome")
+    return tr("%1, request %2: %3. Sent at %4, took %5, %6", "client, serial, request, instant, duration, outcome")
         .arg(client, QString::number(request.request.serial), words, text::clock(interval.from), text::duration(interval.to - interval.from), RequestsModel::outcome(request));
 }
 
@@ -344,7 +344,7 @@ void HistoryView::resizeEvent(QResizeEvent* event)
 void HistoryView::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
-        setAccessibleName(tr("Histories of the clients"));
+        setAccessibleName(tr("Client history"));
         refresh();
     }
     QAbstractScrollArea::changeEvent(event);

@@ -102,7 +102,7 @@ namespace {
 QString inShort(raft::ReadMode mode)
 {
     return mode == raft::ReadMode::Log     ? RequestsModel::tr("log")
-           : mode == raft::ReadMode::Local ? RequestsModel::tr("local, stale?")
+           : mode == raft::ReadMode::Local ? RequestsModel::tr("local, may be stale")
                                            : Narrator::readMode(mode);
 }
 
@@ -125,14 +125,14 @@ QString RequestsModel::words(const Requested& request)
 QString RequestsModel::outcome(const ClientRequestView& request)
 {
     if (!request.response)
-        return tr("waits");
+        return tr("pending");
     switch (request.response->outcome) {
     case raft::trace::Outcome::Ok: {
         const std::string& result = request.response->result;
         const bool isPlain = result.empty() || result == "ok" || request.request.op == ClientOp::Register; // the tool tip has what it says more
-        return isPlain ? tr("ok") : tr("ok: %1").arg(text::plain(result, 20));
+        return isPlain ? tr("accepted") : tr("accepted: %1").arg(text::plain(result, 20));
     }
-    case raft::trace::Outcome::Refused: return tr("refused");
+    case raft::trace::Outcome::Refused: return tr("rejected");
     case raft::trace::Outcome::Unknown: return tr("unknown");
     }
     return {};
@@ -159,19 +159,19 @@ QString RequestsModel::text(const ClientRequestView& request, int column) const
 
 QString RequestsModel::explain(const ClientRequestView& request) const
 {
-    QStringList lines{words(request.request), tr("Asked at %1, sent %n times", nullptr, static_cast<int>(request.attempts)).arg(text::clock(request.askedAt))};
+    QStringList lines{words(request.request), tr("Sent at %1, %n attempts", nullptr, static_cast<int>(request.attempts)).arg(text::clock(request.askedAt))};
     if (!request.request.session.isZero())
-        lines << tr("In session %1: sent again, it takes effect once.").arg(text::of(request.request.session));
+        lines << tr("Session %1 ensures that it is applied at most once.").arg(text::of(request.request.session));
     if (request.request.mode)
-        lines << tr("To be read: %1").arg(Narrator::readMode(*request.request.mode));
+        lines << tr("Read mode: %1").arg(Narrator::readMode(*request.request.mode));
     if (request.response && request.response->mode)
-        lines << tr("Answered as of index %1: %2").arg(text::of(request.response->index), Narrator::readMode(*request.response->mode));
+        lines << tr("Read at index %1: %2").arg(text::of(request.response->index), Narrator::readMode(*request.response->mode));
     if (request.response && request.request.op == ClientOp::Register && request.response->result.starts_with("ok;"))
         lines << text::plain(request.response->result, 200); // sessions that had to make room
     if (request.response && request.response->why)
         lines << Narrator::why(*request.response->why);
     if (request.response && request.response->outcome == raft::trace::Outcome::Unknown)
-        lines << tr("It may have happened, or may happen yet.");
+        lines << tr("The request may have taken effect, or may still do so.");
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -204,8 +204,8 @@ QVariant RequestsModel::headerData(int section, Qt::Orientation orientation, int
     case Serial: return tr("No.");
     case Request: return tr("Request");
     case Outcome: return tr("Outcome");
-    case Latency: return tr("Took");
-    case Answer: return tr("As of index");
+    case Latency: return tr("Latency");
+    case Answer: return tr("Index");
     case Node: return tr("Node");
     default: return {};
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/clients/requestwatch.h"
 
+#include "ui/clients/requestsmodel.h"
 #include "ui/narration/text.h"
 
 #include <algorithm>
@@ -12,23 +13,52 @@ using namespace raft::trace;
 
 void RequestWatch::follow(const PendingRequest& request, const ClusterState& state, const TraceStore& trace)
 {
-    if (request.event != m_request) {
+    if (request.event != m_request || state.n < m_seen) {
+        *this = {};
         m_request = m_seen = request.event;
-        m_passedTo.reset();
     }
-    const auto isPassedOn = [&request](const Forward& forward) {
-        return forward.entries.empty() ? forward.query == request.request.query
-                                       : forward.entries.front().client == request.request.client && !request.request.entries.empty()
-                   && forward.entries.front().data == request.request.entries.front();
-    };
+    const auto isOurs = [&request](const auto& entry) { return entry.client == request.request.client && entry.serial == request.request.serial; };
     trace.forEach(m_seen + 1, state.n, [&](const Event& event) {
-        const auto* sent = event.node == request.node ? std::get_if<PacketSent>(&event.body) : nullptr;
+        if (event.node != request.node)
+            return true;
+        const auto* sent = std::get_if<PacketSent>(&event.body);
         const auto* forward = sent ? std::get_if<Forward>(&sent->msg) : nullptr;
-        if (forward && isPassedOn(*forward))
+        if (forward && (forward->entries.empty() ? request.request.entries.empty() && forward->query == request.request.query : isOurs(forward->entries.front())))
             m_passedTo = sent->to;
+        if (const auto* appended = std::get_if<EntryAppended>(&event.body); appended && isOurs(*appended->entry)) {
+            m_index = appended->index;
+            m_term = appended->entry->term;
+        }
         return true;
     });
-    m_seen = std::max(m_seen, state.n);
+    m_seen = state.n;
+}
+
+QString RequestWatch::reason(const Requested& request, const NodeState& asked, const ClusterState& state) const
+{
+    const std::string& command = request.entries.empty() ? request.query : request.entries.front();
+    const QString what = text::data(command.empty() ? RequestsModel::words(request).toStdString() : command);
+    const QString node = text::of(asked.id), index = text::of(m_index);
+    const bool leads = asked.role == Role::Leader;
+    const bool isInLog = !m_index.isZero() && asked.log.termAt(m_index) == m_term;
+    if (!asked.up)
+        return tr("%1 is pending: %2 is down.").arg(what, node);
+    if (asked.paused)
+        return tr("%1 is pending: %2 is paused.").arg(what, node);
+    if (!m_index.isZero() && m_index <= asked.commitIndex && (isInLog || m_index <= asked.log.baseIndex()))
+        return tr("%1 is pending: index %3 is committed, but %2 has not replied yet.").arg(what, node, index);
+    if (isInLog && leads)
+        return tr("%1 is pending: the leader %2 has it in its log as entry %3, which is not committed yet.").arg(what, node, index);
+    if (const NodeState* leader = m_passedTo ? state.node(*m_passedTo) : nullptr) {
+        const QString form = leader->up ? tr("%1 is pending: %2 forwarded it to %3.") : tr("%1 is pending: %2 forwarded it to %3, which is down.");
+        return form.arg(what, node, text::of(leader->id));
+    }
+    if (isInLog)
+        return tr("%1 is pending: %2 has it in its log as uncommitted entry %3, but is not the leader now.").arg(what, node, index);
+    if (!m_index.isZero())
+        return tr("%1 is pending: it was entry %3 in the log of %2, but a new leader overwrote it.").arg(what, node, index);
+    return leads ? tr("%1 is pending: the leader %2 must hear from a majority first.").arg(what, node)
+                 : tr("%1 is pending: %2 will forward it when it hears from a leader.").arg(what, node);
 }
 
 QString RequestWatch::tell(const ClusterState& state, const TraceStore& trace, double rate)
@@ -40,19 +70,13 @@ QString RequestWatch::tell(const ClusterState& state, const TraceStore& trace, d
     if (!asked)
         return {};
     follow(*waits, state, trace);
-    const QString what = text::data(waits->request.entries.empty() ? waits->request.query : waits->request.entries.front());
-    const QString node = text::of(asked->id), other = m_passedTo ? text::of(*m_passedTo) : QString();
-    const NodeState* leader = m_passedTo ? state.node(*m_passedTo) : nullptr;
-    const QString why = asked->role == Role::Leader && !m_passedTo ? tr("%1 waits for its answer: %2 leads, and a majority must have it first.").arg(what, node)
-        : !leader                                                  ? tr("%1 waits for its answer: %2 hears no leader that it could pass it on to.").arg(what, node)
-        : !leader->up                                              ? tr("%1 waits for its answer: %2 passed it on to %3, which is down.").arg(what, node, other)
-                                                                   : tr("%1 waits for its answer: %2 passed it on to %3.").arg(what, node, other);
+    const QString why = reason(waits->request, *asked, state);
     if (!asked->requestTimer || asked->requestTimer->deadline <= state.t)
         return why;
     const Duration left = asked->requestTimer->deadline - state.t;
     const Duration here(static_cast<std::int64_t>(static_cast<double>(left.count()) / rate));
-    const QString end = rate < 1 ? tr("The client gives up in %1, which takes %2 at this speed.").arg(text::duration(left), text::duration(here))
-                                 : tr("The client gives up in %1.").arg(text::duration(left));
+    const QString end = rate < 1 ? tr("The request times out in %1 (%2 at this speed).").arg(text::duration(left), text::duration(here))
+                                 : tr("The request times out in %1.").arg(text::duration(left));
     return why + QLatin1Char(' ') + end;
 }
 

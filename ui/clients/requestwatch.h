@@ -22,10 +22,13 @@ public:
 
 private:
     void follow(const raft::trace::PendingRequest& request, const raft::trace::ClusterState& state, const raft::trace::TraceStore& trace);
+    QString reason(const raft::trace::Requested& request, const raft::trace::NodeState& asked, const raft::trace::ClusterState& state) const;
 
     std::uint64_t m_request = 0; // the event with which it began
     std::uint64_t m_seen = 0;    // looked through up to this event
     std::optional<raft::NodeId> m_passedTo;
+    raft::Index m_index; // Where the node appended the request to its own log; 0 if it has not.
+    raft::Term m_term;
 };
 
 } // namespace ui

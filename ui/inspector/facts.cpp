@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/file.h"
 #include "ui/inspector/faulttally.h"
+#include "ui/narration/citationtext.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
 
@@ -45,11 +46,11 @@ QString timerText(const std::optional<ArmedTimer>& timer, Time playhead)
 QString standing(VoteStanding standing)
 {
     switch (standing) {
-    case VoteStanding::Unknown: return Tr::tr("not known yet");
-    case VoteStanding::GrantedInFlight: return Tr::tr("granted, on its way");
+    case VoteStanding::Unknown: return Tr::tr("no reply yet");
+    case VoteStanding::GrantedInFlight: return Tr::tr("granted, reply in flight");
     case VoteStanding::Granted: return Tr::tr("granted");
-    case VoteStanding::RefusedInFlight: return Tr::tr("refused, on its way");
-    case VoteStanding::Refused: return Tr::tr("refused");
+    case VoteStanding::RefusedInFlight: return Tr::tr("denied, reply in flight");
+    case VoteStanding::Refused: return Tr::tr("denied");
     }
     return {};
 }
@@ -70,9 +71,9 @@ Section persistentOf(const NodeState& node)
             {{Tr::tr("currentTerm"), text::of(node.disk.durable.term)},
              {Tr::tr("votedFor"), orNobody(node.disk.durable.votedFor)},
              {Tr::tr("last entry"), indexAndTerm(node.disk.durable.lastIndex, node.disk.durable.lastTerm)},
-             {Tr::tr("writes waiting"), text::of(static_cast<std::uint64_t>(node.disk.pending.size()))},
-             {Tr::tr("writes so far"), text::of(node.disk.writes)},
-             {Tr::tr("disk"), asText(node.disk.id)}}};
+             {Tr::tr("pending writes"), text::of(static_cast<std::uint64_t>(node.disk.pending.size()))},
+             {Tr::tr("total writes"), text::of(node.disk.writes)},
+             {Tr::tr("disk ID"), asText(node.disk.id)}}};
 }
 
 Section volatileOf(const NodeState& node, Time playhead)
@@ -90,7 +91,7 @@ Section volatileOf(const NodeState& node, Time playhead)
 
 Section votesOf(const NodeState& node)
 {
-    Section section{Tr::tr("VOTES"), {}};
+    Section section{node.role == Role::PreCandidate ? Tr::tr("PRE-VOTES") : Tr::tr("VOTES"), {}};
     for (const VoteView& vote : node.votes)
         section.facts.push_back({text::of(vote.voter), standing(vote.standing)});
     return section;
@@ -98,7 +99,7 @@ Section votesOf(const NodeState& node)
 
 Section progressOf(const NodeState& node)
 {
-    Section section{Tr::tr("WHAT IT KNOWS OF ITS FOLLOWERS"), {}};
+    Section section{Tr::tr("FOLLOWER PROGRESS"), {}};
     for (const ProgressView& p : node.progress) {
         section.facts.push_back({text::of(p.peer), Tr::tr("next %1 · match %2 · %3").arg(text::of(p.next), text::of(p.match), progressName(p.state)), true});
         if (p.chunks)
@@ -111,15 +112,15 @@ Section progressOf(const NodeState& node)
 Section membersOf(const NodeState& node)
 {
     Section section{Tr::tr("CONFIGURATION"), {{Narrator::members(node.configuration), {}, true}}};
-    section.facts.push_back({Tr::tr("stands at"), node.configurationIndex.isZero() ? Tr::tr("the beginning") : text::of(node.configurationIndex)});
+    section.facts.push_back({Tr::tr("log index"), node.configurationIndex.isZero() ? Tr::tr("none (initial)") : text::of(node.configurationIndex)});
     if (node.up && node.configurationIndex > node.commitIndex)
         section.facts.push_back({Tr::tr("committed"), Tr::tr("not yet")});
     if (node.transfer)
-        section.facts.push_back({node.transfer->isUnderWay() ? Tr::tr("hands leadership to") : Tr::tr("last transfer to"), text::of(node.transfer->to)});
+        section.facts.push_back({node.transfer->isUnderWay() ? Tr::tr("transferring leadership to") : Tr::tr("last transfer to"), text::of(node.transfer->to)});
     if (node.role == Role::Leader && node.leaseUntil)
         section.facts.push_back({Tr::tr("lease until"), text::clock(*node.leaseUntil)});
     if (node.change && !node.change->isUnderWay())
-        section.facts.push_back({Tr::tr("last change of members"), Narrator::why(node.change->why), true});
+        section.facts.push_back({Tr::tr("last membership change"), Narrator::why(node.change->why), true});
     return section;
 }
 
@@ -127,15 +128,15 @@ Section snapshotsOf(const NodeState& node)
 {
     Section section{Tr::tr("SNAPSHOT"), {}};
     if (node.snapshot) {
-        section.facts.push_back({Tr::tr("up to"), indexAndTerm(node.snapshot->index, node.snapshot->term)});
+        section.facts.push_back({Tr::tr("last included entry"), indexAndTerm(node.snapshot->index, node.snapshot->term)});
         if (node.snapshot->bytes > 0)
             section.facts.push_back({Tr::tr("size"), text::bytes(node.snapshot->bytes)});
-        section.facts.push_back({Tr::tr("from"), node.snapshot->from.isEmpty() ? Tr::tr("taken here") : text::of(node.snapshot->from)});
-        section.facts.push_back({Tr::tr("on its disk"), node.disk.durable.snapshotIndex >= node.snapshot->index ? Tr::tr("yes") : Tr::tr("not yet")});
-        section.facts.push_back({Tr::tr("log begins at"), text::of(node.log.firstIndex())});
+        section.facts.push_back({Tr::tr("source"), node.snapshot->from.isEmpty() ? Tr::tr("this node") : text::of(node.snapshot->from)});
+        section.facts.push_back({Tr::tr("durable"), node.disk.durable.snapshotIndex >= node.snapshot->index ? Tr::tr("yes") : Tr::tr("not yet")});
+        section.facts.push_back({Tr::tr("first log index"), text::of(node.log.firstIndex())});
     }
     if (node.incoming)
-        section.facts.push_back({Tr::tr("arrives from %1").arg(text::of(node.incoming->peer)), Tr::tr("%1 of %2").arg(text::bytes(node.incoming->offset), text::bytes(node.incoming->total))});
+        section.facts.push_back({Tr::tr("receiving from %1").arg(text::of(node.incoming->peer)), Tr::tr("%1 of %2").arg(text::bytes(node.incoming->offset), text::bytes(node.incoming->total))});
     return section;
 }
 
@@ -143,7 +144,7 @@ Section sessionsOf(const ClusterState& state)
 {
     Section section{Tr::tr("CLIENT SESSIONS"), {}};
     for (const SessionView& session : state.sessions)
-        section.facts.push_back({Tr::tr("session %1").arg(text::of(session.id)), Tr::tr("%1 · serial %2 · used at %3").arg(text::plain(session.client, 40), text::of(session.serial), text::of(session.lastUsed))});
+        section.facts.push_back({Tr::tr("session %1").arg(text::of(session.id)), Tr::tr("%1 · serial %2 · last used at index %3").arg(text::plain(session.client, 40), text::of(session.serial), text::of(session.lastUsed))});
     return section;
 }
 
@@ -152,7 +153,7 @@ Section stateMachineOf(const NodeState& node)
     constexpr std::size_t most = 200;
     Section section{Tr::tr("STATE MACHINE"), {}};
     if (!node.up || !node.keyValuesKnown) {
-        section.facts.push_back({node.up ? Tr::tr("not known: the recording does not hold what the snapshot held") : Tr::tr("gone with the process: it begins again from the disk"), {}, true});
+        section.facts.push_back({node.up ? Tr::tr("unknown: the recording does not include the snapshot's contents") : Tr::tr("lost when the node stopped; it is rebuilt after a restart"), {}, true});
         return section;
     }
     if (node.keyValues) {
@@ -163,10 +164,10 @@ Section stateMachineOf(const NodeState& node)
             section.facts.push_back({text::data(key, 24).mid(1).chopped(1), text::data(value, 40)});
         }
         if (node.keyValues->size() > most)
-            section.facts.push_back({Tr::tr("and more"), text::of(static_cast<std::uint64_t>(node.keyValues->size() - most))});
+            section.facts.push_back({Tr::tr("more keys"), text::of(static_cast<std::uint64_t>(node.keyValues->size() - most))});
     }
     if (section.facts.empty())
-        section.facts.push_back({Tr::tr("empty: nothing has been applied that sets a key"), {}, true});
+        section.facts.push_back({Tr::tr("empty: no keys are set"), {}, true});
     return section;
 }
 
@@ -176,7 +177,7 @@ Section packetsOf(const NodeState& node)
     section.facts.push_back({Tr::tr("sent"), text::of(node.out.sent)});
     section.facts.push_back({Tr::tr("received"), text::of(node.in.delivered)});
     for (const auto& [cause, count] : node.out.lost)
-        section.facts.push_back({Tr::tr("lost: %1").arg(QString::fromLatin1(toString(cause).data(), static_cast<qsizetype>(toString(cause).size()))), text::of(count)});
+        section.facts.push_back({Tr::tr("lost: %1").arg(Narrator::cause(cause)), text::of(count), true});
     return section;
 }
 
@@ -186,26 +187,26 @@ Facts factsOfEntry(const EntryRef& ref, const ClusterState& state)
     const NodeState* node = state.node(ref.node);
     if (!node || !node->log.contains(ref.index)) {
         facts.title = Tr::tr("Entry %1").arg(text::of(ref.index));
-        facts.subtitle = Tr::tr("%1 does not hold it at this instant").arg(text::of(ref.node));
+        facts.subtitle = Tr::tr("not in the log of %1 at this time").arg(text::of(ref.node));
         return facts;
     }
     const Entry& entry = *node->log.at(ref.index);
     facts.title = Tr::tr("Entry %1").arg(text::of(ref.index));
     facts.subtitle = Tr::tr("term %1, in the log of %2").arg(text::of(entry.term), text::of(ref.node));
     facts.term = entry.term;
-    const QString type = entry.type == EntryType::Command ? Tr::tr("command") : entry.type == EntryType::NoOp ? Tr::tr("empty entry of a new leader") : entry.type == EntryType::Session ? Tr::tr("session") : Tr::tr("configuration");
-    Section what{Tr::tr("CONTENTS"), {{Tr::tr("type"), type}, {Tr::tr("client"), entry.client.empty() ? QStringLiteral("–") : asText(entry.client)}}};
+    const QString type = entry.type == EntryType::Command ? Tr::tr("command") : entry.type == EntryType::NoOp ? Tr::tr("no-op entry") : entry.type == EntryType::Session ? Tr::tr("session") : Tr::tr("configuration");
+    Section what{Tr::tr("CONTENTS"), {{Tr::tr("type"), type}, {Tr::tr("client"), entry.client.empty() ? QStringLiteral("–") : text::plain(entry.client)}}};
     if (entry.serial != 0)
-        what.facts.push_back({Tr::tr("serial"), text::of(entry.serial)});
+        what.facts.push_back({Tr::tr("serial number"), text::of(entry.serial)});
     if (!entry.data.empty())
         what.facts.push_back({Tr::tr("data"), text::data(entry.data, 400), true});
     facts.sections.push_back(std::move(what));
-    Section where{Tr::tr("WHO HOLDS IT"), {}};
+    Section where{Tr::tr("ON EACH NODE"), {}};
     for (const NodeState& other : state.nodes) {
         const auto term = other.log.termAt(ref.index);
-        QString words = Tr::tr("not there");
+        QString words = Tr::tr("missing");
         if (term && *term != entry.term)
-            words = Tr::tr("another entry, of term %1").arg(text::of(*term));
+            words = Tr::tr("a different entry from term %1").arg(text::of(*term));
         else if (term)
             words = text::standing(ref.index, other.commitIndex, other.durableIndex);
         else if (ref.index <= other.log.baseIndex())
@@ -221,15 +222,15 @@ Facts factsOfPacket(const PacketState& packet, const QString& fate)
     Facts facts;
     facts.title = packet.msg ? Narrator::messageName(kindOf(*packet.msg)) : Tr::tr("Packet");
     facts.subtitle = Tr::tr("%1 → %2").arg(text::of(packet.from), text::of(packet.to));
-    Section way{Tr::tr("ITS WAY"),
+    Section way{Tr::tr("DELIVERY"),
                 {{Tr::tr("number"), QString::fromStdString(toString(packet.id))},
                  {Tr::tr("sent at"), text::clock(packet.sentAt)},
                  {Tr::tr("arrives at"), packet.due ? text::clock(*packet.due) : QStringLiteral("–")},
-                 {Tr::tr("now"), fate, true}}};
+                 {Tr::tr("status"), fate, true}}};
     facts.sections.push_back(std::move(way));
     if (packet.msg) {
         facts.term = termOf(*packet.msg);
-        facts.sections.push_back({Tr::tr("IN WORDS"), {{Narrator::message(*packet.msg), {}, true}}});
+        facts.sections.push_back({Tr::tr("DESCRIPTION"), {{Narrator::message(*packet.msg), {}, true}}});
         facts.sections.push_back({Tr::tr("FIELDS"), {{QString::fromStdString(toJson(EventBody(PacketSent{packet.id, packet.to, *packet.msg}))), {}, true}}});
     }
     return facts;
@@ -239,17 +240,17 @@ Facts factsOfPacketRef(const PacketRef& ref, const ClusterState& state)
 {
     if (const auto found = state.inFlight.find(ref.packet); found != state.inFlight.end()) {
         const PacketPlace where = found->second.where;
-        return factsOfPacket(found->second, where == PacketPlace::Gate    ? Tr::tr("held at the gate of its link")
-                                            : where == PacketPlace::Inbox ? Tr::tr("in the inbox of its receiver")
-                                                                          : Tr::tr("on its way"));
+        return factsOfPacket(found->second, where == PacketPlace::Gate    ? Tr::tr("held on the link")
+                                            : where == PacketPlace::Inbox ? Tr::tr("queued at the receiver")
+                                                                          : Tr::tr("in flight"));
     }
     for (const EndedPacket& ended : state.ended) {
         if (ended.packet.id == ref.packet)
-            return factsOfPacket(ended.packet, ended.lost ? Tr::tr("lost: %1").arg(Narrator::cause(*ended.lost)) : Tr::tr("arrived"));
+            return factsOfPacket(ended.packet, ended.lost ? Tr::tr("lost: %1").arg(Narrator::cause(*ended.lost)) : Tr::tr("delivered"));
     }
     Facts facts;
     facts.title = Tr::tr("Packet %1").arg(QString::fromStdString(toString(ref.packet)));
-    facts.subtitle = Tr::tr("not on its way at this instant");
+    facts.subtitle = Tr::tr("not in flight at this time");
     return facts;
 }
 
@@ -271,11 +272,11 @@ Facts factsOfEvent(const EventRef& ref, const ClusterState& state, const TraceSt
     const Story story = narrator.tell(event);
     facts.title = Tr::tr("Event %1").arg(text::of(ref.n));
     facts.subtitle = text::clock(event.t);
-    facts.sections.push_back({Tr::tr("IN WORDS"), {{story.subject + QLatin1Char(' ') + story.sentence, {}, true}}});
-    if (!story.section.isEmpty())
-        facts.sections.back().facts.push_back({Tr::tr("read more in"), story.section});
+    facts.sections.push_back({Tr::tr("DESCRIPTION"), {{story.subject + QLatin1Char(' ') + story.sentence, {}, true}}});
+    if (!story.citation.isEmpty())
+        facts.sections.back().facts.push_back({Tr::tr("reference"), text::fullCitation(story.citation)});
     if (const auto* violated = std::get_if<Violated>(&event.body)) {
-        Section chain{Tr::tr("WHAT LED TO IT"), {}};
+        Section chain{Tr::tr("CAUSES"), {}};
         for (const std::uint64_t n : violated->events) {
             Event cause;
             if (!store->read(n, cause))
@@ -285,7 +286,7 @@ Facts factsOfEvent(const EventRef& ref, const ClusterState& state, const TraceSt
         }
         facts.sections.push_back(std::move(chain));
     }
-    facts.sections.push_back({Tr::tr("IN THE TRACE"), {{QString::fromStdString(toJsonLine(event)), {}, true}}});
+    facts.sections.push_back({Tr::tr("AS RECORDED"), {{QString::fromStdString(toJsonLine(event)), {}, true}}});
     return facts;
 }
 
@@ -293,14 +294,14 @@ Facts factsOfLink(const LinkRef& ref, const ClusterState& state)
 {
     Facts facts;
     facts.title = Tr::tr("%1 → %2").arg(text::of(ref.from), text::of(ref.to));
-    facts.subtitle = state.isCut(ref.from, ref.to) ? Tr::tr("cut") : state.isHeld(ref.from, ref.to) ? Tr::tr("held") : Tr::tr("whole");
-    Section section{Tr::tr("ON THEIR WAY"), {}};
+    facts.subtitle = state.isCut(ref.from, ref.to) ? Tr::tr("cut") : state.isHeld(ref.from, ref.to) ? Tr::tr("held") : Tr::tr("connected");
+    Section section{Tr::tr("IN FLIGHT"), {}};
     for (const auto& [id, packet] : state.inFlight) {
         if (packet.from == ref.from && packet.to == ref.to && packet.msg)
             section.facts.push_back({Narrator::message(*packet.msg), {}, true});
     }
     if (section.facts.empty())
-        section.facts.push_back({Tr::tr("nothing"), {}, true});
+        section.facts.push_back({Tr::tr("no packets"), {}, true});
     facts.sections.push_back(std::move(section));
     return facts;
 }
@@ -308,19 +309,19 @@ Facts factsOfLink(const LinkRef& ref, const ClusterState& state)
 Section deedsOf(const ActiveFault& fault, const FaultTally::Counts& counts)
 {
     const auto number = [&counts](std::uint64_t n) {
-        return counts.isComplete ? text::of(n) : Tr::tr("%1 and more, still counting").arg(text::of(n));
+        return counts.isComplete ? text::of(n) : Tr::tr("at least %1, still counting").arg(text::of(n));
     };
-    Section section{Tr::tr("WHAT IT DID"), {}};
+    Section section{Tr::tr("EFFECTS"), {}};
     std::visit(Overloaded{
                    [&](const fault::Cut&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
                    [&](const fault::Partition&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
                    [&](const fault::Loss&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
                    [&](const fault::Hold&) { section.facts.push_back({Tr::tr("packets held"), number(counts.waited)}); },
                    [&](const fault::Delay&) { section.facts.push_back({Tr::tr("packets delayed"), number(counts.touched)}); },
-                   [&](const fault::Duplicate&) { section.facts.push_back({Tr::tr("copies made"), number(counts.copied)}); },
-                   [&](const fault::Down&) { section.facts.push_back({Tr::tr("packets that found it down"), number(counts.lost)}); },
+                   [&](const fault::Duplicate&) { section.facts.push_back({Tr::tr("packets duplicated"), number(counts.copied)}); },
+                   [&](const fault::Down&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
                    [&](const fault::Pause&) {
-                       section.facts.push_back({Tr::tr("packets that went to its inbox"), number(counts.waited)});
+                       section.facts.push_back({Tr::tr("packets queued"), number(counts.waited)});
                        section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)});
                    },
                    [&](const fault::SlowDisk&) { section.facts.push_back({Tr::tr("writes slowed"), number(counts.touched)}); },
@@ -336,14 +337,14 @@ Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead
     facts.title = Tr::tr("Fault %1").arg(ref.fault);
     const auto fault = std::find_if(state.faults.begin(), state.faults.end(), [&ref](const ActiveFault& f) { return f.id == ref.fault; });
     if (fault == state.faults.end()) {
-        facts.subtitle = Tr::tr("does not act at this instant");
+        facts.subtitle = Tr::tr("not active at this time");
         return facts;
     }
-    facts.subtitle = Tr::tr("for %1").arg(text::duration(playhead - fault->since));
-    facts.sections.push_back({Tr::tr("WHAT IT IS"),
+    facts.subtitle = Tr::tr("active for %1").arg(text::duration(playhead - fault->since));
+    facts.sections.push_back({Tr::tr("DESCRIPTION"),
                               {{Narrator::fault(fault->fault), {}, true},
                                {Tr::tr("since"), text::clock(fault->since)},
-                               {Tr::tr("began with event"), text::of(fault->event)}}});
+                               {Tr::tr("first event"), text::of(fault->event)}}});
     if (store && tally) {
         const FaultTally::Counts& counts = tally->count(*fault, *store, state.n);
         facts.sections.push_back(deedsOf(*fault, counts));
@@ -360,7 +361,7 @@ Facts factsOfForeignNode(const NodeState& node, Time playhead)
     facts.title = text::of(node.id);
     facts.term = node.currentTerm;
     facts.subtitle = Tr::tr("%1 · for %2").arg(Narrator::role(node.role), text::duration(playhead - node.roleSince));
-    facts.sections = {{Tr::tr("WHAT ITS LOG SAYS"),
+    facts.sections = {{Tr::tr("FROM THE IMPORTED LOG"),
                        {{Tr::tr("currentTerm"), orUnknown(node.currentTerm)},
                         {Tr::tr("commitIndex"), orUnknown(node.commitIndex)},
                         {Tr::tr("last entry"), node.log.lastIndex().isZero() ? QStringLiteral("?") : indexAndTerm(node.log.lastIndex(), node.log.lastTerm())}}},

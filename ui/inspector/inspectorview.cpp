@@ -213,7 +213,7 @@ double InspectorView::layFact(QPainter* painter, const Fact& fact, QRectF room) 
 
 QString InspectorView::emptyWords()
 {
-    return tr("Click a node, a message, an entry or an event to see all about it.");
+    return tr("Click a node, message, entry or event to inspect it.");
 }
 
 QString InspectorView::itemName(int item) const

@@ -32,8 +32,8 @@ QString wordsOf(const raft::Entry& entry)
 {
     switch (entry.type) {
     case raft::EntryType::Command: return text::plain(entry.data, 60); // without the quotes
-    case raft::EntryType::NoOp: return Tr::tr("empty", "the entry of a new leader");
-    case raft::EntryType::Configuration: return Tr::tr("members");
+    case raft::EntryType::NoOp: return Tr::tr("no-op", "the entry of a new leader");
+    case raft::EntryType::Configuration: return Tr::tr("config");
     case raft::EntryType::Session: return Tr::tr("session");
     }
     return {};
@@ -167,7 +167,7 @@ void LogsPainter::drawFold(const RowShape& row) const
     m_painter.drawRoundedRect(fold, corner, corner);
     m_painter.setFont(m_theme.font(FontRole::Small));
     const QString to = text::of(std::uint64_t{row.foldedTo.value()});
-    const QString long_ = row.snapshotTo > row.foldedTo    ? Tr::tr("up to %1 dropped, snapshot to %2").arg(to, text::of(std::uint64_t{row.snapshotTo.value()}))
+    const QString long_ = row.snapshotTo > row.foldedTo    ? Tr::tr("compacted up to %1, snapshot up to %2").arg(to, text::of(std::uint64_t{row.snapshotTo.value()}))
                           : row.foldedTo == raft::Index(1) ? Tr::tr("1 in snapshot")
                                                            : Tr::tr("1–%1 in snapshot").arg(to);
     drawPlate(seen, m_painter.fontMetrics().horizontalAdvance(long_) + 12 < seen.width() ? long_ : Tr::tr("≤ %1").arg(text::of(row.foldedTo)));
@@ -200,7 +200,7 @@ void LogsPainter::drawArriving(const RowShape& row) const
     m_painter.setBrush(m_theme.termColor(row.term.value()));
     m_painter.drawRoundedRect(QRectF(seen.topLeft(), QSizeF(seen.width() * row.arriving->share, seen.height())), corner, corner);
     m_painter.setFont(m_theme.font(FontRole::Small));
-    drawPlate(seen, Tr::tr("snapshot to %1: %2 %").arg(text::of(row.arriving->to)).arg(std::lround(row.arriving->share * 100)));
+    drawPlate(seen, Tr::tr("snapshot up to %1: %2%").arg(text::of(row.arriving->to)).arg(std::lround(row.arriving->share * 100)));
 }
 
 // Behind the last entry that the snapshot covers: a line under a square, which is what a snapshot looks like on its way.

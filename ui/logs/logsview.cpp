@@ -54,8 +54,8 @@ void LogsView::takeTheme()
 void LogsView::retranslate()
 {
     setAccessibleName(tr("Logs"));
-    setAccessibleDescription(tr("One row a node, aligned on the index. Arrow keys move from entry to entry."));
-    m_field->setPlaceholderText(tr("Go to index …"));
+    setAccessibleDescription(tr("One row per node and one column per index. The arrow keys move between entries."));
+    m_field->setPlaceholderText(tr("Go to index…"));
     m_field->setAccessibleName(tr("Go to index"));
 }
 
@@ -170,9 +170,9 @@ void LogsView::drawEmpty(QPainter& painter) const
     painter.setPen(theme.color(ColorRole::TextMuted));
     const bool isForeign = m_session.header().mode == raft::trace::Mode::Imported;
     painter.drawText(room, Qt::AlignCenter | Qt::TextWordWrap,
-                     m_session.hasCluster() ? tr("No entries yet. A new leader writes the first one; then press A to append.")
-                         : isForeign        ? tr("What the nodes' logs hold is not known: the imported file does not say it in words that are understood.")
-                                            : tr("No entries at this instant."));
+                     m_session.hasCluster() ? tr("No entries yet. Once there is a leader, press A to append one.")
+                         : isForeign        ? tr("No log entries were recognized in the imported file.")
+                                            : tr("No entries at this time."));
 }
 
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
@@ -208,7 +208,7 @@ void LogsView::contextMenuEvent(QContextMenuEvent* event)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (!std::holds_alternative<std::monostate>(subject))
         menu->addAction(tr("Ask why"), this, [this, subject] { Q_EMIT whyWanted(subject); });
-    menu->addAction(tr("Go to index …"), this, &LogsView::askIndex);
+    menu->addAction(tr("Go to index…"), this, &LogsView::askIndex);
     menu->addSeparator();
     menu->addAction(tr("Wider cells"), this, [this] { setZoom(m_zoom + 1); })->setEnabled(m_zoom < logs::widestZoom);
     menu->addAction(tr("Narrower cells"), this, [this] { setZoom(m_zoom - 1); })->setEnabled(m_zoom > logs::narrowestZoom);
@@ -315,7 +315,7 @@ bool LogsView::viewportEvent(QEvent* event)
     }
     const raft::Entry& entry = *node->log.at(ref->index);
     QToolTip::showText(help->globalPos(),
-                       tr("%1 · entry %2 of term %3\n%4\n%5")
+                       tr("%1 · entry %2, term %3\n%4\n%5")
                            .arg(text::of(ref->node), text::of(ref->index), text::of(entry.term), Narrator::entry(entry),
                                 text::standing(ref->index, node->commitIndex, node->durableIndex)),
                        this);
@@ -329,15 +329,15 @@ QString LogsView::explainSnapshot(const raft::NodeId& id) const
         return {};
     QStringList lines;
     if (node->incoming && node->incoming->total > 0)
-        lines << tr("A snapshot arrives from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
+        lines << tr("Receiving a snapshot from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
     const raft::Index dropped = node->log.baseIndex(), covered = std::max(dropped, node->snapshot ? node->snapshot->index : raft::Index());
     if (covered.isZero())
         return lines.join(QLatin1Char('\n'));
-    lines << tr("The newest snapshot of %1 ends here: it holds what came of the entries up to %2.").arg(text::of(id), text::of(covered));
+    lines << tr("The latest snapshot on %1 covers the entries up to index %2.").arg(text::of(id), text::of(covered));
     if (covered > dropped)
-        lines << tr("The log still begins at %1: followers that lack only the last entries get them from it.").arg(text::of(dropped.next()));
+        lines << tr("The log keeps the entries from index %1, so a follower that is slightly behind needs no snapshot.").arg(text::of(dropped.next()));
     else
-        lines << tr("The log begins behind it.");
+        lines << tr("The log starts right after the snapshot.");
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -354,10 +354,10 @@ QString LogsView::itemName(int item) const
         return {};
     const NodeState& node = m_session.state().nodes[static_cast<std::size_t>(item)];
     if (node.log.lastIndex().isZero() && m_session.header().mode == raft::trace::Mode::Imported)
-        return tr("Log of %1: not known").arg(text::of(node.id));
+        return tr("Log of %1: unknown").arg(text::of(node.id));
     if (node.log.lastIndex().isZero())
         return tr("Log of %1: empty").arg(text::of(node.id));
-    return tr("Log of %1: ends at index %2 of term %3, durable up to %4, committed up to %5")
+    return tr("Log of %1: last index %2, last term %3, durable up to %4, committed up to %5")
         .arg(text::of(node.id), text::of(node.log.lastIndex()), text::of(node.log.lastTerm()), text::of(node.durableIndex),
              text::of(node.commitIndex));
 }

@@ -43,7 +43,7 @@ MinimapView::MinimapView(Session& session, ThemeManager& themes, QWidget* parent
 void MinimapView::retranslate()
 {
     setAccessibleName(tr("Overview of all logs"));
-    setAccessibleDescription(tr("Left and right scroll by a page, Home and End go to the ends."));
+    setAccessibleDescription(tr("Left and Right scroll by a page. Home and End go to the first and last entry."));
 }
 
 void MinimapView::changeEvent(QEvent* event)
@@ -215,7 +215,7 @@ bool MinimapView::event(QEvent* event)
     if (event->type() != QEvent::ToolTip)
         return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    QToolTip::showText(help->globalPos(), tr("All logs, one line a node. Here: index %1. Click or drag to go there.").arg(text::of(m_map.indexAt(help->pos().x()))), this);
+    QToolTip::showText(help->globalPos(), tr("All logs, one line per node. Click to go to index %1, or drag to scroll.").arg(text::of(m_map.indexAt(help->pos().x()))), this);
     return true;
 }
 

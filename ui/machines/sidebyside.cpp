@@ -133,7 +133,7 @@ Verdict verdictOf(const std::vector<Machine>& machines)
 {
     const int best = mostApplied(machines);
     if (best < 0)
-        return {false, false, Tr::tr("No node is up: there is no state to show.")};
+        return {false, false, Tr::tr("All nodes are down, so there is no state to show.")};
     std::map<raft::Index, Group> groups;
     for (const Machine& machine : machines) {
         if (machine.up)
@@ -145,16 +145,16 @@ Verdict verdictOf(const std::vector<Machine>& machines)
     for (const auto& [applied, group] : groups) { // the largest lag first
         verdict.isCompared = verdict.isCompared || group.size() > 1;
         if (!areEqual(group))
-            broken << Tr::tr("%1 have applied up to %2, and yet their states differ: that must never be.", "nodes, index").arg(namesOf(group), text::of(applied));
+            broken << Tr::tr("Safety violation: %1 have applied up to index %2, but their states differ.", "nodes, index").arg(namesOf(group), text::of(applied));
         if (applied < most)
             lags << Tr::tr("%1: %n entries behind.", "nodes", static_cast<int>(std::min<std::uint64_t>(most.value() - applied.value(), 2'000'000'000))).arg(namesOf(group));
     }
     verdict.isBroken = !broken.isEmpty();
     QStringList said = broken;
     if (ahead.size() == 1)
-        said << Tr::tr("%1 has applied most, up to %2.", "node, index").arg(namesOf(ahead), text::of(most));
+        said << Tr::tr("%1 is furthest ahead and has applied up to index %2.", "node, index").arg(namesOf(ahead), text::of(most));
     else if (areEqual(ahead))
-        said << Tr::tr("%1 have applied up to %2, and their states are equal.", "nodes, index").arg(namesOf(ahead), text::of(most));
+        said << Tr::tr("%1 have applied up to index %2, and their states are equal.", "nodes, index").arg(namesOf(ahead), text::of(most));
     verdict.words = (said + lags).join(QLatin1Char(' '));
     return verdict;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/machines/statemodel.h"
 
+#include "ui/narration/citationtext.h"
 #include "ui/narration/text.h"
 
 namespace ui {
@@ -74,14 +75,14 @@ QString StateModel::explain(const Key& key, std::size_t machine) const
     const QString name = text::of(node.id);
     const QString value = key.values[machine] ? tr("%1 = %2", "key, value").arg(text::plain(*key.name), text::plain(*key.values[machine])) : tr("%1 is not set", "key").arg(text::plain(*key.name));
     switch (key.marks[machine]) {
-    case Mark::Same: return tr("%1 at %2, which has applied up to %3", "key = value, node, index").arg(value, name, text::of(node.applied));
+    case Mark::Same: return tr("%1 on %2, which has applied up to index %3", "key = value, node, index").arg(value, name, text::of(node.applied));
     case Mark::Behind: {
         const Machine& most = m_side.machines[static_cast<std::size_t>(m_side.reference)];
-        return tr("%1 at %2, which has applied up to %3 only; %4 is at %5", "key = value, node, index, node, index").arg(value, name, text::of(node.applied), text::of(most.id), text::of(most.applied));
+        return tr("%1 on %2, which has only applied up to index %3. %4 has reached index %5.", "key = value, node, index, node, index").arg(value, name, text::of(node.applied), text::of(most.id), text::of(most.applied));
     }
-    case Mark::Differs: return tr("%1 at %2, though it has applied just as much as others, who hold something else: that must never be (§5.4.3)").arg(value, name);
-    case Mark::Unknown: return tr("The state of %1 came with a snapshot whose contents this recording does not hold").arg(name);
-    case Mark::Down: return tr("%1 is down: its state machine is gone, and begins again from its disk").arg(name);
+    case Mark::Differs: return tr("%1 on %2, but another node has a different value at the same index. This violates State Machine Safety (%3).").arg(value, name, text::citation(raft::cite::paper("5.4.3")));
+    case Mark::Unknown: return tr("%1 loaded its state from a snapshot whose contents are not in this recording").arg(name);
+    case Mark::Down: return tr("%1 is down. It rebuilds its state machine after a restart.").arg(name);
     }
     return {};
 }
@@ -129,7 +130,7 @@ QVariant StateModel::headerData(int section, Qt::Orientation orientation, int ro
         return QVariant(Qt::AlignLeft | Qt::AlignVCenter);
     if (role != Qt::DisplayRole)
         return {};
-    return node.up ? tr("%1\nat %2", "node, index that it has applied up to").arg(text::of(node.id), text::of(node.applied)) : tr("%1\ndown", "node").arg(text::of(node.id));
+    return node.up ? tr("%1\nindex %2", "node, index that it has applied up to").arg(text::of(node.id), text::of(node.applied)) : tr("%1\ndown", "node").arg(text::of(node.id));
 }
 
 } // namespace ui

@@ -110,13 +110,13 @@ void StatePanel::showEmpty()
     if (hasKeys)
         return;
     if (!m_session.isOpen())
-        m_empty->setText(tr("Start a cluster, or open a recording, to see the state of each node."));
+        m_empty->setText(tr("Start a cluster or open a recording to see the state of each node."));
     else if (!m_search->text().isEmpty())
         m_empty->setText(tr("No key contains “%1”.").arg(m_search->text()));
     else if (m_different->isChecked())
-        m_empty->setText(tr("Every key has the same value at all nodes that are up."));
+        m_empty->setText(tr("Every key has the same value on all nodes that are up."));
     else
-        m_empty->setText(tr("No key is set at this instant. Append “set x 3” in the line above the picture: when it is committed, it appears here, node by node."));
+        m_empty->setText(tr("No keys are set. Append “set x 3”, and the key appears here as each node applies the entry."));
 }
 
 void StatePanel::dress()
@@ -135,8 +135,8 @@ void StatePanel::retranslate()
     m_search->setPlaceholderText(tr("Find a key"));
     m_search->setAccessibleName(tr("Find a key"));
     m_different->setText(tr("Differences"));
-    m_different->setToolTip(tr("Only the keys whose value is not the same everywhere"));
-    m_table->setAccessibleName(tr("Keys and their values at each node"));
+    m_different->setToolTip(tr("Show only the keys whose values differ between nodes"));
+    m_table->setAccessibleName(tr("Keys and their values on each node"));
     m_verdict->setAccessibleName(tr("Do the states agree?"));
     m_model.retranslate();
     refresh(true);

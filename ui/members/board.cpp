@@ -110,7 +110,7 @@ QString standing(const Chip& chip)
     switch (chip.group) {
     case Group::Voters: return Tr::tr("%1, voter").arg(name);
     case Group::Learners: return Tr::tr("%1, learner").arg(name);
-    case Group::Outside: return Tr::tr("%1, outside").arg(name);
+    case Group::Outside: return Tr::tr("%1, not a member").arg(name);
     }
     return name;
 }
@@ -122,13 +122,13 @@ QString describeChip(const Chip& chip)
     QStringList lines;
     lines << standing(chip);
     if (chip.moved)
-        lines << Tr::tr("A draft: not given yet.");
+        lines << Tr::tr("This change is a draft and has not been submitted.");
     if (chip.old != chip.fresh)
-        lines << (chip.old ? Tr::tr("Only in the old half of the joint configuration.") : Tr::tr("Only in the new half of the joint configuration."));
+        lines << (chip.old ? Tr::tr("Votes only in the old configuration.") : Tr::tr("Votes only in the new configuration."));
     if (chip.caughtUp)
-        lines << Tr::tr("Holds %1 % of the leader's log.").arg(static_cast<int>(*chip.caughtUp * 100));
+        lines << Tr::tr("Has %1% of the leader's log.").arg(static_cast<int>(*chip.caughtUp * 100));
     if (chip.round > 0)
-        lines << Tr::tr("Catches up: round %1.").arg(text::of(chip.round));
+        lines << Tr::tr("Catching up, round %1.").arg(text::of(chip.round));
     if (!chip.up)
         lines << Tr::tr("Down.");
     return lines.join(QLatin1Char('\n'));

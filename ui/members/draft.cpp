@@ -34,9 +34,9 @@ std::optional<QString> changeUnderWay(const Draft& draft, const ClusterState& st
             behind.push_back(newcomer.peer);
     }
     if (isUnderWay(draft, state))
-        return behind.empty() ? Tr::tr("This change is under way.") : Tr::tr("Under way: it waits for %1 to receive the log.").arg(text::nodes(behind));
-    return behind.empty() ? Tr::tr("The change before this one is still under way.")
-                          : Tr::tr("Another change is under way: it waits for %1 to receive the log.").arg(text::nodes(behind));
+        return behind.empty() ? Tr::tr("This change is in progress.") : Tr::tr("In progress: waiting for %1 to catch up.").arg(text::nodes(behind));
+    return behind.empty() ? Tr::tr("The previous change is still in progress.")
+                          : Tr::tr("Another change is in progress: waiting for %1 to catch up.").arg(text::nodes(behind));
 }
 
 // The newcomers of a change that was given up receive the log all the same.
@@ -47,7 +47,7 @@ QString stillLearning(const raft::trace::ChangeView& change, const ClusterState&
         if (holds(state.members()->learners, newcomer.peer))
             learners.push_back(newcomer.peer);
     }
-    return learners.empty() ? QString() : QLatin1Char('\n') + Tr::tr("Still learning, without a vote: %1.").arg(text::nodes(learners));
+    return learners.empty() ? QString() : QLatin1Char('\n') + Tr::tr("Not promoted to voter: %1.").arg(text::nodes(learners));
 }
 
 } // namespace
@@ -62,7 +62,7 @@ QString groupName(Group group)
     switch (group) {
     case Group::Voters: return Tr::tr("Voters");
     case Group::Learners: return Tr::tr("Learners");
-    case Group::Outside: return Tr::tr("Outside");
+    case Group::Outside: return Tr::tr("Non-members");
     }
     return {};
 }
@@ -110,12 +110,12 @@ QString describe(const Draft& draft, const Configuration& now)
 {
     QStringList lines;
     lines << (draft.voters == now.voters ? Tr::tr("Voters: %1").arg(text::nodes(draft.voters))
-                                         : Tr::tr("Voters: %1; was %2").arg(text::nodes(draft.voters), text::nodes(now.voters)));
+                                         : Tr::tr("Voters: %1 (currently %2)").arg(text::nodes(draft.voters), text::nodes(now.voters)));
     if (now.isJoint())
-        lines << Tr::tr("Old voters, while joint: %1").arg(text::nodes(now.outgoing));
+        lines << Tr::tr("Old voters during joint consensus: %1").arg(text::nodes(now.outgoing));
     if (!draft.learners.empty() || !now.learners.empty()) {
         lines << (draft.learners == now.learners ? Tr::tr("Learners: %1").arg(text::nodes(draft.learners))
-                                                 : Tr::tr("Learners: %1; was %2").arg(text::nodes(draft.learners), text::nodes(now.learners)));
+                                                 : Tr::tr("Learners: %1 (currently %2)").arg(text::nodes(draft.learners), text::nodes(now.learners)));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -126,13 +126,13 @@ std::optional<QString> obstacle(const Draft& draft, const ClusterState& state)
     if (!now)
         return Tr::tr("There is no cluster.");
     if (draft.voters.empty())
-        return Tr::tr("Somebody must vote.");
+        return Tr::tr("A cluster needs at least one voter.");
     if (now->isJoint())
-        return Tr::tr("The change before this one is still under way.");
+        return Tr::tr("The previous change is still in progress.");
     if (auto other = changeUnderWay(draft, state))
         return other;
     if (draft == Draft::of(*now))
-        return Tr::tr("Nothing is changed yet: drag a server to another group.");
+        return Tr::tr("No changes yet. Drag a node to another group.");
     if (!state.leader())
         return Tr::tr("There is no leader to make the change.");
     return std::nullopt;
@@ -143,7 +143,7 @@ std::optional<QString> obstacleToSingle(const Draft& draft, const ClusterState& 
     if (const auto no = obstacle(draft, state))
         return no;
     return votersChanged(draft, *state.members()) > 1
-               ? std::optional(Tr::tr("More than one voter changes: the old and the new majority might share nobody."))
+               ? std::optional(Tr::tr("More than one voter changes, so the old and new majorities might not overlap. Use joint consensus."))
                : std::nullopt;
 }
 
@@ -180,13 +180,13 @@ QString progress(const ClusterState& state)
     switch (change.what) {
     case What::CatchingUp:
     case What::Round:
-    case What::CaughtUp: return Tr::tr("New voters receive the log first, without a vote.");
-    case What::Joint: return Tr::tr("Joint: entry %1 needs a majority of the old and one of the new voters.").arg(text::of(change.entry));
-    case What::Single: return Tr::tr("Entry %1 changes the members; it waits for its majority.").arg(text::of(change.entry));
-    case What::Final: return Tr::tr("Entry %1 leaves the old voters behind; it waits for the new majority.").arg(text::of(change.entry));
-    case What::Done: return Tr::tr("The last change is done: entry %1 is committed.").arg(text::of(change.entry));
-    case What::GivenUp: return Tr::tr("The last change was given up: %1.").arg(Narrator::why(change.why)) + stillLearning(change, state);
-    case What::Refused: return Tr::tr("The last change was refused: %1.").arg(Narrator::why(change.why));
+    case What::CaughtUp: return Tr::tr("New nodes catch up as learners before they become voters.");
+    case What::Joint: return Tr::tr("Joint consensus: entry %1 needs separate majorities of the old and the new voters.").arg(text::of(change.entry));
+    case What::Single: return Tr::tr("Entry %1 changes the configuration and needs a majority of the new voters.").arg(text::of(change.entry));
+    case What::Final: return Tr::tr("Entry %1 ends joint consensus and needs a majority of the new voters.").arg(text::of(change.entry));
+    case What::Done: return Tr::tr("The last change is complete: entry %1 is committed.").arg(text::of(change.entry));
+    case What::GivenUp: return Tr::tr("The last change was aborted: %1.").arg(Narrator::why(change.why)) + stillLearning(change, state);
+    case What::Refused: return Tr::tr("The last change was rejected: %1.").arg(Narrator::why(change.why));
     }
     return {};
 }

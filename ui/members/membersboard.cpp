@@ -5,6 +5,7 @@
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/plaintext.h"
 #include "ui/theme/thememanager.h"
 
 #include <QHelpEvent>
@@ -134,7 +135,7 @@ void MembersBoard::drawBox(QPainter& painter, const members::Box& box) const
         painter.setFont(theme.font(FontRole::Small));
         painter.setPen(theme.color(ColorRole::TextMuted));
         painter.drawText(box.rect.adjusted(10, 0, -10, 0), Qt::AlignVCenter | Qt::AlignLeft,
-                         box.group == Group::Outside ? tr("No server stands outside.") : tr("Drag a server here."));
+                         box.group == Group::Outside ? tr("All nodes are members.") : tr("Drag a node here."));
     }
 }
 
@@ -164,12 +165,12 @@ void MembersBoard::drawChip(QPainter& painter, const Chip& chip, bool leaving) c
     }
     if (noted) {
         painter.setFont(theme.font(FontRole::Caption));
-        const QString words = leaving                  ? tr("leaves")
+        const QString words = leaving                  ? tr("leaving")
                               : !chip.up               ? tr("down")
                               : chip.round > 0         ? tr("round %1").arg(text::of(chip.round))
                               : chip.moved             ? tr("draft")
-                              : chip.old && !chip.fresh ? tr("old half")
-                                                       : tr("new half");
+                              : chip.old && !chip.fresh ? tr("old only")
+                                                       : tr("new only");
         painter.drawText(QRectF(rect.left(), rect.top() + rect.height() * 0.46, rect.width(), rect.height() * 0.34), Qt::AlignCenter, words);
     }
     if (chip.caughtUp) { // how much of the leader's log it holds
@@ -240,18 +241,18 @@ void MembersBoard::showMenu(const NodeId& node, QPoint global)
     const Group now = m_draft.groupOf(node);
     const QString name = text::of(node);
     const auto add = [&](const QString& title, Group group) {
-        QAction* action = menu->addAction(title, this, [this, node, group] { move(node, group); });
+        QAction* action = menu->addAction(withoutMnemonic(title), this, [this, node, group] { move(node, group); });
         action->setEnabled(now != group && m_session.hasCluster());
     };
-    add(now == Group::Learners ? tr("Promote %1 to a voter").arg(name) : tr("Make %1 a voter").arg(name), Group::Voters);
+    add(now == Group::Learners ? tr("Promote %1 to voter").arg(name) : tr("Make %1 a voter").arg(name), Group::Voters);
     add(tr("Make %1 a learner").arg(name), Group::Learners);
     add(tr("Remove %1").arg(name), Group::Outside);
     if (now != Group::Outside) {
-        QMenu* replace = menu->addMenu(tr("Replace %1 by").arg(name));
+        QMenu* replace = menu->addMenu(withoutMnemonic(tr("Replace %1 with").arg(name)));
         for (const Chip& chip : m_board.chips) {
             if (chip.group != Group::Outside)
                 continue;
-            replace->addAction(text::of(chip.node), this, [this, node, with = chip.node] {
+            replace->addAction(withoutMnemonic(text::of(chip.node)), this, [this, node, with = chip.node] {
                 members::Draft draft = m_draft;
                 draft.replace(node, with);
                 replaceDraft(std::move(draft));
@@ -265,7 +266,7 @@ void MembersBoard::showMenu(const NodeId& node, QPoint global)
         if (!m_actions.spec(id))
             continue;
         const auto reason = m_actions.reason(id, target.value);
-        QAction* action = menu->addAction(m_actions.title(id, target), this, [this, id, value = target.value] { m_actions.trigger(id, value); });
+        QAction* action = menu->addAction(withoutMnemonic(m_actions.title(id, target)), this, [this, id, value = target.value] { m_actions.trigger(id, value); });
         action->setEnabled(!reason);
         action->setToolTip(reason.value_or(QString()));
     }

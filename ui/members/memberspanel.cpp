@@ -2,6 +2,7 @@
 #include "ui/members/memberspanel.h"
 
 #include "ui/members/membersboard.h"
+#include "ui/narration/citationtext.h"
 #include "ui/session/session.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/kind.h"
@@ -80,8 +81,8 @@ void MembersPanel::refresh()
     const bool can = m_session.hasCluster();
     m_joint->setEnabled(can && !noJoint);
     m_single->setEnabled(can && !noSingle);
-    m_joint->setToolTip(noJoint.value_or(tr("Both the old and the new majority agree while the members change (§6)")));
-    m_single->setToolTip(noSingle.value_or(tr("One entry, one voter: any old and any new majority share a server (dissertation §4.1)")));
+    m_joint->setToolTip(noJoint.value_or(tr("Submit the change. During joint consensus, elections and commits need majorities of both the old and the new voters (%1).").arg(text::citation(raft::cite::paper("6")))));
+    m_single->setToolTip(noSingle.value_or(tr("Submit the change as one entry. With one voter added or removed, the old and new majorities always overlap (%1).").arg(text::citation(raft::cite::dissertation("4.1")))));
     m_discard->setVisible(m_board->isChanged());
     m_add->setEnabled(can);
     QString words = now ? members::describe(m_board->draft(), *now) : QString();
@@ -97,16 +98,16 @@ void MembersPanel::refresh()
 
 void MembersPanel::retranslate()
 {
-    m_board->setWhatsThis(tr("Drag servers from group to group. A server from outside that is dropped on a member takes its place. Nothing happens until the change is given."));
-    m_board->setAccessibleName(tr("Members of the cluster"));
-    m_board->setAccessibleDescription(tr("Left and right choose a server. V makes it a voter, L a learner, O takes it out. The menu key opens its actions."));
-    m_add->setText(tr("Add a server"));
-    m_add->setToolTip(tr("Starts an empty server on its own socket and disk; it is no member yet"));
-    m_joint->setText(tr("Change jointly"));
-    m_single->setText(tr("Change one"));
+    m_board->setWhatsThis(tr("Drag nodes between the groups. To replace a member, drop a non-member on it. Nothing changes until you submit the draft."));
+    m_board->setAccessibleName(tr("Cluster members"));
+    m_board->setAccessibleDescription(tr("Left and Right select a node. V makes it a voter, L makes it a learner, and O removes it. The Menu key shows its actions."));
+    m_add->setText(tr("Add node"));
+    m_add->setToolTip(tr("Start a new node with an empty disk. It is not a member until you add it to the configuration."));
+    m_joint->setText(tr("Joint consensus"));
+    m_single->setText(tr("Single-server change"));
     m_discard->setText(tr("Discard"));
-    m_discard->setToolTip(tr("Back to the members as they are"));
-    m_abort->setText(tr("Give the change up"));
+    m_discard->setToolTip(tr("Discard the draft and show the current configuration"));
+    m_abort->setText(tr("Abort change"));
     refresh();
 }
 

@@ -112,10 +112,10 @@ QString packetWords(const Breakpoint& breakpoint)
     const QString from = who(breakpoint.from), to = who(breakpoint.node), kind = what(breakpoint.kind);
     const QString term = text::of(breakpoint.number);
     if (breakpoint.when == When::Delivery)
-        return breakpoint.number == 0 ? BreakpointBook::tr("Before %1 gets %2 from %3").arg(to, kind, from)
-                                      : BreakpointBook::tr("Before %1 gets %2 of term %4 from %3").arg(to, kind, from, term);
+        return breakpoint.number == 0 ? BreakpointBook::tr("Before %1 receives %2 from %3").arg(to, kind, from)
+                                      : BreakpointBook::tr("Before %1 receives %2 (term %4) from %3").arg(to, kind, from, term);
     return breakpoint.number == 0 ? BreakpointBook::tr("When %2 from %3 to %1 is lost").arg(to, kind, from)
-                                  : BreakpointBook::tr("When %2 of term %4 from %3 to %1 is lost").arg(to, kind, from, term);
+                                  : BreakpointBook::tr("When %2 (term %4) from %3 to %1 is lost").arg(to, kind, from, term);
 }
 
 } // namespace
@@ -127,9 +127,9 @@ QString BreakpointBook::words(const Breakpoint& breakpoint)
     switch (breakpoint.when) {
     case When::Delivery:
     case When::Loss: return packetWords(breakpoint);
-    case When::Leader: return anybody ? tr("When somebody becomes leader") : tr("When %1 becomes leader").arg(node);
+    case When::Leader: return anybody ? tr("When a node becomes leader") : tr("When %1 becomes leader").arg(node);
     case When::StepDown: return anybody ? tr("When a leader steps down") : tr("When %1 steps down as leader").arg(node);
-    case When::Commit: return anybody ? tr("When a commitIndex reaches %1").arg(number) : tr("When the commitIndex of %1 reaches %2").arg(node, number);
+    case When::Commit: return anybody ? tr("When any commit index reaches %1").arg(number) : tr("When the commit index of %1 reaches %2").arg(node, number);
     case When::Term: return anybody ? tr("When a node reaches term %1").arg(number) : tr("When %1 reaches term %2").arg(node, number);
     case When::Violation:
         return breakpoint.property ? tr("When “%1” is violated").arg(Narrator::property(*breakpoint.property)) : tr("When any property is violated");
@@ -156,10 +156,10 @@ QString BreakpointBook::whenWords(When when)
     switch (when) {
     case When::Delivery: return tr("Before a message arrives");
     case When::Loss: return tr("When a message is lost");
-    case When::Leader: return tr("When somebody becomes leader");
+    case When::Leader: return tr("When a node becomes leader");
     case When::StepDown: return tr("When a leader steps down");
-    case When::Commit: return tr("When a commitIndex reaches …");
-    case When::Term: return tr("When a term reaches …");
+    case When::Commit: return tr("When a commit index reaches…");
+    case When::Term: return tr("When a term reaches…");
     case When::Violation: return tr("When a property is violated");
     }
     return {};

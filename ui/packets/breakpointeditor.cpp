@@ -180,7 +180,7 @@ void BreakpointEditor::retranslate()
     for (int i = 0; i <= lastWhen; ++i)
         m_when->addItem(BreakpointBook::whenWords(static_cast<When>(i)));
     m_when->setCurrentIndex(chosen);
-    m_when->setAccessibleName(tr("When to stop"));
+    m_when->setAccessibleName(tr("When to pause"));
     m_fromTitle->setText(tr("from", "node"));
     m_from->setAccessibleName(tr("Sender"));
     m_add->setText(tr("Add breakpoint"));

@@ -100,14 +100,14 @@ QString PacketsModel::fate(const PacketState& packet) const
     switch (packet.where) {
     case PacketPlace::Link:
         if (!packet.due)
-            return tr("leaves");
+            return tr("just sent");
         if (m_yielding.contains(packet.id))
-            return tr("will wait", "for other packets to pass");
+            return tr("to be reordered", "for other packets to pass");
         return left > raft::Duration::zero() ? tr("in %1", "arrives").arg(text::duration(left)) : tr("now", "arrives");
     case PacketPlace::Gate:
-        return packet.due ? tr("waits, %1 at most", "for other packets to pass").arg(text::duration(left)) : tr("held");
+        return packet.due ? tr("held up to %1", "for other packets to pass").arg(text::duration(left)) : tr("held");
     case PacketPlace::Inbox:
-        return tr("in the inbox");
+        return tr("queued");
     }
     return {};
 }
@@ -152,7 +152,7 @@ QVariant PacketsModel::headerData(int section, Qt::Orientation orientation, int 
     case To: return tr("To");
     case Type: return tr("Message");
     case Term: return tr("Term");
-    case Fate: return tr("Fate");
+    case Fate: return tr("Delivery");
     case Age: return tr("Age");
     default: return {};
     }

@@ -286,9 +286,9 @@ void PacketsPanel::refresh()
     m_settling = false;
     const auto held = std::count_if(state.inFlight.begin(), state.inFlight.end(), [](const auto& each) { return isHeld(each.second); });
     if (state.inFlight.empty())
-        m_sums->setText(tr("Nothing is on its way. Packets show here as nodes send them; slow down or pause to catch one."));
+        m_sums->setText(tr("No packets in flight. Slow down or pause to catch one."));
     else
-        m_sums->setText(tr("%1 on their way, %2 of them held").arg(text::of(state.inFlight.size()), text::of(static_cast<std::uint64_t>(held))));
+        m_sums->setText(tr("%1 in flight, %2 of them held").arg(text::of(state.inFlight.size()), text::of(static_cast<std::uint64_t>(held))));
     m_releaseAll->setEnabled(m_session.hasCluster() && held > 0);
     onSelection();
     refreshBreakpoints();
@@ -310,7 +310,7 @@ void PacketsPanel::refreshDetails()
         m_shown.reset();
         m_fields->clear();
         m_bytes->clear();
-        const QString words = tr("Choose a packet: in the list, or with a click in the picture.");
+        const QString words = tr("Select a packet in the list or in the cluster picture.");
         auto* row = new QTreeWidgetItem(m_fields, {words});
         row->setFirstColumnSpanned(true);
         row->setDisabled(true);
@@ -330,13 +330,13 @@ void PacketsPanel::refreshDetails()
     m_bytes->setPlainText(packets::hexDump(anatomy.bytes));
     QStringList notes;
     if (anatomy.bytes.empty()) {
-        notes << tr("This message fits no datagram.");
+        notes << tr("This message is too large for a datagram.");
     } else {
-        notes << tr("%1 as the wire carries them, encoded anew: bytes are not recorded, nor is the run's cookie, which is 0 here.").arg(text::bytes(anatomy.bytes.size()));
+        notes << tr("%1, re-encoded from the recorded message. The run's cookie is not recorded and appears as 0.").arg(text::bytes(anatomy.bytes.size()));
         if (m_session.isLab())
-            notes << tr("In the Lab messages are handed over in memory.");
+            notes << tr("The Lab passes messages in memory.");
         if (anatomy.lacksSnapshot)
-            notes << tr("The chunk of the snapshot is left out.");
+            notes << tr("The snapshot data is omitted.");
     }
     m_bytesNote->setText(notes.join(QLatin1Char(' ')));
 }
@@ -371,7 +371,7 @@ void PacketsPanel::refreshBreakpoints()
     m_details->setTabText(0, all.empty() ? tr("Breakpoints") : tr("Breakpoints (%1)").arg(all.size()));
     m_stopped->setVisible(stands.has_value());
     if (stands)
-        m_stopped->setText(tr("Time stands. Breakpoint: %1").arg(BreakpointBook::words(*stands)));
+        m_stopped->setText(tr("Paused at breakpoint: %1").arg(BreakpointBook::words(*stands)));
     m_settling = false;
 }
 
@@ -467,29 +467,29 @@ void PacketsPanel::dress()
 void PacketsPanel::retranslate()
 {
     m_manual->setText(tr("Manual"));
-    m_manual->setAccessibleName(tr("Manual: nothing is delivered until I say so"));
-    m_manualHint->setText(tr("Nothing is delivered until you say so."));
-    m_manual->setToolTip(tr("Every packet is held at the end of its link. Deliver or release them one by one; time may run meanwhile."));
-    m_list->setAccessibleName(tr("Packets on their way and held"));
-    m_list->setAccessibleDescription(tr("Return delivers the chosen packet now, Delete drops it."));
+    m_manual->setAccessibleName(tr("Manual delivery"));
+    m_manualHint->setText(tr("Packets wait until you deliver them."));
+    m_manual->setToolTip(tr("Hold every packet until you deliver or release it. Timers keep running unless you pause."));
+    m_list->setAccessibleName(tr("Packets in flight"));
+    m_list->setAccessibleDescription(tr("Return delivers the selected packet now. Delete drops it."));
     m_deliver->setText(tr("Deliver now"));
-    m_deliver->setToolTip(tr("Past delays, holds and all others of its link (Return)"));
+    m_deliver->setToolTip(tr("Deliver this packet immediately, even if it is delayed or held (Return)"));
     m_drop->setText(tr("Drop"));
-    m_drop->setToolTip(tr("It is lost by hand (Delete)"));
+    m_drop->setToolTip(tr("Drop this packet (Delete)"));
     m_duplicate->setText(tr("Duplicate"));
-    m_duplicate->setToolTip(tr("A copy of it sets out"));
-    m_hold->setToolTip(tr("Keeps it at the end of its link, or lets it go on"));
-    m_overtake->setText(tr("Let one pass"));
-    m_overtake->setToolTip(tr("It waits at the end of its link until another packet has overtaken it"));
+    m_duplicate->setToolTip(tr("Send a duplicate of this packet"));
+    m_hold->setToolTip(tr("Hold this packet on its link, or release it"));
+    m_overtake->setText(tr("Reorder"));
+    m_overtake->setToolTip(tr("Hold this packet until another one on the same link overtakes it"));
     m_releaseAll->setText(tr("Release all"));
-    m_releaseAll->setToolTip(tr("Lets go on whatever is held now; links that hold stay so"));
+    m_releaseAll->setToolTip(tr("Release all held packets. Held links continue to hold new packets."));
     m_details->setTabText(1, tr("Fields"));
     m_details->setTabText(2, tr("Bytes"));
     m_fields->setHeaderLabels({tr("Field"), tr("Value")});
-    m_fields->setAccessibleName(tr("Fields of the chosen packet"));
-    m_bytes->setAccessibleName(tr("Bytes of the chosen packet"));
+    m_fields->setAccessibleName(tr("Fields of the selected packet"));
+    m_bytes->setAccessibleName(tr("Bytes of the selected packet"));
     m_breakpoints->setAccessibleName(tr("Breakpoints"));
-    m_noBreakpoints->setText(tr("None yet. A breakpoint stops the cluster's time where you say: choose what and when, and add it."));
+    m_noBreakpoints->setText(tr("No breakpoints yet. Add one to pause the cluster when its condition is met."));
     m_remove->setText(tr("Remove"));
     m_model.retranslate();
     m_shown.reset();

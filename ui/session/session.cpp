@@ -173,7 +173,7 @@ void Session::submitAll(const std::vector<cluster::Command>& commands)
     if (commands.empty())
         return;
     if (!m_cluster) {
-        Q_EMIT commandRefused(isOpen() ? tr("This is a recording: it can be looked at, but not changed.") : tr("There is no cluster here yet."));
+        Q_EMIT commandRefused(isOpen() ? tr("This is a recording, so it cannot be changed.") : tr("No cluster is running."));
         return;
     }
     const bool aboutTime = std::all_of(commands.begin(), commands.end(), &cluster::isOfTheClock);

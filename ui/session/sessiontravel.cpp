@@ -24,14 +24,14 @@ constexpr std::uint64_t waypointPortion = 512; // of the trace that is looked fo
 QString noneBehind(Waypoint kind)
 {
     switch (kind) {
-    case Waypoint::Event: return ui::Session::tr("No event follows here.");
-    case Waypoint::Message: return ui::Session::tr("No message arrives after this.");
-    case Waypoint::Term: return ui::Session::tr("No new term follows here.");
-    case Waypoint::Election: return ui::Session::tr("No election follows here.");
-    case Waypoint::Leader: return ui::Session::tr("No leader is elected after this.");
-    case Waypoint::Commit: return ui::Session::tr("Nothing is committed after this.");
-    case Waypoint::Fault: return ui::Session::tr("No fault begins or ends after this.");
-    case Waypoint::Violation: return ui::Session::tr("No property of Raft is broken after this.");
+    case Waypoint::Event: return ui::Session::tr("There is no later event.");
+    case Waypoint::Message: return ui::Session::tr("There is no later message.");
+    case Waypoint::Term: return ui::Session::tr("There is no later term.");
+    case Waypoint::Election: return ui::Session::tr("There is no later election.");
+    case Waypoint::Leader: return ui::Session::tr("No leader is elected after this point.");
+    case Waypoint::Commit: return ui::Session::tr("Nothing is committed after this point.");
+    case Waypoint::Fault: return ui::Session::tr("No fault starts or ends after this point.");
+    case Waypoint::Violation: return ui::Session::tr("There is no later violation.");
     }
     return {};
 }
@@ -39,14 +39,14 @@ QString noneBehind(Waypoint kind)
 QString noneBefore(Waypoint kind)
 {
     switch (kind) {
-    case Waypoint::Event: return ui::Session::tr("This is the beginning.");
-    case Waypoint::Message: return ui::Session::tr("No message arrives before this.");
-    case Waypoint::Term: return ui::Session::tr("No new term comes before this.");
-    case Waypoint::Election: return ui::Session::tr("No election comes before this.");
-    case Waypoint::Leader: return ui::Session::tr("No leader is elected before this.");
-    case Waypoint::Commit: return ui::Session::tr("Nothing is committed before this.");
-    case Waypoint::Fault: return ui::Session::tr("No fault begins or ends before this.");
-    case Waypoint::Violation: return ui::Session::tr("No property of Raft is broken before this.");
+    case Waypoint::Event: return ui::Session::tr("This is the start of the run.");
+    case Waypoint::Message: return ui::Session::tr("There is no earlier message.");
+    case Waypoint::Term: return ui::Session::tr("There is no earlier term.");
+    case Waypoint::Election: return ui::Session::tr("There is no earlier election.");
+    case Waypoint::Leader: return ui::Session::tr("No leader is elected before this point.");
+    case Waypoint::Commit: return ui::Session::tr("Nothing is committed before this point.");
+    case Waypoint::Fault: return ui::Session::tr("No fault starts or ends before this point.");
+    case Waypoint::Violation: return ui::Session::tr("There is no earlier violation.");
     }
     return {};
 }
@@ -190,7 +190,7 @@ void Session::stepForwardTo(Waypoint kind)
         if (const auto until = untilOf(kind))
             submit(cluster::command::Step{*until});
         else
-            Q_EMIT commandRefused(tr("This is the newest instant: a fault begins when you make one."));
+            Q_EMIT commandRefused(tr("There is no later fault. Inject one first."));
         return;
     }
     if (const auto next = m_waypoints.next(kind, state().n)) {
@@ -199,7 +199,7 @@ void Session::stepForwardTo(Waypoint kind)
         m_waits = false;
         follow();
         if (kind != Waypoint::Event)
-            Q_EMIT commandRefused(tr("Nothing of that kind follows: this is the newest instant."));
+            Q_EMIT commandRefused(tr("Reached the present without finding another event of that kind."));
     } else {
         Q_EMIT commandRefused(noneBehind(kind));
     }

@@ -327,9 +327,9 @@ void DiagramPainter::drawCone(const Cone& cone)
         m_painter.setPen(m_theme.color(past ? ColorRole::Accent : ColorRole::Good));
         m_painter.drawText(box, Qt::AlignCenter, words);
     };
-    caption(QCoreApplication::translate("ui::spacetime", "could have influenced it"), true);
+    caption(QCoreApplication::translate("ui::spacetime", "possible causes"), true);
     if (std::any_of(cone.lanes.begin(), cone.lanes.end(), [](const Cone::Reach& reach) { return reach.after != Cone::none; }))
-        caption(QCoreApplication::translate("ui::spacetime", "it could influence"), false);
+        caption(QCoreApplication::translate("ui::spacetime", "possible effects"), false);
     m_painter.restore();
 }
 

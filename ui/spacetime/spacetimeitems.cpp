@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The space-time diagram in words: tool tips, and items for screen readers.
 #include "ui/narration/text.h"
+#include "ui/narration/citationtext.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
 
@@ -25,7 +26,7 @@ QString SpaceTimeView::explainEvent(std::uint64_t n) const
         return {};
     const Story story = m_index.narrator().tell(event);
     const QString told = tr("%1 · %2\n%3", "who, when, what").arg(story.subject, text::clock(event.t), story.sentence);
-    return story.section.isEmpty() ? told : tr("%1\nThe Raft paper, %2").arg(told, story.section);
+    return story.citation.isEmpty() ? told : told + QLatin1Char('\n') + text::fullCitation(story.citation);
 }
 
 QString SpaceTimeView::explainLine(std::uint32_t number) const
@@ -39,7 +40,7 @@ QString SpaceTimeView::explainLine(std::uint32_t number) const
         if (const auto* sent = std::get_if<raft::trace::PacketSent>(&event.body))
             says = Narrator::message(sent->msg);
     }
-    const QString begun = line.copies > 0 ? tr("%1 → %2, a copy made by the network\n%3\nLeft at %4", "from, to, what it says, when")
+    const QString begun = line.copies > 0 ? tr("%1 → %2, duplicated by the network\n%3\nSent at %4", "from, to, what it says, when")
                                           : tr("%1 → %2\n%3\nSent at %4", "from, to, what it says, when");
     const QString first = begun.arg(from, to, says, text::clock(Time(line.sentAt)));
     const QString took = text::duration(raft::Duration(line.endAt - line.sentAt));
@@ -55,9 +56,9 @@ QString SpaceTimeView::explainLine(std::uint32_t number) const
         return why.isEmpty() ? tr("%1, arrived after %2 and changed nothing").arg(first, took) : tr("%1, arrived after %2 and changed nothing: %3").arg(first, took, why);
     }
     case Fate::Lost: return tr("%1, lost after %2: %3").arg(first, took, Narrator::cause(line.cause));
-    case Fate::Held: return tr("%1, held at the gate of its link").arg(first);
-    case Fate::InInbox: return tr("%1, in the inbox of the paused receiver").arg(first);
-    case Fate::UnderWay: return tr("%1, on its way").arg(first);
+    case Fate::Held: return tr("%1, held on the link").arg(first);
+    case Fate::InInbox: return tr("%1, queued at the paused receiver").arg(first);
+    case Fate::UnderWay: return tr("%1, in flight").arg(first);
     }
     return first;
 }
@@ -68,14 +69,14 @@ QString SpaceTimeView::explainLane(std::size_t lane, Time time) const
     const timeline::Span& span = life.spans[timeline::TimelineModel::spanAt(life, time)];
     const QString node = text::of(life.id), term = text::of(span.term);
     switch (span.standing) {
-    case Standing::Absent: return tr("%1 is not there yet").arg(node);
+    case Standing::Absent: return tr("%1 has not started yet").arg(node);
     case Standing::Down: return tr("%1 is down").arg(node);
-    case Standing::Paused: return tr("%1 is paused, in term %2").arg(node, term);
+    case Standing::Paused: return tr("%1 is paused in term %2").arg(node, term);
     case Standing::Follower: return tr("%1 is a follower in term %2").arg(node, term);
     case Standing::Learner: return tr("%1 is a learner in term %2").arg(node, term);
-    case Standing::PreCandidate: return tr("%1 asks whether it could win an election, in term %2").arg(node, term);
+    case Standing::PreCandidate: return tr("%1 is a pre-candidate in term %2").arg(node, term);
     case Standing::Candidate: return tr("%1 is a candidate in term %2").arg(node, term);
-    case Standing::Leader: return tr("%1 leads in term %2").arg(node, term);
+    case Standing::Leader: return tr("%1 is the leader in term %2").arg(node, term);
     }
     return node;
 }

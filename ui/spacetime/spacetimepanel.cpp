@@ -5,6 +5,7 @@
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
+#include "ui/theme/plaintext.h"
 #include "ui/theme/thememanager.h"
 
 #include <QEvent>
@@ -118,7 +119,7 @@ void SpaceTimePanel::fillFilters()
     menu->clear();
     const Filter now = m_view->index().filter();
     const auto add = [&](QMenu* to, const QString& title, bool on, std::function<void(Filter&)> change) {
-        QAction* action = to->addAction(title);
+        QAction* action = to->addAction(withoutMnemonic(title));
         action->setCheckable(true);
         action->setChecked(on);
         connect(action, &QAction::triggered, this, [this, change = std::move(change)] {
@@ -227,13 +228,13 @@ void SpaceTimePanel::retranslate()
         button->setToolTip(words + QLatin1Char('\n') + more);
     };
     m_filters->setText(tr("Filters"));
-    m_filters->setToolTip(tr("Which messages and events are shown: by kind, node and term"));
-    name(m_cone, tr("Causes and effects"), tr("Pointing at something leaves bright what could have influenced it, and what it could influence"));
-    name(m_turn, tr("Turn the diagram"), tr("Time runs rightwards or downwards"));
-    name(m_less, tr("Zoom out"), tr("Shows more of the run; the wheel does it too"));
-    name(m_more, tr("Zoom in"), tr("Shows less of the run, down to microseconds"));
-    name(m_whole, tr("The whole run"), tr("Shows everything from the beginning until now"));
-    name(m_follow, tr("Go along with the playhead"), tr("What is shown moves when the playhead does"));
+    m_filters->setToolTip(tr("Filter messages and events by kind, node and term"));
+    name(m_cone, tr("Causes and effects"), tr("Point at an event or message to highlight its possible causes and effects"));
+    name(m_turn, tr("Rotate"), tr("Switch between a horizontal and a vertical time axis"));
+    name(m_less, tr("Zoom out"), tr("Show a longer time range. You can also use the mouse wheel."));
+    name(m_more, tr("Zoom in"), tr("Show a shorter time range, down to microseconds"));
+    name(m_whole, tr("Zoom to fit"), tr("Show the whole run"));
+    name(m_follow, tr("Follow the playhead"), tr("Scroll to keep the playhead in view"));
     name(m_save, tr("Export as a picture…"), tr("PNG, SVG or PDF"));
     fold();
     showNow();

@@ -62,9 +62,9 @@ SpaceTimeView::~SpaceTimeView() = default;
 void SpaceTimeView::retranslate()
 {
     setAccessibleName(tr("Space-time diagram"));
-    setAccessibleDescription(tr("A lane for each node, messages between them, events as marks. The arrow keys along the time go from event to event, "
-                                "across it from lane to lane; with Shift they move what is seen. Plus and minus zoom, 0 shows the whole run, "
-                                "Return goes to the chosen event, End back to now."));
+    setAccessibleDescription(tr("Each node has a lane. Messages are arrows and events are marks. The arrow keys move between events and lanes. "
+                                "Hold Shift to scroll instead. Plus and Minus zoom, and 0 shows the whole run. "
+                                "Return goes to the selected event. End returns to the present."));
 }
 
 void SpaceTimeView::takeTheme()

@@ -118,7 +118,7 @@ QString rateText(double rate)
     switch (parts.kind) {
     case Parts::Kind::Same: return Tr::tr("real time");
     case Parts::Kind::Fraction: return Tr::tr("1/%1 of real time").arg(parts.number);
-    case Parts::Kind::Percent: return Tr::tr("%1 % of real time").arg(parts.number);
+    case Parts::Kind::Percent: return Tr::tr("%1% of real time").arg(parts.number);
     case Parts::Kind::Times: return Tr::tr("%1 × real time").arg(parts.number);
     case Parts::Kind::Unbounded: return Tr::tr("as fast as possible");
     }
@@ -131,7 +131,7 @@ QString shortRateText(double rate)
     switch (parts.kind) {
     case Parts::Kind::Same: return Tr::tr("1 ×");
     case Parts::Kind::Fraction: return Tr::tr("1/%1 ×").arg(parts.number);
-    case Parts::Kind::Percent: return Tr::tr("%1 %").arg(parts.number);
+    case Parts::Kind::Percent: return Tr::tr("%1%").arg(parts.number);
     case Parts::Kind::Times: return Tr::tr("%1 ×").arg(parts.number);
     case Parts::Kind::Unbounded: return Tr::tr("max", "as fast as possible, on a slider");
     }

@@ -41,7 +41,7 @@ void RateSlider::retranslate()
 {
     setAccessibleName(tr("Speed"));
     setAccessibleDescription(rateText(m_rate));
-    setToolTip(tr("How fast the cluster's time passes: %1").arg(rateText(m_rate)));
+    setToolTip(tr("Speed: %1").arg(rateText(m_rate)));
 }
 
 void RateSlider::changeEvent(QEvent* event)

@@ -23,16 +23,16 @@ QString TimelineView::describeNode(const NodeLife& life, Time time) const
     const QString term = text::of(span.term);
     QString what;
     switch (span.standing) {
-    case Standing::Absent: what = tr("%1 is not there yet").arg(node); break;
+    case Standing::Absent: what = tr("%1 has not started yet").arg(node); break;
     case Standing::Down: what = tr("%1 is down").arg(node); break;
-    case Standing::Paused: what = tr("%1 is paused, in term %2").arg(node, term); break;
+    case Standing::Paused: what = tr("%1 is paused in term %2").arg(node, term); break;
     case Standing::Follower: what = tr("%1 is a follower in term %2").arg(node, term); break;
     case Standing::Learner: what = tr("%1 is a learner in term %2").arg(node, term); break;
-    case Standing::PreCandidate: what = tr("%1 asks whether it could win an election, in term %2").arg(node, term); break;
+    case Standing::PreCandidate: what = tr("%1 is a pre-candidate in term %2").arg(node, term); break;
     case Standing::Candidate: what = tr("%1 is a candidate in term %2").arg(node, term); break;
-    case Standing::Leader: what = tr("%1 leads in term %2").arg(node, term); break;
+    case Standing::Leader: what = tr("%1 is the leader in term %2").arg(node, term); break;
     }
-    return tr("%1\n%2 to %3, for %4", "who, from, to, how long").arg(what, text::clock(span.from), text::clock(to), text::duration(to - span.from));
+    return tr("%1\n%2 to %3 (%4)", "who, from, to, how long").arg(what, text::clock(span.from), text::clock(to), text::duration(to - span.from));
 }
 
 int TimelineView::itemCount() const

@@ -277,7 +277,7 @@ QString TimelineView::explainMark(QPointF point, const Layout& layout) const
         if (std::abs(shape.x - point.x()) > reach)
             continue;
         const ViolationMark& violation = m_model.violations()[shape.violation];
-        const QString form = violation.isExcused ? tr("An assumption was broken: %1\n%2") : tr("A property of Raft is broken: %1\n%2");
+        const QString form = violation.isExcused ? tr("Violation after a fault that Raft does not tolerate: %1\n%2") : tr("Violation: %1\n%2");
         return form.arg(Narrator::property(violation.property), text::clock(violation.at));
     }
     if (!layout.frame.marks.adjusted(0, -2, 0, 2).contains(point))
@@ -288,7 +288,7 @@ QString TimelineView::explainMark(QPointF point, const Layout& layout) const
         const ElectionMark& mark = m_model.elections()[shape.election];
         const QString node = text::of(mark.node);
         const QString term = text::of(mark.term);
-        return mark.won ? tr("%1 is elected leader of term %2\n%3").arg(node, term, text::clock(mark.at))
+        return mark.won ? tr("%1 is elected leader for term %2\n%3").arg(node, term, text::clock(mark.at))
                         : tr("%1 starts an election for term %2\n%3").arg(node, term, text::clock(mark.at));
     }
     return {};
@@ -349,7 +349,7 @@ QString TimelineView::explain(QPointF point) const
     if (const QString band = explainBand(point, layout); !band.isEmpty())
         return band;
     if (layout.frame.commits.contains(point))
-        return tr("Commits: a mark wherever the committed log has grown");
+        return tr("Each mark shows when new entries were committed");
     return {};
 }
 

@@ -57,8 +57,8 @@ TimelineView::TimelineView(Session& session, ThemeManager& themes, QWidget* pare
 void TimelineView::retranslate()
 {
     setAccessibleName(tr("Timeline"));
-    setAccessibleDescription(tr("The whole run, one strip a node. Left and right move the playhead, Home goes to the beginning, "
-                                "End to the newest instant, plus and minus zoom, 0 shows the whole run."));
+    setAccessibleDescription(tr("The whole run, one row per node. Left and Right move the playhead. Home goes to the start "
+                                "and End to the latest event. Plus and Minus zoom, and 0 shows the whole run."));
 }
 
 void TimelineView::takeTheme()

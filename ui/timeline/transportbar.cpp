@@ -131,7 +131,7 @@ void TransportBar::nameSteps()
     for (int row = 0; row < m_stepBy->count() && row < names.size(); ++row)
         m_stepBy->setItemText(row, names[row]);
     m_stepBy->setAccessibleName(tr("Step by"));
-    m_stepBy->setToolTip(tr("What a step forward or back goes to: the next event, message, term …"));
+    m_stepBy->setToolTip(tr("Choose how far each step goes, such as to the next event, message or term"));
 }
 
 void TransportBar::showTransport()
@@ -205,7 +205,7 @@ QString TransportBar::clockText() const
         return tr("%1 s, %2 s behind").arg(secondsText(playhead), secondsText(m_session.liveEdge() - playhead));
     if (m_session.isFollowing() || m_session.isAtLiveEdge())
         return tr("%1 s").arg(secondsText(playhead));
-    return tr("%1 s, looking back %2 s").arg(secondsText(playhead), secondsText(m_session.liveEdge() - playhead));
+    return tr("%1 s, rewound by %2 s").arg(secondsText(playhead), secondsText(m_session.liveEdge() - playhead));
 }
 
 void TransportBar::showTime()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/tuning/tuningform.h"
 
+#include "ui/narration/citationtext.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
@@ -32,9 +33,9 @@ TuningForm::TuningForm(ThemeManager& themes, Part part, QWidget* parent)
 void TuningForm::addTimers()
 {
     QVBoxLayout* timers = addGroup([] { return tr("TIMERS"); });
-    addTime(timers, &RaftTuning::electionTimeoutMin, [] { return tr("Shortest election timeout"); }, [] { return tr("Each node draws its election timeout anew between these two (§5.2)."); });
-    addTime(timers, &RaftTuning::electionTimeoutMax, [] { return tr("Longest election timeout"); }, [] { return tr("Each node draws its election timeout anew between these two (§5.2)."); });
-    addTime(timers, &RaftTuning::heartbeatInterval, [] { return tr("Heartbeat"); }, [] { return tr("How often a leader speaks to every follower, at least."); });
+    addTime(timers, &RaftTuning::electionTimeoutMin, [] { return tr("Min. election timeout"); }, [] { return tr("Each node picks its election timeout at random between the minimum and the maximum (%1).").arg(text::citation(raft::cite::paper("5.2"))); });
+    addTime(timers, &RaftTuning::electionTimeoutMax, [] { return tr("Max. election timeout"); }, [] { return tr("Each node picks its election timeout at random between the minimum and the maximum (%1).").arg(text::citation(raft::cite::paper("5.2"))); });
+    addTime(timers, &RaftTuning::heartbeatInterval, [] { return tr("Heartbeat interval"); }, [] { return tr("The time between the leader's heartbeats."); });
     layout()->addWidget(m_warning);
     spaceBelow();
 }
@@ -45,16 +46,16 @@ void TuningForm::addLimits()
     constexpr std::uint64_t kib = 1024;
     const auto none = [] { return QString(); };
     const auto kibibytes = [] { return tr(" KiB"); };
-    addNumber(flow, &RaftTuning::maxInflightMessages, 1, 1, 10'000, [] { return tr("Messages on their way"); }, none, [] { return tr("AppendEntries to one follower that are not answered yet."); });
-    addNumber(flow, &RaftTuning::maxInflightBytes, kib, 1, 1 << 20, [] { return tr("Entries on their way"); }, kibibytes, [] { return tr("Their encoded entries, to one follower."); });
-    addNumber(flow, &RaftTuning::maxUncommittedBytes, kib, 1, 1 << 24, [] { return tr("Waiting for commitment"); }, kibibytes, [] { return tr("Beyond it the leader refuses new entries: back-pressure to clients."); });
-    addNumber(flow, &RaftTuning::maxPendingReads, 1, 1, 1'000'000, [] { return tr("Reads that wait"); }, none, [] { return tr("Reads that wait for a majority to confirm the leader."); });
+    addNumber(flow, &RaftTuning::maxInflightMessages, 1, 1, 10'000, [] { return tr("Messages in flight"); }, none, [] { return tr("The maximum number of unacknowledged AppendEntries messages per follower."); });
+    addNumber(flow, &RaftTuning::maxInflightBytes, kib, 1, 1 << 20, [] { return tr("Bytes in flight"); }, kibibytes, [] { return tr("The maximum total size of unacknowledged entries per follower."); });
+    addNumber(flow, &RaftTuning::maxUncommittedBytes, kib, 1, 1 << 24, [] { return tr("Uncommitted bytes"); }, kibibytes, [] { return tr("The leader rejects new entries when its uncommitted entries exceed this size."); });
+    addNumber(flow, &RaftTuning::maxPendingReads, 1, 1, 1'000'000, [] { return tr("Pending reads"); }, none, [] { return tr("The maximum number of reads that can wait while the leader confirms its leadership."); });
     spaceBelow();
     QVBoxLayout* snapshots = addGroup([] { return tr("SNAPSHOTS"); });
-    addNumber(snapshots, &RaftTuning::snapshotEntries, 1, 0, 100'000'000, [] { return tr("After entries"); }, none, [] { return tr("A snapshot is taken when so many entries were applied since the last one; 0 = never (§7)."); });
-    addNumber(snapshots, &RaftTuning::snapshotBytes, kib, 0, 1 << 24, [] { return tr("After bytes"); }, kibibytes, [] { return tr("A snapshot is taken when so many bytes were applied since the last one; 0 = never (§7)."); });
-    addNumber(snapshots, &RaftTuning::keptEntries, 1, 0, 10'000'000, [] { return tr("Entries kept"); }, none, [] { return tr("They stay in the log before a snapshot's end, for followers that are a little behind."); });
-    addNumber(snapshots, &RaftTuning::maxInflightChunks, 1, 1, 10'000, [] { return tr("Chunks on their way"); }, none, [] { return tr("Of a snapshot, to one follower."); });
+    addNumber(snapshots, &RaftTuning::snapshotEntries, 1, 0, 100'000'000, [] { return tr("Entry threshold"); }, none, [] { return tr("A node takes a snapshot (%1) each time it has applied this many entries. 0 turns this threshold off.").arg(text::citation(raft::cite::paper("7"))); });
+    addNumber(snapshots, &RaftTuning::snapshotBytes, kib, 0, 1 << 24, [] { return tr("Size threshold"); }, kibibytes, [] { return tr("A node takes a snapshot (%1) each time it has applied this much data. 0 turns this threshold off.").arg(text::citation(raft::cite::paper("7"))); });
+    addNumber(snapshots, &RaftTuning::keptEntries, 1, 0, 10'000'000, [] { return tr("Entries kept"); }, none, [] { return tr("Log compaction keeps this many entries, so a follower that is slightly behind needs no snapshot."); });
+    addNumber(snapshots, &RaftTuning::maxInflightChunks, 1, 1, 10'000, [] { return tr("Chunks in flight"); }, none, [] { return tr("The maximum number of unacknowledged snapshot chunks per follower."); });
 }
 
 void TuningForm::spaceBelow()

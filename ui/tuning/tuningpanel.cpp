@@ -84,8 +84,8 @@ void TuningPanel::showWarning(const RaftTuning& tuning)
 
 void TuningPanel::retranslate()
 {
-    m_defaults->setText(tr("As at the start"));
-    m_defaults->setToolTip(tr("Gives all nodes the timers and limits that the cluster began with"));
+    m_defaults->setText(tr("Reset"));
+    m_defaults->setToolTip(tr("Restore the timers and limits that the cluster started with"));
 }
 
 void TuningPanel::changeEvent(QEvent* event)

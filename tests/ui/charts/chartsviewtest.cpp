@@ -145,7 +145,7 @@ private Q_SLOTS:
     void anEmptyChartSaysWhatToDo()
     {
         World world(test::SampleRun(3).store());
-        QCOMPARE(world.view.pane(ChartsView::Commits)->emptyText(), QStringLiteral("No commits yet: append something."));
+        QCOMPARE(world.view.pane(ChartsView::Commits)->emptyText(), QStringLiteral("Nothing is committed yet. Append an entry."));
         QVERIFY(!world.view.pane(ChartsView::Latency)->emptyText().isEmpty());
         World full(test::SampleRun::study().store());
         QVERIFY(full.view.pane(ChartsView::Commits)->emptyText().isEmpty());
@@ -159,10 +159,10 @@ private Q_SLOTS:
         const QString terms = world.view.explain(ChartsView::Terms, Time(40'000'000));
         QVERIFY2(terms.startsWith(QStringLiteral("40.000 s")), qPrintable(terms));
         QVERIFY2(terms.contains(QStringLiteral("S1, S2, S3, and S4")) || terms.contains(QStringLiteral("S1, S2, S3")), qPrintable(terms));
-        QVERIFY(world.view.explain(ChartsView::Leaders, Time(30'000'000)).contains(QStringLiteral("S2 leads term")));
-        QVERIFY(world.view.explain(ChartsView::Leaders, Time(5'000'000)).contains(QStringLiteral("nobody can commit")));
+        QVERIFY(world.view.explain(ChartsView::Leaders, Time(30'000'000)).contains(QStringLiteral("S2 is the leader in term")));
+        QVERIFY(world.view.explain(ChartsView::Leaders, Time(5'000'000)).contains(QStringLiteral("no leader can reach a majority")));
         QVERIFY(world.view.explain(ChartsView::Messages, Time(30'000'000)).contains(QStringLiteral("heartbeats")));
-        QVERIFY(world.view.explain(ChartsView::Latency, Time(30'000'000)).contains(QStringLiteral("answered at")));
+        QVERIFY(world.view.explain(ChartsView::Latency, Time(30'000'000)).contains(QStringLiteral("completed at")));
     }
 
     void theLegendNamesEveryNodeAndAtFiftyOnlyTheChosen()

@@ -47,13 +47,13 @@ private Q_SLOTS:
         model.show(&client, Time(3'000));
         using C = ui::RequestsModel;
         const auto cell = [&model](int row, int column) { return model.index(row, column).data().toString(); };
-        QCOMPARE(cell(0, C::Outcome), QStringLiteral("waits"));
+        QCOMPARE(cell(0, C::Outcome), QStringLiteral("pending"));
         QCOMPARE(cell(0, C::Latency), QStringLiteral("2 ms"));
         QCOMPARE(cell(1, C::Outcome), QStringLiteral("unknown"));
-        QCOMPARE(cell(2, C::Outcome), QStringLiteral("ok"));
+        QCOMPARE(cell(2, C::Outcome), QStringLiteral("accepted"));
         QCOMPARE(cell(2, C::Answer), QStringLiteral("7"));
         QCOMPARE(cell(2, C::Latency), QStringLiteral("12 ms"));
-        QVERIFY(model.index(1, 0).data(Qt::ToolTipRole).toString().contains(QStringLiteral("may happen yet")));
+        QVERIFY(model.index(1, 0).data(Qt::ToolTipRole).toString().contains(QStringLiteral("may still do so")));
         QVERIFY(model.index(2, 0).data(Qt::ToolTipRole).toString().contains(QStringLiteral("of bob expired"))); // too long for the column
     }
 
@@ -88,12 +88,41 @@ private Q_SLOTS:
         builder.wait(Duration(1'000'000));
         builder.add("", Noted{"later"});
         const QString told = watch.tell(stateOf(store), store, 0.04);
-        QVERIFY2(told.startsWith(QStringLiteral("“set x 3” waits for its answer: S2 passed it on to S1, which is down.")), qPrintable(told));
-        QVERIFY2(told.contains(QStringLiteral("gives up in 2 s, which takes 50 s")), qPrintable(told));
+        QVERIFY2(told.startsWith(QStringLiteral("“set x 3” is pending: S2 forwarded it to S1, which is down.")), qPrintable(told));
+        QVERIFY2(told.contains(QStringLiteral("times out in 2 s (50 s at this speed)")), qPrintable(told));
         builder.role("S2", Role::Leader); // that request is not in its log
-        QVERIFY(watch.tell(stateOf(store), store, 0.04).contains(QStringLiteral("S2 passed it on to S1")));
+        QVERIFY(watch.tell(stateOf(store), store, 0.04).contains(QStringLiteral("S2 forwarded it to S1")));
         builder.add("S2", Responded{"you", 1, Outcome::Unknown, {}, {}, {}, why::TimedOut{}});
         QCOMPARE(watch.tell(stateOf(store), store, 0.04), QString());
+    }
+
+    void aPendingEntryIsFollowedThroughTheNodesOwnLog()
+    {
+        raft::test::TraceBuilder builder({"S1", "S2", "S3"});
+        builder.startAll();
+        builder.term("S1", 1);
+        builder.request("S1", "you", 1, {"set x %2"});
+        builder.wait(Duration(1'000'000));
+        const std::uint64_t leaderless = builder.add("", Noted{"later"});
+        builder.lead("S1");
+        const std::uint64_t appended = builder.append("S1", raft::test::TraceBuilder::entry(1, "set x %2", "you", 1));
+        const std::uint64_t steppedDown = builder.role("S1", Role::Follower);
+        builder.truncate("S1", 1);
+        const std::uint64_t overwritten = builder.append("S1", raft::test::TraceBuilder::entry(2, "set x %2", "you", 2));
+        const std::uint64_t paused = builder.pause("S1");
+        TraceStore store(builder.header);
+        for (const Event& event : builder.events)
+            store.append(event.t, event.node, event.body);
+        ui::RequestWatch watch;
+        for (const auto& [n, reason] : {std::pair(appended, "the leader S1 has it in its log as entry 1, which is not committed yet."),
+                                        std::pair(steppedDown, "S1 has it in its log as uncommitted entry 1, but is not the leader now."),
+                                        std::pair(overwritten, "it was entry 1 in the log of S1, but a new leader overwrote it."),
+                                        std::pair(paused, "S1 is paused."),
+                                        std::pair(leaderless, "S1 will forward it when it hears from a leader.")}) { // The last one rewinds.
+            ClusterState state(builder.header);
+            store.forEach(1, n, [&state](const Event& event) { return state.apply(event), true; });
+            QCOMPARE(watch.tell(state, store, 1), QStringLiteral("“set x %2” is pending: ") + QLatin1String(reason));
+        }
     }
 
     void historiesAreIntervalsAndOverlapsAreStacked()
@@ -165,7 +194,7 @@ private Q_SLOTS:
         panel.resize(500, 400);
         panel.show();
         QVERIFY(QTest::qWaitForWindowExposed(&panel));
-        QVERIFY(panel.history().verdict().contains(QStringLiteral("Nothing has been asked")));
+        QVERIFY(panel.history().verdict().contains(QStringLiteral("No requests yet")));
         panel.showIntervals(true);
         session.open(nullptr, store);
         session.seekEvent(store->size());
@@ -177,11 +206,11 @@ private Q_SLOTS:
         view.setFocus();
         QTest::keyClick(&view, Qt::Key_Down);
         QVERIFY(view.isItemSelected(0));
-        QVERIFY2(view.itemName(0).contains(QStringLiteral("set x 3")) && view.itemName(1).contains(QStringLiteral("waits")), qPrintable(view.itemName(0)));
+        QVERIFY2(view.itemName(0).contains(QStringLiteral("set x 3")) && view.itemName(1).contains(QStringLiteral("no reply yet")), qPrintable(view.itemName(0)));
         session.setJudgement({ui::Judgement::Scope::LeadersOnly});
-        QVERIFY2(view.verdict().contains(QStringLiteral("Not judged")), qPrintable(view.verdict()));
+        QVERIFY2(view.verdict().contains(QStringLiteral("Not checked")), qPrintable(view.verdict()));
         session.setJudgement({ui::Judgement::Scope::Whole, {}, 2});
-        QVERIFY2(view.verdict().contains(QStringLiteral("Not decided for 2")), qPrintable(view.verdict()));
+        QVERIFY2(view.verdict().contains(QStringLiteral("Undecided for 2")), qPrintable(view.verdict()));
         session.setJudgement({});
         session.seekEvent(1);
         QTRY_COMPARE(view.itemCount(), 0);
@@ -210,7 +239,7 @@ private Q_SLOTS:
             const QList<QComboBox*> all = panel.findChildren<QComboBox*>();
             return *std::find_if(all.begin(), all.end(), [name](QComboBox* each) { return each->accessibleName() == QLatin1String(name); });
         };
-        QCOMPARE(combo("Whom it asks")->currentText(), QStringLiteral("asks S2"));
+        QCOMPARE(combo("Target node")->currentText(), QStringLiteral("to S2"));
         QVERIFY(panel.findChild<QCheckBox*>()->isChecked());
         QStringList numbers;
         for (const QSpinBox* box : panel.findChildren<QSpinBox*>())
@@ -221,7 +250,7 @@ private Q_SLOTS:
         session.open(other, other->trace());
         QCOMPARE(panel.client(), QStringLiteral("you"));
         QCOMPARE(combo("Client")->findText(QStringLiteral("bob")), -1);
-        QCOMPARE(combo("Whom it asks")->currentIndex(), 0);
+        QCOMPARE(combo("Target node")->currentIndex(), 0);
         QVERIFY(other->commands.empty()); // showing something asks for nothing
     }
 
@@ -238,7 +267,7 @@ private Q_SLOTS:
         const QList<QComboBox*> combos = panel.findChildren<QComboBox*>();
         QComboBox* mode = nullptr;
         for (QComboBox* combo : combos) {
-            if (combo->accessibleName() == QStringLiteral("What to ask"))
+            if (combo->accessibleName() == QStringLiteral("Request type"))
                 mode = combo;
         }
         QVERIFY(mode);
@@ -248,7 +277,7 @@ private Q_SLOTS:
         mode->setCurrentIndex(4);
         auto* line = panel.findChild<QLineEdit*>();
         for (QLineEdit* each : panel.findChildren<QLineEdit*>()) {
-            if (each->accessibleName() == QStringLiteral("Command or question"))
+            if (each->accessibleName() == QStringLiteral("Command or query"))
                 line = each;
         }
         line->setText(QStringLiteral("get k1"));

@@ -91,7 +91,7 @@ private Q_SLOTS:
         QVERIFY(told(5).contains(QStringLiteral("packets lost: 1"))); // earlier, it had done less
         QVERIFY(told(store->size()).contains(QStringLiteral("packets lost: 2")));
         store->append(Time(9'000), NodeId(), FaultHealed{7});
-        QVERIFY(told(store->size()).contains(QStringLiteral("does not act")));
+        QVERIFY(told(store->size()).contains(QStringLiteral("not active")));
     }
 
     void aPacketTellsWhereItIs()

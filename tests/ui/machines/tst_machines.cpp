@@ -81,7 +81,7 @@ private Q_SLOTS:
         const auto equal = ui::machines::verdictOf({machine("S1", 3, {{"a", "1"}}, 7), machine("S2", 3, {{"a", "1"}}, 7), machine("S3", 1, {}), down("S4")});
         QVERIFY(equal.isCompared);
         QVERIFY(!equal.isBroken);
-        QVERIFY2(equal.words.contains(QStringLiteral("S1, S2 have applied up to 3, and their states are equal")) || equal.words.contains(QStringLiteral("S1 and S2 have applied up to 3")), qPrintable(equal.words));
+        QVERIFY2(equal.words.contains(QStringLiteral("S1, S2 have applied up to index 3, and their states are equal")) || equal.words.contains(QStringLiteral("S1 and S2 have applied up to index 3")), qPrintable(equal.words));
         QVERIFY2(equal.words.contains(QStringLiteral("S3: 2 entries behind")), qPrintable(equal.words));
 
         const std::vector<Machine> torn{machine("S1", 3, {{"a", "1"}}), machine("S2", 3, {{"a", "2"}})};
@@ -96,7 +96,7 @@ private Q_SLOTS:
         std::vector<Machine> machines{machine("S1", 9, {}), machine("S2", 2, {})};
         for (const char* id : {"S3", "S4", "S5", "S6", "S7", "S8"})
             machines.push_back(machine(id, 8, {}));
-        QCOMPARE(ui::machines::verdictOf(machines).words, QStringLiteral("S1 has applied most, up to 9. S2: 7 entries behind. 6 nodes: 1 entries behind."));
+        QCOMPARE(ui::machines::verdictOf(machines).words, QStringLiteral("S1 is furthest ahead and has applied up to index 9. S2: 7 entries behind. 6 nodes: 1 entries behind."));
     }
 
     void whatCannotBeKnownIsNotCalledDifferent()
@@ -132,7 +132,7 @@ private Q_SLOTS:
         QCOMPARE(panel.model().columnCount(), 3);
         QCOMPARE(panel.model().key(0), QStringLiteral("x"));
         QCOMPARE(panel.model().data(panel.model().index(0, 2), Qt::DisplayRole).toString(), QStringLiteral("1"));
-        QVERIFY(panel.model().headerData(0, Qt::Horizontal, Qt::DisplayRole).toString().contains(QStringLiteral("at 3")));
+        QVERIFY(panel.model().headerData(0, Qt::Horizontal, Qt::DisplayRole).toString().contains(QStringLiteral("index 3")));
         QVERIFY2(panel.verdict().contains(QStringLiteral("equal")), qPrintable(panel.verdict()));
 
         // Right after the first node has applied it, the others are behind, and a sign says so.

@@ -49,7 +49,7 @@ private Q_SLOTS:
         QVERIFY(obstacle(draft, state).has_value()); // nothing changed
         draft.move(NodeId("S4"), Group::Voters);
         QVERIFY(!obstacleToSingle(draft, state));
-        QCOMPARE(describe(draft, *state.members()), QStringLiteral("Voters: S1, S2, S3, S4; was S1, S2, S3"));
+        QCOMPARE(describe(draft, *state.members()), QStringLiteral("Voters: S1, S2, S3, S4 (currently S1, S2, S3)"));
         draft.replace(NodeId("S2"), NodeId("S4"));
         QCOMPARE(draft.groupOf(NodeId("S2")), Group::Outside);
         QVERIFY(!obstacle(draft, state));
@@ -71,10 +71,10 @@ private Q_SLOTS:
         state.apply({state.n + 1, state.t, NodeId("S1"), AdminGiven{"change-members", {}, target, true, {}}});
         change(MembersChanging::What::CatchingUp, "S4");
         const auto waits = obstacle(draft, state);
-        QCOMPARE(waits.value_or(QString()), QStringLiteral("Under way: it waits for S4 to receive the log."));
+        QCOMPARE(waits.value_or(QString()), QStringLiteral("In progress: waiting for S4 to catch up."));
         Draft other = draft;
         other.move(NodeId("S2"), Group::Outside);
-        QCOMPARE(obstacle(other, state).value_or(QString()), QStringLiteral("Another change is under way: it waits for S4 to receive the log."));
+        QCOMPARE(obstacle(other, state).value_or(QString()), QStringLiteral("Another change is in progress: waiting for S4 to catch up."));
         state.rulesOff = {"oneChangeAtATime"}; // whoever wants to see what that is for
         QVERIFY(!obstacle(draft, state));
         state.rulesOff.clear();
@@ -147,12 +147,12 @@ private Q_SLOTS:
             const QList<QLabel*> labels = panel.findChildren<QLabel*>();
             return std::any_of(labels.begin(), labels.end(), [&words](const QLabel* label) { return label->text().contains(words); });
         };
-        QTRY_VERIFY(isTold(QStringLiteral("Under way")));
+        QTRY_VERIFY(isTold(QStringLiteral("In progress")));
         QVERIFY(panel.board().isChanged());
         store.append(store.lastTime(), leader, MembersChanging{MembersChanging::What::GivenUp, {}, 0, {}, why::Aborted{}});
         session.seekEvent(store.size());
         QTRY_VERIFY(!panel.board().isChanged());
-        QVERIFY(!isTold(QStringLiteral("Under way")));
+        QVERIFY(!isTold(QStringLiteral("In progress")));
     }
 
     void aServerFromOutsideThatIsDroppedOnAMemberTakesItsPlace()

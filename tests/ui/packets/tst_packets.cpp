@@ -127,12 +127,12 @@ private Q_SLOTS:
         auto* list = stage.panel.findChild<QTreeView*>();
         QTRY_COMPARE(list->model()->rowCount(), 2);
         list->setCurrentIndex(list->model()->index(0, 0));
-        stage.button(QStringLiteral("Let one pass"))->click();
+        stage.button(QStringLiteral("Reorder"))->click();
         const auto* given = stage.cluster->last<command::HandlePacket>();
         QVERIFY(given && given->packet == 1 && given->what == command::HandlePacket::What::Reorder);
         stage.cluster->store->append(Time(4'000), NodeId(), CommandGiven{9, cluster::toJson(*given)});
         Q_EMIT stage.cluster->grown();
-        QTRY_COMPARE(list->model()->index(0, ui::PacketsModel::Fate).data().toString(), QStringLiteral("will wait"));
+        QTRY_COMPARE(list->model()->index(0, ui::PacketsModel::Fate).data().toString(), QStringLiteral("to be reordered"));
     }
 
     void whoOpensThePanelIsWithThePackets()
@@ -222,7 +222,7 @@ private Q_SLOTS:
         const auto sent = stage.desk->take();
         QVERIFY(sent && *sent == stage.book.all());
         auto* list = stage.panel.findChild<QListWidget*>();
-        QCOMPARE(list->item(0)->text(), QStringLiteral("Before S3 gets RequestVote of term 4 from any node"));
+        QCOMPARE(list->item(0)->text(), QStringLiteral("Before S3 receives RequestVote (term 4) from any node"));
         list->item(0)->setCheckState(Qt::Unchecked);
         QVERIFY(!stage.book.all().front().on);
         list->setCurrentRow(0);
@@ -244,7 +244,7 @@ private Q_SLOTS:
         QVERIFY(!stage.book.all().front().on); // it was reached
         bool isSaid = false;
         for (const QLabel* label : stage.panel.findChildren<QLabel*>())
-            isSaid = isSaid || (!label->isHidden() && label->text().contains(QStringLiteral("When the commitIndex of S2 reaches 7")));
+            isSaid = isSaid || (!label->isHidden() && label->text().contains(QStringLiteral("When the commit index of S2 reaches 7")));
         QVERIFY(isSaid);
         stage.cluster->reading.paused = false; // time goes on
         Q_EMIT stage.cluster->clockChanged();

@@ -124,7 +124,7 @@ private Q_SLOTS:
         session.open(nullptr, trace);
         session.submit(command::HealAll{});
         QCOMPARE(refused.size(), 2);
-        QCOMPARE(refused[0][0].toString(), QStringLiteral("There is no cluster here yet."));
+        QCOMPARE(refused[0][0].toString(), QStringLiteral("No cluster is running."));
         QVERIFY(refused[1][0].toString().startsWith(QStringLiteral("This is a recording")));
         session.setRate(10);
         session.seek(trace->lastTime() - raft::Duration(100'000));

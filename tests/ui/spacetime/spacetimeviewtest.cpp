@@ -62,12 +62,15 @@ private Q_SLOTS:
     {
         World world;
         const Frame frame = world.view.diagram().frame;
-        const QPointF ground = frame.at(frame.alongOf(Time(1'225'000)), frame.centre(0) + frame.pitch / 2);
-        if (hitTest(world.view.diagram(), ground, 6).part != Part::Nothing)
-            QSKIP("a message lies there");
-        QTest::mouseClick(world.view.viewport(), Qt::LeftButton, {}, ground.toPoint());
+        const auto pointAt = [&frame](Time t) { return frame.at(frame.alongOf(t), frame.centre(0) + frame.pitch / 2).toPoint(); };
+        Time blank(1'225'000);
+        while (hitTest(world.view.diagram(), pointAt(blank), 6).part != Part::Nothing) {
+            blank += Duration(1'000);
+            QVERIFY2(world.view.viewport()->rect().contains(pointAt(blank)), "the diagram has no blank spot between its first two lanes");
+        }
+        QTest::mouseClick(world.view.viewport(), Qt::LeftButton, {}, pointAt(blank));
         QVERIFY(!world.session.isFollowing());
-        QVERIFY(std::abs((world.session.playhead() - Time(1'225'000)).count()) < 3'000);
+        QVERIFY(std::abs((world.session.playhead() - blank).count()) < 3'000);
     }
 
     void aClickOnAMarkSelectsItsEventAndADoubleClickGoesThere()

@@ -244,7 +244,7 @@ private Q_SLOTS:
         const Layout layout = world.view.layoutNow();
         const auto at = [&](Time time, double y) { return QPointF(xOf(time, world.view.range(), layout.frame), y); };
         const QString leader = world.view.explain(at(Time(30'000'000), layout.rows[1].area.center().y()));
-        QVERIFY2(leader.startsWith(QStringLiteral("S2 leads in term")), qPrintable(leader));
+        QVERIFY2(leader.startsWith(QStringLiteral("S2 is the leader in term")), qPrintable(leader));
         const QString down = world.view.explain(at(Time(6'000'000), layout.rows[0].area.center().y()));
         QVERIFY2(down.startsWith(QStringLiteral("S1 is down")), qPrintable(down));
         const QString fault = world.view.explain(layout.faults.front().rect.center());

@@ -110,7 +110,7 @@ private Q_SLOTS:
         QTest::newRow("1/25") << 0.04 << QStringLiteral("1/25 of real time");
         QTest::newRow("1/1000") << 0.001 << QStringLiteral("1/1000 of real time");
         QTest::newRow("1/2") << 0.5 << QStringLiteral("1/2 of real time");
-        QTest::newRow("70 %") << 0.7 << QStringLiteral("70 % of real time");
+        QTest::newRow("70 %") << 0.7 << QStringLiteral("70% of real time");
         QTest::newRow("1") << 1.0 << QStringLiteral("real time");
         QTest::newRow("2.5") << 2.5 << QStringLiteral("2.5 × real time");
         QTest::newRow("10") << 10.0 << QStringLiteral("10 × real time");
@@ -221,7 +221,7 @@ private Q_SLOTS:
         World world;
         QTRY_COMPARE(world.bar->timings(), QStringLiteral("election 150–300 ms · heartbeat 50 ms · 41.21 s"));
         world.session.seek(raft::Time(40'000'000));
-        QTRY_VERIFY2(world.bar->timings().endsWith(QStringLiteral("40.00 s, looking back 1.21 s")), qPrintable(world.bar->timings()));
+        QTRY_VERIFY2(world.bar->timings().endsWith(QStringLiteral("40.00 s, rewound by 1.21 s")), qPrintable(world.bar->timings()));
     }
 
     void theTimersAreThoseOfTheInstantThatIsShown()
