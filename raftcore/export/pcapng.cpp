@@ -116,7 +116,7 @@ Result<> PcapngExporter::begin(const trace::Header& header, const trace::ExportR
     put<std::uint16_t>(body, 1);
     put<std::uint16_t>(body, 0);
     put<std::uint64_t>(body, ~std::uint64_t{0}); // how long the section is, is not known yet
-    std::string comment = "Made from a recording of a Raft cluster: the addresses are made up.";
+    std::string comment = "Generated from a recording of a Raft cluster. The addresses are fictitious.";
     for (const auto& [id, sender] : m_senders)
         comment += " 10.0.0." + std::to_string(sender.number) + " is " + id.toString() + ".";
     if (const std::string words = trace::rulesOffOf(header); !words.empty())
@@ -125,9 +125,9 @@ Result<> PcapngExporter::begin(const trace::Header& header, const trace::ExportR
     putOption(body, sectionApplication, trace::onOneLine(header.program).substr(0, 100));
     endOptions(body);
     block(sectionHeader, body);
-    interface("sent", "as it leaves its node");
-    interface("delivered", "as it is handed to its receiver");
-    interface("lost", "where it is lost");
+    interface("sent", "packets as they leave the sender");
+    interface("delivered", "packets as they reach the receiver");
+    interface("lost", "packets that were lost");
     return Ok{};
 }
 

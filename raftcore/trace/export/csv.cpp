@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/csv.h"
 
+#include "raftcore/trace/export/wording.h"
 #include "raftcore/trace/file.h"
 
 #include <ostream>
@@ -51,7 +52,7 @@ Row rowOf(const EventBody& body)
             [](const PacketLost& e) { return Row{"", toString(e.id), "", "", "", std::string(toString(e.cause))}; },
             [](const PacketDuplicated& e) { return Row{"", toString(e.id), "", "", "", ""}; },
             [](const Responded& e) { return Row{"", "", "", "", number(e.index), e.why ? std::string(codeOf(*e.why)) : std::string()}; },
-            [](const Violated& e) { return Row{"", "", "", number(e.term), number(e.index), e.why.code}; },
+            [](const Violated& e) { return Row{"", "", "", number(e.term), number(e.index), onOneLine(e.why.code)}; },
             [](const auto&) { return Row{}; },
         },
         body);
@@ -59,21 +60,26 @@ Row rowOf(const EventBody& body)
 
 void field(std::string& row, std::string_view text, bool isLast = false)
 {
-    if (text.find_first_of("\",\r\n") == std::string_view::npos) {
-        row += text;
-    } else {
-        row += '"';
-        for (const char c : text) {
-            if (c == '"')
-                row += '"';
-            row += c;
-        }
-        row += '"';
-    }
+    row += csvText(text);
     row += isLast ? "\r\n" : ",";
 }
 
 } // namespace
+
+std::string csvText(std::string_view text)
+{
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    const bool isFormula = first != std::string_view::npos && std::string_view("=+-@").find(text[first]) != std::string_view::npos;
+    // Depending on the locale, spreadsheets also split cells at semicolons and tabs.
+    const std::string quote = text.find_first_of("\",;\t\r\n") == std::string_view::npos ? "" : "\"";
+    std::string cell = quote + (isFormula ? "'" : "");
+    for (const char c : text) {
+        if (c == '"')
+            cell += '"';
+        cell += c;
+    }
+    return cell + quote;
+}
 
 Result<> CsvExporter::begin(const Header&, const ExportRange& range, std::ostream& out)
 {

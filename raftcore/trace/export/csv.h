@@ -6,6 +6,9 @@
 
 namespace raft::trace {
 
+// Encodes text as one cell. Text that a spreadsheet would evaluate as a formula gets a leading apostrophe.
+std::string csvText(std::string_view text);
+
 // A table (RFC 4180): one row an event, what most events have in columns of its own, all of it as JSON in the last.
 class CsvExporter : public Exporter {
 public:

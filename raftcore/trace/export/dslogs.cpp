@@ -26,6 +26,7 @@ std::string_view topicOf(const EventBody& body)
                           [](const Resumed&) { return "INFO"; },
                           [](const AdminGiven&) { return "INFO"; },
                           [](const ConfigurationTaken&) { return "INFO"; },
+                          [](const RuleSwitched&) { return "INFO"; },
                           [](const Noted&) { return "INFO"; },
                           [](const RoleChanged& e) { return e.from == Role::Leader || e.to == Role::Leader ? "LEAD" : "VOTE"; },
                           [](const TransferChanged&) { return "LEAD"; },

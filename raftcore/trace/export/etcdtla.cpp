@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/etcdtla.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/export/wording.h"
 
 #include <ostream>
@@ -54,9 +55,17 @@ std::string_view typeName(Type type)
 
 // ------------------------------------------------------------ lines
 
+// etcd's validate.sh sorts the file as text, starting at the third colon-separated field. A line number of fixed width
+// in that place keeps the order, which the cluster's time would not: many steps share a microsecond.
+JsonLine& EtcdTlaExporter::beginLine(std::string_view tag)
+{
+    constexpr std::uint64_t padding = 1'000'000'000'000;
+    return m_line.begin().member("tag", tag).member("ts", std::to_string(padding + ++m_lines).substr(1));
+}
+
 void EtcdTlaExporter::line(std::string_view name, const Node& node, const State& state, const Message* message)
 {
-    m_line.begin().member("tag", "trace").open("event");
+    beginLine("trace").open("event");
     m_line.member("name", name).member("nid", node.name);
     m_line.open("state").member("term", state.term.value());
     m_line.member("vote", state.vote ? nameOf(*state.vote) : "0").member("commit", state.commit.value()).close();
@@ -95,51 +104,39 @@ etcd::Node* EtcdTlaExporter::nodeOf(const NodeId& id)
 
 Result<> EtcdTlaExporter::fail(const std::string& reason) const
 {
-    return Error{"event " + std::to_string(m_n) + " has no place in etcd's specification: " + reason};
+    return Error{files::ErrorText::tr("event %1 cannot be expressed in etcd's specification: %2").arg(m_n, reason)};
 }
 
 // ------------------------------------------------------------ the run
 
-// The specification makes a copy of a message only while it has the message. So a packet that is going to be
-// delivered twice must be known before it is for the first time.
+// The trace specification has no step that duplicates a message, so the sender is shown to send a duplicated request
+// several times. A duplicated reply needs no step, because receiving a reply again changes nothing.
 void EtcdTlaExporter::survey(const Event& event)
 {
-    if (const auto* copied = std::get_if<PacketDuplicated>(&event.body)) {
-        const auto landed = std::find(m_landed.begin(), m_landed.end(), copied->id.number);
-        m_deliveries.try_emplace(copied->id.number, landed == m_landed.end() ? 0 : 1);
-    } else if (const auto* delivered = std::get_if<PacketDelivered>(&event.body)) {
-        if (const auto known = m_deliveries.find(delivered->id.number); known != m_deliveries.end()) {
-            ++known->second;
-            return;
-        }
-        m_landed.push_back(delivered->id.number);
-        if (m_landed.size() > mostLanded)
-            m_landed.pop_front();
-    }
+    if (const auto* copied = std::get_if<PacketDuplicated>(&event.body))
+        ++m_duplicates[copied->id.number];
 }
 
 Result<> EtcdTlaExporter::begin(const Header& header, const ExportRange& range, std::ostream& out)
 {
     m_out = &out;
-    std::erase_if(m_deliveries, [](const auto& each) { return each.second < 2; });
-    m_landed.clear();
     if (range.from > Time(0))
-        return Error{"etcd's specification follows a run from its beginning: a part can only be cut off at its end"};
+        return Error{files::ErrorText::tr("etcd's specification checks a run from its beginning, so --from cannot be used")};
     if (header.mode == Mode::Imported)
-        return Error{"an imported run does not say enough for etcd's specification"};
+        return Error{files::ErrorText::tr("an imported run has too little information for etcd's specification")};
     if (!header.configuration.learners.empty() || header.configuration.isJoint())
-        return Error{"the run begins with learners or a joint configuration; etcd's specification is told of a fixed set of voters"};
+        return Error{files::ErrorText::tr("the run begins with learners or a joint configuration, but this export needs a fixed set of voters")};
     m_order = header.configuration.voters;
     std::sort(m_order.begin(), m_order.end());
     if (m_order.empty())
-        return Error{"the run has no voters"};
+        return Error{files::ErrorText::tr("the run has no voters")};
     for (std::size_t i = 0; i < m_order.size(); ++i) {
         Node& node = m_nodes[m_order[i]];
         node.id = m_order[i];
         node.name = std::to_string(i + 1);
     }
     if (const std::string words = rulesOffOf(header); !words.empty())
-        m_line.begin().member("tag", "remark").member("text", words).put(out); // the model looks at the tag "trace" alone
+        beginLine("remark").member("text", words).put(out); // the model looks at the tag "trace" alone
     for (const NodeId& id : m_order)
         line("InitState", m_nodes[id]);
     return Ok{};
@@ -157,7 +154,7 @@ Result<> EtcdTlaExporter::take(const Event& event)
     }
     if (const auto* rule = std::get_if<RuleSwitched>(&event.body)) {
         if (rule->name == "saveCommitIndex")
-            m_savesCommit = rule->on;
+            m_savesCommit = rule->on || (m_savesCommit && !event.node.isEmpty()); // restarted() checks the value itself.
         return Ok{};
     }
     if (const auto* packet = std::get_if<PacketSent>(&event.body))

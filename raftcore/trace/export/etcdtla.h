@@ -77,9 +77,9 @@ private:
     Result<> receiveAnswer(Node& node, Input& input);
     Result<> learnTerm(Node& node, Input& input);
     Result<> takeSnapshot(Node& node, Input& input);
-    void duplicates(const Node& node, const Input& input);
 
     // Lines
+    JsonLine& beginLine(std::string_view tag);
     void line(std::string_view name, const Node& node, const State& state, const Message* message = nullptr);
     void line(std::string_view name, const Node& node, const Message* message = nullptr)
     {
@@ -88,12 +88,11 @@ private:
     std::string_view nameOf(const NodeId& id) const;
     Node* nodeOf(const NodeId& id);
 
-    // How often a packet that the network copied is delivered, once the run is surveyed; then how many lines say so.
-    std::unordered_map<std::uint64_t, std::uint64_t> m_deliveries;
-    std::deque<std::uint64_t> m_landed; // in the survey: the last packets that were delivered once
+    std::unordered_map<std::uint64_t, std::uint64_t> m_duplicates; // How many the network makes, by packet number.
 
     std::ostream* m_out = nullptr;
     JsonLine m_line;
+    std::uint64_t m_lines = 0;
     std::map<NodeId, Node> m_nodes;
     std::vector<NodeId> m_order;
     std::map<PacketId, Packet> m_packets; // in flight

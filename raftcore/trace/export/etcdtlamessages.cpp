@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/etcdtla.h"
 
+#include "raftcore/files/errortext.h"
+
 namespace raft::trace {
 
 using etcd::Type;
@@ -64,7 +66,6 @@ Result<> EtcdTlaExporter::receive(Node& node, Input& input)
     if (packet.isModelled && (packet.message.type == Type::Vote || packet.message.type == Type::App)) {
         if (input.isForeign)
             return Ok{};
-        duplicates(node, input);
         line(receiveName(packet.message.type), node, &packet.message);
         input.isWritten = true;
         answered(node, input);
@@ -105,14 +106,13 @@ Result<> EtcdTlaExporter::receiveAnswer(Node& node, Input& input)
     const bool isAccepted = message.type == Type::AppResp && !message.reject;
     const bool counts = node.state.role == etcd::Role::Leader && message.term == node.state.term && isAccepted;
     if (!m_answers.holds(message)) {
-        // It answers what was never written: a vote not looked at, a part of a snapshot.
+        // This is a duplicate, or it replies to something that is not exported: an ignored vote request or a snapshot chunk.
         if (input.takesTerm)
             return learnTerm(node, input);
         if (counts && message.index > node.match[message.from])
-            return fail("a leader learns what a follower holds from the answer to a part of a snapshot");
+            return fail(files::ErrorText::tr("a leader learns a follower's match index from the reply to a snapshot chunk"));
         return Ok{};
     }
-    duplicates(node, input);
     m_answers.take(message);
     line(receiveName(message.type), node, &message);
     input.isWritten = true;
@@ -143,8 +143,8 @@ Result<> EtcdTlaExporter::learnTerm(Node& node, Input& input)
         input.isWritten = true;
         return Ok{};
     }
-    return fail("a node learns of a higher term from a message that is not written there (a pre-vote's answer, a part of a"
-                " snapshot), and no leader of that term can have told it");
+    return fail(files::ErrorText::tr("a node learns of a higher term from a message that is not written to the export (a pre-vote reply or"
+                                     " a snapshot chunk), and no leader of that term could have sent it instead"));
 }
 
 // A snapshot is the prefix of the leader's log; there, it is one MsgSnap. But a node that has committed anything takes
@@ -155,7 +155,7 @@ Result<> EtcdTlaExporter::takeSnapshot(Node& node, Input& input)
     Node* const leader = nodeOf(input.packet->from);
     const Index end = chunk.lastIncludedIndex;
     if (!leader || !leader->isUp || leader->state.role != etcd::Role::Leader || leader->state.term != chunk.term || leader->state.commit < end)
-        return fail("a snapshot is complete after its sender has ceased to lead");
+        return fail(files::ErrorText::tr("a snapshot arrives after its sender has ceased to lead"));
     Message snapshot;
     snapshot.type = Type::Snap;
     snapshot.term = chunk.term;
@@ -167,14 +167,14 @@ Result<> EtcdTlaExporter::takeSnapshot(Node& node, Input& input)
     if (!node.state.commit.isZero()) {
         const Index match = leader->match[snapshot.to];
         if (match > end)
-            return fail("a late part of a snapshot tells a node that something is committed that it is known to hold for long");
+            return fail(files::ErrorText::tr("a late part of a snapshot commits entries that the node has already acknowledged"));
         entries = snapshot;
         entries->type = Type::App;
         entries->index = std::min(std::max(node.state.commit, match), end);
         entries->entries = distance(entries->index, end);
         const std::optional<Term> before = node.terms.at(entries->index, node.state.last);
         if (!before)
-            return fail("a snapshot comes to a node that holds nothing of what the leader believes it to hold");
+            return fail(files::ErrorText::tr("a node receives a snapshot but lacks the entry at its match index"));
         entries->logTerm = *before;
         line("SendAppendEntriesRequest", *leader, &*entries);
     }
@@ -204,21 +204,6 @@ Result<> EtcdTlaExporter::takeSnapshot(Node& node, Input& input)
     node.hasPending = true;
     input.isWritten = true;
     return Ok{};
-}
-
-// Written before the first of them arrives: there, what was received can no longer be copied.
-void EtcdTlaExporter::duplicates(const Node& node, const Input& input)
-{
-    const auto found = m_deliveries.find(input.id.number);
-    if (found == m_deliveries.end())
-        return;
-    const std::uint64_t more = found->second - 1;
-    m_deliveries.erase(found);
-    const Message& message = input.packet->message;
-    for (std::uint64_t i = 0; i < more; ++i)
-        line("DuplicateMessage", node, &message);
-    if (more > 0 && (message.type == Type::VoteResp || message.type == Type::AppResp))
-        m_answers.add(message, more);
 }
 
 } // namespace raft::trace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/etcdtla.h"
 
+#include "raftcore/files/errortext.h"
+
 namespace raft::trace {
 
 using etcd::Type;
@@ -11,9 +13,9 @@ Result<> EtcdTlaExporter::handle(Node& node, const Input& input, const Event& ev
     return std::visit(
         Overloaded{
             [&](const Started& e) { return started(node, e); },
-            [&](const Loaded&) { return fail("a node begins with entries on its disk"); },
+            [&](const Loaded&) { return fail(files::ErrorText::tr("a node begins with entries on its disk")); },
             [&](const Stopped& e) { return stopped(node, e); },
-            [&](const DiskError&) { return fail("a write failed; there, all that a node remembers is on its disk"); },
+            [&](const DiskError&) { return fail(files::ErrorText::tr("a disk write fails")); },
             [&](const WriteStarted& e) { return written(node, e), fine; },
             [&](const WriteDurable& e) { return durable(node, e.token), fine; },
             [&](const TermChanged& e) {
@@ -45,7 +47,7 @@ Result<> EtcdTlaExporter::handle(Node& node, const Input& input, const Event& ev
                 return fine;
             },
             [&](const ConfigurationTaken& e) {
-                return e.index.isZero() ? fine : fail("the members change; it is told of a fixed set of voters");
+                return e.index.isZero() ? fine : fail(files::ErrorText::tr("the members change, but this export needs a fixed set of voters"));
             },
             [&](const PacketSent& e) { return sent(node, e), fine; },
             [&](const auto&) { return fine; },
@@ -68,21 +70,21 @@ Result<> EtcdTlaExporter::firstStarted(const Started& event) const
         && event.snapshotIndex.isZero();
     if (isEmpty)
         return Ok{};
-    return fail("the run begins with a disk that is not empty; there, all nodes begin with nothing");
+    return fail(files::ErrorText::tr("the run begins with a disk that is not empty"));
 }
 
 // Restart there takes back what the last Ready has persisted: everything that the node remembered, commitIndex too.
 Result<> EtcdTlaExporter::restarted(Node& node, const Started& event)
 {
     if (!m_savesCommit && !(node.savesCommit && !node.state.commit.isZero()))
-        return fail("a node restarts without the rule “saveCommitIndex”; there, commitIndex survives a restart");
+        return fail(files::ErrorText::tr("a node restarts without its commit index. Record the run with --rule saveCommitIndex=on@0s"));
     State found{event.term, event.votedFor, std::max(std::min(event.commitIndex, event.lastIndex), event.snapshotIndex),
                 event.lastIndex, etcd::Role::Follower};
     if (!node.writes.empty())
-        return fail("the node had stopped during an unfinished write; there, a write is finished at once");
+        return fail(files::ErrorText::tr("the node had stopped during an unfinished write, but the specification's writes are instantaneous"));
     if (!node.state.isSameOnDisk(found)) {
-        return fail("the node comes up with another term, vote, log or commitIndex than it had: its disk was wiped, damaged or"
-                    " put back");
+        return fail(files::ErrorText::tr("the node restarts with a different term, vote, log or commit index, for example because its disk was wiped,"
+                                         " damaged or rolled back"));
     }
     if (!node.durable.isSameOnDisk(found))
         ready(node);
@@ -100,7 +102,7 @@ Result<> EtcdTlaExporter::stopped(Node& node, const Stopped& event)
     node.hasPending = false;
     // Who is shut down may still get its writes done.
     if (!node.writes.empty() && !std::holds_alternative<why::Shutdown>(event.why))
-        return fail("a node crashes during an unfinished write; there, a write is finished at once");
+        return fail(files::ErrorText::tr("a node crashes during an unfinished write, but the specification's writes are instantaneous"));
     return Ok{};
 }
 
@@ -187,7 +189,7 @@ void EtcdTlaExporter::roleChanged(Node& node, const Input& input, const RoleChan
 Result<> EtcdTlaExporter::appended(Node& node, const EntryAppended& event)
 {
     if (event.entry->type == EntryType::Configuration)
-        return fail("the members change; it is told of a fixed set of voters");
+        return fail(files::ErrorText::tr("the members change, but this export needs a fixed set of voters"));
     node.state.last = event.index;
     node.terms.append(event.index, event.entry->term);
     if (node.state.role == etcd::Role::Leader) {
@@ -221,7 +223,9 @@ void EtcdTlaExporter::sent(Node& node, const PacketSent& event)
         return;
     if (message.type == Type::Vote)
         countOwnVote(node);
-    line(message.type == Type::Vote ? "SendRequestVoteRequest" : "SendAppendEntriesRequest", node, &message);
+    const auto duplicates = m_duplicates.extract(event.id.number);
+    for (std::uint64_t left = duplicates ? duplicates.mapped() + 1 : 1; left > 0; --left)
+        line(message.type == Type::Vote ? "SendRequestVoteRequest" : "SendAppendEntriesRequest", node, &message);
     node.hasPending = true;
 }
 

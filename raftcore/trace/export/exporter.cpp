@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/exporter.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/rulesoff.h"
 
@@ -11,7 +12,10 @@ namespace raft::trace {
 
 namespace {
 
-constexpr const char* noRoom = "the file cannot be written: is the disk full?";
+Error writeFailed()
+{
+    return Error{files::ErrorText::tr("the file cannot be written; the disk may be full")};
+}
 
 } // namespace
 
@@ -41,7 +45,7 @@ Result<std::string> StoreSource::read(const OnHeader& onHeader, const OnEvent& o
         return !isEnough;
     });
     if (visited != size && !isEnough)
-        return Error{"event " + std::to_string(visited + 1) + " can no longer be read back"};
+        return Error{files::ErrorText::tr("event %1 cannot be read from the temporary file").arg(visited + 1)};
     return std::string();
 }
 
@@ -72,7 +76,7 @@ Result<std::string> exportRun(const EventSource& source, Exporter& exporter, con
                                   if (const auto taken = exporter.take(event); !taken)
                                       refused = taken.error();
                                   else if (!out)
-                                      refused = Error{noRoom};
+                                      refused = writeFailed();
                                   return !refused;
                               });
     if (refused)
@@ -83,10 +87,11 @@ Result<std::string> exportRun(const EventSource& source, Exporter& exporter, con
         return ended.error();
     out.flush();
     if (!out)
-        return Error{noRoom};
+        return writeFailed();
     if (rulesOff)
         *rulesOff = std::move(header.rulesOff);
-    return remark;
+    const std::string warning = exporter.warning();
+    return *remark + (remark->empty() || warning.empty() ? "" : "\n") + warning;
 }
 
 } // namespace raft::trace

@@ -38,6 +38,8 @@ public:
     virtual Result<> begin(const Header& header, const ExportRange& range, std::ostream& out) = 0;
     virtual Result<> take(const Event& event) = 0; // nothing behind the range comes
     virtual Result<> end() = 0;
+    // After end(): why the target tool will not show this file in full, and what to do about it. Empty if it will.
+    virtual std::string warning() const { return {}; }
 };
 
 // A run that can be read from its beginning more than once.
@@ -68,8 +70,8 @@ private:
     std::shared_ptr<const TraceStore> m_store;
 };
 
-// Feeds a run through an exporter. Gives back the source's remark, and in `rulesOff` the rules of Raft that were off at
-// any time up to the range's end: not every format has a place for them.
+// Feeds a run through an exporter. Returns the source's remark and the exporter's warning, one per line. `rulesOff`
+// receives the rules that were off at any time up to the end of the range, because not every format can list them.
 Result<std::string> exportRun(const EventSource& source, Exporter& exporter, const ExportRange& range, std::ostream& out,
                               std::vector<std::string>* rulesOff = nullptr);
 

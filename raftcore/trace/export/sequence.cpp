@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/sequence.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/export/wording.h"
 
 #include <algorithm>
@@ -64,6 +65,7 @@ void SequenceExporter::noteToAll(const std::string& words)
 
 Result<> SequenceExporter::take(const Event& event)
 {
+    m_now = event.t;
     std::optional<PacketId> ended;
     bool isLost = false;
     if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
@@ -97,17 +99,36 @@ Result<> SequenceExporter::end()
     return Ok{};
 }
 
+void SequenceExporter::grow(std::uint64_t amount, std::uint64_t limit)
+{
+    if (m_size <= limit)
+        m_fullAt = m_now;
+    m_size += amount;
+}
+
+std::string SequenceExporter::howToShorten() const
+{
+    const auto lastMs = (m_fullAt.count() - 1) / 1000;
+    if (Time(lastMs * 1000) <= m_range.from)
+        return files::ErrorText::tr("Export a shorter time range (--from, --to).");
+    return files::ErrorText::tr("Export a shorter time range (--from, --to). It fits if it ends at %1 ms (--to %1ms).").arg(lastMs);
+}
+
 // ------------------------------------------------------------ Mermaid
 
 namespace {
 
-// A semicolon ends a statement there, and # begins a character's number.
+constexpr std::uint64_t mermaidMaxCharacters = 50'000; // The default of Mermaid's maxTextSize.
+
+// Replaces syntax (; # %% {}), HTML (< > &), line breaks (\n), math ($$) and prefixes (wrap:) with entity codes.
 std::string forMermaid(std::string_view text)
 {
+    constexpr std::string_view special = "#;<>%{}&\\$`";
     std::string out;
-    for (const char c : text) {
-        if (c == '#' || c == ';' || c == '<' || c == '>' || c == '%' || c == '{' || c == '}')
-            out += "#" + std::to_string(static_cast<int>(c)) + ";";
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        if (special.find(c) != std::string_view::npos || (c == ':' && text.substr(i, 2) != ": "))
+            out.append("#").append(std::to_string(static_cast<int>(c))).append(";");
         else
             out += c;
     }
@@ -116,30 +137,48 @@ std::string forMermaid(std::string_view text)
 
 } // namespace
 
+std::string MermaidExporter::warning() const
+{
+    if (size() <= mermaidMaxCharacters)
+        return {};
+    return files::ErrorText::tr("Mermaid will not draw this diagram: it has %1 characters, and the limit is 50,000. %2").arg(size(), howToShorten());
+}
+void MermaidExporter::statement(std::ostream& out, const std::string& text)
+{
+    out << text << '\n';
+    std::uint64_t length = 1; // Mermaid counts UTF-16 code units.
+    for (const char c : text) {
+        const auto byte = static_cast<unsigned char>(c);
+        if ((byte & 0xc0U) != 0x80U)
+            length += byte >= 0xf0U ? 2U : 1U;
+    }
+    grow(length, mermaidMaxCharacters);
+}
 void MermaidExporter::open(std::ostream& out)
 {
-    out << "sequenceDiagram\n";
+    statement(out, "sequenceDiagram");
 }
 void MermaidExporter::participant(std::ostream& out, const std::string& id, const std::string& name)
 {
-    out << "    participant " << id << " as " << forMermaid(name) << '\n';
+    statement(out, "    participant " + id + " as " + forMermaid(name));
 }
 void MermaidExporter::message(std::ostream& out, const std::string& from, const std::string& to, const std::string& text, bool isLost)
 {
-    out << "    " << from << (isLost ? "-x" : "-)") << to << ": " << forMermaid(text) << '\n';
+    statement(out, "    " + from + (isLost ? "-x" : "-)") + to + ": " + forMermaid(text));
 }
 void MermaidExporter::note(std::ostream& out, const std::string& first, const std::string& last, const std::string& text)
 {
-    out << "    Note over " << first;
-    if (last != first)
-        out << ',' << last;
-    out << ": " << forMermaid(text) << '\n';
+    statement(out, "    Note over " + first + (last == first ? "" : "," + last) + ": " + forMermaid(text));
 }
 void MermaidExporter::close(std::ostream&) { }
 
 // ------------------------------------------------------------ PlantUML
 
 namespace {
+
+// PlantUML silently crops a PNG at this height. The other heights are those of its default style.
+constexpr std::uint64_t plantUmlMaxPixels = 4'096;
+constexpr std::uint64_t framePixels = 100, arrowPixels = 30, notePixels = 40;
 
 std::string unicode(char c)
 {
@@ -149,14 +188,15 @@ std::string unicode(char c)
 }
 
 // A backslash makes line breaks there, doubled marks make text bold, slanted and so on, < begins a tag, % a function.
+// /' starts a comment and &# an entity. At the start of a text, a single mark makes a heading or a list item.
 std::string forPlantUml(std::string_view text)
 {
-    constexpr std::string_view always = "\\<~%[]|";
-    constexpr std::string_view doubled = "*/_-\"=#";
+    constexpr std::string_view always = "\\<~%[]|'&{";
+    constexpr std::string_view doubled = "*/_-\"=#.";
     std::string out;
     char before = 0;
     for (const char c : text) {
-        const bool isMarkup = always.find(c) != std::string_view::npos || (c == before && doubled.find(c) != std::string_view::npos);
+        const bool isMarkup = always.find(c) != std::string_view::npos || ((c == before || out.empty()) && doubled.find(c) != std::string_view::npos);
         if (isMarkup)
             out += unicode(c);
         else
@@ -168,8 +208,16 @@ std::string forPlantUml(std::string_view text)
 
 } // namespace
 
+std::string PlantUmlExporter::warning() const
+{
+    if (size() <= plantUmlMaxPixels)
+        return {};
+    return files::ErrorText::tr("PlantUML crops PNG images at 4,096 pixels, and this diagram is about %1 pixels high. SVG (plantuml -tsvg) has no such limit. %2")
+        .arg(size(), howToShorten());
+}
 void PlantUmlExporter::open(std::ostream& out)
 {
+    grow(framePixels, plantUmlMaxPixels);
     out << "@startuml\n";
 }
 void PlantUmlExporter::participant(std::ostream& out, const std::string& id, const std::string& name)
@@ -178,10 +226,12 @@ void PlantUmlExporter::participant(std::ostream& out, const std::string& id, con
 }
 void PlantUmlExporter::message(std::ostream& out, const std::string& from, const std::string& to, const std::string& text, bool isLost)
 {
+    grow(arrowPixels, plantUmlMaxPixels);
     out << from << (isLost ? " ->x " : " ->> ") << to << " : " << forPlantUml(text) << '\n';
 }
 void PlantUmlExporter::note(std::ostream& out, const std::string& first, const std::string& last, const std::string& text)
 {
+    grow(notePixels, plantUmlMaxPixels);
     out << "note over " << first;
     if (last != first)
         out << ", " << last;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/shiviz.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/export/wording.h"
 
 #include <algorithm>
@@ -23,9 +24,18 @@ Result<> ShivizExporter::begin(const Header& header, const ExportRange& range, s
 {
     m_range = range;
     m_out = &out;
+    // ShiViz reads line 1 of an upload as the pattern for events and line 2 as the delimiter between runs (empty: one run).
+    out << R"((?<host>\S*) (?<clock>{.*})\n(?<event>.*))" << "\n\n";
     if (const std::string words = rulesOffOf(header); !words.empty())
         out << words << '\n'; // no event: what the regular expression does not match is passed over
     return Ok{};
+}
+
+std::string ShivizExporter::warning() const
+{
+    if (!m_clocks.empty())
+        return {};
+    return files::ErrorText::tr("ShiViz will reject this file because it has no events. Export a longer time range.");
 }
 
 void ShivizExporter::happened(const NodeId& node, std::string_view words)

@@ -16,6 +16,7 @@ public:
     Result<> begin(const Header& header, const ExportRange& range, std::ostream& out) override;
     Result<> take(const Event& event) override;
     Result<> end() override { return Ok{}; }
+    std::string warning() const override;
 
 private:
     using Clock = std::map<NodeId, std::uint64_t>;

@@ -56,7 +56,15 @@ std::string onOneLine(std::string_view bytes)
 {
     std::string words(isUtf8(bytes) ? std::string(bytes) : toBase64(bytes));
     std::replace_if(words.begin(), words.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }, ' ');
-    return words;
+    // Terminals obey the C1 controls (U+0080 to U+009F), and JavaScript and Java end a line at U+2028 and U+2029.
+    std::string plain;
+    for (std::string_view rest = words; !rest.empty();) {
+        const bool isControl = rest.front() == '\xc2' && static_cast<unsigned char>(rest[1]) < 0xa0;
+        const bool isSeparator = rest.starts_with("\u2028") || rest.starts_with("\u2029");
+        plain += isControl || isSeparator ? ' ' : rest.front();
+        rest.remove_prefix(isSeparator ? 3 : isControl ? 2 : 1);
+    }
+    return plain;
 }
 
 std::string wordsOf(const Message& message)
@@ -91,8 +99,8 @@ std::string wordsOf(const EventBody& body)
             [](const Started& e) { return "starts in term " + text(e.term) + " with a log up to " + text(e.lastIndex); },
             [](const Stopped& e) { return "stops" + because(e.why); },
             [](const Paused&) { return std::string("is paused"); },
-            [](const Resumed&) { return std::string("goes on"); },
-            [](const TimerFired& e) { return std::string(toString(e.timer)) + " timer runs out"; },
+            [](const Resumed&) { return std::string("resumes"); },
+            [](const TimerFired& e) { return std::string(toString(e.timer)) + " timer expires"; },
             [](const TermChanged& e) { return "goes from term " + text(e.from) + " to term " + text(e.to) + because(e.why); },
             [](const RoleChanged& e) { return "becomes " + std::string(toString(e.to)) + " of term " + text(e.term) + because(e.why); },
             [](const VoteDecided& e) {
@@ -100,10 +108,10 @@ std::string wordsOf(const EventBody& body)
                     + " in term " + text(e.term) + because(e.why);
             },
             [](const EntryAppended& e) { return "appends entry " + text(e.index) + " of term " + text(e.entry->term) + ": " + ofEntry(*e.entry); },
-            [](const Loaded& e) { return "holds entry " + text(e.index) + " of term " + text(e.entry->term) + ": " + ofEntry(*e.entry); },
-            [](const StateLoaded& e) { return "holds a snapshot up to " + text(e.index) + " with " + std::to_string(e.contents.size()) + " keys"; },
+            [](const Loaded& e) { return "loads entry " + text(e.index) + " of term " + text(e.entry->term) + ": " + ofEntry(*e.entry); },
+            [](const StateLoaded& e) { return "loads a snapshot up to " + text(e.index) + " with " + std::to_string(e.contents.size()) + " keys"; },
             [](const LogTruncated& e) { return "truncates its log from " + text(e.from) + because(e.why); },
-            [](const LogCompacted& e) { return "drops what is before entry " + text(e.firstIndex); },
+            [](const LogCompacted& e) { return "compacts its log before entry " + text(e.firstIndex); },
             [](const WriteStarted& e) { return "write " + text(e.token) + " begins"; },
             [](const WriteDurable& e) { return "write " + text(e.token) + " is durable"; },
             [](const DiskError& e) { return "write " + text(e.token) + " fails: " + quoted(e.error); },
@@ -118,27 +126,27 @@ std::string wordsOf(const EventBody& body)
                         + (e.configuration.isJoint() ? " and " + namesOf(e.configuration.outgoing) : "");
             },
             [](const TransferChanged& e) { return "transfer " + std::string(toString(e.what)) + " to " + e.to.toString() + because(e.why); },
-            [](const MembersChanging& e) { return "change of members " + std::string(toString(e.what)) + because(e.why); },
+            [](const MembersChanging& e) { return "membership change " + std::string(toString(e.what)) + because(e.why); },
             [](const MessageIgnored& e) {
-                return "ignores " + std::string(toString(e.message)) + " of " + e.from.toString() + because(e.why);
+                return "ignores " + std::string(toString(e.message)) + " from " + e.from.toString() + because(e.why);
             },
             [](const Requested& e) {
                 std::string what = e.query;
                 for (const std::string& entry : e.entries)
                     what += (what.empty() ? "" : "; ") + entry;
-                return "client " + quoted(e.client) + " asks " + std::to_string(e.serial) + ": " + std::string(toString(e.op)) + " " + quoted(what);
+                return "client " + quoted(e.client) + " request " + std::to_string(e.serial) + ": " + std::string(toString(e.op)) + " " + quoted(what);
             },
             [](const Responded& e) {
-                return "client " + quoted(e.client) + " is answered " + std::to_string(e.serial) + ": " + std::string(toString(e.outcome)) + " "
+                return "client " + quoted(e.client) + " reply " + std::to_string(e.serial) + ": " + std::string(toString(e.outcome)) + " "
                     + quoted(e.result) + (e.why ? because(*e.why) : "");
             },
             [](const AdminGiven& e) { return "command: " + quoted(e.what); },
-            [](const CommandGiven& e) { return "given: " + quoted(e.command); },
+            [](const CommandGiven& e) { return "user command: " + quoted(e.command); },
             [](const FaultBegan& e) { return "fault " + std::to_string(e.id) + ": " + std::string(whatOf(e.fault)); },
             [](const FaultHealed& e) { return "fault " + std::to_string(e.id) + " is healed"; },
             [](const RuleSwitched& e) { return "rule " + quoted(e.name) + (e.on ? " on" : " off"); },
             [](const Noted& e) { return "note: " + quoted(e.text); },
-            [](const Violated& e) { return "VIOLATION of " + std::string(toString(e.property)) + ": " + e.why.code; },
+            [](const Violated& e) { return "VIOLATION of " + std::string(toString(e.property)) + ": " + onOneLine(e.why.code); },
             [](const PacketSent& e) { return "sends " + e.to.toString() + " " + wordsOf(e.msg); },
             [](const auto&) { return std::string(); },
         },

@@ -122,9 +122,6 @@ class Spec:
         demand(self.nodes[i].state in (LEADER, CANDIDATE), "BecomeFollower of a follower")
         self.nodes[i].state = FOLLOWER
 
-    def duplicate(self, message):
-        self.messages[message] += 1
-
     # ---- receiving
     def receive(self, message):
         n = self.nodes[message[2]]
@@ -192,6 +189,7 @@ class Follower:
     """Reads the lines and performs what they say."""
 
     def __init__(self, lines):
+        lines = sorted(lines, key=lambda line: line.split(":", 2)[2])  # as validate.sh does: sort -t: -k3
         self.lines = [line for line in map(json.loads, lines) if line.get("tag") != "remark"]  # the model selects by the tag
         names = [line["event"]["nid"] for line in self.lines if line["event"]["name"] == "InitState"]
         self.spec = Spec(list(dict.fromkeys(names)))
@@ -211,7 +209,7 @@ class Follower:
 
     def form(self, line):
         event = line["event"]
-        demand(list(line) == ["tag", "event"] and line["tag"] == "trace", "not {tag: trace, event}")
+        demand(list(line) == ["tag", "ts", "event"] and line["tag"] == "trace", "not {tag: trace, ts, event}")
         demand(list(event)[:6] == EVENT_MEMBERS and list(event)[6:] in ([], ["msg"]), f"members {list(event)}")
         demand(list(event["state"]) == ["term", "vote", "commit"], "members of state")
         demand(event["conf"] == [self.spec.servers, []], f"conf {event['conf']}")
@@ -265,10 +263,8 @@ class Follower:
             demand(message["type"] in RECEIVED[name] and message["to"] == i, "the wrong message")
             self.agree(event, "before")
             return spec.receive(self.find(event))
-        if name in ("Ready", "Replicate", "DuplicateMessage"):
-            if name == "Ready":
-                return spec.ready(i)
-            return spec.client_request(i) if name == "Replicate" else spec.duplicate(self.find(event))
+        if name in ("Ready", "Replicate"):
+            return spec.ready(i) if name == "Ready" else spec.client_request(i)
         if name in ("SendRequestVoteRequest", "SendRequestVoteResponse", "SendAppendEntriesRequest", "SendAppendEntriesResponse"):
             demand(message["from"] == i, "the wrong sender")
             demand((name.endswith("Response")) == (message["to"] == i), "the wrong receiver")

@@ -41,9 +41,10 @@ def check_shiviz(path):
     """ShiViz: each host's own clock counts its events from 1 without a gap, and a clock names only events that have
     happened, whose own clocks it includes."""
     with open(path, encoding="utf-8") as file:
-        text = file.read()
+        pattern, delimiter, text = file.read().split("\n", 2)  # as ShiViz reads an upload
+    demand(delimiter == "", "line 2 must be the delimiter:", delimiter)
     text = re.sub(r"\ARules of Raft are off: .*\n", "", text)  # what ShiViz passes over
-    events = list(re.finditer(r"(?P<host>\S*) (?P<clock>{.*})\n(?P<event>.*)\n", text))
+    events = list(re.finditer("^" + pattern.replace("(?<", "(?P<") + "$\n", text, re.MULTILINE))
     demand(sum(len(each.group()) for each in events) == len(text), "something stands between the events")
     clocks, messages = {}, 0
     for each in events:
@@ -107,7 +108,7 @@ def check_mermaid(path):
     with open(path, encoding="utf-8") as file:
         lines = file.read().splitlines()
     demand(lines[0] == "sequenceDiagram", lines[0])
-    text = r"(?:[^#;<>%{}]|#\d+;)+"
+    text = r"(?:[^#;<>%{}&\\$]|#\d+;)+"
     known, counts = set(), Counter()
     for line in lines[1:]:
         participant = re.fullmatch(rf"    participant (\w+) as {text}", line)

@@ -83,7 +83,7 @@ private Q_SLOTS:
         }
         const Verdict verdict = judge(QStringLiteral("etcd_spec.py"), {file});
         QVERIFY2(verdict.isFine, qPrintable(verdict.words));
-        for (const char* name : {"BecomeLeader", "Commit", "DuplicateMessage", "ReceiveAppendEntriesResponse"})
+        for (const char* name : {"BecomeLeader", "Commit", "ReceiveAppendEntriesResponse"})
             QVERIFY2(verdict.words.contains(QLatin1String(name)), qPrintable(verdict.words));
         m_seen += verdict.words;
     }
@@ -247,8 +247,7 @@ private Q_SLOTS:
     void wiresharkReadsThePacketsAndOurDissectorNamesThem()
     {
         const QString tshark = QStandardPaths::findExecutable(QStringLiteral("tshark"));
-        if (tshark.isEmpty())
-            QSKIP("tshark is not installed");
+        QVERIFY2(!tshark.isEmpty(), "this test needs tshark, which ./test installs");
         const QString file = write("pcapng", trace::StoreSource(run(1, false)));
         QVERIFY2(!file.isEmpty(), qPrintable(m_reason));
         QProcess process;
