@@ -27,8 +27,7 @@ raftarium_library(raftcore_trace
     jsonwriter.cpp
     keyvalues.cpp
     leadership.cpp
-    linereader.cpp
     spilledlist.cpp
     store.cpp
-  LINK raftcore_consensus ZLIB::ZLIB Threads::Threads)
+  LINK raftcore_consensus raftcore_files ZLIB::ZLIB Threads::Threads)
 add_subdirectory(export)

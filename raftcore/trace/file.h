@@ -24,7 +24,10 @@ Result<std::optional<Event>> eventFromJson(std::string_view line);
 // Writes a trace as it grows. One thread.
 class FileWriter {
 public:
+    // The file is in place at once, so a run that crashes leaves a readable recording. "-" is standard output.
     static Result<std::unique_ptr<FileWriter>> create(const std::string& path, const Header& header);
+    // The file replaces an older one only when close() succeeds.
+    static Result<std::unique_ptr<FileWriter>> createAtomic(const std::string& path, const Header& header);
     ~FileWriter(); // closes without an `end` line if close() was not called
     Result<Ok> write(const Event& event);
     Result<Ok> flush();

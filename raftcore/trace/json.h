@@ -31,5 +31,6 @@ inline const Json* find(const Json& object, std::string_view name)
 // False: it is nested so deep that walking through it would cost too much stack.
 bool isShallow(const Json& json, int levels = 64);
 std::string serialized(const Json& json); // that is shallow
+std::string syntaxErrorText(rapidjson::ParseErrorCode code); // translated
 
 } // namespace raft::trace

@@ -17,6 +17,7 @@ constexpr std::string_view unknownDisk = "unknown"; // of their nodes
 struct Imported {
     std::uint64_t events = 0; // in the trace
     std::uint64_t skipped = 0; // lines that are not of the format
+    std::uint64_t shortened = 0; // lines longer than files::limit::logLineKeptBytes
 };
 
 // MIT 6.5840: "008258 VOTE S1 …".

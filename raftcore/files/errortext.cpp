@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/files/errortext.h"
+
+#include "raftcore/files/limits.h"
+
+#include <atomic>
+#include <cerrno>
+#include <system_error>
+
+namespace raft::files {
+
+namespace {
+
+std::atomic<Translator> currentTranslator{nullptr};
+
+} // namespace
+
+void setTranslator(Translator translator)
+{
+    currentTranslator = translator;
+}
+
+ErrorText ErrorText::tr(const char* source)
+{
+    const Translator translator = currentTranslator;
+    return ErrorText(translator ? translator("raft::files", source) : std::string(source));
+}
+
+std::string ErrorText::filled(std::initializer_list<std::string> values) const
+{
+    std::string text;
+    for (const char* c = c_str(); *c != '\0'; ++c) {
+        const auto index = static_cast<std::size_t>(c[1] - '1');
+        if (*c == '%' && index < values.size()) {
+            text += values.begin()[index];
+            ++c;
+        } else {
+            text += *c;
+        }
+    }
+    return text;
+}
+
+// The C library follows the system's language, not the one chosen in the window.
+std::string systemReason(int errorNumber)
+{
+    switch (errorNumber) {
+    case ENOENT:
+        return ErrorText::tr("No such file or directory");
+    case EACCES:
+        return ErrorText::tr("Permission denied");
+    case EPERM:
+        return ErrorText::tr("Operation not permitted");
+    case EEXIST:
+        return ErrorText::tr("File exists");
+    case EISDIR:
+        return ErrorText::tr("It is a folder, not a file");
+    case ENOTDIR:
+        return ErrorText::tr("Not a directory");
+    case ENOTEMPTY:
+        return ErrorText::tr("Directory not empty");
+    case ENOSPC:
+        return ErrorText::tr("No space left on device");
+    case EDQUOT:
+        return ErrorText::tr("Disk quota exceeded");
+    case EFBIG:
+        return ErrorText::tr("File too large");
+    case EROFS:
+        return ErrorText::tr("Read-only file system");
+    case ENAMETOOLONG:
+        return ErrorText::tr("File name too long");
+    case ELOOP:
+        return ErrorText::tr("Too many levels of symbolic links");
+    case EMFILE:
+    case ENFILE:
+        return ErrorText::tr("Too many open files");
+    case ENOMEM:
+        return ErrorText::tr("Out of memory");
+    case EBUSY:
+        return ErrorText::tr("Device or resource busy");
+    case EPIPE:
+        return ErrorText::tr("Broken pipe");
+    case 0:
+    case EIO:
+        return ErrorText::tr("Input/output error");
+    default:
+        return ErrorText::tr("System error %1 (%2)")
+            .arg(errorNumber, std::generic_category().message(errorNumber));
+    }
+}
+
+std::string sizeText(std::size_t bytes)
+{
+    if (bytes % limit::MiB == 0)
+        return std::to_string(bytes / limit::MiB) + " MiB";
+    return bytes % limit::KiB == 0 ? std::to_string(bytes / limit::KiB) + " KiB"
+                                   : std::to_string(bytes) + " B";
+}
+
+Error cannotRead(std::string_view path, std::string_view reason)
+{
+    return Error{ErrorText::tr("%1: cannot be read: %2").arg(path, reason)};
+}
+
+Error cannotWrite(std::string_view path, std::string_view reason)
+{
+    return Error{ErrorText::tr("%1: cannot be written: %2").arg(path, reason)};
+}
+
+} // namespace raft::files

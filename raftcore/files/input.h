@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/result.h"
+#include "raftcore/files/limits.h"
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+// Text reads the same however it was saved: gzipped or not; in UTF-8, UTF-16 or UTF-32; with a byte order
+// mark; with LF, CRLF or CR; with terminal colors or trailing blanks. Line numbers do not change.
+// The path "-" is standard input. Errors name the file.
+namespace raft::files {
+
+Result<std::string> readText(const std::string& path, std::size_t maxBytes);
+
+// Passes each line to `take`, without its line break, and stops at the first error.
+Result<Ok> readLines(const std::string& path, std::size_t maxBytes, std::size_t maxLineBytes,
+                     const std::function<Result<Ok>(std::string_view)>& take);
+
+// What readText() returns, for uncompressed bytes in memory.
+std::string cleanText(std::string_view bytes);
+
+// cleanText(), with comments (//, /* */ and #) and trailing commas replaced by blanks. It also enforces
+// the limits on JSON, before a parser allocates anything.
+Result<std::string> cleanJson(std::string_view bytes);
+
+} // namespace raft::files

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/files/linereader.h"
+
+#include "raftcore/files/errortext.h"
+
+#include <zlib.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace raft::files {
+
+Result<std::unique_ptr<LineReader>> LineReader::open(const std::string& path, std::size_t maxLineBytes)
+{
+    const int descriptor =
+        path == "-" ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0) : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0)
+        return cannotRead(path, systemReason(errno));
+    std::unique_ptr<LineReader> reader(new LineReader);
+    reader->m_file = gzdopen(descriptor, "rb");
+    if (!reader->m_file) {
+        close(descriptor);
+        return cannotRead(path, systemReason(ENOMEM));
+    }
+    gzbuffer(reader->m_file, 32 * limit::KiB);
+    struct stat status = {};
+    if (fstat(descriptor, &status) == 0 && S_ISREG(status.st_mode))
+        reader->m_fileBytes = static_cast<std::uint64_t>(status.st_size);
+    reader->m_maxLineBytes = maxLineBytes;
+    reader->fill();
+    if (!reader->m_failure.empty())
+        return cannotRead(path, reader->m_failure);
+    return reader;
+}
+
+LineReader::~LineReader()
+{
+    if (m_file)
+        gzclose(m_file);
+}
+
+double LineReader::progress() const
+{
+    const auto at = gzoffset(m_file);
+    return m_fileBytes == 0 || at < 0
+        ? 0.0
+        : std::min(1.0, static_cast<double>(at) / static_cast<double>(m_fileBytes));
+}
+
+std::uint64_t LineReader::knownBytes() const
+{
+    return std::max<std::uint64_t>(m_decodedBytes,
+                                   m_fileBytes / std::max<std::size_t>(m_decoder.unitBytes(), 1));
+}
+
+void LineReader::fill()
+{
+    std::array<char, 64 * limit::KiB> bytes;
+    const int count = gzread(m_file, bytes.data(), sizeof bytes);
+    const int errorNumber = errno;
+    int code = Z_OK;
+    gzerror(m_file, &code);
+    m_torn = code == Z_BUF_ERROR;
+    if (code == Z_ERRNO)
+        m_failure = systemReason(errorNumber);
+    else if (code != Z_OK && !m_torn)
+        m_failure = ErrorText::tr("the gzip data is damaged");
+    m_block.clear();
+    if (count > 0)
+        m_decoder.add({bytes.data(), static_cast<std::size_t>(count)}, m_block);
+    m_atEnd = count <= 0 || !m_failure.empty();
+    if (m_atEnd)
+        m_decoder.finish(m_block);
+    m_unread = m_block;
+    m_decodedBytes += m_block.size();
+}
+
+LineReader::Next LineReader::nextOrBlank(std::string_view& line)
+{
+    m_line.clear();
+    bool hasBreak = false;
+    while (!hasBreak && !(m_unread.empty() && m_atEnd)) {
+        if (m_unread.empty())
+            fill();
+        const std::string_view part = m_unread.substr(0, m_unread.find('\n'));
+        if (m_line.size() + part.size() > m_maxLineBytes) {
+            ++m_number;
+            return Next::TooLong;
+        }
+        m_line += part;
+        hasBreak = part.size() < m_unread.size();
+        m_unread.remove_prefix(part.size() + (hasBreak ? 1 : 0));
+    }
+    cleanLine(m_line);
+    if (!hasBreak && !m_failure.empty())
+        return Next::Failed;
+    if (!hasBreak && (m_torn || m_line.empty()))
+        return m_torn ? Next::Torn : Next::End;
+    ++m_number;
+    line = m_line += '\n';
+    return hasBreak ? Next::Line : Next::Unended;
+}
+
+LineReader::Next LineReader::next(std::string_view& line)
+{
+    Next found = nextOrBlank(line);
+    while (found == Next::Line && line.size() == 1)
+        found = nextOrBlank(line);
+    return found;
+}
+
+} // namespace raft::files
