@@ -3,6 +3,7 @@
 
 #include "app/cli/tr.h"
 #include "app/cli/limits.h"
+#include "raftcore/consensus/ruleset.h"
 
 #include <QHash>
 
@@ -54,6 +55,26 @@ raft::Result<raft::RuleBook> withoutRule(raft::RuleBook rules, const QString& na
     return rules;
 }
 
+void addRuleOptions(QCommandLineParser& parser)
+{
+    parser.addOptions({
+        option(QStringLiteral("rules"), "The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).",
+               QStringLiteral("set"), QStringLiteral("production")),
+        option(QStringLiteral("rule-off"), "Turn off a rule of Raft. Can be given more than once.", QStringLiteral("name")),
+    });
+}
+
+void readRules(OptionReader& reader, raft::RuleBook& rules)
+{
+    reader.read(QStringLiteral("rules"), rules, [](const QString& name) -> raft::Result<raft::RuleBook> {
+        const auto set = raft::ruleSetFromString(name.toStdString());
+        if (!set)
+            return error(Tr::tr("“%1” is not a rule set: expected figure-2 or production").arg(name));
+        return raft::rulesOf(*set);
+    });
+    reader.read(QStringLiteral("rule-off"), rules, [&rules](const QString& name) { return withoutRule(rules, name); });
+}
+
 void addClusterOptions(QCommandLineParser& parser)
 {
     const QString time = QStringLiteral("time");
@@ -63,10 +84,10 @@ void addClusterOptions(QCommandLineParser& parser)
         option(QStringLiteral("delay"), "Delay of every link, one way.", time, QStringLiteral("0ms")),
         option(QStringLiteral("jitter"), "Half the spread of that delay.", time, QStringLiteral("0ms")),
         option(QStringLiteral("disk-latency"), "Modelled on top of the real disk.", time, QStringLiteral("0ms")),
-        option(QStringLiteral("rule-off"), "Run without a rule of Raft (may be given several times).", QStringLiteral("name")),
         option(QStringLiteral("trace"), "Record everything to a .raftlog (or .raftlog.gz) file.", QStringLiteral("file")),
         QCommandLineOption(QStringLiteral("quiet"), Tr::tr("Only the summary at the end.")),
     });
+    addRuleOptions(parser);
     for (const Limit& limit : limits())
         parser.addOption(option(QLatin1String(limit.name), limit.description, QLatin1String(limit.value), QLatin1String(limit.byDefault)));
 }

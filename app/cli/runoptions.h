@@ -55,6 +55,8 @@ struct Show {
 
 void addClusterOptions(QCommandLineParser& parser); // what every run has: see readRun
 void addRunOptions(QCommandLineParser& parser);     // those, and what belongs to a single run
+void addRuleOptions(QCommandLineParser& parser);    // --rules and --rule-off
+void readRules(OptionReader& reader, raft::RuleBook& rules);
 void readShow(const QCommandLineParser& parser, Show& show);
 void readSeed(OptionReader& reader, std::uint64_t& seed);
 void readTuning(OptionReader& reader, raft::RaftTuning& tuning);
@@ -72,8 +74,7 @@ void readRun(OptionReader& reader, Options& cluster)
     reader.read(QStringLiteral("delay"), cluster.delay, app::parseDuration);
     reader.read(QStringLiteral("jitter"), cluster.jitter, app::parseDuration);
     reader.read(QStringLiteral("disk-latency"), cluster.diskLatency, app::parseDuration);
-    reader.read(QStringLiteral("rule-off"), cluster.rules,
-                [&](const QString& name) { return withoutRule(cluster.rules, name); });
+    readRules(reader, cluster.rules);
 }
 
 } // namespace cli

@@ -13,6 +13,7 @@ raftarium_library(raftcore_cluster
     diskchange.h
     diskfaults.cpp
     faultlist.cpp faultlist.h
+    faulttiming.cpp
     item.h
     linkcommands.cpp
     loadedstate.cpp loadedstate.h
@@ -26,11 +27,13 @@ raftarium_library(raftcore_cluster
     scheduler.h
     servername.h
     servernode.cpp servernode.h
+    settingcommands.cpp
     world.h
     commands/command.cpp commands/command.h
     commands/commandcodec.cpp commands/commandcodec.h
     commands/commandfields.h
     commands/commandtexts.cpp commands/commandtexts.h
+    commands/nodefields.h
     lab/lab.cpp lab/lab.h
     lab/labcluster.cpp lab/labcluster.h
     lab/labdisk.cpp lab/labdisk.h

@@ -17,6 +17,13 @@ bool actsOn(const trace::Fault& fault, const NodeId& from, const NodeId& to, boo
     return cut ? trace::cuts(fault, from, to) : trace::holds(fault, from, to);
 }
 
+// The node or selector whose fault a command begins; empty for other commands.
+NodeId struckBy(const Command& given)
+{
+    const std::optional<trace::Fault> fault = faultBegunBy(given);
+    return fault ? trace::targetOf(*fault).value_or(NodeId()) : NodeId();
+}
+
 trace::Fault faultOfLinks(NodeId from, std::vector<NodeId> to, bool cut)
 {
     if (cut)
@@ -30,6 +37,66 @@ Result<Ok> ClusterCore::carryOut(const Command& command, bool mayWait)
 {
     if (isOfTheClock(command))
         return Ok{}; // its driver's
+    const Command named = withExactNames(command, nodeIds());
+    // A fault is recorded with its selectors, because it repeats and is healed by them.
+    if (std::holds_alternative<command::Inflict>(named) || std::holds_alternative<command::HealSame>(named))
+        return carryOutResolved(named, mayWait);
+    const Result<std::vector<Command>> commands = resolveSelectors(named);
+    if (!commands)
+        return commands.error();
+    Result<Ok> result = Error{}; // it is refused only if it is refused for every node
+    for (const Command& each : *commands) {
+        if (Result<Ok> done = carryOutResolved(each, mayWait); !result)
+            result = std::move(done);
+    }
+    return result;
+}
+
+// A node that is down has no role. So "start leader" means the node that "kill leader" chose, and likewise for pauses.
+Result<std::vector<Command>> ClusterCore::resolveSelectors(const Command& command)
+{
+    const auto* start = std::get_if<command::StartNode>(&command);
+    const auto* resume = std::get_if<command::ResumeNode>(&command);
+    const NodeId revived = start != nullptr ? start->node : resume != nullptr ? resume->node : NodeId();
+    if (const auto struck = m_struck.find(revived); struck != m_struck.end()) {
+        std::vector<Command> commands;
+        for (const NodeId& id : struck->second) {
+            if (start != nullptr && !at(id).isUp())
+                commands.emplace_back(command::StartNode{id});
+            else if (resume != nullptr && at(id).paused)
+                commands.emplace_back(command::ResumeNode{id});
+        }
+        if (!commands.empty())
+            return commands;
+    }
+    SelectorContext context{nodeIds(), parties(), m_options.seed, now()};
+    for (const NodeId& id : nodeIds()) {
+        if (!at(id).isUp())
+            continue;
+        context.up.push_back(id);
+        const Role role = at(id).replica->raft().role();
+        if (role == Role::Follower)
+            context.followers.push_back(id);
+        else if (role == Role::Candidate || role == Role::PreCandidate)
+            context.candidates.push_back(id);
+    }
+    Result<std::vector<Command>> commands = withNodesChosen(command, context);
+    if (const NodeId selector = struckBy(command); commands && !selector.isEmpty()) {
+        for (const Command& each : *commands) {
+            const NodeId id = std::holds_alternative<command::KillLeader>(each) ? context.parties.leader.value_or(NodeId()) : struckBy(each);
+            if (node(id) == nullptr || !at(id).isUp())
+                continue;
+            for (auto& [other, ids] : m_struck)
+                ids.erase(id);
+            if (id != selector && selector.view() != "all")
+                m_struck[selector].insert(id);
+        }
+    }
+    return commands;
+}
+
+Result<Ok> ClusterCore::carryOutResolved(const Command& command, bool mayWait)
+{
     m_given = &command;
     m_givenMayWait = mayWait;
     const Result<Ok> done = dispatch(command);
@@ -61,7 +128,7 @@ Result<Ok> ClusterCore::dispatch(const Command& command)
             [this](const command::TimeOutNode& of) { return timeOutNode(of.node); },
             [this](const command::PinTimeout& of) { return pinTimeout(of); },
             [this](const command::Inflict& of) { return inflict(of); },
-            [this](const command::Heal& of) { return heal(of.id); },
+            [this](const command::Heal& of) { return healAndStop(of.id); },
             [this](const command::HealSame& of) { return healSame(of.fault); },
             [this](const command::StartAll&) { return startAll(); },
             [this](const command::HealAll&) { return healAll(); },
@@ -83,7 +150,7 @@ Result<Ok> ClusterCore::dispatch(const Command& command)
             [this](const command::AbortTransfer&) { return abortTransfer(); },
             [this](const command::TakeSnapshot& of) { return takeSnapshot(of.node); },
             [this](const command::ForgetLeader& of) { return forgetLeader(of.node); },
-            [this](const command::Tune& of) { return tune(of.tuning); },
+            [this](const command::Tune& of) { return tune(of); },
             [this](const command::SetRule& of) { return setRule(of); },
             [this](const command::Note& of) -> Result<Ok> {
                 record(NodeId(), trace::Noted{of.text});
@@ -176,23 +243,6 @@ Result<Ok> ClusterCore::pauseNode(const NodeId& id)
     return Ok{};
 }
 
-// Timers, limits and rules that were changed while it ran no code.
-void ClusterCore::tellWhatChanged(ServerNode& node)
-{
-    if (std::exchange(node.missedSettings, false))
-        node.replica->loseLease(node.localNow(), node); // the others may have voted by other rules meanwhile
-    const RaftTuning& tuning = m_options.replica.raft;
-    if (static_cast<const RaftTuning&>(node.replica->raft().options()) != tuning) {
-        record(node.id(), trace::AdminGiven{"timeouts", {}, {}, false, tuning});
-        node.replica->tune(node.localNow(), tuning, node);
-    }
-    for (const RuleInfo& info : allRules()) {
-        const bool isOn = m_rules.isOn(info.rule);
-        if (node.replica->raft().rules().isOn(info.rule) != isOn)
-            node.replica->setRule(node.localNow(), info.rule, isOn, node);
-    }
-}
-
 // The backlog comes in the order in which a process that was suspended meets it: what the disk did, what lies in
 // the inbox, and only then the timers that ran out meanwhile.
 Result<Ok> ClusterCore::resumeNode(const NodeId& id)
@@ -268,8 +318,10 @@ Result<Ok> ClusterCore::timeOutNode(const NodeId& id)
 
 trace::FaultId ClusterCore::beginFault(trace::Fault fault)
 {
+    if (m_round != nullptr && m_round->id == 0)
+        m_round->id = m_faults.reserveId(); // only now: a refused command is not recorded, and must not use up an id
     const trace::FaultId id = m_faults.add(fault);
-    record(NodeId(), trace::FaultBegan{id, std::move(fault)});
+    record(NodeId(), trace::FaultBegan{id, std::move(fault), m_round != nullptr ? std::optional(*m_round) : std::nullopt});
     return id;
 }
 
@@ -292,23 +344,6 @@ void ClusterCore::refreshLinks()
     carryOutFates(fates, nullptr);
 }
 
-Result<Ok> ClusterCore::inflict(const command::Inflict& command)
-{
-    if (command.lasts < Duration::zero() || command.lasts > LinkConditions::longestDelay)
-        return text::badDuration();
-    const Result<trace::Fault> fault = withNodesChosen(command.fault, nodeIds(), parties(), m_options.seed, now());
-    if (!fault)
-        return fault.error();
-    const std::optional<NodeId> node = trace::targetOf(*fault);
-    if (const Result<Ok> done = node ? inflictOnNode(*fault, *node) : inflictOnLinks(*fault); !done)
-        return done;
-    const trace::FaultId id = m_faults.newest();
-    m_faults.rememberAs(id, command.fault);
-    if (command.lasts > Duration::zero() && m_faults.find(id) != nullptr)
-        endFaultAt(id, now() + command.lasts);
-    return Ok{};
-}
-
 Result<Ok> ClusterCore::heal(trace::FaultId id)
 {
     const trace::Fault* fault = m_faults.find(id);
@@ -326,11 +361,15 @@ Result<Ok> ClusterCore::heal(trace::FaultId id)
 
 Result<Ok> ClusterCore::healSame(const trace::Fault& fault)
 {
+    for (const auto& [id, repeating] : std::map(m_repeats)) {
+        if (repeating.asked.fault == fault)
+            endRepeat(id);
+    }
     const FaultList::Map faults = m_faults.all();
     for (const auto& [id, each] : faults) {
-        if (!(each == fault) && !m_faults.isRememberedAs(id, fault))
+        if (m_faults.find(id) == nullptr || (!(each == fault) && !m_faults.isRememberedAs(id, fault)))
             continue;
-        if (const Result<Ok> healed = heal(id); !healed)
+        if (const Result<Ok> healed = healAndStop(id); !healed)
             return healed;
     }
     return Ok{};
@@ -366,6 +405,8 @@ const Configuration* ClusterCore::newestConfiguration() const
 // A server that is down and was removed is nothing wrong: it stays down.
 Result<Ok> ClusterCore::healAll()
 {
+    while (!m_repeats.empty())
+        endRepeat(m_repeats.begin()->first);
     const Configuration* members = newestConfiguration();
     std::set<NodeId> unneeded;
     for (const auto& [id, node] : m_nodes) {
@@ -439,18 +480,6 @@ Result<Ok> ClusterCore::mendLink(const NodeId& from, const NodeId& to, bool cut)
         }
     }
     refreshLinks();
-    return Ok{};
-}
-
-Result<Ok> ClusterCore::setRule(const command::SetRule& command)
-{
-    m_rules.set(command.rule, command.on);
-    record(NodeId(), trace::RuleSwitched{std::string(toString(command.rule)), command.on});
-    for (const auto& [id, node] : m_nodes) {
-        node->settingsChanged();
-        if (node->isRunning())
-            node->replica->setRule(node->localNow(), command.rule, command.on, *node);
-    }
     return Ok{};
 }
 

@@ -47,7 +47,8 @@ void ClusterCore::record(const NodeId& node, trace::EventBody body)
 {
     if (m_given != nullptr)
         tellCommand();
-    m_recorder.record(now(), node, std::move(body));
+    const bool needsOrder = m_recordsOrder && std::exchange(m_takenAt, std::nullopt) == now();
+    m_recorder.record(now(), node, std::move(body), needsOrder ? m_taken : 0);
 }
 
 void ClusterCore::add(Time at, Item item)
@@ -62,8 +63,10 @@ bool ClusterCore::handleNext()
 {
     auto [time, next] = m_queue.take();
     m_clock.moveTo(time);
-    if (!isOfTheWorld(next))
+    if (!isOfTheWorld(next)) {
         ++m_taken;
+        m_takenAt = now();
+    }
     return handle(std::move(next));
 }
 
@@ -358,6 +361,9 @@ ReplicaOptions ClusterCore::replicaOptions(const NodeId& id) const
     ReplicaOptions options = m_options.replica;
     options.raft.id = id;
     options.raft.rules = m_rules;
+    for (const auto& [rule, on] : node(id)->ownRules)
+        options.raft.rules.set(rule, on);
+    static_cast<RaftTuning&>(options.raft) = node(id)->ownTuning.value_or(tuning());
     if (m_newcomers.contains(id))
         options.raft.bootstrap = Configuration{};
     return options;

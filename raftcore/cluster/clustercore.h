@@ -17,6 +17,7 @@ namespace raft::cluster {
 constexpr std::size_t mostNodes = 50; // of a cluster, members or not
 
 bool areFair(const RaftTuning& tuning);
+Result<Ok> checkTiming(const command::Inflict& command); // its `lasts`, `every` and `times`
 
 struct CoreOptions {
     std::uint64_t seed = 1;
@@ -57,6 +58,7 @@ public:
 
     void bringUp(const NodeId& node, DiskContents contents); // from a disk that has been opened
     void unpin() { m_options.pinned.reset(); }               // the cluster is not fresh
+    void recordOrder() { m_recordsOrder = true; }            // for a world that answers when it likes: see Event::order
     void shutDown();                                         // every node stops; for the end
     // The disk says, at this instant, that this write and all before it are durable.
     void writeFinished(Time at, const NodeId& node, WriteToken token);
@@ -93,6 +95,13 @@ private:
         Scheduler<Item>::Slot slot;
     };
 
+    struct Repeating {
+        command::Inflict asked;
+        trace::Repeat repeat;
+        trace::FaultId first = 0, last = 0; // the faults that its latest round began
+        Scheduler<Item>::Slot slot{};
+    };
+
     // Items; each says whether a node was given an input.
     bool handle(const item::TimerDue& due);
     bool handle(const item::PacketAtNetwork& packet);
@@ -110,8 +119,11 @@ private:
     void openLater(Client& of, const std::string& name, std::uint64_t serial);
     bool handle(const item::ClientTurn& turn);
     bool handle(const item::FaultOver& over);
+    bool handle(const item::RepeatDue& due);
 
     // Commands.
+    Result<std::vector<Command>> resolveSelectors(const Command& command);
+    Result<Ok> carryOutResolved(const Command& command, bool mayWait);
     Result<Ok> dispatch(const Command& command);
     void tellCommand();
     void flushRequests(); // hands over those that wait, without waiting for the queue
@@ -123,6 +135,12 @@ private:
     Result<Ok> timeOutNode(const NodeId& id);
     Result<Ok> pinTimeout(const command::PinTimeout& command);
     Result<Ok> inflict(const command::Inflict& command);
+    Result<Ok> inflictRound(const command::Inflict& command);
+    Result<Ok> inflictResolved(const trace::Fault& fault, const command::Inflict& asked);
+    Result<Ok> beginRound(Repeating& repeating);
+    void scheduleRound(Repeating& repeating);
+    void endRepeat(trace::FaultId id);
+    Result<Ok> healAndStop(trace::FaultId id); // a fault or a repeat
     Result<Ok> inflictOnLinks(const trace::Fault& fault);
     void admitToPartitions(const NodeId& node);
     Result<Ok> inflictOnNode(const trace::Fault& fault, const NodeId& id);
@@ -148,7 +166,8 @@ private:
     Result<Ok> abortTransfer();
     Result<Ok> takeSnapshot(const NodeId& id);
     Result<Ok> forgetLeader(const NodeId& id);
-    Result<Ok> tune(const RaftTuning& tuning);
+    Result<Ok> tune(const command::Tune& command);
+    void tuneNode(ServerNode& node, const RaftTuning& wanted);
     Result<Ok> setRule(const command::SetRule& command);
 
     Result<ServerNode*> find(const NodeId& id);
@@ -207,6 +226,9 @@ private:
     Scheduler<Item> m_queue;
     Network m_network;
     FaultList m_faults;
+    std::map<trace::FaultId, Repeating> m_repeats;
+    trace::Repeat* m_round = nullptr; // while a round begins
+    std::map<NodeId, std::set<NodeId>> m_struck; // by selector: the nodes that it has chosen for faults
     RuleBook m_rules;
     std::map<NodeId, std::unique_ptr<ServerNode>> m_nodes;
     std::map<std::string, Client> m_clients;
@@ -217,6 +239,8 @@ private:
     std::map<NodeId, std::uint64_t> m_diskSince; // of nodes that got a new one: the first packet after it
     std::size_t m_turn = 0; // whose turn it is when any node may be asked
     std::uint64_t m_taken = 0; // from the queue, but for what the world outside answers
+    std::optional<Time> m_takenAt; // when the last of them was taken, unless an event has been recorded since
+    bool m_recordsOrder = false;
     const Command* m_given = nullptr; // being carried out, and not recorded yet
     bool m_givenMayWait = false;
     std::optional<World::Recalled> m_replayed; // while a packet that has ended is sent again

@@ -18,6 +18,7 @@ public:
     explicit FaultList(LinkConditions base) : m_base(base) {}
 
     trace::FaultId add(trace::Fault fault);
+    trace::FaultId reserveId() { return ++m_last; } // for a repeat, which is healed like a fault
     bool remove(trace::FaultId id);
     const trace::Fault* find(trace::FaultId id) const;
     const Map& all() const { return m_faults; }

@@ -41,10 +41,11 @@ struct StreamTick { std::string client; };
 struct ClientRetry { std::string client; std::uint64_t serial = 0; }; // it asks again
 struct ClientTurn { std::string client; };                           // its session has changed
 struct FaultOver { std::uint64_t id = 0; };                           // a fault ends by itself
+struct RepeatDue { std::uint64_t id = 0; };                           // a repeating fault begins its next round, or ends
 } // namespace item
 
 using Item = std::variant<item::TimerDue, item::PacketAtNetwork, item::PacketDue, item::PacketAtNode, item::DiskDone,
                           item::DiskBroke, item::DiskOpened, item::DiskTakes, item::NodeTurn, item::RequestsWait, item::RequestDeadline,
-                          item::StreamTick, item::ClientRetry, item::ClientTurn, item::FaultOver>;
+                          item::StreamTick, item::ClientRetry, item::ClientTurn, item::FaultOver, item::RepeatDue>;
 
 } // namespace raft::cluster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Members, leadership, snapshots and timers. What comes of a command is observed by the node that was asked.
+// Members, leadership and snapshots. What comes of a command is observed by the node that was asked.
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/cluster/commands/commandtexts.h"
 #include "raftcore/cluster/servername.h"
@@ -102,30 +102,6 @@ Result<Ok> ClusterCore::forgetLeader(const NodeId& id)
     record(id, trace::AdminGiven{"forget-leader", {}, {}, false, {}});
     node.replica->forgetLeader(node.localNow(), node);
     return Ok{};
-}
-
-// All nodes; those that are down or paused find it when they go on.
-Result<Ok> ClusterCore::tune(const RaftTuning& tuning)
-{
-    if (!areFair(tuning))
-        return text::badTimeouts();
-    static_cast<RaftTuning&>(m_options.replica.raft) = tuning;
-    for (const auto& [id, node] : m_nodes) {
-        node->settingsChanged();
-        if (!node->isRunning())
-            continue;
-        record(id, trace::AdminGiven{"timeouts", {}, {}, false, tuning});
-        node->replica->tune(node->localNow(), tuning, *node);
-    }
-    return Ok{};
-}
-
-bool areFair(const RaftTuning& tuning)
-{
-    return tuning.electionTimeoutMin > Duration::zero() && tuning.electionTimeoutMax >= tuning.electionTimeoutMin &&
-        tuning.heartbeatInterval > Duration::zero() && tuning.heartbeatInterval < tuning.electionTimeoutMin &&
-        tuning.maxInflightMessages > 0 && tuning.maxInflightBytes > 0 && tuning.maxUncommittedBytes > 0 &&
-        tuning.maxPendingReads > 0 && tuning.maxInflightChunks > 0;
 }
 
 } // namespace raft::cluster

@@ -5,14 +5,14 @@
 
 namespace raft::cluster {
 
-std::uint64_t Recorder::record(Time t, const NodeId& node, trace::EventBody body)
+std::uint64_t Recorder::record(Time t, const NodeId& node, trace::EventBody body, std::uint64_t order)
 {
-    trace::Event event{0, t, node, std::move(body)};
+    trace::Event event{0, t, node, std::move(body), order};
     if (m_aside) {
         m_aside(std::move(event));
         return 0;
     }
-    event.n = m_store->append(t, node, event.body);
+    event.n = m_store->append(event);
     for (const auto& observer : m_observers)
         observer->observe(event, m_added);
     if (m_watcher)
@@ -32,7 +32,7 @@ std::uint64_t Recorder::record(Time t, const NodeId& node, trace::EventBody body
 void Recorder::repeat(const trace::Event& event, bool keep)
 {
     if (keep)
-        m_store->append(event.t, event.node, event.body);
+        m_store->append(event);
     // What the observers said about it follows as an event of its own.
     if (std::holds_alternative<trace::Violated>(event.body))
         return;

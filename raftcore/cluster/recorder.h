@@ -21,7 +21,7 @@ public:
             observer->begin(m_store->header());
     }
 
-    std::uint64_t record(Time t, const NodeId& node, trace::EventBody body);
+    std::uint64_t record(Time t, const NodeId& node, trace::EventBody body, std::uint64_t order = 0);
     void setWatcher(Watcher watcher) { m_watcher = std::move(watcher); } // sees every event, after the observers
     // While it is set, events go there, and to nobody else: they are not numbered yet.
     void putAside(std::function<void(trace::Event)> aside) { m_aside = std::move(aside); }

@@ -60,6 +60,8 @@ public:
     std::optional<NodeId> writtenVote;
     bool diskFails = false;   // a write has failed, which is about to be told
     Index loadFrom;           // a fault changed its disk: entries from here on are told at the next start; 0 = none
+    std::map<Rule, bool> ownRules;       // where it differs from the cluster
+    std::optional<RaftTuning> ownTuning; // likewise
     LocalClock clock;
     bool electionRanOut = false; // while it was held
     std::shared_ptr<std::optional<Duration>> pinnedTimeout = std::make_shared<std::optional<Duration>>();

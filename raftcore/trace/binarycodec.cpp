@@ -32,7 +32,7 @@ void BinaryEncoder::beginChunk()
     m_pending.clear();
 }
 
-void BinaryEncoder::encode(Time sinceLast, const NodeId& node, const EventBody& body, const char* chunk)
+void BinaryEncoder::encode(Time sinceLast, const NodeId& node, const EventBody& body, const char* chunk, std::uint64_t order)
 {
     m_out.resizeDown(0);
     m_pending.clear();
@@ -41,6 +41,13 @@ void BinaryEncoder::encode(Time sinceLast, const NodeId& node, const EventBody& 
     m_out.varint(static_cast<std::uint64_t>(sinceLast.count()));
     put(node);
     std::visit([this](const auto& value) { put(value); }, body);
+    // Rare fields come last, and take no room in the events that lack them.
+    const auto* began = std::get_if<FaultBegan>(&body);
+    const bool repeats = began != nullptr && began->repeat;
+    if (order != 0 || repeats)
+        m_out.varint(order);
+    if (repeats)
+        put(*began->repeat);
 }
 
 void BinaryEncoder::commit(std::size_t offset)
@@ -321,6 +328,12 @@ bool BinaryDecoder::decode(std::size_t offset, std::size_t end, Time& sinceLast,
     sinceLast = Time(static_cast<std::int64_t>(varint()));
     take(node);
     table[kind](*this, body);
+    m_order = m_at < m_end ? varint() : 0;
+    if (auto* began = std::get_if<FaultBegan>(&body)) {
+        began->repeat.reset();
+        if (m_at < m_end)
+            take(began->repeat.emplace());
+    }
     return m_ok;
 }
 

@@ -2,6 +2,8 @@
 #include "raftcore/trace/clusterstate.h"
 
 #include "raftcore/trace/fold.h"
+#include "raftcore/trace/json.h"
+#include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/rulesoff.h"
 
 #include <algorithm>
@@ -157,6 +159,34 @@ const ClientView* ClusterState::client(std::string_view id) const
     return found == clients.end() ? nullptr : &*found;
 }
 
+RuleBook ClusterState::rules() const
+{
+    RuleBook book;
+    for (const auto* names : {&rulesOff, &rulesOn}) {
+        for (const std::string& name : *names) {
+            if (const std::optional<Rule> rule = ruleFromString(name))
+                book.set(*rule, names == &rulesOn);
+        }
+    }
+    return book;
+}
+
+RuleBook ClusterState::rulesOf(const NodeId& id) const
+{
+    RuleBook book = rules();
+    if (const NodeState* of = node(id)) {
+        for (const auto& [rule, on] : of->ownRules)
+            book.set(rule, on);
+    }
+    return book;
+}
+
+const RaftTuning& ClusterState::tuningOf(const NodeId& id) const
+{
+    const NodeState* of = node(id);
+    return of != nullptr && of->ownTuning ? *of->ownTuning : tuning;
+}
+
 bool ClusterState::isCut(const NodeId& from, const NodeId& to) const
 {
     return std::any_of(faults.begin(), faults.end(),
@@ -200,16 +230,46 @@ void Fold::run()
         m_event.body);
 }
 
+// Only its command says how long a fault lasts that does not repeat.
+void Fold::noteTimedFault(const CommandGiven& event)
+{
+    m_state.m_timedFault = {};
+    if (event.command.find(R"("lastsUs":)") == std::string::npos)
+        return;
+    const Result<JsonLines> command = JsonLines::parse(event.command);
+    if (!command || !command->root().IsObject())
+        return;
+    const Json* lastsUs = find(command->root(), "lastsUs");
+    const Json* asked = find(command->root(), "fault");
+    const Json* what = asked != nullptr && asked->IsObject() ? find(*asked, "what") : nullptr;
+    const std::optional<Duration> lasts = lastsUs != nullptr ? durationFromJson(*lastsUs) : std::nullopt;
+    if (lasts && what != nullptr && what->IsString())
+        m_state.m_timedFault = {std::string(viewOf(*what)), m_state.t, m_state.t + *lasts};
+}
+
 void Fold::on(const FaultBegan& event)
 {
     auto& faults = m_state.faults;
     std::erase_if(faults, [&](const ActiveFault& active) { return active.id == event.id; });
+    ActiveFault began{event.id, event.fault, m_state.t, m_event.n, std::nullopt, event.repeat};
+    if (const std::optional<Repeat>& repeat = event.repeat) {
+        if (repeat->lasts > Duration::zero())
+            began.until = m_state.t + repeat->lasts;
+        std::erase_if(m_state.repeating, [&](const ActiveFault& last) {
+            return last.repeat->id == repeat->id && last.repeat->round != repeat->round;
+        });
+        if (m_state.repeating.size() < maxFaults)
+            m_state.repeating.push_back(began);
+    } else if (const auto& timed = m_state.m_timedFault; timed.from == m_state.t && timed.what == whatOf(event.fault)) {
+        began.until = timed.until;
+    }
     if (faults.size() < maxFaults)
-        faults.push_back({event.id, event.fault, m_state.t, m_event.n});
+        faults.push_back(std::move(began));
 }
 
 void Fold::on(const FaultHealed& event)
 {
+    std::erase_if(m_state.repeating, [&](const ActiveFault& last) { return last.repeat->id == event.id; });
     std::erase_if(m_state.faults, [&](const ActiveFault& active) { return active.id == event.id; });
 }
 
@@ -217,10 +277,21 @@ void Fold::on(const RuleSwitched& event)
 {
     if (m_state.rulesEverOff.size() < maxFaults)
         noteRule(event, m_state.rulesEverOff);
+    const std::optional<Rule> rule = ruleFromString(event.name);
+    const bool isForAll = m_event.node.isEmpty();
+    for (NodeState& each : m_state.nodes) {
+        if (!rule || (!isForAll && each.id != m_event.node))
+            continue;
+        each.ownRules.erase(*rule);
+        if (!isForAll && m_state.rules().isOn(*rule) != event.on)
+            each.ownRules.emplace(*rule, event.on);
+    }
+    if (!isForAll)
+        return;
     auto& off = m_state.rulesOff;
     std::erase(off, event.name);
     std::erase(m_state.rulesOn, event.name);
-    if (const std::optional<Rule> rule = ruleFromString(event.name); rule && !RuleBook().isOn(*rule)) {
+    if (rule && !RuleBook().isOn(*rule)) {
         if (event.on)
             m_state.rulesOn.push_back(event.name);
         return;

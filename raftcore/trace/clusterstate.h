@@ -174,6 +174,8 @@ struct NodeState {
     std::uint64_t stateHash = 0;
     PacketCounts out, in; // out: by this node as sender; in: as the intended receiver
     std::uint64_t lastEvent = 0; // n of the last event of this node
+    std::map<Rule, bool> ownRules;       // where it differs from the cluster; kept across restarts
+    std::optional<RaftTuning> ownTuning; // likewise
 
     // The fold's own notes.
     Index unwritten;  // the lowest index at which the log differs from what was last handed to the disk
@@ -207,6 +209,8 @@ struct ActiveFault {
     Fault fault;
     Time since{};
     std::uint64_t event = 0;
+    std::optional<Time> until{}; // when it ends by itself, if that is known
+    std::optional<Repeat> repeat{};
 };
 
 struct PendingRequest {
@@ -274,6 +278,7 @@ public:
     std::map<PacketId, PacketState> inFlight;
     std::deque<EndedPacket> ended; // newest last; bounded to 512 and to 2 s of cluster time
     std::vector<ActiveFault> faults;
+    std::vector<ActiveFault> repeating; // the latest round of each fault that repeats, also between its rounds
     std::vector<PendingRequest> requests;
     std::deque<Answer> answers; // newest last; bounded to 256
     std::vector<Violated> violations; // bounded to 1,000
@@ -298,6 +303,9 @@ public:
     const Configuration* members() const;
     Index membersIndex() const;
     const ClientView* client(std::string_view id) const;
+    RuleBook rules() const; // of the cluster; a node may have its own
+    RuleBook rulesOf(const NodeId& id) const;
+    const RaftTuning& tuningOf(const NodeId& id) const;
     bool isCut(const NodeId& from, const NodeId& to) const;  // by the faults that act now
     bool isHeld(const NodeId& from, const NodeId& to) const;
 
@@ -316,6 +324,12 @@ private:
     };
     const NodeState* memberSource() const;
 
+    struct TimedFault { // the latest command, if it asked for a fault that ends by itself
+        std::string what;
+        Time from{}, until{};
+    };
+
+    TimedFault m_timedFault;
     std::vector<KnownContents> m_contents; // bounded to 32
     Index m_sessionsApplied;   // the sessions are those after this entry
     std::vector<NodeId> m_ids; // of `nodes`, close together for a quick search

@@ -312,7 +312,7 @@ struct AdminGiven { // a person's command to a node
     static constexpr std::string_view kind = "admin";
     // "campaign": its election timer was fired by hand; "transfer" (`to`), "abort-transfer", "change-members"
     // (`configuration`, `joint`), "abort-change", "snapshot", "forget-leader", "timeouts" (`tuning`), "added" (the
-    // node is new: empty, and no member yet)
+    // node is new: empty, and no member yet), "node-timeouts" (`tuning` for this node alone; none: the cluster's again)
     std::string what;
     std::optional<NodeId> to;                   // transfer; none: the best voter
     std::optional<Configuration> configuration; // change-members: the target
@@ -336,10 +336,25 @@ struct CommandGiven {
     static constexpr auto fields() { return std::tuple{Field{"after", &T::after}, Field{"command", &T::command}}; }
     friend bool operator==(const CommandGiven&, const CommandGiven&) = default;
 };
+// One round of a fault that repeats. A `healed` event with the repeat's own id says that no more rounds follow.
+struct Repeat {
+    FaultId id = 0;
+    Duration lasts{}, every{};
+    std::uint64_t round = 0; // from 1
+    std::uint64_t times = 0; // 0 = until it is healed
+    template <class T = Repeat>
+    static constexpr auto fields()
+    {
+        return std::tuple{Field{"id", &T::id}, Field{"lastsUs", &T::lasts}, Field{"everyUs", &T::every},
+                          Field{"round", &T::round}, Field{"times", &T::times}};
+    }
+    friend bool operator==(const Repeat&, const Repeat&) = default;
+};
 struct FaultBegan {
     static constexpr std::string_view kind = "fault";
     FaultId id = 0;
     Fault fault;
+    std::optional<Repeat> repeat{};
     friend bool operator==(const FaultBegan&, const FaultBegan&) = default;
 };
 struct FaultHealed {
@@ -349,7 +364,7 @@ struct FaultHealed {
     static constexpr auto fields() { return std::tuple{Field{"id", &T::id}}; }
     friend bool operator==(const FaultHealed&, const FaultHealed&) = default;
 };
-struct RuleSwitched {
+struct RuleSwitched { // for the event's node, or else for all nodes
     static constexpr std::string_view kind = "rule";
     std::string name;
     bool on = true;
@@ -413,6 +428,9 @@ struct Event {
     Time t{};            // never decreasing
     NodeId node;         // empty when the event concerns the whole cluster
     EventBody body;
+    // Orders the inputs of a live cluster within one microsecond: this many items had been taken from the cluster's
+    // queue. It is 0 when none was taken at this instant since the previous event.
+    std::uint64_t order = 0;
     friend bool operator==(const Event&, const Event&) = default;
 };
 

@@ -88,6 +88,8 @@ private:
     void settleWrites(NodeState& me, const Started& event);
     EntryPtr interned(const NodeState& me, Index index, const EntryPtr& entry) const;
 
+    void noteTimedFault(const CommandGiven& event);
+
     void resetVotes(NodeState& me);
     static VoteView* voteAt(NodeState* candidate, const NodeId& voter, Term term, bool pre, bool granted);
     void voteSent(const NodeId& voter, const NodeId& candidate, const Message& message);

@@ -57,6 +57,7 @@ ClientView& Fold::clientOf(const std::string& id)
 // What comes of a command is told by itself; only how a client is to ask is told by nothing else.
 void Fold::on(const CommandGiven& event)
 {
+    noteTimedFault(event);
     if (event.command.find(R"("do":"client")") == std::string::npos)
         return;
     const Result<JsonLines> command = JsonLines::parse(event.command);

@@ -277,7 +277,9 @@ void Fold::catchUp(ChangeView& change, const MembersChanging& event)
 
 void Fold::on(NodeState& me, const AdminGiven& event)
 {
-    if (event.tuning)
+    if (event.what == "node-timeouts")
+        me.ownTuning = event.tuning;
+    else if (event.tuning)
         m_state.tuning = *event.tuning;
     if (event.configuration) {
         me.askedMembers = event.configuration;

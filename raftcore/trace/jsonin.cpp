@@ -81,6 +81,7 @@ void JsonIn::body(const Json& object, FaultBegan& out)
 {
     member(object, "id", out.id);
     faultMembers(object, out.fault);
+    member(object, "repeat", out.repeat);
 }
 
 void JsonIn::faultMembers(const Json& object, Fault& out)

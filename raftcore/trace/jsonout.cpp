@@ -85,6 +85,7 @@ void JsonOut::body(const FaultBegan& event)
 {
     member("id", event.id);
     faultMembers(event.fault);
+    memberIf("repeat", event.repeat);
 }
 
 void JsonOut::faultMembers(const Fault& of)

@@ -136,6 +136,8 @@ Result<LineRead> lineFromJson(std::string_view line)
     in.required(document, "kind", kind);
     if (find(document, "node"))
         in.member(document, "node", event.node);
+    if (find(document, "order"))
+        in.member(document, "order", event.order);
     if (!in.isFine())
         return Error{in.error()};
     if (JsonIn::chooseByName<EventBody>(

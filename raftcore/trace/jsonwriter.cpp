@@ -31,6 +31,8 @@ std::string toJsonLine(const Event& event)
     if (!event.node.isEmpty())
         out.member("node", event.node);
     std::visit([&](const auto& body) { out.body(body); }, event.body);
+    if (event.order != 0)
+        out.member("order", event.order);
     writer.EndObject();
     return textOf(buffer);
 }

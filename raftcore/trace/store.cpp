@@ -38,7 +38,7 @@ public:
     Impl(Header h, StoreLimits l) : header(std::move(h)), limits(std::move(l)), spill(limits.spillDirectory)
     { }
 
-    std::uint64_t append(Time t, const NodeId& node, const EventBody& body);
+    std::uint64_t append(Time t, const NodeId& node, const EventBody& body, std::uint64_t order);
     std::uint64_t count() const { return published.load(std::memory_order_acquire); }
 
     // A chunk's bytes while this lives, from memory or from the file.
@@ -127,7 +127,7 @@ void TraceStore::Impl::sweep()
                   [](const Garbage& g) { return g.chunk->pins.load(std::memory_order_seq_cst) == 0; });
 }
 
-std::uint64_t TraceStore::Impl::append(Time t, const NodeId& node, const EventBody& body)
+std::uint64_t TraceStore::Impl::append(Time t, const NodeId& node, const EventBody& body, std::uint64_t order)
 {
     const std::uint64_t n = published.load(std::memory_order_relaxed) + 1;
     const Time last(lastTime.load(std::memory_order_relaxed));
@@ -137,15 +137,15 @@ std::uint64_t TraceStore::Impl::append(Time t, const NodeId& node, const EventBo
     if (chunks.size() == 0)
         openChunk(n, t, 0);
     Chunk* chunk = &chunks.at(chunks.size() - 1);
-    m_encoder.encode(t - last, node, body, chunk->bytes.load(std::memory_order_relaxed));
+    m_encoder.encode(t - last, node, body, chunk->bytes.load(std::memory_order_relaxed), order);
     std::size_t size = m_encoder.out().size();
     if (chunk->used + size + 10 > chunk->capacity || chunk->count == Chunk::maxEvents) {
         // In a chunk of its own nothing can be referred to, so the event may become longer: it is encoded anew.
         m_encoder.beginChunk();
-        m_encoder.encode(t - last, node, body, nullptr);
+        m_encoder.encode(t - last, node, body, nullptr, order);
         size = m_encoder.out().size();
         openChunk(n, t, size + 10);
-        m_encoder.encode(t - last, node, body, nullptr);
+        m_encoder.encode(t - last, node, body, nullptr, order);
         chunk = &chunks.at(chunks.size() - 1);
     }
     char* bytes = chunk->bytes.load(std::memory_order_relaxed);
@@ -273,7 +273,12 @@ const Header& TraceStore::header() const
 
 std::uint64_t TraceStore::append(Time t, const NodeId& node, const EventBody& body)
 {
-    return m_impl->append(t, node, body);
+    return m_impl->append(t, node, body, 0);
+}
+
+std::uint64_t TraceStore::append(const Event& event)
+{
+    return m_impl->append(event.t, event.node, event.body, event.order);
 }
 
 std::uint64_t TraceStore::size() const
@@ -308,6 +313,7 @@ bool TraceStore::read(std::uint64_t n, Event& out) const
                      out.n = n;
                      out.t = t;
                      decoded = decoder.decode(at, end, since, out.node, out.body);
+                     out.order = decoder.order();
                      return false;
                  });
     return decoded;
@@ -337,6 +343,7 @@ std::uint64_t TraceStore::forEach(std::uint64_t from, std::uint64_t to,
                 goOn = decoder.decode(at, eventEnd, since, event.node, event.body);
                 if (!goOn)
                     return false;
+                event.order = decoder.order();
                 ++visited;
                 goOn = visit(event);
                 return goOn;

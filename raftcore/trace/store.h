@@ -28,6 +28,7 @@ public:
 
     // Writer's thread only. Numbers the event; `t` must not be below the last one. Returns its n.
     std::uint64_t append(Time t, const NodeId& node, const EventBody& body);
+    std::uint64_t append(const Event& event); // keeps its `order`, and ignores its `n`
 
     // Any thread.
     std::uint64_t size() const;       // events 1 … size() can be read

@@ -15,6 +15,7 @@ namespace raft::cluster {
 
 // What a person, a script or the chaos engine can ask of a cluster. A command that cannot be carried out is
 // answered through Cluster::commandRefused; what it did comes back as events of the trace.
+// A node can be named in any letter case, or by a selector such as "leader" (raftcore/cluster/packets/selectors.h).
 namespace command {
 
 // Processes. Starting what is up, or killing what is down, is refused.
@@ -28,11 +29,13 @@ struct TimeOutNode { NodeId node; };    // fires its election timer now
 struct PinTimeout { NodeId node; Duration timeout{}; };
 
 // The world. A fault lasts until it is healed. Setting Delay, Loss or Duplicate again for the same links replaces
-// the former one. Down and Pause are not given through here.
-// Links may be named by selectors (raftcore/cluster/packets/selectors.h): "leader", "random-2".
+// the former one. Down and Pause are given through here only with `lasts` or `every`. After a Wipe or RollBack,
+// `lasts` is how long the node stays down. Heal, HealSame and HealAll also stop a fault from repeating.
 struct Inflict {
     trace::Fault fault;
     Duration lasts{};                   // then it heals by itself; 0 = until it is healed
+    Duration every{};                   // it begins again at this interval, with selectors resolved afresh; 0 = once
+    std::uint64_t times = 0;            // how many rounds; 0 = until it is healed
 };
 struct Heal { trace::FaultId id = 0; };
 struct HealSame { trace::Fault fault; };      // every fault that is just this one; nothing when there is none
@@ -110,9 +113,14 @@ struct Transfer { NodeId to; };         // §3.10; empty = the voter that holds 
 struct AbortTransfer {};
 struct TakeSnapshot { NodeId node; };
 struct ForgetLeader { NodeId node; };
-struct Tune { RaftTuning tuning; };     // timers and limits, of all nodes
 
-struct SetRule { Rule rule = Rule::NoOpAtTermStart; bool on = true; };
+// Settings. A node keeps its own across restarts, until the same setting is given to all nodes.
+struct Tune {                           // timers and limits
+    RaftTuning tuning;
+    NodeId node{};                      // empty = all nodes
+    std::vector<std::string> only{};    // the fields to set, as RaftTuning::fields() names them; empty = all
+};
+struct SetRule { Rule rule = Rule::NoOpAtTermStart; bool on = true; NodeId node{}; }; // empty = all nodes
 struct Note { std::string text; };
 
 // Time.
@@ -141,6 +149,9 @@ struct Command : std::variant<
     friend bool operator==(const Command&, const Command&) = delete;
     friend bool operator<(const Command&, const Command&) = delete;
 };
+
+// The fault that a command begins, also for KillNode, KillLeader, PauseNode, CutLink and HoldLink.
+std::optional<trace::Fault> faultBegunBy(const Command& command);
 
 bool isOfTheClock(const Command& command); // it is for whoever drives the cluster, and leaves no event
 

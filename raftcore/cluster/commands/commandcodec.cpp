@@ -5,6 +5,8 @@
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
 
+#include <algorithm>
+#include <array>
 #include <fstream>
 #include <sstream>
 
@@ -130,6 +132,42 @@ bool isLenient(const Json& object)
     return what != nullptr && what->IsString() && trace::viewOf(*what) == trace::fault::PacketRule::what;
 }
 
+// A single node keeps the settings that the command leaves out.
+void keepOmittedSettings(const Json& tuning, command::Tune& out)
+{
+    if (out.node.isEmpty() || !out.only.empty() || tuning.MemberCount() == std::tuple_size_v<decltype(RaftTuning::fields())>)
+        return;
+    for (auto member = tuning.MemberBegin(); member != tuning.MemberEnd(); ++member)
+        out.only.emplace_back(trace::viewOf(member->name));
+}
+
+constexpr std::array<std::string_view, 5> timingNames{"for", "lastsUs", "every", "everyUs", "times"};
+
+// Any command that begins a fault becomes an Inflict when it says how long the fault lasts or how it repeats.
+Result<Command> readTiming(const JsonLines& lines, const Json& object, Command given)
+{
+    const auto first = std::find_if(timingNames.begin(), timingNames.end(), [&](std::string_view name) { return trace::find(object, name) != nullptr; });
+    if (first == timingNames.end())
+        return given;
+    const std::optional<trace::Fault> fault = faultBegunBy(given);
+    if (!fault)
+        return lines.error(object, *first, "applies only to a command that begins a fault");
+    command::Inflict timed{*fault};
+    for (const auto& [name, out] : {std::pair("for", &timed.lasts), std::pair("lastsUs", &timed.lasts),
+                                    std::pair("every", &timed.every), std::pair("everyUs", &timed.every)}) {
+        const Json* value = trace::find(object, name);
+        if (value == nullptr)
+            continue;
+        const std::optional<Duration> time = trace::durationFromJson(*value);
+        if (!time)
+            return lines.error(object, name, "should be a time such as \"3s\" or \"250ms\", or a number of microseconds");
+        *out = *time;
+    }
+    trace::JsonIn in;
+    in.lenient([&] { in.member(object, "times", timed.times); });
+    return in.isFine() ? Result<Command>(Command(std::move(timed))) : Result<Command>(lines.error(in));
+}
+
 // Commands that speak of a fault.
 template <class C>
 concept OfFault = requires(C of) { of.fault; };
@@ -145,16 +183,20 @@ Result<Ok> readFields(const JsonLines& lines, const Json& object, C& out)
         else
             in.lenient([&] { in.member(object, field.name, out.*(field.member)); });
     };
-    if constexpr (std::is_same_v<C, command::Tune>)
-        in.lenient([&] { in.required(object, "tuning", out.tuning); });
-    else if constexpr (OfFault<C>) {
+    if constexpr (std::is_same_v<C, command::Tune>) {
+        in.lenient([&] {
+            in.required(object, "tuning", out.tuning);
+            in.member(object, "node", out.node);
+            in.member(object, "only", out.only);
+        });
+        if (in.isFine())
+            keepOmittedSettings(*trace::find(object, "tuning"), out);
+    } else if constexpr (OfFault<C>) {
         const Json* fault = trace::find(object, "fault");
         if (fault != nullptr && fault->IsObject() && isLenient(*fault))
             in.lenient([&] { in.required(object, "fault", out.fault); });
         else
             in.required(object, "fault", out.fault);
-        if constexpr (requires { out.lasts; })
-            in.lenient([&] { in.member(object, "lastsUs", out.lasts); });
     } else
         std::apply([&](const auto&... field) { (read(field), ...); }, CommandShape<C>::list());
     if (!in.isFine())
@@ -245,12 +287,17 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
     const auto wordOfType = [](auto type) { return CommandShape<typename decltype(type)::type>::word; };
     if (!trace::JsonIn::chooseByName<Command>(word, wordOfType, command))
         return lines.error(object, "do", "names no command: " + trace::quoted(std::string_view(word).substr(0, 40)));
+    const bool beginsFault = faultBegunBy(command).has_value();
     const Result<Ok> done = std::visit(
         [&](auto& of) -> Result<Ok> {
             using C = std::decay_t<decltype(of)>;
             std::vector<std::string_view> names = known;
             names.push_back("do");
             addNames<C>(names);
+            for (const std::string_view name : timingNames) {
+                if (beginsFault && std::find(names.begin(), names.end(), name) == names.end())
+                    names.push_back(name);
+            }
             if (Result<Ok> clean = lines.only(object, names); !clean)
                 return clean;
             Result<Ok> read = readFields(lines, object, of);
@@ -259,7 +306,9 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
             return read;
         },
         command);
-    return done ? Result<Command>(std::move(command)) : Result<Command>(done.error());
+    if (!done)
+        return done.error();
+    return beginsFault ? readTiming(lines, object, std::move(command)) : Result<Command>(std::move(command));
 }
 
 Result<Command> commandFromTrace(std::string_view json)

@@ -50,7 +50,12 @@ struct CommandShape<command::TimeOutNode> : shape::OfNode<command::TimeOutNode> 
 template <>
 struct CommandShape<command::Inflict> : shape::Needs<1> {
     RAFTARIUM_WORD("inflict");
-    static constexpr auto list() { return std::tuple{Field{"fault", &command::Inflict::fault}, Field{"lastsUs", &command::Inflict::lasts}}; }
+    using C = command::Inflict;
+    static constexpr auto list()
+    {
+        return std::tuple{Field{"fault", &C::fault}, Field{"lastsUs", &C::lasts}, Field{"everyUs", &C::every},
+                          Field{"times", &C::times}};
+    }
 };
 template <>
 struct CommandShape<command::Heal> : shape::Needs<1> {
@@ -186,13 +191,14 @@ struct CommandShape<command::ForgetLeader> : shape::OfNode<command::ForgetLeader
 template <>
 struct CommandShape<command::Tune> : shape::Needs<1> {
     RAFTARIUM_WORD("tune");
-    static constexpr auto list() { return std::tuple{Field{"tuning", &command::Tune::tuning}}; }
+    using C = command::Tune;
+    static constexpr auto list() { return std::tuple{Field{"tuning", &C::tuning}, Field{"node", &C::node}, Field{"only", &C::only}}; }
 };
 template <>
 struct CommandShape<command::SetRule> : shape::Needs<2> {
     RAFTARIUM_WORD("rule");
     using C = command::SetRule;
-    static constexpr auto list() { return std::tuple{Field{"rule", &C::rule}, Field{"on", &C::on}}; }
+    static constexpr auto list() { return std::tuple{Field{"rule", &C::rule}, Field{"on", &C::on}, Field{"node", &C::node}}; }
 };
 template <>
 struct CommandShape<command::Note> : shape::Needs<1> {

@@ -60,6 +60,30 @@ Error noPartition()
 {
     return error(QCoreApplication::translate("Cluster", "Nobody fits this choice of nodes: a minority and a majority are there while a partition is on."));
 }
+Error noNodeMatches(const NodeId& selector)
+{
+    return error(QCoreApplication::translate("Cluster", "No node matches “%1” right now.").arg(name(selector)));
+}
+Error severalNodesMatch(const NodeId& selector)
+{
+    return error(QCoreApplication::translate("Cluster", "“%1” matches several nodes, but this command takes only one.").arg(name(selector)));
+}
+Error unknownSetting(const std::string& setting)
+{
+    return error(QCoreApplication::translate("Cluster", "There is no timer or limit named “%1”.").arg(QString::fromStdString(setting)));
+}
+Error roundsNeedInterval()
+{
+    return error(QCoreApplication::translate("Cluster", "A number of rounds (“times”) also needs a repeat interval (“every”)."));
+}
+Error badRepeatInterval()
+{
+    return error(QCoreApplication::translate("Cluster", "The repeat interval must be between 1 ms and one hour."));
+}
+Error repeatNeedsEnd()
+{
+    return error(QCoreApplication::translate("Cluster", "A repeating fault needs a duration (“for”) that is shorter than its interval (“every”)."));
+}
 Error noNodeIsUp()
 {
     return error(QCoreApplication::translate("Cluster", "No node is running."));

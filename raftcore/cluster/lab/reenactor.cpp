@@ -271,6 +271,8 @@ void Reenactor::drive(const trace::Event& event)
     if (next && *next < event.t)
         return runNext();
     core().moveTo(event.t);
+    if (isBefore(event.order))
+        return runNext();
     if (const auto* given = std::get_if<trace::CommandGiven>(&event.body))
         return driveCommand(*given);
     if (inject(event) && !m_made.empty()) {

@@ -45,6 +45,7 @@ LiveEngine::LiveEngine(Parts parts)
       m_core(coreOptionsOf(m_parts.options, m_parts.store->header().configuration, m_parts.nodes, codecOptions(m_parts)),
              m_parts.nodes, m_world, m_recorder)
 {
+    m_core.recordOrder();
     m_recorder.setWatcher([this](const trace::Event& event) { watch(event); });
 }
 

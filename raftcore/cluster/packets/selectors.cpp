@@ -2,16 +2,19 @@
 #include "raftcore/cluster/packets/selectors.h"
 
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/commands/nodefields.h"
 #include "raftcore/network/coin.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 
 namespace raft::cluster {
 
 namespace {
 
-constexpr std::string_view drawn = "random-";
+constexpr std::string_view randomPrefix = "random-", followerPrefix = "follower-";
+constexpr std::array<std::string_view, 8> selectorWords{"leader", "candidate", "followers", "minority", "majority", "all", "up", "others"};
 
 bool isIn(const std::vector<NodeId>& nodes, const NodeId& node)
 {
@@ -19,97 +22,224 @@ bool isIn(const std::vector<NodeId>& nodes, const NodeId& node)
 }
 
 // "random-2" → 2
-std::optional<std::size_t> countOf(std::string_view name)
+std::optional<std::size_t> countOf(std::string_view name, std::string_view prefix)
 {
-    if (!name.starts_with(drawn))
+    if (!name.starts_with(prefix))
         return std::nullopt;
-    name.remove_prefix(drawn.size());
+    name.remove_prefix(prefix.size());
     std::size_t count = 0;
     const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), count);
     return error == std::errc() && end == name.data() + name.size() && count > 0 ? std::optional(count) : std::nullopt;
 }
 
-struct Chooser {
-    const std::vector<NodeId>& nodes;
-    const Parties& parties;
-    std::uint64_t seed;
-    Time now;
+NodeId inLowerCase(const NodeId& name)
+{
+    std::string letters = name.toString();
+    for (char& c : letters)
+        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    return NodeId(letters);
+}
 
-    // Those whose coins are lowest: each node has one of its own.
-    std::vector<NodeId> draw(std::size_t count, const std::vector<NodeId>& others) const
+std::vector<NodeId> allExcept(std::vector<NodeId> nodes, const std::vector<NodeId>& excluded)
+{
+    std::erase_if(nodes, [&](const NodeId& node) { return isIn(excluded, node); });
+    return nodes;
+}
+
+// Those whose coins are lowest: each node has one of its own.
+std::vector<NodeId> drawNodes(std::size_t count, const std::vector<NodeId>& named, const SelectorContext& context)
+{
+    std::vector<std::pair<std::uint64_t, NodeId>> lots;
+    for (const NodeId& node : context.nodes)
+        lots.emplace_back(drawCoin(context.seed, CoinStream::Selector, coinKey(node), static_cast<std::uint64_t>(context.now.count())), node);
+    std::sort(lots.begin(), lots.end());
+    std::stable_partition(lots.begin(), lots.end(), [&](const auto& each) { return !isIn(named, each.second); });
+    std::vector<NodeId> chosen;
+    for (std::size_t k = 0; k < std::min(count, lots.size()); ++k)
+        chosen.push_back(lots[k].second);
+    std::sort(chosen.begin(), chosen.end());
+    return chosen;
+}
+
+std::vector<NodeId> nodesMatching(const NodeId& name, const std::vector<NodeId>& named, const SelectorContext& context)
+{
+    if (isIn(context.nodes, name))
+        return {name};
+    const std::string_view word = name.view();
+    const auto nth = [](const std::vector<NodeId>& nodes, std::size_t n) { return n <= nodes.size() ? std::vector{nodes[n - 1]} : std::vector<NodeId>(); };
+    const std::vector<NodeId> leader = context.parties.leader ? std::vector{*context.parties.leader} : std::vector<NodeId>();
+    if (word == "leader")
+        return leader;
+    if (word == "followers")
+        return allExcept(context.nodes, leader);
+    if (word == "candidate")
+        return nth(context.candidates, 1);
+    if (word == "minority")
+        return context.parties.minority;
+    if (word == "majority")
+        return context.parties.majority;
+    if (word == "all")
+        return context.nodes;
+    if (word == "up")
+        return context.up;
+    if (word == "others")
+        return allExcept(context.nodes, named);
+    if (const auto place = countOf(word, followerPrefix))
+        return nth(context.followers, *place);
+    if (const auto count = countOf(word, randomPrefix))
+        return drawNodes(*count, named, context);
+    return {name};
+}
+
+Error nothingMatches(const NodeId& selector, const Parties& parties)
+{
+    if (selector.view() == "leader")
+        return text::noLeader();
+    const bool isSide = selector.view() == "minority" || selector.view() == "majority";
+    return isSide && parties.minority.empty() && parties.majority.empty() ? text::noPartition() : text::noNodeMatches(selector);
+}
+
+// The fields of a command that name nodes.
+struct NodePlaces {
+    explicit NodePlaces(Command& given)
     {
-        std::vector<std::pair<std::uint64_t, NodeId>> lots;
-        for (const NodeId& node : nodes) {
-            const std::uint64_t coin = drawCoin(seed, CoinStream::Selector, coinKey(node), static_cast<std::uint64_t>(now.count()));
-            lots.emplace_back(coin, node);
-        }
-        std::sort(lots.begin(), lots.end());
-        std::stable_partition(lots.begin(), lots.end(), [&](const auto& each) { return !isIn(others, each.second); });
-        std::vector<NodeId> chosen;
-        for (std::size_t k = 0; k < std::min(count, lots.size()); ++k)
-            chosen.push_back(lots[k].second);
-        std::sort(chosen.begin(), chosen.end());
-        return chosen;
+        if (!std::holds_alternative<command::AddNode>(given)) // it names a node that does not exist yet
+            visitNodes(given, *this);
+    }
+    void one(NodeId& id) { singles.push_back(&id); }
+    void several(std::vector<NodeId>& ids) { lists.push_back(&ids); }
+    void groups(std::vector<std::vector<NodeId>>& all)
+    {
+        for (std::vector<NodeId>& group : all)
+            several(group);
     }
 
-    std::vector<NodeId> meant(const NodeId& name, const std::vector<NodeId>& others) const
-    {
-        const std::string_view text = name.view();
-        if (text == "leader")
-            return parties.leader ? std::vector{*parties.leader} : std::vector<NodeId>();
-        if (text == "minority")
-            return parties.minority;
-        if (text == "majority")
-            return parties.majority;
-        if (const auto count = countOf(text))
-            return draw(*count, others);
-        std::vector<NodeId> followers;
-        std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(followers), [&](const NodeId& node) { return parties.leader != node; });
-        return followers;
-    }
-
-    // None of the selectors may come to nothing: an empty list means all nodes.
-    Result<std::vector<NodeId>> choose(const std::vector<NodeId>& named, const std::vector<NodeId>& others) const
-    {
-        std::vector<NodeId> chosen;
-        for (const NodeId& name : named) {
-            const std::vector<NodeId> all = isSelector(name) && !isIn(nodes, name) ? meant(name, others) : std::vector{name};
-            if (all.empty())
-                return name.view() == "leader" ? text::noLeader() : text::noPartition();
-            std::copy_if(all.begin(), all.end(), std::back_inserter(chosen), [&](const NodeId& node) { return !isIn(chosen, node); });
-        }
-        return chosen;
-    }
+    std::vector<NodeId*> singles;
+    std::vector<std::vector<NodeId>*> lists;
 };
+
+// Resolves the names in `list` that pass the test. No selector may match nothing: an empty list means all nodes.
+Result<Ok> resolveList(std::vector<NodeId>& list, bool (*isDue)(std::string_view), const std::vector<NodeId>& named, const SelectorContext& context)
+{
+    std::vector<NodeId> chosen;
+    for (const NodeId& name : list) {
+        const std::vector<NodeId> found = isDue(name.view()) ? nodesMatching(name, named, context) : std::vector{name};
+        if (found.empty())
+            return nothingMatches(name, context.parties);
+        for (const NodeId& node : allExcept(found, chosen))
+            chosen.push_back(node);
+    }
+    list = std::move(chosen);
+    return Ok{};
+}
+
+// Roles come first, then random nodes, then "others": each depends on the ones before. The senders of a link fault are
+// drawn from all nodes, and its receivers avoid only the senders.
+Result<Ok> resolveLists(const std::vector<std::vector<NodeId>*>& lists, bool areLinkEnds, const SelectorContext& context)
+{
+    using Pass = bool (*)(std::string_view);
+    const Pass isRole = [](std::string_view name) { return name != "others" && !name.starts_with(randomPrefix); };
+    const Pass isRandom = [](std::string_view name) { return name.starts_with(randomPrefix); };
+    const Pass isRest = [](std::string_view name) { return name == "others"; };
+    for (const Pass pass : {isRole, isRandom, isRest}) {
+        for (std::size_t k = 0; k < lists.size(); ++k) {
+            if (!areLinkEnds && std::none_of(lists[k]->begin(), lists[k]->end(), isSelector))
+                continue;
+            std::vector<NodeId> named;
+            for (std::size_t other = 0; other < (areLinkEnds && pass == isRandom ? k : lists.size()); ++other)
+                named.insert(named.end(), lists[other]->begin(), lists[other]->end());
+            if (const Result<Ok> done = resolveList(*lists[k], pass, named, context); !done)
+                return done;
+        }
+    }
+    return Ok{};
+}
+
+bool takesOneNode(const Command& given)
+{
+    return std::holds_alternative<command::Transfer>(given) || std::holds_alternative<command::AppendCommand>(given) ||
+        std::holds_alternative<command::AppendStream>(given) || std::holds_alternative<command::ConfigureClient>(given) ||
+        std::holds_alternative<command::RetryRequest>(given);
+}
+
+// Isolating "followers" also cuts them off from each other. The nodes that are left form one group.
+Result<Ok> isolateEach(trace::fault::Partition& partition, const SelectorContext& context)
+{
+    std::vector<NodeId> isolated = partition.groups.front();
+    if (const Result<Ok> done = resolveLists({&isolated}, false, context); !done)
+        return done;
+    partition.groups.clear();
+    for (const NodeId& node : isolated)
+        partition.groups.push_back({node});
+    if (std::vector<NodeId> rest = allExcept(context.nodes, isolated); !rest.empty())
+        partition.groups.push_back(std::move(rest));
+    return Ok{};
+}
 
 } // namespace
 
 bool isSelector(const NodeId& name)
 {
-    const std::string_view text = name.view();
-    return text == "leader" || text == "followers" || text == "minority" || text == "majority" || countOf(text).has_value();
+    const NodeId word = inLowerCase(name);
+    return std::find(selectorWords.begin(), selectorWords.end(), word.view()) != selectorWords.end() ||
+        countOf(word.view(), randomPrefix) || countOf(word.view(), followerPrefix);
+}
+
+NodeId exactName(const NodeId& name, const std::vector<NodeId>& nodes)
+{
+    if (name.isEmpty() || isIn(nodes, name))
+        return name;
+    const NodeId lower = inLowerCase(name);
+    if (isSelector(lower))
+        return lower;
+    const auto isMeant = [&lower](const NodeId& node) { return inLowerCase(node) == lower; };
+    return std::count_if(nodes.begin(), nodes.end(), isMeant) == 1 ? *std::find_if(nodes.begin(), nodes.end(), isMeant) : name;
+}
+
+Command withExactNames(Command given, const std::vector<NodeId>& nodes)
+{
+    const NodePlaces places(given);
+    for (NodeId* name : places.singles)
+        *name = exactName(*name, nodes);
+    for (std::vector<NodeId>* list : places.lists) {
+        for (NodeId& name : *list)
+            name = exactName(name, nodes);
+    }
+    return given;
+}
+
+Result<std::vector<Command>> withNodesChosen(Command given, const SelectorContext& context)
+{
+    auto* inflict = std::get_if<command::Inflict>(&given);
+    auto* partition = inflict != nullptr ? std::get_if<trace::fault::Partition>(&inflict->fault) : nullptr;
+    if (partition != nullptr && partition->preset == "isolate" && partition->groups.size() == 2 && partition->groups[1] == std::vector{NodeId("others")}) {
+        if (const Result<Ok> done = isolateEach(*partition, context); !done)
+            return done.error();
+    }
+    NodePlaces places(given);
+    std::vector<std::vector<NodeId>> choices; // for each field that takes one node
+    for (const NodeId* name : places.singles)
+        choices.push_back({*name});
+    places.groups(choices);
+    if (const Result<Ok> done = resolveLists(places.lists, inflict != nullptr && partition == nullptr, context); !done)
+        return done.error();
+    std::vector<Command> commands{given};
+    for (std::size_t k = 0; k < choices.size(); ++k) {
+        if (choices[k].size() > 1 && takesOneNode(given))
+            return text::severalNodesMatch(*places.singles[k]);
+        for (const Command& each : std::exchange(commands, {})) {
+            for (const NodeId& node : choices[k])
+                *NodePlaces(commands.emplace_back(each)).singles[k] = node;
+        }
+    }
+    return commands;
 }
 
 Result<trace::Fault> withNodesChosen(trace::Fault fault, const std::vector<NodeId>& nodes, const Parties& parties,
                                      std::uint64_t seed, Time now)
 {
-    const Chooser chooser{nodes, parties, seed, now};
-    std::optional<Error> error;
-    std::visit(
-        [&](auto& of) {
-            if constexpr (requires { of.from; of.to; }) {
-                const Result<std::vector<NodeId>> from = chooser.choose(of.from, {});
-                const Result<std::vector<NodeId>> to = chooser.choose(of.to, from ? *from : std::vector<NodeId>());
-                if (from && to) {
-                    of.from = *from;
-                    of.to = *to;
-                } else {
-                    error = from ? to.error() : from.error();
-                }
-            }
-        },
-        fault);
-    return error ? Result<trace::Fault>(*error) : Result<trace::Fault>(std::move(fault));
+    const auto chosen = withNodesChosen(command::Inflict{std::move(fault)}, SelectorContext{nodes, parties, seed, now});
+    return chosen ? Result<trace::Fault>(std::get<command::Inflict>(chosen->front()).fault) : Result<trace::Fault>(chosen.error());
 }
 
 } // namespace raft::cluster

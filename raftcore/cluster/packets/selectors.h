@@ -1,19 +1,37 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/cluster/commands/command.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/network/packetrule.h"
-#include "raftcore/trace/fault.h"
 
 namespace raft::cluster {
 
-// Nodes that a fault of links names by what they are when it begins: "leader", "followers" (everybody else), "minority",
-// "majority" (the sides of the partition that is on), and "random-2": so many that the seed draws.
+// A selector names nodes by what they are when a command is given, in any letter case:
+//   leader, candidate, follower-2   one node that is up and has this role
+//   followers                       every node except the leader
+//   minority, majority              the sides of the latest partition
+//   random-2                        this many nodes, drawn from the seed
+//   all, up, others                 "others" are the nodes that the command does not name otherwise
+// A node that has such a name takes precedence.
 bool isSelector(const NodeId& name);
 
-// The fault with those nodes in the place of selectors; the error says for a person who is missing. What `to` draws are
-// others than the nodes of `from`, where there are enough of them.
+// The node or selector that `name` stands for if letter case is ignored; `name` itself if none or several do.
+NodeId exactName(const NodeId& name, const std::vector<NodeId>& nodes);
+Command withExactNames(Command given, const std::vector<NodeId>& nodes);
+
+struct SelectorContext {
+    std::vector<NodeId> nodes;
+    Parties parties;
+    std::uint64_t seed = 0;
+    Time now{};
+    std::vector<NodeId> up{}, followers{}, candidates{};
+};
+
+// Puts nodes in the place of selectors. A command for one node is repeated for each node that its selector matches.
+// Random nodes are drawn from those that the command does not name otherwise, where there are enough of them.
+Result<std::vector<Command>> withNodesChosen(Command given, const SelectorContext& context);
 Result<trace::Fault> withNodesChosen(trace::Fault fault, const std::vector<NodeId>& nodes, const Parties& parties,
-                                     std::uint64_t seed, Time now);
+                                     std::uint64_t seed, Time now); // for a fault of links
 
 } // namespace raft::cluster

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: MIT
+// Rules, timers and limits, for all nodes or for one. A node that is down or paused gets them when it runs again.
+#include "raftcore/cluster/clustercore.h"
+#include "raftcore/cluster/commands/commandtexts.h"
+
+#include <algorithm>
+
+namespace raft::cluster {
+
+namespace {
+
+Result<RaftTuning> tunedBy(const command::Tune& given, RaftTuning tuning)
+{
+    std::set<std::string> unknown(given.only.begin(), given.only.end());
+    const auto set = [&](const auto& field) {
+        if (given.only.empty() || unknown.erase(std::string(field.name)) > 0)
+            tuning.*field.member = given.tuning.*field.member;
+    };
+    std::apply([&set](const auto&... fields) { (set(fields), ...); }, RaftTuning::fields());
+    if (!unknown.empty())
+        return text::unknownSetting(*unknown.begin());
+    if (!areFair(tuning))
+        return text::badTimeouts();
+    return tuning;
+}
+
+trace::AdminGiven ownTuningOf(const ServerNode& node)
+{
+    return {"node-timeouts", {}, {}, false, node.ownTuning};
+}
+
+} // namespace
+
+Result<Ok> ClusterCore::setRule(const command::SetRule& command)
+{
+    const bool isForAll = command.node.isEmpty();
+    if (isForAll)
+        m_rules.set(command.rule, command.on);
+    else if (!m_nodes.contains(command.node))
+        return text::unknownNode(command.node);
+    record(command.node, trace::RuleSwitched{std::string(toString(command.rule)), command.on});
+    for (const auto& [id, node] : m_nodes) {
+        if (!isForAll && id != command.node)
+            continue;
+        node->ownRules.erase(command.rule);
+        if (m_rules.isOn(command.rule) != command.on)
+            node->ownRules.emplace(command.rule, command.on);
+        node->settingsChanged();
+        if (node->isRunning())
+            node->replica->setRule(node->localNow(), command.rule, command.on, *node);
+    }
+    return Ok{};
+}
+
+Result<Ok> ClusterCore::tune(const command::Tune& command)
+{
+    const bool isForAll = command.node.isEmpty();
+    if (!isForAll && !m_nodes.contains(command.node))
+        return text::unknownNode(command.node);
+    const Result<RaftTuning> common = isForAll ? tunedBy(command, tuning()) : Result<RaftTuning>(tuning());
+    if (!common)
+        return common.error();
+    std::map<NodeId, RaftTuning> wanted;
+    for (const auto& [id, node] : m_nodes) {
+        if (!isForAll && id != command.node)
+            continue;
+        const Result<RaftTuning> own = tunedBy(command, node->ownTuning.value_or(tuning()));
+        if (!own)
+            return own.error();
+        wanted.emplace(id, *own);
+    }
+    static_cast<RaftTuning&>(m_options.replica.raft) = *common;
+    for (const auto& [id, own] : wanted) {
+        if (isForAll && at(id).isRunning())
+            record(id, trace::AdminGiven{"timeouts", {}, {}, false, *common});
+        tuneNode(at(id), own);
+    }
+    return Ok{};
+}
+
+void ClusterCore::tuneNode(ServerNode& node, const RaftTuning& wanted)
+{
+    const bool hadOwn = node.ownTuning.has_value();
+    node.ownTuning = wanted == tuning() ? std::nullopt : std::optional(wanted);
+    if (hadOwn || node.ownTuning)
+        record(node.id(), ownTuningOf(node));
+    node.settingsChanged();
+    if (node.isRunning())
+        node.replica->tune(node.localNow(), wanted, node);
+}
+
+// Gives a node the settings that changed while it was paused.
+void ClusterCore::tellWhatChanged(ServerNode& node)
+{
+    if (std::exchange(node.missedSettings, false))
+        node.replica->loseLease(node.localNow(), node); // the others may have voted by other rules meanwhile
+    const RaftOptions wanted = replicaOptions(node.id()).raft;
+    const RaftTuning& timers = wanted;
+    if (static_cast<const RaftTuning&>(node.replica->raft().options()) != timers) {
+        record(node.id(),
+               node.ownTuning ? ownTuningOf(node) : trace::AdminGiven{"timeouts", {}, {}, false, timers});
+        node.replica->tune(node.localNow(), timers, node);
+    }
+    for (const RuleInfo& info : allRules()) {
+        const bool isOn = wanted.rules.isOn(info.rule);
+        if (node.replica->raft().rules().isOn(info.rule) != isOn)
+            node.replica->setRule(node.localNow(), info.rule, isOn, node);
+    }
+}
+
+bool areFair(const RaftTuning& tuning)
+{
+    return tuning.electionTimeoutMin > Duration::zero()
+        && tuning.electionTimeoutMax >= tuning.electionTimeoutMin
+        && tuning.heartbeatInterval > Duration::zero() && tuning.heartbeatInterval < tuning.electionTimeoutMin
+        && tuning.maxInflightMessages > 0 && tuning.maxInflightBytes > 0 && tuning.maxUncommittedBytes > 0
+        && tuning.maxPendingReads > 0 && tuning.maxInflightChunks > 0;
+}
+
+} // namespace raft::cluster
