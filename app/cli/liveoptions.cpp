@@ -88,6 +88,7 @@ Result<LiveArguments> parseLiveArguments(const QStringList& arguments)
     result.cluster.durable = !parser.isSet(QStringLiteral("memory"));
     if (!result.cluster.durable && !result.cluster.directory.isEmpty())
         return error(Tr::tr("--memory and --data exclude one another"));
+    result.keyFile = parser.value(QStringLiteral("key-file"));
     readShow(parser, result.show);
     return result;
 }

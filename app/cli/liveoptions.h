@@ -19,6 +19,7 @@ struct LiveArguments {
     std::optional<std::uint64_t> chaosSeed;
     std::optional<std::size_t> nodes;                // what was asked for, if anything was …
     std::vector<std::pair<QString, QString>> limits; // … and the timers and limits, as written: name, value
+    QString keyFile;
     Show show;
 };
 

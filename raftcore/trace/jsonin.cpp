@@ -96,7 +96,7 @@ void JsonIn::faultMembers(const Json& object, Fault& out)
 void JsonIn::fail(std::string_view what)
 {
     if (isFine())
-        m_error = quoted(m_name) + " " + std::string(what);
+        m_error = what;
 }
 
 void JsonIn::later(std::string what)
@@ -113,7 +113,7 @@ bool JsonIn::base64(const Json& object, std::string_view name, std::string& out)
         return false;
     const auto bytes = json->IsString() ? fromBase64(viewOf(*json)) : std::nullopt;
     if (!bytes)
-        fail("should be base64");
+        fail(files::ErrorText::tr("“%1” should be base64").arg(m_name));
     else
         out = *bytes;
     return true;
@@ -123,14 +123,14 @@ void JsonIn::hash(const Json& json, std::uint64_t& out)
 {
     const auto value = json.IsString() ? fromHex16(viewOf(json)) : std::nullopt;
     if (!value)
-        return fail("should be 16 hexadecimal digits");
+        return fail(files::ErrorText::tr("“%1” should be 16 hexadecimal digits").arg(m_name));
     out = *value;
 }
 
 bool JsonIn::number(const Json& json, std::uint64_t& out)
 {
     if (!json.IsUint64() || json.GetUint64() >= Term::limit) {
-        fail("should be an integer from 0 to 9007199254740991");
+        fail(files::ErrorText::tr("“%1” should be an integer from 0 to 9007199254740991").arg(m_name));
         return false;
     }
     out = json.GetUint64();
@@ -230,7 +230,7 @@ void JsonIn::why(const Json& json, Why& out)
     if (json.IsString())
         code = viewOf(json);
     else if (!json.IsObject())
-        return fail("should be an object with a “code”");
+        return fail(files::ErrorText::tr("“%1” should be an object with a “code”").arg(m_name));
     else
         member(json, "code", code);
     if (!isFine())
@@ -251,11 +251,11 @@ void JsonIn::indexed(const Json& object, Index& index, EntryPtr& out)
     member(object, "index", index);
     member(object, "term", entry->term);
     if (isFine() && index.isZero())
-        fail("should be at least 1");
+        fail(files::ErrorText::tr("“%1” should be at least 1").arg(m_name));
     m_name = "entry";
     const Json* json = find(object, "entry");
     if (!json || !json->IsObject())
-        return fail("should be an object");
+        return fail(files::ErrorText::tr("“%1” should be an object").arg(m_name));
     entryMembers(*json, *entry);
     out = std::move(entry);
 }
@@ -274,7 +274,7 @@ void JsonIn::entryMembers(const Json& object, Entry& out)
     const Json* data = find(object, "data");
     if (data && !isShallow(*data)) {
         m_name = "data";
-        fail("is nested too deep");
+        fail(files::ErrorText::tr("“%1” is nested too deeply").arg(m_name));
     } else if (data && (data->IsObject() || data->IsArray() || data->IsNumber() || data->IsBool()))
         out.data = serialized(*data); // somebody else's Raft may have structured entries
     else
@@ -287,7 +287,7 @@ void JsonIn::node(const Json& json, NodeId& out)
     if (!id && json.IsString() && json.GetStringLength() == 0 && (m_isLenient || m_name == "leader"))
         out = NodeId();
     else if (!id)
-        fail("should be a node's name of 1 to 15 printable characters");
+        fail(files::ErrorText::tr("“%1” should be a node's name of 1 to 15 printable characters").arg(m_name));
     else
         out = *id;
 }
@@ -300,7 +300,7 @@ void JsonIn::packet(const Json& json, PacketId& out)
     }
     const auto id = json.IsString() ? packetIdFromString(viewOf(json)) : std::nullopt;
     if (!id || id->number >= Term::limit)
-        return fail("should be a packet's id, such as \"42\" or \"42'\"");
+        return fail(files::ErrorText::tr("“%1” should be a packet's id, such as \"42\" or \"42'\"").arg(m_name));
     out = *id;
 }
 
@@ -314,7 +314,7 @@ void JsonIn::text(const Json& json, std::string& out)
     const Json* inner = json.IsObject() ? find(json, "base64") : nullptr;
     const auto bytes = inner && inner->IsString() ? fromBase64(viewOf(*inner)) : std::nullopt;
     if (!bytes)
-        return fail("should be a text");
+        return fail(files::ErrorText::tr("“%1” should be a string").arg(m_name));
     out = *bytes;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/fieldlist.h"
 #include "raftcore/trace/json.h"
 #include "raftcore/trace/jsonwords.h"
@@ -64,7 +65,7 @@ public:
     {
         m_name = name;
         if (isFine() && !find(object, name))
-            return fail("is missing");
+            return fail(files::ErrorText::tr("“%1” is missing").arg(m_name));
         member(object, name, out);
     }
 
@@ -109,11 +110,11 @@ private:
             out = why::Unknown{};
         } else if constexpr (std::is_same_v<T, NodeId>) {
             if (!m_isLenient && name != "leader")
-                fail("is missing: a node's name was expected");
+                fail(files::ErrorText::tr("“%1” is missing: expected a node's name").arg(m_name));
         } else if constexpr (!IsOptional<T>::value && !IsVector<T>::value
                              && !std::is_same_v<T, bool> && !std::is_same_v<T, Finding>) {
             if (!m_isLenient && name != "round" && name != "readmits" && name != "rejoining")
-                fail("is missing");
+                fail(files::ErrorText::tr("“%1” is missing").arg(m_name));
         }
     }
 
@@ -127,21 +128,21 @@ private:
         std::uint64_t integer = 0;
         if constexpr (std::is_same_v<T, bool>) {
             if (!json.IsBool())
-                return fail("should be true or false");
+                return fail(files::ErrorText::tr("“%1” should be true or false").arg(m_name));
             out = json.GetBool();
         } else if constexpr (std::is_enum_v<T>) {
             enumerator(json, out);
         } else if constexpr (std::is_same_v<T, std::uint32_t>) {
             if (number(json, integer) && integer > UINT32_MAX)
-                return fail("should be below 4294967296");
+                return fail(files::ErrorText::tr("“%1” should be below 4294967296").arg(m_name));
             out = static_cast<std::uint32_t>(integer);
         } else if constexpr (std::is_same_v<T, std::uint8_t>) {
             if (number(json, integer) && integer > UINT8_MAX)
-                return fail("should be below 256");
+                return fail(files::ErrorText::tr("“%1” should be below 256").arg(m_name));
             out = static_cast<std::uint8_t>(integer);
         } else if constexpr (std::is_floating_point_v<T>) {
             if (!json.IsNumber())
-                return fail("should be a number");
+                return fail(files::ErrorText::tr("“%1” should be a number").arg(m_name));
             out = json.GetDouble();
         } else if constexpr (std::is_integral_v<T>) {
             number(json, out);
@@ -163,7 +164,7 @@ private:
             list(json, out);
         } else if constexpr (!std::is_same_v<T, Why>) {
             if (!json.IsObject())
-                return fail("should be an object");
+                return fail(files::ErrorText::tr("“%1” should be an object").arg(m_name));
             object(json, out);
         } else {
             why(json, out);
@@ -197,14 +198,14 @@ private:
     void enumerator(const Json& json, Enum& out)
     {
         if (!json.IsString())
-            return fail("should be a word in quotes");
+            return fail(files::ErrorText::tr("“%1” should be a word in quotes").arg(m_name));
         const auto found = Wording<Enum>::of(viewOf(json));
         if (found)
             out = *found;
         else if (Wording<Enum>::words == Words::Open)
             later("the " + std::string(m_name) + " " + quoted(viewOf(json).substr(0, 40)));
         else
-            fail("has the unknown value " + quoted(viewOf(json).substr(0, 40)));
+            fail(files::ErrorText::tr("“%1” has the unknown value “%2”").arg(m_name, viewOf(json).substr(0, 40)));
     }
     void node(const Json& json, NodeId& out);
     void packet(const Json& json, PacketId& out);
@@ -213,7 +214,7 @@ private:
     void list(const Json& json, std::vector<T>& out)
     {
         if (!json.IsArray())
-            return fail("should be a list");
+            return fail(files::ErrorText::tr("“%1” should be a list").arg(m_name));
         out.clear();
         out.reserve(json.Size());
         for (const Json& item : json.GetArray()) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/jsonlines.h"
 
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
 #include "raftcore/trace/jsonin.h"
-
-#include <rapidjson/error/en.h>
 
 #include <algorithm>
 #include <charconv>
@@ -17,7 +17,7 @@ constexpr Duration longest{1'000'000LL * 60 * 60 * 24 * 365};
 
 Error atLine(std::size_t line, std::string_view what)
 {
-    return Error{(line == 0 ? "" : "line " + std::to_string(line) + ": ") + std::string(what)};
+    return Error{line == 0 ? std::string(what) : files::ErrorText::tr("line %1: %2").arg(line, what)};
 }
 
 } // namespace
@@ -27,28 +27,27 @@ Result<JsonLines> JsonLines::parse(std::string_view text, std::size_t maxBytes)
     constexpr unsigned flags = rapidjson::kParseInsituFlag | rapidjson::kParseIterativeFlag
         | rapidjson::kParseValidateEncodingFlag | rapidjson::kParseFullPrecisionFlag;
     if (text.size() > maxBytes)
-        return Error{"it is longer than " + std::to_string(maxBytes >> 10U) + " KiB"};
-    if (text.starts_with("\xEF\xBB\xBF"))
-        text.remove_prefix(3); // a byte-order mark
-    if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
-        return Error{"it is in UTF-16; save it as UTF-8"};
+        return Error{files::ErrorText::tr("the file is longer than %1").arg(files::sizeText(maxBytes))};
+    Result<std::string> clean = files::cleanJson(text);
+    if (!clean)
+        return clean.error();
+    text = *clean;
     JsonLines lines;
     for (std::size_t place = 0; place < text.size(); ++place) {
         if (text[place] == '\0')
-            return Error{"it holds a zero byte, which no JSON has"};
+            return Error{files::ErrorText::tr("this is not JSON: it contains a zero byte")};
         if (text[place] == '\n')
             lines.m_breaks.push_back(place);
     }
-    lines.m_text = std::make_unique<std::string>(text);
+    lines.m_text = std::make_unique<std::string>(std::move(*clean));
     lines.m_document = std::make_unique<rapidjson::Document>();
     lines.m_document->ParseInsitu<flags>(lines.m_text->data());
     if (lines.m_document->HasParseError()) {
         const char* place = lines.m_text->data() + lines.m_document->GetErrorOffset();
-        return atLine(lines.lineOfText(place), std::string("it is not JSON: ")
-                          + rapidjson::GetParseError_En(lines.m_document->GetParseError()));
+        return atLine(lines.lineOfText(place), files::ErrorText::tr("this is not JSON: %1").arg(syntaxErrorText(lines.m_document->GetParseError())));
     }
     if (!isShallow(*lines.m_document))
-        return Error{"it is nested too deep"};
+        return Error{files::ErrorText::tr("the JSON is nested too deeply")};
     return lines;
 }
 
@@ -86,7 +85,7 @@ Error JsonLines::error(const Json& object, std::string_view member, std::string_
 Error JsonLines::error(const JsonIn& in) const
 {
     return atLine(in.object() ? lineOf(*in.object(), in.name()) : 0,
-                  in.error().empty() ? in.unknown() + " is not known" : in.error());
+                  in.error().empty() ? files::ErrorText::tr("%1 is not known").arg(in.unknown().substr(std::min(in.unknown().find("“"), in.unknown().size()))) : in.error());
 }
 
 Result<Ok> JsonLines::only(const Json& object, const std::vector<std::string_view>& names) const
@@ -95,13 +94,13 @@ Result<Ok> JsonLines::only(const Json& object, const std::vector<std::string_vie
         const std::string_view name = viewOf(member->name);
         const auto isTwice = [name](const auto& other) { return viewOf(other.name) == name; };
         if (std::any_of(object.MemberBegin(), member, isTwice))
-            return atLine(lineOfText(member->name.GetString()), quoted(name) + " stands there twice");
+            return atLine(lineOfText(member->name.GetString()), files::ErrorText::tr("“%1” appears twice").arg(name));
         if (std::find(names.begin(), names.end(), name) != names.end())
             continue;
         std::string known;
         for (const std::string_view each : names)
             known += (known.empty() ? "" : ", ") + std::string(each);
-        return atLine(lineOfText(member->name.GetString()), quoted(name.substr(0, 40)) + " is not known here; there are: " + known);
+        return atLine(lineOfText(member->name.GetString()), files::ErrorText::tr("“%1” is not known here; expected one of: %2").arg(name.substr(0, 40), known));
     }
     return Ok{};
 }

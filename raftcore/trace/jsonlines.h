@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/types.h"
+#include "raftcore/files/limits.h"
 
 #include <rapidjson/document.h>
 
@@ -21,7 +22,7 @@ class JsonIn;
 class JsonLines {
 public:
     // Bounded: the text, and how deep it is nested. The error says what is wrong and in which line.
-    static Result<JsonLines> parse(std::string_view text, std::size_t maxBytes = 4U << 20U);
+    static Result<JsonLines> parse(std::string_view text, std::size_t maxBytes = files::limit::scenarioBytes);
 
     const rapidjson::Value& root() const { return *m_document; }
     // Of the member, if there is one, or else of the object; 0 = not known.

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/jsonreader.h"
 
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/limits.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonin.h"
-
-#include <rapidjson/error/en.h>
 
 namespace raft::trace {
 
 namespace {
-
-constexpr std::size_t maxNodes = 1024;
 
 // A line as an object. Nesting costs no stack: RapidJSON's iterative parser, and nobody walks what is not known.
 using Document = rapidjson::GenericDocument<rapidjson::UTF8<>, rapidjson::MemoryPoolAllocator<>>;
@@ -19,16 +17,14 @@ Result<Ok> parse(std::string_view line, Document& document)
 {
     constexpr unsigned flags = rapidjson::kParseIterativeFlag | rapidjson::kParseValidateEncodingFlag;
     if (line.find('\0') != std::string_view::npos)
-        return Error{"it holds a zero byte, which no JSON has"};
+        return Error{files::ErrorText::tr("this is not JSON: it contains a zero byte")};
     document.Parse<flags>(line.data(), line.size());
     if (document.HasParseError()) {
-        std::string_view reason = rapidjson::GetParseError_En(document.GetParseError());
-        if (reason.ends_with('.'))
-            reason.remove_suffix(1);
-        return Error{"it is not JSON: " + std::string(reason) + ", at byte " + std::to_string(document.GetErrorOffset() + 1)};
+        return Error{files::ErrorText::tr("this is not JSON: %1, at byte %2")
+                         .arg(syntaxErrorText(document.GetParseError()), document.GetErrorOffset() + 1)};
     }
     if (!document.IsObject())
-        return Error{"a JSON object was expected"};
+        return Error{files::ErrorText::tr("expected a JSON object")};
     return Ok{};
 }
 
@@ -82,10 +78,9 @@ Result<Header> headerFromJson(std::string_view line)
         return parsed.error();
     const Json* version = find(document, "raftlog");
     if (!version || !version->IsUint64())
-        return Error{"this is no trace: its first line should begin with {\"raftlog\":1"};
+        return Error{files::ErrorText::tr("this is not a recording: its first line should begin with %1").arg("{\"raftlog\":1")};
     if (version->GetUint64() != 1) {
-        return Error{"the trace is of version " + std::to_string(version->GetUint64())
-                     + ", and this program reads version 1"};
+        return Error{files::ErrorText::tr("the recording has format version %1, but this program reads only version 1").arg(version->GetUint64())};
     }
     Header header;
     std::string mode;
@@ -115,8 +110,8 @@ Result<Header> headerFromJson(std::string_view line)
     }
     if (!in.isFine())
         return Error{in.error()};
-    if (header.nodes.size() > maxNodes)
-        return Error{"it names " + std::to_string(header.nodes.size()) + " nodes; at most 1024 can be shown"};
+    if (header.nodes.size() > files::limit::recordingNodes)
+        return Error{files::ErrorText::tr("the recording has %1 nodes; the limit is %2").arg(header.nodes.size(), files::limit::recordingNodes)};
     return header;
 }
 
@@ -146,7 +141,7 @@ Result<LineRead> lineFromJson(std::string_view line)
     else
         in.later("the kind " + quoted(kind.substr(0, 40)));
     if (!in.error().empty())
-        return Error{"in an event of the kind " + quoted(kind) + ", " + in.error()};
+        return Error{files::ErrorText::tr("event “%1”: %2").arg(kind, in.error())};
     read.unknown = in.unknown();
     if (!read.unknown.empty())
         event.body = Noted{"? " + read.unknown};

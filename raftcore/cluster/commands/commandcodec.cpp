@@ -2,13 +2,13 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 
 #include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
 
 #include <algorithm>
 #include <array>
-#include <fstream>
-#include <sstream>
 
 namespace raft::cluster {
 
@@ -301,7 +301,8 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
             if (Result<Ok> clean = lines.only(object, names); !clean)
                 return clean;
             Result<Ok> read = readFields(lines, object, of);
-            if (!read && !read.error().message.starts_with("line ")) // what is missing stands nowhere: where it should
+            const std::string withLine = files::ErrorText::tr("line %1: %2");
+            if (!read && !read.error().message.starts_with(withLine.substr(0, withLine.find('%')))) // what is missing stands nowhere: where it should
                 return lines.error(object, {}, read.error().message);
             return read;
         },
@@ -319,7 +320,7 @@ Result<Command> commandFromTrace(std::string_view json)
 
 Result<std::vector<Planned>> scheduleFromJson(std::string_view text)
 {
-    const Result<JsonLines> lines = JsonLines::parse(text, 64U << 20U);
+    const Result<JsonLines> lines = JsonLines::parse(text, files::limit::scheduleBytes);
     if (!lines)
         return lines.error();
     return scheduleFromJson(*lines, lines->root());
@@ -343,13 +344,10 @@ Result<std::vector<Planned>> scheduleFromJson(const JsonLines& lines, const Json
 
 Result<std::vector<Planned>> loadSchedule(const std::string& path)
 {
-    std::ifstream file(path, std::ios::binary);
-    file.peek(); // a directory can be opened, but not read
-    if (file.fail())
-        return Error{path + ": it cannot be read"};
-    std::ostringstream text;
-    text << file.rdbuf();
-    Result<std::vector<Planned>> schedule = scheduleFromJson(text.view());
+    const Result<std::string> text = files::readText(path, files::limit::scheduleBytes);
+    if (!text)
+        return text.error();
+    Result<std::vector<Planned>> schedule = scheduleFromJson(*text);
     return schedule ? schedule : Error{path + ": " + schedule.error().message};
 }
 

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/lab/planned.h"
 #include "raftcore/consensus/result.h"
+#include "raftcore/files/limits.h"
 #include "raftcore/trace/jsonlines.h"
 
 #include <string>
@@ -31,6 +32,6 @@ Result<Command> commandFromJson(const trace::JsonLines& lines, const rapidjson::
 // The command of a trace's `command` event.
 Result<Command> commandFromTrace(std::string_view json);
 
-constexpr std::size_t mostPlanned = 100'000; // commands of one schedule
+constexpr std::size_t mostPlanned = files::limit::scheduleCommands; // commands of one schedule
 
 } // namespace raft::cluster
