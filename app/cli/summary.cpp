@@ -13,7 +13,7 @@ void tellVerdict(Terminal& terminal, const raft::trace::ClusterState& state)
 {
     const auto excused = static_cast<int>(state.excusedCount);
     if (excused > 0)
-        terminal.line(Tr::tr("An assumption was broken: %n properties did not hold after something outside of Raft's model.", nullptr, excused));
+        terminal.line(Tr::tr("An assumption was broken: %n violations follow from a fault or command outside Raft's model.", nullptr, excused));
     if (hasBug(state))
         terminal.line(Tr::tr("Safety: %n violations!", nullptr, static_cast<int>(state.violationCount - state.excusedCount)));
     else
@@ -39,7 +39,7 @@ void summarize(Terminal& terminal, const raft::trace::ClusterState& state, raft:
     terminal.line({});
     terminal.line(Tr::tr("Cluster time %1, %2 events, term %3, leader %4, %Ln entries committed, %5 disk writes", nullptr, static_cast<int>(state.highestCommit.value()))
                       .arg(ui::text::clock(now), ui::text::of(state.n), ui::text::of(state.highestTerm), leader, ui::text::of(writes)));
-    terminal.line(Tr::tr("Packets: %1 sent + %2 copied = %3 delivered + %4 lost + %5 in flight")
+    terminal.line(Tr::tr("Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight")
                       .arg(ui::text::of(state.packets.sent), ui::text::of(state.packets.copies), ui::text::of(state.packets.delivered),
                            ui::text::of(state.packets.lostTotal()), ui::text::of(state.packets.inFlight())));
     if (between)

@@ -27,6 +27,7 @@ raftarium_library(raftcore_check
     safetymonitor.cpp safetymonitor.h
     seenentries.cpp seenentries.h
     snapshotcheck.cpp snapshotcheck.h
+    standstillwatch.cpp standstillwatch.h
     statistics.cpp statistics.h
     verdict.cpp verdict.h
     world.cpp world.h

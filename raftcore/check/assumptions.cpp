@@ -9,6 +9,8 @@ using trace::Property;
 
 namespace {
 
+constexpr std::size_t mostBreaking = 1'000;
+
 // What reads without the log rest on: time.
 bool restsOnClocks(Property property)
 {
@@ -27,8 +29,7 @@ bool restsOnNothing(Property property, std::string_view code)
 
 void Assumptions::on(const trace::FaultBegan& fault, std::uint64_t event)
 {
-    constexpr std::size_t most = 1'000;
-    if (m_breaking.size() >= most)
+    if (m_breaking.size() >= mostBreaking)
         return;
     const auto* drift = std::get_if<trace::fault::Drift>(&fault.fault);
     if (drift)
@@ -63,7 +64,9 @@ void Assumptions::on(const trace::AdminGiven& given, std::uint64_t event, Time n
 {
     if (given.what == "campaign" || given.what == "forget-leader")
         m_hurried = Breaking{{0, event}, true, now};
-    else if (given.tuning)
+    else if (given.what == "force-recovery" && m_breaking.size() < mostBreaking)
+        m_breaking.push_back(Breaking{{0, event}});
+    else if (given.tuning && given.what != "node-timeouts")
         m_leastTimeout = std::min(m_leastTimeout, given.tuning->electionTimeoutMin);
 }
 

@@ -7,6 +7,18 @@ namespace raft::check {
 
 using trace::Property;
 
+namespace {
+
+// A leader cannot know that a disk was wiped after it acknowledged an entry. Counting that acknowledgement is no
+// mistake. Losing the entry would be one, and other checks report it.
+bool acknowledgedBeforeWipe(const NodeMirror& follower, Term term, Index index)
+{
+    return std::any_of(follower.promises.begin(), follower.promises.end(),
+                       [&](const Promise& promise) { return promise.term == term && promise.wipedMatch >= index; });
+}
+
+} // namespace
+
 // The first index up to `upTo` at which a log is known to differ from the chosen one, or ends; upTo + 1 if none.
 // Prefix hashes differ from the first difference on, so it is found by halving.
 Index CommitCheck::firstDifference(const LogMirror& log, Index upTo) const
@@ -151,7 +163,7 @@ void CommitCheck::checkDurable(const NodeMirror& node, Index to)
     std::uint64_t have = 0;
     const auto holds = [&](NodeIndex voter) {
         const NodeMirror& mirror = m_world.nodes[voter];
-        const bool yes = !mirror.known || mayHold(mirror.durable.log, to, prefix, term);
+        const bool yes = !mirror.known || mayHold(mirror.durable.log, to, prefix, term) || acknowledgedBeforeWipe(mirror, node.term, to);
         have += yes ? 1U : 0U;
         return yes;
     };
@@ -304,7 +316,7 @@ void CommitCheck::on(const NodeMirror& leader, const ProgressChanged& progress)
     const bool promised = std::any_of(follower.promises.begin(), follower.promises.end(), [&](const Promise& promise) {
         return promise.term == leader.term && promise.match >= progress.match;
     });
-    if (!beyond && movedOn && promised)
+    if (!beyond && ((movedOn && promised) || acknowledgedBeforeWipe(follower, leader.term, progress.match)))
         return;
     m_world.report({.property = Property::MatchIsTrue, .code = beyond ? "match-beyond-log" : "match-not-durable",
                     .nodes = {leader.id, follower.id}, .index = progress.match, .term = leader.term,

@@ -52,6 +52,13 @@ void ElectionCheck::on(NodeMirror& node, const VoteDecided& vote)
                         .term = vote.term, .events = {node.termEvent, m_world.n},
                         .numbers = {{"currentTerm", node.term.value()}}, .scope = m_world.n});
 
+    // A vote on a wiped disk is void once the node holds an entry committed after the wipe: that candidate lacks the entry.
+    if (const auto old = node.votes.find(vote.term);
+        old != node.votes.end() && old->second.event < node.wipedEvent && node.log.last() > node.chosenAtWipe) {
+        node.votes.erase(old);
+        if (vote.candidate == node.id)
+            node.claims.erase(vote.term);
+    }
     // §5.2: each server votes for at most one candidate in a given term.
     const auto [given, isFirst] = node.votes.try_emplace(vote.term, GivenVote{vote.candidate, m_world.n});
     if (!isFirst && given->second.candidate != vote.candidate)
@@ -111,6 +118,12 @@ bool ElectionCheck::sent(NodeMirror& node, const NodeId& to, const Message& mess
                                      checkMessageTerm(node, reply.term);
                                      return grantsVote(node, to, reply);
                                  },
+                                 [&](const VoteRejected& reply) {
+                                     checkMessageTerm(node, reply.term);
+                                     if (reply.rejoining != 0 && !reply.pre)
+                                         abstains(node, m_world.node(to), reply);
+                                     return false;
+                                 },
                                  // A Forward names the term in which it hopes to be received: not the sender's own.
                                  [](const Forward&) { return false; },
                                  [](const ForwardResult&) { return false; },
@@ -165,6 +178,13 @@ bool ElectionCheck::grantsVote(NodeMirror& node, const NodeId& to, const VoteAcc
                     .events = {vote == node.votes.end() ? 0 : vote->second.event, m_world.n},
                     .numbers = {{"durableTerm", node.durable.term.value()}}, .scope = reply.term.value()});
     return false;
+}
+
+void ElectionCheck::abstains(const NodeMirror& voter, NodeMirror& candidate, const VoteRejected& reply)
+{
+    const auto claim = candidate.claims.find(reply.term);
+    if (claim != candidate.claims.end() && (reply.abstains || candidate.forcedEvent > candidate.startedEvent))
+        claim->second.abstentions.insert(m_world.placeOf(voter));
 }
 
 void ElectionCheck::voteDelivered(NodeMirror& candidate, NodeIndex voter, Term term)
@@ -231,6 +251,17 @@ void ElectionCheck::checkQuorum(const NodeMirror& leader)
     };
     if (isQuorum(leader.voters, voted))
         return;
+    const std::uint64_t counted = votes;
+    // Recovering nodes may complete the majority if half of the voters gave their votes, or on the user's command.
+    if (const auto claim = leader.claims.find(leader.term); claim != leader.claims.end()) {
+        const auto hasHalf = [&](const std::vector<NodeIndex>& half) {
+            return 2 * static_cast<std::size_t>(std::count_if(half.begin(), half.end(), voted)) >= half.size();
+        };
+        const auto consents = [&](NodeIndex voter) { return voted(voter) || claim->second.abstentions.contains(voter); };
+        const bool isForced = leader.forcedEvent > leader.startedEvent;
+        if (isQuorum(leader.voters, consents) && (isForced || (hasHalf(leader.voters.incoming) && hasHalf(leader.voters.outgoing))))
+            return;
+    }
     std::vector<std::uint64_t> events{m_world.n};
     if (hasVotes) {
         for (const CountedVote& vote : leader.counted)
@@ -238,7 +269,7 @@ void ElectionCheck::checkQuorum(const NodeMirror& leader)
     }
     m_world.report({.property = Property::Quorum, .code = "no-majority-of-votes", .nodes = {leader.id},
                     .term = leader.term, .events = std::move(events),
-                    .numbers = {{"votes", votes},
+                    .numbers = {{"votes", counted},
                                 {"voters", leader.voters.incoming.size() + leader.voters.outgoing.size()},
                                 {"ownVoteDurable", ownVote ? 1U : 0U}},
                     .scope = leader.term.value()});

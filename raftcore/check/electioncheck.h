@@ -29,6 +29,7 @@ private:
     void checkAlone(const NodeMirror& leader);
     void asksForVotes(NodeMirror& node, const NodeId& voter, const RequestVote& request);
     bool grantsVote(NodeMirror& node, const NodeId& to, const VoteAccepted& reply);
+    void abstains(const NodeMirror& voter, NodeMirror& candidate, const VoteRejected& reply);
 
     World& m_world;
     std::unordered_map<Term, Reign> m_leaderOf;

@@ -56,8 +56,7 @@ void LifeCheck::on(NodeMirror& node, const trace::Started& started)
                         .index = started.firstIndex, .term = started.term, .events = {m_world.n},
                         .numbers = {{"snapshotIndex", started.snapshotIndex.value()}}, .scope = m_world.n});
 
-    // A disk that is new to the trace begins a new life: what it says is taken as it is. (A wiped node is outside
-    // Raft's model; what it breaks elsewhere is reported there.)
+    // A disk that is new to the trace begins a new life: what it says is taken as it is.
     const bool seenDisk = node.known && node.disk == started.disk;
     if (!seenDisk) {
         if (!std::exchange(node.hasForgotten, false)) // a vote that was given stays given, whoever wiped the disk
@@ -303,6 +302,12 @@ void LifeCheck::on(NodeMirror& node, const trace::DiskChanged& changed)
     }
     forgetUndurableVotes(node);
     node.hasForgotten = true;
+    if (changed.why.code == trace::DiskChange::Wiped) {
+        node.wipedEvent = m_world.n;
+        node.chosenAtWipe = m_world.chosen.last();
+        for (Promise& promise : node.promises)
+            promise.wipedMatch = promise.match;
+    }
     node.pending.clear();
     DiskImage& disk = node.durable;
     disk.term = changed.term;

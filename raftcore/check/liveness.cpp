@@ -93,8 +93,22 @@ void LivenessMonitor::healed(Time now, std::vector<NodeId> healthy)
 
 const Configuration* LivenessMonitor::newestConfiguration() const
 {
+    return newestConfiguration(m_healthy);
+}
+
+Configuration LivenessMonitor::newestConfigurationOfAll() const
+{
+    std::set<NodeId> all;
+    for (const auto& [id, node] : m_nodes)
+        all.insert(id);
+    const Configuration* newest = newestConfiguration(all);
+    return newest != nullptr ? *newest : Configuration();
+}
+
+const Configuration* LivenessMonitor::newestConfiguration(const std::set<NodeId>& among) const
+{
     const Node* newest = nullptr;
-    for (const NodeId& id : m_healthy) {
+    for (const NodeId& id : among) {
         const auto node = m_nodes.find(id);
         if (node == m_nodes.end() || !node->second.up)
             continue;
@@ -393,7 +407,7 @@ void LivenessMonitor::update(const trace::Event& event)
                     m_commands.erase({response.client, response.serial});
             },
             [&](const trace::AdminGiven& admin) {
-                if (admin.tuning)
+                if (admin.tuning && admin.what != "node-timeouts")
                     m_tuning = *admin.tuning;
                 somethingHappens();
             },

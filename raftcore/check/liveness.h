@@ -64,6 +64,7 @@ public:
     const NodeId& leader() const { return m_leader; } // empty = nobody leads all that are healthy
     const std::vector<LivenessFinding>& findings() const { return m_findings; }
     bool hasFailure() const;
+    Configuration newestConfigurationOfAll() const; // healthy or not
 
     static constexpr int timeoutsAllowed = 10; // election timeouts until a leader is there …
     static constexpr int timeoutsAtMost = 50;  // … more than this is a failure
@@ -93,6 +94,7 @@ private:
     bool isMember(const NodeId& id) const;
     bool isPossible() const; // the healthy ones are a majority of the newest configuration that they know
     const Configuration* newestConfiguration() const; // of the newest leader, or of the most up-to-date log (§5.4.1)
+    const Configuration* newestConfiguration(const std::set<NodeId>& among) const;
     NodeId leaderThere() const;
     void update(const trace::Event& event);
     void lookForLeader();

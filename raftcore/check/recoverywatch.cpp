@@ -36,7 +36,10 @@ RecoveryWatch::RecoveryWatch(const trace::Header& header)
 
 void RecoveryWatch::observe(const trace::Event& event, std::vector<trace::EventBody>& out)
 {
+    if (std::holds_alternative<trace::Violated>(event.body))
+        return; // a run does not show these to its observers, and its recording must get the same verdict
     m_liveness.observe(event);
+    checkStandstill(event, out);
     follow(event);
     if (m_isWanted && isWhole())
         begin(event.t);
@@ -51,6 +54,21 @@ void RecoveryWatch::observe(const trace::Event& event, std::vector<trace::EventB
         if (isOwed(all[m_looked]))
             out.emplace_back(asViolation(all[m_looked]));
     }
+}
+
+// Judges the time up to `event`, so it runs before the event has any effect.
+void RecoveryWatch::checkStandstill(const trace::Event& event, std::vector<trace::EventBody>& out)
+{
+    if (m_standstill.hasRecoveringNodes()) {
+        const Duration allowed = LivenessMonitor::timeoutsAtMost * m_tuning.electionTimeoutMax;
+        if (!isWhole() || !isFair() || isDiskSlow(event.t)) {
+            m_standstill.restartClock(event.t);
+        } else if (m_standstill.isDue(event.t, allowed)) {
+            if (auto violated = m_standstill.report(event, m_liveness.newestConfigurationOfAll(), allowed))
+                out.emplace_back(std::move(*violated));
+        }
+    }
+    m_standstill.observe(event);
 }
 
 void RecoveryWatch::begin(Time now)
@@ -86,7 +104,12 @@ void RecoveryWatch::follow(const trace::Event& event)
                        m_liveness.disturbed();
                    },
                    [&](const trace::AdminGiven& admin) {
-                       if (admin.tuning)
+                       const bool isOwn = admin.what == "node-timeouts";
+                       if (isOwn && admin.tuning)
+                           m_ownTimers.insert(event.node);
+                       else if (isOwn || admin.tuning)
+                           m_ownTimers.erase(event.node);
+                       if (!isOwn && admin.tuning)
                            m_tuning = *admin.tuning;
                    },
                    [&](const trace::WriteStarted& write) {
@@ -120,7 +143,7 @@ bool RecoveryWatch::isFair() const
 {
     const Duration broadcast = 2 * m_delay + m_diskLatency;
     return 3 * broadcast <= m_tuning.electionTimeoutMin && broadcast <= m_tuning.electionTimeoutMax - m_tuning.electionTimeoutMin
-        && 2 * m_tuning.heartbeatInterval <= m_tuning.electionTimeoutMin;
+        && 2 * m_tuning.heartbeatInterval <= m_tuning.electionTimeoutMin && m_ownTimers.empty();
 }
 
 bool RecoveryWatch::isDiskSlow(Time now) const

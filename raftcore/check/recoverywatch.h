@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/check/liveness.h"
+#include "raftcore/check/standstillwatch.h"
 
 namespace raft::check {
 
@@ -9,6 +10,7 @@ namespace raft::check {
 // until something else is done to the cluster. Raft promises progress only where a broadcast takes far less than an
 // election timeout (§5.6), so nothing is asked where the network or a disk is too slow for that, or timeouts hardly differ.
 // Of a live cluster, whose disks are real, only a leader and equal logs are demanded; a Lab also owes commits and quiet.
+// A standstill after a lost disk is reported without *Heal all*, too.
 class RecoveryWatch {
 public:
     explicit RecoveryWatch(const trace::Header& header);
@@ -24,6 +26,7 @@ private:
     };
 
     void follow(const trace::Event& event);
+    void checkStandstill(const trace::Event& event, std::vector<trace::EventBody>& out);
     void finished(Node& node, WriteToken token, Time now);
     bool isWhole() const;
     bool isFair() const; // broadcast time ≪ election timeout
@@ -33,6 +36,8 @@ private:
     void begin(Time now);
 
     LivenessMonitor m_liveness;
+    StandstillWatch m_standstill;
+    std::set<NodeId> m_ownTimers; // nodes whose timers differ from the cluster's
     RaftTuning m_tuning;
     Duration m_delay{}, m_diskLatency{};
     bool m_isLive = false;

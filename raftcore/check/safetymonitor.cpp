@@ -128,7 +128,12 @@ private:
     }
     void handleOther(const NodeId&, const trace::FaultBegan& fault) { world.assumptions.on(fault, world.n); }
     void handleOther(const NodeId&, const trace::FaultHealed& healed) { world.assumptions.on(healed, world.t); }
-    void handleOther(const NodeId&, const trace::AdminGiven& given) { world.assumptions.on(given, world.n, world.t); }
+    void handleOther(const NodeId& id, const trace::AdminGiven& given)
+    {
+        if (given.what == "force-recovery")
+            world.node(id).forcedEvent = world.n;
+        world.assumptions.on(given, world.n, world.t);
+    }
     void handleOther(const NodeId&, const trace::Ended& ended)
     {
         packets.on(ended);

@@ -8,6 +8,7 @@
 #include "raftcore/trace/header.h"
 
 #include <map>
+#include <set>
 #include <unordered_map>
 
 namespace raft::check {
@@ -42,6 +43,7 @@ struct Claim { // what a candidate said of its log when it asked for votes
     Index lastIndex;
     Term lastTerm;
     std::vector<std::pair<NodeId, std::uint64_t>> asked; // whom, and with which event at first
+    std::set<NodeIndex> abstentions{};
 };
 struct CountedVote {
     NodeIndex voter = noNode;
@@ -50,6 +52,7 @@ struct CountedVote {
 struct Promise { // the most that a follower acknowledged in a term
     Term term;
     Index match;
+    Index wipedMatch{}; // how much of that was on a disk that has been wiped since
 };
 
 // A configuration with the nodes' places looked up.
@@ -84,6 +87,9 @@ struct NodeMirror {
     DiskImage durable;
     std::deque<PendingWrite> pending;
     bool hasForgotten = false; // the disk was made to forget what was durable: the votes that it gave count all the same
+    std::uint64_t wipedEvent = 0; // of the latest wipe
+    Index chosenAtWipe;
+    std::uint64_t forcedEvent = 0; // of the latest Force recovery at this node
     WriteToken lastToken;
     Index loadFrom = noIndex; // `loaded` events are to follow from here
 

@@ -17,6 +17,7 @@ raftarium_library(raftcore_cluster
     item.h
     linkcommands.cpp
     loadedstate.cpp loadedstate.h
+    lostdisks.cpp
     localclock.h
     membercommands.cpp
     nodefaults.cpp

@@ -27,6 +27,7 @@ public:
     virtual ~EventObserver() = default;
     virtual void begin(const trace::Header& header) = 0; // once, before the first event
     virtual void observe(const trace::Event& event, std::vector<trace::EventBody>& out) = 0;
+    virtual void conclude(Time /*end*/, std::vector<trace::EventBody>& /*out*/) {} // after the last event
 };
 
 // A source of a cluster's life, and the one way to reach into it. Lives on the cluster thread; the functions marked

@@ -146,6 +146,7 @@ Result<Ok> ClusterCore::dispatch(const Command& command)
             [this](const command::AddNode& of) { return addNode(of.node); },
             [this](const command::ChangeMembers& of) { return changeMembers(of); },
             [this](const command::AbortChange&) { return abortChange(); },
+            [this](const command::ForceRecovery& of) { return forceRecovery(of.node); },
             [this](const command::Transfer& of) { return transfer(of.to); },
             [this](const command::AbortTransfer&) { return abortTransfer(); },
             [this](const command::TakeSnapshot& of) { return takeSnapshot(of.node); },

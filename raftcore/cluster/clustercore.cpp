@@ -477,6 +477,7 @@ void ClusterCore::shutDown()
         if (node->isUp())
             stop(*node, why::Shutdown{});
     }
+    conclude();
 }
 
 } // namespace raft::cluster

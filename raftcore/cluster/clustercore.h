@@ -60,6 +60,10 @@ public:
     void unpin() { m_options.pinned.reset(); }               // the cluster is not fresh
     void recordOrder() { m_recordsOrder = true; }            // for a world that answers when it likes: see Event::order
     void shutDown();                                         // every node stops; for the end
+    void conclude() { m_recorder.conclude(now()); }          // the run is over: observers give their last findings
+    bool hasIntactDisk(const NodeId& id) const;              // false from a wipe until the node is readmitted
+    NodeId nodeWithBestLog() const;                          // among those that run
+    bool allowsAbstentions() const { return m_options.replica.raft.mayAbstain; }
     // The disk says, at this instant, that this write and all before it are durable.
     void writeFinished(Time at, const NodeId& node, WriteToken token);
     bool isWriting() const; // some write was handed to a disk that has not answered yet
@@ -211,7 +215,11 @@ private:
     void diskChanged(ServerNode& node, const DiskChange& change);
     void bringDisk(ServerNode& node, DiskContents& contents);
     std::optional<NodeId> strangerIn(const Restored& disk) const;
-    bool mayForget(const ServerNode& node) const;
+    bool mustRecover(const ServerNode& node) const;
+    bool legacyOthersSuffice(const ServerNode& wiped) const;
+    void endLegacyRecovery();
+    void noteChangeRequest(const Raft& leading, const ChangeMembers& change);
+    Result<Ok> forceRecovery(const NodeId& wanted);
     bool isOfOldDisk(const item::PacketAtNode& packet) const;
     void settleWrites(ServerNode& node); // before a restart: what the disk finished is durable, the rest was dropped
     void keepRoom(Fates& fates);

@@ -63,6 +63,8 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
     header.jitter = options.jitter;
     header.diskLatency = options.diskLatency;
     header.firstElectionAfter = options.firstElectionAfter;
+    header.recoveryFrom = options.legacyRecovery ? 0 : 1;
+    header.noAbstentions = options.noAbstentions;
     for (const Rule rule : options.rules.off())
         header.rulesOff.emplace_back(toString(rule));
     return header;
@@ -86,6 +88,8 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
     for (const Rule rule : addedRules(options.rules))
         raft.rules.set(rule, false);
     raft.encodedSize = &wire::encodedSize;
+    raft.mayAbstain = !options.noAbstentions;
+    raft.legacyRecovery = options.legacyRecovery;
     raft.maxAppendBytes = wire::appendBudget(codec);
     raft.maxChunkBytes = wire::chunkBudget(codec);
     core.replica.maxResultBytes = wire::resultBudget(codec);

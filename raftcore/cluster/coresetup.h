@@ -21,6 +21,8 @@ struct ClusterOptions : RaftTuning { // timers and limits of all nodes
     std::uint64_t seed = 1; // of all coins and timeouts
     RuleBook rules;
     trace::StoreLimits trace;
+    bool noAbstentions = false;  // as in trace::Header
+    bool legacyRecovery = false; // unsafe; see RaftOptions
 };
 
 // Whether a cluster can be made of them; the error is for a person.

@@ -165,29 +165,6 @@ bool ClusterCore::isOfOldDisk(const item::PacketAtNode& packet) const
     return isBefore(packet.from) || isBefore(packet.node);
 }
 
-// Who has lost its disk has no vote until it has caught up, as long as the others can do without. When a majority has
-// lost its disks nobody can say any more what was acknowledged: then the cluster begins anew with what there is.
-bool ClusterCore::mayForget(const ServerNode& node) const
-{
-    if (node.incarnation.isZero() && !node.wasRefused)
-        return false; // it never was up
-    const Configuration* latest = &m_options.replica.raft.bootstrap;
-    Index at;
-    for (const auto& [id, other] : m_nodes) {
-        if (other->isUp() && other->replica->raft().configurationIndex() > at) {
-            latest = &other->replica->raft().configuration();
-            at = other->replica->raft().configurationIndex();
-        }
-    }
-    const auto remembers = [&](const NodeId& voter) -> std::optional<bool> {
-        const ServerNode* other = this->node(voter);
-        if (voter == node.id() || other == nullptr)
-            return false;
-        return !(other->isUp() ? other->replica->raft().hasForgotten() : other->hasForgotten);
-    };
-    return quorumState(*latest, remembers, majorityOf) == QuorumState::Won;
-}
-
 void ClusterCore::settleWrites(ServerNode& node)
 {
     std::optional<WriteToken> newest;
@@ -273,7 +250,7 @@ void ClusterCore::diskChanged(ServerNode& node, const DiskChange& change)
     const bool hasOther = change.firstOther <= change.now.lastIndex;
     if (isEmpty) {
         node.loadFrom = Index();
-        node.hasForgotten = mayForget(node);
+        node.hasForgotten = mustRecover(node);
     } else if (hasOther && (node.loadFrom.isZero() || change.firstOther < node.loadFrom)) {
         node.loadFrom = change.firstOther;
     }

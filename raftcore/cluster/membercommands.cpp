@@ -38,7 +38,9 @@ Result<Ok> ClusterCore::changeMembers(const command::ChangeMembers& command)
             return text::unknownNode(id);
     }
     record(node->id(), trace::AdminGiven{"change-members", {}, target, command.joint, {}});
-    node->replica->changeMembers(node->localNow(), ChangeMembers{std::move(target), command.joint}, *node);
+    const ChangeMembers change{std::move(target), command.joint};
+    noteChangeRequest(node->replica->raft(), change);
+    node->replica->changeMembers(node->localNow(), change, *node);
     return Ok{};
 }
 

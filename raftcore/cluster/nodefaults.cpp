@@ -52,7 +52,7 @@ Result<Ok> ClusterCore::inflictOnNode(const trace::Fault& fault, const NodeId& i
     if (const Result<Ok> can = m_world.canSuffer(fault); !can)
         return can;
     if (std::holds_alternative<f::Wipe>(fault))
-        return changeDisk(node, fault, [this, &node]() -> Result<DiskChange> { return m_world.wipeDisk(node.id(), mayForget(node)); });
+        return changeDisk(node, fault, [this, &node]() -> Result<DiskChange> { return m_world.wipeDisk(node.id(), mustRecover(node)); });
     if (const auto* back = std::get_if<f::RollBack>(&fault)) { // else the node would be killed for nothing
         if (const Result<Ok> can = m_world.canRollBack(id, back->writes); !can)
             return can;

@@ -17,16 +17,27 @@ std::uint64_t Recorder::record(Time t, const NodeId& node, trace::EventBody body
         observer->observe(event, m_added);
     if (m_watcher)
         m_watcher(event);
-    if (m_added.empty())
-        return event.n;
-    // What observers add is a remark on an event and is not judged again: so this ends.
+    if (!m_added.empty())
+        recordRemarks(t);
+    return event.n;
+}
+
+void Recorder::conclude(Time end)
+{
+    for (const auto& observer : m_observers)
+        observer->conclude(end, m_added);
+    recordRemarks(end);
+}
+
+// What observers add is a remark on an event and is not judged again: so this ends.
+void Recorder::recordRemarks(Time t)
+{
     for (trace::EventBody& added : std::exchange(m_added, {})) {
         trace::Event remark{0, t, NodeId(), std::move(added)};
         remark.n = m_store->append(t, remark.node, remark.body);
         if (m_watcher)
             m_watcher(remark);
     }
-    return event.n;
 }
 
 void Recorder::repeat(const trace::Event& event, bool keep)

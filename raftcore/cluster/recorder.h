@@ -23,6 +23,7 @@ public:
 
     std::uint64_t record(Time t, const NodeId& node, trace::EventBody body, std::uint64_t order = 0);
     void setWatcher(Watcher watcher) { m_watcher = std::move(watcher); } // sees every event, after the observers
+    void conclude(Time end);
     // While it is set, events go there, and to nobody else: they are not numbered yet.
     void putAside(std::function<void(trace::Event)> aside) { m_aside = std::move(aside); }
     // An event that is known already, with its number: into the store, and to the observers.
@@ -30,6 +31,8 @@ public:
     const std::shared_ptr<trace::TraceStore>& store() const { return m_store; }
 
 private:
+    void recordRemarks(Time t);
+
     std::shared_ptr<trace::TraceStore> m_store;
     std::vector<std::unique_ptr<EventObserver>> m_observers;
     std::vector<trace::EventBody> m_added;

@@ -10,6 +10,7 @@ raftarium_library(raftcore_consensus
     membership.cpp
     prevote.cpp
     reads.cpp
+    recoveryquorum.cpp
     rejoining.cpp
     snapshots.cpp
     entry.cpp

@@ -56,6 +56,7 @@ void Raft::hearLeader(Step& step, const NodeId& from, Term term)
     else
         becomeFollower(step, from, why::LeaderFound{from, term}); // the vote stays given
     m_heard = Heard{from, step.now};
+    m_isForced = false;
     armElectionTimer(step);
 }
 

@@ -32,6 +32,7 @@ void Raft::advanceCommitByQuorum(Step& step)
     advanceCommit(step, index, std::move(why));
     answerReads(step);
     configurationCommitted(step, before, index);
+    endForcedRecovery(step);
 }
 
 // What is known to be durable on a voter: of the own log only what the own disk has confirmed.

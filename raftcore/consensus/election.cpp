@@ -11,7 +11,7 @@ bool Raft::mayCampaign() const
 {
     if (m_hasForgotten || m_currentTerm.next().value() >= Term::limit)
         return false;
-    if (configuration().isVoter(m_options.id))
+    if (configuration().isVoter(m_options.id) || m_isForced)
         return true;
     const std::size_t count = m_configurations.size();
     return count > 1 && configurationIndex() > m_commitIndex
@@ -70,9 +70,7 @@ void Raft::beginAsking(Step& step)
 void Raft::askForVotes(Step& step)
 {
     const auto& candidate = std::get<Candidate>(m_role);
-    for (const NodeId& peer : configuration().members()) {
-        if (!configuration().isVoter(peer) || candidate.answerOf(peer))
-            continue;
+    for (const NodeId& peer : stillToAsk(candidate)) {
         step.out.emplace_back(Send{peer, RequestVote{m_currentTerm, m_options.id, m_log.lastIndex(),
                                                      m_log.lastTerm(), false, candidate.transfer}});
     }
@@ -96,7 +94,7 @@ void Raft::requestVote(Step& step, const NodeId& from, const RequestVote& reques
     Why why = reasonForVote(request, granted);
     step.out.emplace_back(VoteDecided{from, request.term, granted, false, std::move(why)});
     if (!granted) {
-        reply(step, from, VoteRejected{m_currentTerm, leader().value_or(NodeId()), false});
+        reply(step, from, voteDenial(false));
         return;
     }
     if (m_votedFor != from) {
@@ -147,7 +145,7 @@ void Raft::voteAnswered(Step& step, const NodeId& from, const RaftMessage& messa
 // Only voters are counted, and each of them once: datagrams are doubled.
 bool Raft::countAnswer(Step& step, Ballot& ballot, const NodeId& from, const RaftMessage& message, bool granted)
 {
-    if (!configuration().isVoter(from)) {
+    if (!isAsked(ballot, from)) {
         ignore(step, from, message, why::NotVoter{from});
         return false;
     }
@@ -166,12 +164,16 @@ bool Raft::countAnswer(Step& step, Ballot& ballot, const NodeId& from, const Raf
         return false;
     }
     ballot.answers.emplace_back(from, granted);
+    if (const auto* denial = std::get_if<VoteRejected>(&message))
+        noteAbstention(ballot, from, *denial);
     return true;
 }
 
-QuorumState Raft::stateOf(const Ballot& ballot) const
+std::vector<NodeId> Raft::stillToAsk(const Ballot& ballot) const
 {
-    return quorumState(configuration(), [&](const NodeId& voter) { return ballot.answerOf(voter); }, needed());
+    std::vector<NodeId> peers = recoveryConfiguration().members();
+    std::erase_if(peers, [&](const NodeId& peer) { return !isAsked(ballot, peer) || ballot.answerOf(peer); });
+    return peers;
 }
 
 why::ElectionLost Raft::reasonOfLoss(const Ballot& ballot) const
@@ -203,6 +205,7 @@ void Raft::becomeLeader(Step& step)
     const why::ElectionWon why{votesGranted(), needed()(configuration().voters.size())};
     // Figure 2: nextIndex starts after the own last entry, matchIndex at 0.
     Leader leader;
+    leader.readmitsEarly = m_isForced || !std::get<Candidate>(m_role).abstentions.empty();
     for (const NodeId& peer : configuration().members()) {
         if (peer == m_options.id)
             continue;

@@ -24,7 +24,10 @@ void Raft::checkQuorum(Step& step)
         return voter == m_options.id || (progress != nullptr && progress->heard && !progress->rejoinsWith);
     };
     const bool isLost = quorumState(configuration(), answerOf, needed()) != QuorumState::Won;
-    if (isLost && m_options.rules.isOn(Rule::CheckQuorum)) {
+    const auto mustStepDown = [this](Recovery recovery) {
+        return recovery == Recovery::NeedsElection || (recovery == Recovery::Impossible && m_options.rules.isOn(Rule::CheckQuorum));
+    };
+    if (isLost && mustStepDown(recoveryWithoutMajority())) {
         const std::vector<NodeId>& voters = decidingVoters(configuration(), answerOf, needed());
         const auto heard = std::count_if(voters.begin(), voters.end(), [&](const NodeId& voter) { return *answerOf(voter); });
         becomeFollower(step, std::nullopt,

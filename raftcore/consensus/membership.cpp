@@ -321,6 +321,13 @@ Progress Raft::newProgress(const NodeId& peer) const
     return progress;
 }
 
+void Raft::trackLeaver(const NodeId& peer)
+{
+    std::vector<Progress>& all = std::get<Leader>(m_role).progress;
+    const auto place = std::find_if(all.begin(), all.end(), [&](const Progress& each) { return peer < each.peer; });
+    all.insert(place, newProgress(peer))->leaving = true;
+}
+
 // A removed server should learn of it: then it stops by itself. When it does not answer, it is left alone.
 void Raft::dropLeavers()
 {

@@ -35,6 +35,8 @@ struct VoteRejected {
     Term term;
     NodeId leader; // whom the voter believes to lead; empty = nobody
     bool pre = false;
+    std::uint64_t rejoining = 0; // as in EntriesAccepted
+    bool abstains = false;       // with `rejoining`: half of the votes are enough (docs/recovery.md)
     friend bool operator==(const VoteRejected&, const VoteRejected&) = default;
 };
 

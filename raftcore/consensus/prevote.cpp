@@ -30,9 +30,7 @@ void Raft::askBeforehand(Step& step)
 void Raft::sendPreVotes(Step& step)
 {
     const auto& candidate = std::get<PreCandidate>(m_role);
-    for (const NodeId& peer : configuration().members()) {
-        if (!configuration().isVoter(peer) || candidate.answerOf(peer))
-            continue;
+    for (const NodeId& peer : stillToAsk(candidate)) {
         step.out.emplace_back(Send{peer, RequestVote{m_currentTerm.next(), m_options.id, m_log.lastIndex(),
                                                      m_log.lastTerm(), true, false}});
     }
@@ -44,14 +42,9 @@ void Raft::preVote(Step& step, const NodeId& from, const RequestVote& request)
 {
     // A server that was down while it was removed would ask for ever. Its leader tells it what those are told who leave. Not
     // when its term is ahead: then its answer would depose whoever tells it.
-    auto* self = std::get_if<Leader>(&m_role);
-    if (self != nullptr && !configuration().isMember(from) && configurationIndex() <= m_commitIndex
-        && request.term <= m_currentTerm.next() && progressOf(from) == nullptr) {
-        Progress leaver = newProgress(from);
-        leaver.leaving = true;
-        const auto place = std::find_if(self->progress.begin(), self->progress.end(), [&](const Progress& each) { return from < each.peer; });
-        self->progress.insert(place, std::move(leaver));
-    }
+    if (std::holds_alternative<Leader>(m_role) && !configuration().isMember(from) && configurationIndex() <= m_commitIndex
+        && request.term <= m_currentTerm.next() && progressOf(from) == nullptr)
+        trackLeaver(from);
     bool granted = false;
     Why why;
     if (m_hasForgotten)
@@ -66,7 +59,7 @@ void Raft::preVote(Step& step, const NodeId& from, const RequestVote& request)
     if (granted)
         step.out.emplace_back(Send{from, VoteAccepted{request.term, true}});
     else
-        reply(step, from, VoteRejected{m_currentTerm, leader().value_or(NodeId()), true});
+        reply(step, from, voteDenial(true));
 }
 
 void Raft::preVoteAnswered(Step& step, const NodeId& from, const RaftMessage& message, bool granted)

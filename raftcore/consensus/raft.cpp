@@ -96,6 +96,11 @@ void Raft::step(Time now, const Input& input, Effects& out)
                    [&](const Tune& tune) { this->tune(step, tune.tuning); },
                },
                input);
+    finishStep(step);
+}
+
+void Raft::finishStep(Step& step)
+{
     persist(step);
     if (const auto* candidate = std::get_if<Candidate>(&m_role);
         candidate != nullptr && !candidate->asked && m_durability.isDurable(promisedTermAndVote()))

@@ -150,6 +150,10 @@ struct RaftOptions : RaftTuning {
     std::uint64_t maxTermJump = 1'000'000; // a message whose term is further ahead is forged, unless a majority names such terms
     std::size_t (*encodedSize)(const Entry&) = nullptr; // bytes of an entry in a datagram; null: data.size() + 64
     RuleBook rules;
+    // Whether this node, while it recovers a lost disk, lets half of the voters elect a leader. It must be false once a
+    // single-server change has been requested for an even number of voters (docs/recovery.md).
+    bool mayAbstain = true;
+    bool legacyRecovery = false; // no recovery quorums: for replaying recordings made without them
 };
 
 // What a node finds on its disk when it comes up.
@@ -190,6 +194,10 @@ public:
 
     void start(Time now, Effects& out); // once, first: takes the configuration and arms the election timer
     void step(Time now, const Input& input, Effects& out);
+    // Accepts the loss of too many disks: this node starts an election in which recovering nodes count as votes, and
+    // then gives them its log. Committed entries that are missing from this log are lost.
+    void forceRecovery(Time now, Effects& out);
+    void endLegacyRecovery() { m_options.legacyRecovery = false; }
 
     const RaftOptions& options() const;
     NodeId id() const;
@@ -205,6 +213,7 @@ public:
     const Log& log() const;
     const Configuration& configuration() const; // the latest in the log, committed or not
     Index configurationIndex() const;           // where it stands; 0 = the bootstrap configuration
+    Configuration recoveryConfiguration() const; // whose disks count when the intact voters are not a majority
     SnapshotPtr snapshot() const;               // the newest; null = none
     std::optional<NodeId> transferTarget() const; // a leader's that hands over
     std::vector<PeerProgress> progress() const; // a leader's; else empty
@@ -231,6 +240,7 @@ private:
     using RoleData = std::variant<Follower, PreCandidate, Candidate, Leader>;
 
     // raft.cpp: inputs, the rule of terms, roles and timers
+    void finishStep(Step& step);
     void receive(Step& step, const Receive& input);
     bool isCredible(Step& step, const NodeId& from, const RaftMessage& message);
     bool isVouchedFor(const NodeId& from, Term term, Term highest);
@@ -268,7 +278,7 @@ private:
     Why reasonForVote(const RequestVote& request, bool& granted) const;
     Why reasonByLog(const RequestVote& request, bool& granted) const;
     bool countAnswer(Step& step, Ballot& ballot, const NodeId& from, const RaftMessage& message, bool granted);
-    QuorumState stateOf(const Ballot& ballot) const;
+    std::vector<NodeId> stillToAsk(const Ballot& ballot) const;
     why::ElectionLost reasonOfLoss(const Ballot& ballot) const;
     void voteAnswered(Step& step, const NodeId& from, const RaftMessage& message, bool granted);
     void tally(Step& step);
@@ -289,6 +299,18 @@ private:
     bool isReadmitted(const Progress& progress) const;
     static void noteLoss(Progress& progress, const EntriesRejected& reply);
     void letRejoin(Step& step);
+
+    // recoveryquorum.cpp: when the intact disks are not a majority
+    enum class Recovery : std::uint8_t { Impossible, NeedsElection, UnderWay };
+    QuorumState recoveryQuorum(const std::function<std::optional<bool>(const NodeId&)>& intact,
+                               const std::function<bool(const NodeId&)>& recovering) const;
+    VoteRejected voteDenial(bool pre) const;
+    void noteAbstention(Ballot& ballot, const NodeId& from, const VoteRejected& denial);
+    bool isAsked(const Ballot& ballot, const NodeId& peer) const;
+    QuorumState stateOf(const Ballot& ballot) const;
+    Recovery recoveryWithoutMajority();
+    void readmitEarly();
+    void endForcedRecovery(Step& step);
 
     // leadership.cpp: check-quorum (§6.2) and transfer (§3.10)
     void leaveLeadership(Step& step, const Why& why);
@@ -317,6 +339,7 @@ private:
     void configurationCommitted(Step& step, Index from, Index to);
     void refreshProgress(Step& step);
     Progress newProgress(const NodeId& peer) const;
+    void trackLeaver(const NodeId& peer);
     void dropLeavers();
 
     // snapshots.cpp: §7
@@ -442,6 +465,12 @@ private:
     std::map<NodeId, Term> m_distantTerms; // too far ahead to be believed of one voter alone: the newest of each
     bool m_hasForgotten = false; // what its lost disk held; until it is readmitted
     bool m_savedForgotten = false; // what the disk was given of that
+    struct RecoveringPeer {
+        std::uint64_t number = 0; // its `rejoining`
+        Term seenIn;              // this node's term when it first saw that number
+    };
+    std::map<NodeId, RecoveringPeer> m_recoveringPeers;
+    bool m_isForced = false; // from forceRecovery() until this node commits or follows a leader
 
     std::uint64_t m_draws = 0;
     bool m_mustDraw = true; // a new timeout before the election timer is armed again

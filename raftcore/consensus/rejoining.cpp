@@ -44,6 +44,7 @@ bool Raft::noteStanding(Progress& progress, std::uint64_t round, std::uint64_t r
         progress.match = Index();
         progress.rejoining = rejoining;
         progress.readmittedIn = 0;
+        progress.isReadmittedEarly = false;
         progress.rejoinsWith = m_log.lastIndex().next();
     }
     return progress.rejoinsWith || rejoining == 0;
@@ -51,7 +52,7 @@ bool Raft::noteStanding(Progress& progress, std::uint64_t round, std::uint64_t r
 
 bool Raft::isReadmitted(const Progress& progress) const
 {
-    return progress.rejoinsWith && *progress.rejoinsWith <= std::min(m_commitIndex, progress.match);
+    return progress.rejoinsWith && (progress.isReadmittedEarly || *progress.rejoinsWith <= std::min(m_commitIndex, progress.match));
 }
 
 // One that does not say that it lost its disk may have lost entries all the same. Whoever was asked after its match was
@@ -65,6 +66,7 @@ void Raft::noteLoss(Progress& progress, const EntriesRejected& reply)
 // In a cluster in which nothing happens there would be no such entry.
 void Raft::letRejoin(Step& step)
 {
+    readmitEarly();
     const auto& leader = std::get<Leader>(m_role);
     const bool isWaited = std::any_of(leader.progress.begin(), leader.progress.end(), [this](const Progress& progress) {
         return !progress.leaving && progress.rejoinsWith > m_log.lastIndex();

@@ -21,6 +21,7 @@ struct Follower {
 // Each voter's first answer, by id: doubled datagrams count once (Rule::CountVotersOnce).
 struct Ballot {
     std::vector<std::pair<NodeId, bool>> answers;
+    std::vector<NodeId> abstentions; // recovering nodes; `answers` lists them as denials
 
     std::optional<bool> answerOf(const NodeId& voter) const
     {
@@ -74,6 +75,7 @@ struct Progress {
     std::optional<Index> rejoinsWith;
     std::uint64_t rejoining = 0;    // its number then; kept, since late answers bear it
     std::uint64_t readmittedIn = 0; // the round in which it was first told that it counts again; 0 = not yet
+    bool isReadmittedEarly = false; // a recovery quorum holds that entry, so it need not be committed first
     std::uint64_t ackedRound = 0;   // the highest heartbeat round of this term that it answered
     bool leaving = false;           // no member any more: told of it, then dropped
     std::uint64_t leavingSince = 0; // the round in which its removal was found committed; 0 = not yet
@@ -125,6 +127,7 @@ struct Leader {
     // Who was told to take over, and behind which entry: it may lead at any time, until its log has moved on. Meanwhile
     // there is no lease.
     std::vector<std::pair<NodeId, Index>> successors;
+    bool readmitsEarly = false; // it cannot commit without a recovering node (recoveryquorum.cpp)
 };
 
 } // namespace raft

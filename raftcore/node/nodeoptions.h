@@ -23,8 +23,8 @@ struct NodeOptions {
     QByteArray key;               // for HMAC; needed unless every address is a loopback address
     QString file;                 // the node's database; empty: in memory, and gone with the node
     // The node was a member before, and its file is lost: it may have forgotten votes and entries, so it has no vote until
-    // it has caught up. The new file remembers that over restarts; where a file is there, this says nothing. Never set it on
-    // a majority at once: nobody could lead.
+    // it has caught up. The new file remembers that over restarts; where a file is there, this says nothing. If more than
+    // half of the nodes have lost their files, the cluster stops until NodeChannel::forceRecovery().
     bool lostFile = false;
     Duration electionTimeoutMin{150'000}, electionTimeoutMax{300'000}, heartbeatInterval{50'000};
     Duration requestTimeout{3'000'000};

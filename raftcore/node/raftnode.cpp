@@ -22,18 +22,18 @@ Result<Ok> check(const NodeOptions& options)
     if (options.id.isEmpty() || !options.members.contains(options.id))
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The node's own id must be among the members."));
     if (!wire::isName(options.cluster))
-        return fault(QT_TRANSLATE_NOOP("RaftNode", "A cluster's name has 1 to 40 printable characters without blanks."));
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "The cluster name must have 1 to 40 printable characters and no spaces."));
     if (options.cookie >= Term::limit)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The cookie must be below 2^53."));
     const bool areTimeoutsFair = options.electionTimeoutMin > Duration::zero() &&
         options.electionTimeoutMax >= options.electionTimeoutMin && options.heartbeatInterval > Duration::zero() &&
         options.heartbeatInterval < options.electionTimeoutMin && options.requestTimeout > Duration::zero();
     if (!areTimeoutsFair)
-        return fault(QT_TRANSLATE_NOOP("RaftNode", "The timeouts do not fit each other: heartbeat interval < smallest "
-                                                   "election timeout <= largest election timeout."));
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "The timeouts must satisfy: heartbeat interval < minimum "
+                                                   "election timeout <= maximum election timeout."));
     for (const auto& [id, address] : options.members) {
         if (!address.host.isLoopback() && options.key.isEmpty())
-            return fault(QT_TRANSLATE_NOOP("RaftNode", "Beyond the loopback interface a key is needed."));
+            return fault(QT_TRANSLATE_NOOP("RaftNode", "A key is required unless all addresses are loopback addresses."));
         for (const auto& [other, otherAddress] : options.members) {
             if (id != other && address.port != 0 && address.isSame(otherAddress.host, otherAddress.port))
                 return fault(QT_TRANSLATE_NOOP("RaftNode", "Two members have the same address."));
@@ -114,6 +114,17 @@ void NodeChannel::request(Body body, Done done)
         [this, request = std::move(request)] {
             if (m_impl->node)
                 m_impl->node->request(request);
+        },
+        Qt::QueuedConnection);
+}
+
+void NodeChannel::forceRecovery()
+{
+    QMetaObject::invokeMethod(
+        &m_impl->context,
+        [this] {
+            if (m_impl->node)
+                m_impl->node->forceRecovery();
         },
         Qt::QueuedConnection);
 }

@@ -29,6 +29,11 @@ public:
     // Any thread. The answer comes as the signal answered().
     quint64 post(Body body);
 
+    // Any thread. Restarts a cluster that stopped because more than half of its nodes lost their files: this node
+    // becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call
+    // it on one node only, the one with the most up-to-date log, while all nodes run (docs/recovery.md).
+    void forceRecovery();
+
     NodeId node() const;
     UdpAddress address() const;
 

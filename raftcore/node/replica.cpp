@@ -81,6 +81,12 @@ void Replica::forgetLeader(Time now, ReplicaHost& host) { feed(now, ForgetLeader
 void Replica::tune(Time now, const RaftTuning& tuning, ReplicaHost& host) { feed(now, Tune{tuning}, host); }
 void Replica::loseLease(Time now, ReplicaHost& host) { feed(now, LoseLease{}, host); }
 
+void Replica::forceRecovery(Time now, ReplicaHost& host)
+{
+    m_raft.forceRecovery(now, m_effects);
+    feed(now, LoseLease{}, host); // carries out the effects; a lease must not outlive a forced recovery
+}
+
 // ---------------------------------------------------------------- effects
 
 void Replica::feed(Time now, const Input& input, ReplicaHost& host)

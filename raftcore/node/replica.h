@@ -54,6 +54,8 @@ public:
     void abortChange(Time now, ReplicaHost& host);
     void takeSnapshot(Time now, ReplicaHost& host);
     void forgetLeader(Time now, ReplicaHost& host);
+    void forceRecovery(Time now, ReplicaHost& host); // see Raft::forceRecovery
+    void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
     void expireRequests(Time now, ReplicaHost& host);

@@ -197,6 +197,13 @@ void UdpNode::wake()
 
 // ---------------------------------------------------------------- inputs
 
+void UdpNode::forceRecovery()
+{
+    if (isAlive())
+        m_replica->forceRecovery(wakeUp(), *this);
+    arm();
+}
+
 void UdpNode::take(std::string_view datagram, const QHostAddress& host, quint16 port)
 {
     wire::Decoded decoded = m_codec.decode(datagram);

@@ -25,6 +25,7 @@ public:
     // Opens socket and disk and starts the replica; `ready` hears of it from the event loop.
     void begin(std::function<void(Result<Ok>)> ready);
     void request(ClientRequest request); // those of one turn of the event loop become one input
+    void forceRecovery();
 
     bool event(QEvent* event) override;
 

@@ -18,16 +18,26 @@ public:
     {
         m_monitor = std::make_unique<check::SafetyMonitor>(header);
         m_recovery = std::make_unique<check::RecoveryWatch>(header);
+        m_seen = 0;
     }
     void observe(const trace::Event& event, std::vector<trace::EventBody>& out) override
     {
+        // The recorder numbers the findings of all observers but does not show them. They are no gaps in the trace.
+        while (++m_seen < event.n)
+            m_monitor->observe(trace::Event{m_seen, event.t, NodeId(), trace::Violated{}}, out);
         m_monitor->observe(event, out);
         m_recovery->observe(event, out);
+    }
+    // The same last event that a recording of the run gets.
+    void conclude(Time end, std::vector<trace::EventBody>& out) override
+    {
+        observe(trace::Event{m_seen + 1, end, NodeId(), trace::Ended{}}, out);
     }
 
 private:
     std::unique_ptr<check::SafetyMonitor> m_monitor;
     std::unique_ptr<check::RecoveryWatch> m_recovery;
+    std::uint64_t m_seen = 0; // the number of the latest event
 };
 
 } // namespace raft::scenario

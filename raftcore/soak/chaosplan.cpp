@@ -57,6 +57,36 @@ public:
         return std::move(m_plan);
     }
 
+    std::vector<Operation> planLostDisks(std::size_t founders)
+    {
+        for (std::size_t k = founders; k < m_nodes.size(); ++k)
+            once(Time{}, command::AddNode{m_nodes[k]});
+        m_on = {Kind::KillLeader, Kind::KillNode, Kind::Partition, Kind::Partition, Kind::HoldLink, Kind::Delay,
+                Kind::Duplicate, Kind::PauseNode, Kind::SlowDisk, Kind::TimeOut, Kind::Snapshot};
+        const bool hasSingleChanges = m_dice.oneIn(2);
+        const std::uint64_t wipeOneIn = m_dice.between(3, 10);
+        std::vector<NodeId> voters(m_nodes.begin(), m_nodes.begin() + static_cast<std::ptrdiff_t>(founders));
+        for (Time now(400'000); now < m_options.length; now += m_dice.time(Duration{}, m_dice.oneIn(3) ? Duration(15'000) : m_options.meanPause * 2)) {
+            if (m_dice.oneIn(wipeOneIn)) {
+                const NodeId id = node();
+                until(now, command::Inflict{fault::Wipe{id}}, command::StartNode{id});
+            } else if (m_dice.oneIn(30)) {
+                for (const NodeId& id : m_nodes)
+                    until(now, command::KillNode{id}, command::StartNode{id});
+            } else if (m_dice.oneIn(2)) {
+                add(now);
+            } else if (m_options.members) {
+                const bool isSingle = hasSingleChanges && !m_dice.oneIn(3);
+                if (!isSingle)
+                    voters = some(static_cast<std::size_t>(m_dice.between(2, std::max<std::size_t>(2, m_nodes.size()))));
+                else if (const NodeId id = node(); std::erase(voters, id) == 0)
+                    voters.push_back(id);
+                once(now, command::ChangeMembers{voters, {}, !isSingle});
+            }
+        }
+        return std::move(m_plan);
+    }
+
 private:
     void drawKinds()
     {
@@ -242,6 +272,11 @@ private:
 std::vector<Operation> planChaos(const ChaosOptions& options)
 {
     return Planner(options).plan();
+}
+
+std::vector<Operation> planLostDisks(const ChaosOptions& options, std::size_t founders)
+{
+    return Planner(options).planLostDisks(founders);
 }
 
 std::vector<Operation> planClients(const ChaosOptions& options)

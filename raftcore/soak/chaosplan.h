@@ -30,6 +30,10 @@ struct ChaosOptions {
 // where. All of it stays inside of Raft's model, unless asked. The same options give the same plan on every machine.
 std::vector<Operation> planChaos(const ChaosOptions& options);
 
+// Wiped disks and membership changes close together, among crashes and partitions. The cluster starts with `founders`
+// nodes, and the plan adds the others.
+std::vector<Operation> planLostDisks(const ChaosOptions& options, std::size_t founders);
+
 // What the clients of a run do: streams of writes, reads of all kinds, sessions that ask again.
 std::vector<Operation> planClients(const ChaosOptions& options);
 

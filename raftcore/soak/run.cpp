@@ -37,6 +37,7 @@ public:
     void observe(const trace::Event& event, std::vector<trace::EventBody>& out) override
     {
         const std::size_t before = out.size();
+        m_latest = event.n;
         m_monitor->observe(event, out);
         m_seen.liveness->observe(event);
         if (const auto* term = std::get_if<TermChanged>(&event.body))
@@ -58,6 +59,10 @@ public:
         for (std::size_t k = before; k < out.size(); ++k)
             look(trace::Event{event.n, event.t, NodeId(), out[k]});
     }
+    void conclude(Time end, std::vector<trace::EventBody>& out) override
+    {
+        observe(trace::Event{m_latest + 1, end, NodeId(), trace::Ended{}}, out);
+    }
 
 private:
     void look(const trace::Event& event)
@@ -70,6 +75,7 @@ private:
     const Goal* m_goal;
     std::optional<check::SafetyMonitor> m_monitor;
     std::unique_ptr<Watch> m_watch;
+    std::uint64_t m_latest = 0;
 };
 
 // The second phase: check::LivenessMonitor says what must come, and by when.
@@ -79,6 +85,8 @@ public:
 
     void run()
     {
+        if (m_case.losesDisks)
+            return recoverDisks();
         heal();
         if (m_seen.found)
             return;
@@ -123,6 +131,44 @@ private:
     void say(std::string code)
     {
         m_seen.found = Found{"violates " + std::string(toString(trace::Property::Liveness)), std::move(code), m_lab.now(), m_lab.trace()->size()};
+    }
+
+    // Clients read every key at the end, so that their history shows a lost write even if the logs' checks miss it.
+    void recoverDisks()
+    {
+        give(command::AppendStream{{}, "stream", 0});
+        give(command::HealAll{});
+        give(command::StartAll{});
+        runFor(timeouts(2), [] { return false; });
+        for (int round = 0; !m_seen.found && !hasRecovered() && (round < 3 || canRecover()); ++round) {
+            if (round == check::LivenessMonitor::timeoutsAtMost)
+                return say("lost-disks");
+            runFor(timeouts(1), [] { return false; });
+        }
+        for (const char* query : {"get x0", "get x1", "get x2"})
+            give(command::ReadState{bestNode().id(), "afterwards", query, ReadMode::Log});
+        runFor(timeouts(1), [] { return false; });
+        m_lab.core().conclude();
+    }
+    const Raft& bestNode() const { return m_lab.core().node(m_lab.core().nodeWithBestLog())->replica->raft(); }
+    bool hasRecovered() const
+    {
+        const Raft& best = bestNode();
+        const std::vector<NodeId> members = best.configuration().members();
+        return best.role() == Role::Leader && best.commitIndex() == best.log().lastIndex()
+            && std::all_of(members.begin(), members.end(), [this](const NodeId& id) { return m_lab.core().hasIntactDisk(id); });
+    }
+    // The promise of docs/recovery.md: the best log is on an intact voter, and enough other voters are intact.
+    bool canRecover() const
+    {
+        const cluster::ClusterCore& core = m_lab.core();
+        const bool isHalfEnough = core.allowsAbstentions();
+        const auto hasEnough = [&](const std::vector<NodeId>& voters) {
+            const auto intact = std::count_if(voters.begin(), voters.end(), [&](const NodeId& id) { return core.hasIntactDisk(id); });
+            return voters.empty() || 2 * static_cast<std::size_t>(intact) >= voters.size() + (isHalfEnough ? 0U : 1U);
+        };
+        const Configuration voters = bestNode().recoveryConfiguration();
+        return !bestNode().hasForgotten() && voters.isVoter(bestNode().id()) && hasEnough(voters.voters) && hasEnough(voters.outgoing);
     }
 
     // A random majority is healed: its nodes, and what touches their links. All else stays as broken as it is, from now on
@@ -236,6 +282,20 @@ Case caseOf(std::uint64_t seed, const cluster::LabOptions& like, Duration length
     made.operations = planClients(options);
     std::vector<Operation> chaos = planChaos(options);
     made.operations.insert(made.operations.end(), std::make_move_iterator(chaos.begin()), std::make_move_iterator(chaos.end()));
+    return made;
+}
+
+Case lostDisksCaseOf(std::uint64_t seed, const cluster::LabOptions& like, Duration length, bool members)
+{
+    Case made{like, {}, length, true, true};
+    made.lab.seed = seed;
+    made.lab.schedule.clear();
+    if (members && like.nodes > 2)
+        made.lab.nodes = 2 + static_cast<std::size_t>(seed % (like.nodes - 1));
+    const ChaosOptions options{.seed = seed, .nodes = like.nodes, .length = length, .least = Duration(1'000), .most = Duration(900'000), .members = members};
+    made.operations = planClients(options);
+    for (Operation& operation : planLostDisks(options, made.lab.nodes))
+        made.operations.push_back(std::move(operation));
     return made;
 }
 

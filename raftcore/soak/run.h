@@ -17,10 +17,13 @@ struct Case {
     // The second phase: a random majority is healed and stays so, all other faults that act then become permanent, and
     // what Raft promises is demanded (a leader, commits, convergence, quiet).
     bool isHealed = true;
+    // Disks are wiped. The second phase then heals everything, and demands progress only if enough disks are left.
+    bool losesDisks = false;
 };
 
 // The case of a seed. `like` gives nodes, timers, network and rules.
 Case caseOf(std::uint64_t seed, const cluster::LabOptions& like, Duration length, bool members = true, bool beyondModel = false);
+Case lostDisksCaseOf(std::uint64_t seed, const cluster::LabOptions& like, Duration length, bool members = true);
 
 struct Found { // what a run is stopped for
     std::string what;  // "violates election safety", "violates liveness", or a goal's text

@@ -101,6 +101,13 @@ void BinaryEncoder::put(const T& value)
     } else if constexpr (std::is_same_v<T, EntryAppended> || std::is_same_v<T, Loaded>) {
         m_out.varint(value.index.value());
         putEntry(*value.entry, value.index.value());
+    } else if constexpr (std::is_same_v<T, VoteRejected>) {
+        // The event hash covers these bytes, so the fields of a recovering node take no room where they are unset.
+        put(value.term);
+        m_out.varint((value.pre ? 1U : 0U) | (value.abstains ? 2U : 0U) | (value.rejoining != 0 ? 4U : 0U));
+        put(value.leader);
+        if (value.rejoining != 0)
+            put(value.rejoining);
     } else if constexpr (std::is_same_v<T, AppendEntries>) {
         AppendEntries head = {value.term, value.leaderId,     value.prevLogIndex, value.prevLogTerm,
                               {},         value.leaderCommit, value.round, value.readmits};
@@ -251,6 +258,13 @@ void BinaryDecoder::take(T& value)
         if (!m_ok || index >= table.size())
             return fail();
         table[index](*this, value);
+    } else if constexpr (std::is_same_v<T, VoteRejected>) {
+        take(value.term);
+        const std::uint64_t flags = varint();
+        take(value.leader);
+        value.pre = (flags & 1U) != 0;
+        value.abstains = (flags & 2U) != 0;
+        value.rejoining = (flags & 4U) != 0 ? varint() : 0;
     } else if constexpr (std::is_same_v<T, AppendEntries>) {
         takeFields(value);
         take(value.entries);

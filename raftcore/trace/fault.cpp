@@ -36,8 +36,7 @@ std::string_view whatOf(const Fault& fault)
 
 bool isOutsideModel(const Fault& fault)
 {
-    return std::holds_alternative<fault::LyingDisk>(fault) || std::holds_alternative<fault::Wipe>(fault)
-        || std::holds_alternative<fault::RollBack>(fault);
+    return std::holds_alternative<fault::LyingDisk>(fault) || std::holds_alternative<fault::RollBack>(fault);
 }
 
 bool isSamePlace(const Fault& newer, const Fault& older)

@@ -106,7 +106,8 @@ struct FieldList<VoteRejected> { // and "vote_granted": false
     static constexpr auto list()
     {
         return std::tuple{Field{"term", &VoteRejected::term}, Field{"pre", &VoteRejected::pre},
-                          Field{"leader", &VoteRejected::leader}};
+                          Field{"leader", &VoteRejected::leader}, Field{"rejoining", &VoteRejected::rejoining},
+                          Field{"abstains", &VoteRejected::abstains}};
     }
 };
 template <>

@@ -39,6 +39,9 @@ struct Header : RaftTuning {
     Duration requestTimeout{};     // 0 = ten election timeouts, and a second at least
     std::uint64_t maxAppendBytes = 0; // of encoded entries in one AppendEntries; 0 = what a datagram holds
     std::optional<Origin> origin;
+    // The first event at which lost disks follow docs/recovery.md. 0 = never: the file predates that protocol.
+    std::uint64_t recoveryFrom = 1;
+    bool noAbstentions = false; // an earlier run of this cluster ruled them out (RaftOptions::mayAbstain)
 
     const RaftTuning& tuning() const { return *this; }
     friend bool operator==(const Header&, const Header&) = default;

@@ -211,6 +211,14 @@ void JsonOut::memberIfAny(std::string_view name, std::uint64_t number)
         member(name, number);
 }
 
+void JsonOut::messageMembers(const VoteRejected& m)
+{
+    voteResult(m.term, false, m.pre, m.leader);
+    memberIfAny("rejoining", m.rejoining);
+    if (m.abstains)
+        member("abstains", true);
+}
+
 void JsonOut::messageMembers(const EntriesAccepted& m)
 {
     appendResult(m.term, true, m.prevLogIndex, m.matchIndex, Index(), Term(), m.round);

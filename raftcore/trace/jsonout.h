@@ -179,7 +179,7 @@ private:
     }
     // Both answers of a request have all fields of their wire type; what does not apply is null or 0.
     void messageMembers(const VoteAccepted& m) { voteResult(m.term, true, m.pre, NodeId()); }
-    void messageMembers(const VoteRejected& m) { voteResult(m.term, false, m.pre, m.leader); }
+    void messageMembers(const VoteRejected& m);
     void voteResult(Term term, bool granted, bool pre, const NodeId& leader);
     // After the loss of a disk only.
     void memberIfAny(std::string_view name, std::uint64_t number);

@@ -99,6 +99,10 @@ Result<Header> headerFromJson(std::string_view line)
     else
         header.configuration = Configuration::ofVoters(header.nodes);
     readConfig(in, document, header);
+    header.recoveryFrom = 0;
+    if (find(document, "recoveryFrom"))
+        in.member(document, "recoveryFrom", header.recoveryFrom);
+    in.member(document, "noAbstentions", header.noAbstentions);
     in.member(document, "rulesOff", header.rulesOff);
     if (const Json* schedule = find(document, "schedule"); schedule && schedule->IsArray() && !schedule->Empty() && isShallow(*schedule))
         header.schedule = serialized(*schedule);

@@ -94,6 +94,10 @@ std::string toJsonLine(const Header& header)
     });
     writer.EndObject();
     out.member("rulesOff", header.rulesOff);
+    if (header.recoveryFrom != 0)
+        out.member("recoveryFrom", header.recoveryFrom);
+    if (header.noAbstentions)
+        out.member("noAbstentions", true);
     if (header.origin) {
         out.key("origin");
         writer.StartObject();

@@ -129,7 +129,8 @@ Message readVoteReply(BodyReader& in)
     const Term term = in.term(BodyKey::Term, pre && !granted ? 0 : 1);
     if (granted)
         return VoteAccepted{term, pre};
-    return VoteRejected{term, in.nodeOrNull(BodyKey::Leader), pre};
+    return VoteRejected{term, in.nodeOrNull(BodyKey::Leader), pre, in.numberOr0(BodyKey::Rejoining),
+                        in.flagOrFalse(BodyKey::Abstains)};
 }
 
 Message readAppendEntries(BodyReader& in, const Parsed& parsed, const NodeId& src)

@@ -71,6 +71,9 @@ public:
         head(R"({"type":"request_vote_res","term":)", m.term);
         flag(R"(,"vote_granted":false,"pre":)", m.pre);
         nodeOrNull(R"(,"leader":)", m.leader);
+        rejoining(m.rejoining);
+        if (m.abstains)
+            flag(R"(,"abstains":)", true);
     }
     void operator()(const AppendEntries& m)
     {

@@ -109,6 +109,8 @@ struct ChangeMembers {                  // dissertation §4
     bool joint = true;                  // false: as a single-server change
 };
 struct AbortChange {};
+// Accepts the loss of too many disks (docs/recovery.md). Committed entries that this node's log lacks are lost.
+struct ForceRecovery { NodeId node; };  // empty = the running node with the most up-to-date log
 struct Transfer { NodeId to; };         // §3.10; empty = the voter that holds most of the log
 struct AbortTransfer {};
 struct TakeSnapshot { NodeId node; };
@@ -143,7 +145,7 @@ struct Command : std::variant<
     command::ConfigureClient, command::RetryRequest, command::GiveUp, command::AddNode,
     command::ChangeMembers, command::AbortChange, command::Transfer, command::AbortTransfer,
     command::TakeSnapshot, command::ForgetLeader, command::Tune, command::SetRule,
-    command::Note, command::SetRate, command::Pause, command::Resume, command::Step> {
+    command::Note, command::SetRate, command::Pause, command::Resume, command::Step, command::ForceRecovery> {
     RAFT_SEALED_VARIANT(Command)
     // Not compared; said aloud, because Qt's metatypes ask whether they could be.
     friend bool operator==(const Command&, const Command&) = delete;

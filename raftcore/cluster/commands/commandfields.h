@@ -167,6 +167,11 @@ struct CommandShape<command::AddNode> : shape::Needs<0> {
     static constexpr auto list() { return std::tuple{Field{"node", &command::AddNode::node}}; }
 };
 template <>
+struct CommandShape<command::ForceRecovery> : shape::Needs<0> {
+    RAFTARIUM_WORD("force-recovery");
+    static constexpr auto list() { return std::tuple{Field{"node", &command::ForceRecovery::node}}; }
+};
+template <>
 struct CommandShape<command::ChangeMembers> : shape::Needs<1> {
     RAFTARIUM_WORD("change-members");
     using C = command::ChangeMembers;

@@ -34,6 +34,8 @@ LabOptions labOptionsOf(const trace::Header& header)
     options.seed = header.seed;
     options.requestTimeout = header.requestTimeout;
     options.started = header.started;
+    options.noAbstentions = header.noAbstentions;
+    options.legacyRecovery = header.recoveryFrom != 1;
     for (const std::string& name : header.rulesOff) {
         if (const auto rule = ruleFromString(name))
             options.rules.set(*rule, false);
@@ -103,6 +105,9 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     trace::Header header = recorded;
     header.mode = trace::Mode::Lab;
     header.origin = options.origin;
+    // A fork of an older recording continues with the safe recovery of lost disks.
+    if (options.origin && (header.recoveryFrom == 0 || header.recoveryFrom > options.until))
+        header.recoveryFrom = options.until + 1;
 
     const bool isLed = comesFromLive(recorded);
     self->m_ledUntil = !isLed ? 0 : recorded.mode == trace::Mode::Live ? ~std::uint64_t{0} : recorded.origin->events;
@@ -265,6 +270,10 @@ void Reenactor::drive(const trace::Event& event)
 {
     if (isLed() && event.n > m_ledUntil)
         letGo();
+    if (core().m_options.replica.raft.legacyRecovery) {
+        if (const std::uint64_t from = m_lab->trace()->header().recoveryFrom; from != 0 && event.n >= from)
+            core().endLegacyRecovery();
+    }
     if (!event.node.isEmpty() && core().node(event.node) == nullptr)
         return differ(event, nullptr);
     const std::optional<Time> next = core().nextTime();
@@ -319,6 +328,7 @@ std::unique_ptr<Lab> Reenactor::release()
     if (isLed())
         letGo();
     core().m_options.recordedDraw = {};
+    core().endLegacyRecovery();
     m_lab->m_recorder.putAside({});
     for (trace::Event& event : std::exchange(m_made, {}))
         m_lab->m_recorder.record(event.t, event.node, std::move(event.body));

@@ -178,7 +178,8 @@ Result<Ok> LiveEngine::carryOut(const Command& command)
 // Timers, limits and rules: the cluster comes back with them when its directory is opened again.
 bool LiveEngine::isKept(const Command& command)
 {
-    return std::holds_alternative<command::Tune>(command) || std::holds_alternative<command::SetRule>(command);
+    return std::holds_alternative<command::Tune>(command) || std::holds_alternative<command::SetRule>(command)
+        || std::holds_alternative<command::ChangeMembers>(command);
 }
 
 void LiveEngine::noteDisks()
@@ -194,6 +195,8 @@ void LiveEngine::keep()
     const storage::Manifest& manifest = m_parts.directory->manifest();
     QJsonObject settings = manifest.settings;
     keepSettings(m_core.tuning(), m_core.rules(), settings);
+    if (!m_core.allowsAbstentions())
+        keepNoAbstentions(settings);
     if (const auto kept = m_parts.directory->update(manifest.nodes, std::move(settings)); !kept)
         signalled().failed(QString::fromStdString(kept.error().message));
 }

@@ -14,6 +14,7 @@ QString textOf(std::string_view name)
 
 const QString rulesKey = QStringLiteral("rules");
 const QString foundersKey = QStringLiteral("founders");
+const QString noAbstentionsKey = QStringLiteral("noAbstentions");
 
 } // namespace
 
@@ -35,6 +36,11 @@ void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& 
         settings.remove(rulesKey);
     else
         settings[rulesKey] = unusual;
+}
+
+void keepNoAbstentions(QJsonObject& settings)
+{
+    settings[noAbstentionsKey] = true;
 }
 
 QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const std::vector<NodeId>& founders)
@@ -69,6 +75,7 @@ void takeSettings(const QJsonObject& settings, ClusterOptions& options)
     }
     if (checkOptions(found))
         options = found;
+    options.noAbstentions = settings.value(noAbstentionsKey).toBool();
 }
 
 // Older directories name none: then all nodes are founders.

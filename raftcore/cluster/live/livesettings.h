@@ -11,6 +11,7 @@ namespace raft::cluster {
 // rules that are not as usual, and who stood in the first configuration.
 QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const std::vector<NodeId>& founders);
 void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& settings); // the founders stay
+void keepNoAbstentions(QJsonObject& settings); // see RaftOptions::mayAbstain
 
 // Takes over what is kept. A rule that is to be off for this run is so in any case.
 void takeSettings(const QJsonObject& settings, ClusterOptions& options);
