@@ -2,7 +2,7 @@
 # What ./run and ./test share: installing, configuring, building. Sourced by bash with $top, the top of the
 # repository, set. All of it speaks on stderr, so that stdout is the program's alone.
 
-readonly package_list=$top/resources/debian-packages.txt
+package_lists=("$top/resources/debian-packages.txt")
 
 say() { printf '%s\n' "$@" >&2; } # one argument a line
 fail() { say "$@"; exit 1; }
@@ -18,7 +18,7 @@ quietly() {
     return 1
 }
 
-listed_packages() { sed 's/#.*//' "$package_list" | tr -s '[:space:]' '\n' | sed '/^$/d'; }
+listed_packages() { sed 's/#.*//' "${package_lists[@]}" | tr -s '[:space:]' '\n' | sed '/^$/d'; }
 
 # Here-strings and no <(…): those need /dev/fd, which a bare chroot does not have.
 missing_packages() {

@@ -15,6 +15,11 @@ repository_test(rules-have-teeth ${CMAKE_CURRENT_SOURCE_DIR}/repository_rules_te
 repository_test(scenario-schema ${CMAKE_CURRENT_SOURCE_DIR}/scenario_schema.py ${PROJECT_SOURCE_DIR})
 repository_test(documented-tests ${CMAKE_CURRENT_SOURCE_DIR}/documented_tests.py ${PROJECT_SOURCE_DIR})
 repository_test(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py)
+repository_test(lint-has-teeth ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
+if(NOT RAFTARIUM_SANITIZE)
+  repository_test(lint ${PROJECT_SOURCE_DIR}/.ci/lint.py ${CMAKE_BINARY_DIR})
+  set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} RUN_SERIAL ON TIMEOUT 2400)
+endif()
 repository_test(cli-links-no-widgets ${CMAKE_CURRENT_SOURCE_DIR}/linked_libraries.py
   $<TARGET_FILE:raftarium-cli> Core Network Sql)
 repository_test(man-page ${CMAKE_CURRENT_SOURCE_DIR}/man_page.py

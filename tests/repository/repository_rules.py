@@ -23,6 +23,7 @@ WATCHED = {"raftcore/cluster", "raftcore/trace", "raftcore/consensus"}
 # way round in a circle.
 RULES = {
     "raftcore/consensus": (set(), set()),
+    "raftcore/files": ({"raftcore/consensus"}, set()),  # every folder below may use it
     "raftcore/wire": ({"raftcore/consensus"}, PLAIN),
     "raftcore/storage": ({"raftcore/consensus"}, PLAIN),
     "raftcore/network": ({"raftcore/consensus", "raftcore/wire"}, PLAIN),
@@ -41,6 +42,7 @@ RULES = {
     "ui/session": (WATCHED | {"ui/narration", "ui/theme"}, WINDOW),
     "ui/actions": (WATCHED | {"ui/narration", "ui/theme", "ui/session"}, WINDOW),
     "ui/charts": (WATCHED | SHARED | {"raftcore/wire"}, WINDOW | {"Charts"}),  # counts bytes
+    "ui/cluster": (WATCHED | SHARED | {"ui/rules"}, WINDOW),
     "ui/spacetime": (WATCHED | SHARED | {"ui/timeline", "ui/cluster"}, WINDOW),
     "ui/dialogs": (WATCHED | SHARED | {"ui/rules", "ui/scenarios", "ui/tuning"}, WINDOW),
     "ui/export": (WATCHED | SHARED | {"ui/cluster", "ui/dialogs"}, WINDOW),
@@ -52,6 +54,7 @@ RULES = {
     "app/window": ({"raftcore/*", "ui/*", "app/support"}, WINDOW),
     "app/*": ({"raftcore/*", "ui/narration", "app/support"}, PLAIN),  # app/cli, and app/support for both programs
 }
+RULES = {folder: (uses | {"raftcore/files"} if modules else uses, modules) for folder, (uses, modules) in RULES.items()}
 PARTS = ("raftcore", "ui", "app")
 
 # The safety monitor judges the nodes by what they say; it must not borrow their reasoning.

@@ -99,6 +99,18 @@ class ScriptsTest(unittest.TestCase):
                 self.assertEqual((done.returncode, done.stderr), (0, ""))
                 self.assertIn(f"Usage: ./{script}", done.stdout)
 
+    def test_only_the_tests_install_their_tools_and_no_script_changes_the_flags(self):
+        (self.top / "tests").mkdir()
+        (self.top / "tests/debian-packages.txt").write_text("tshark\n")
+        self.installed("cmake", "ninja-build")
+        self.play("id", "echo 0")
+        self.play("cmake", f'echo "cmake $*" >> {self.top}/calls; exit 1')
+        for script, packages, options in (("run", "", " -DRAFTARIUM_TESTS=OFF"), ("test", " tshark", "")):
+            shutil.copy(TOP / script, self.top / script)
+            subprocess.run([str(self.bin / "bash"), str(self.top / script)], env={"PATH": str(self.bin)},
+                           capture_output=True, check=False)
+            self.assertTrue(self.calls().endswith(f"recommends zlib1g-dev{packages}\ncmake --preset release{options}\n"), self.calls())
+
     def test_run_shows_the_window_or_the_terminal(self):
         shutil.copy(TOP / "run", self.top / "run")
         (self.top / "CMakePresets.json").write_text("{}")

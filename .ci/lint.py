@@ -1,0 +1,114 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Runs the linters on every file that .ci/unlinted.txt does not list, or on the files that are named.
+
+usage: lint.py BUILD_DIRECTORY [FILE ...]
+"""
+import hashlib
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+CLANG_TIDY = "clang-tidy-16"  # version 14 cannot parse the ranges of GCC 12's standard library
+CLANG_FORMAT = "clang-format-14"
+FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
+INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
+
+
+def language_of(file: Path) -> str | None:
+    if not file.suffix and re.match(rb"#!.*\b(ba)?sh\b", file.read_bytes()):
+        return "shell"
+    return {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell"}.get(file.suffix)
+
+
+def new_files() -> list[Path]:
+    """Needs no git history, so that a shallow clone or an archive gets the same checks."""
+    old = set(Path(".ci/unlinted.txt").read_text(encoding="utf-8").splitlines())
+    files = [*Path().iterdir(), *(file for folder in FOLDERS for file in Path(folder).rglob("*"))]
+    return sorted(file for file in files if file.is_file() and str(file) not in old and language_of(file))
+
+
+def compile_flags(build: Path) -> dict[Path, list[str]]:
+    """The include paths and macros of each source. A unity build lists only the files that include the sources."""
+    flags = {}
+    for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
+        words = shlex.split(entry["command"])
+        kept = [word for before, word in zip(words, words[1:])
+                if word.startswith(("-D", "-I", "-isystem", "-std=", "-fPI")) or before == "-isystem"]
+        file = Path(entry["file"])
+        sources = INCLUDE.findall(file.read_text(encoding="utf-8")) if file.parent.name == "Unity" else [file]
+        for source in sources:
+            flags[Path(os.path.relpath(source))] = kept
+    return flags
+
+
+def with_includes(file: Path) -> set[Path]:
+    found, waiting = {file}, [file]
+    while waiting:
+        for header in map(Path, INCLUDE.findall(waiting.pop().read_text(encoding="utf-8"))):
+            if header not in found and header.is_file():
+                found.add(header)
+                waiting.append(header)
+    return found
+
+
+def passes(command: list[str]) -> bool:
+    try:
+        done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    except FileNotFoundError:
+        print(f"{command[0]} is not installed", flush=True)
+        return False
+    if done.returncode != 0:
+        print(done.stdout, flush=True)
+    return done.returncode == 0
+
+
+def tidy_passes(files: list[Path], build: Path) -> bool:
+    """A header is checked with a new source that includes it, or else by itself. Clean results are remembered."""
+    flags = compile_flags(build)
+    includes = {file: with_includes(file) for file in files}
+    covered = {header for file in files if file.suffix == ".cpp" for header in includes[file] - {file}}
+    (build / "lint").mkdir(exist_ok=True)
+
+    def check(file: Path) -> bool:
+        nearest = file if file in flags else max(flags, key=lambda other: len(os.path.commonpath([file, other])))
+        only = json.dumps([{"name": f"/{each}"} for each in sorted(includes[file].intersection(files))])
+        command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--line-filter={only}", str(file),
+                   "--", "-xc++", "-w", *flags[nearest]]
+        digest = hashlib.sha256(repr(command).encode())
+        for each in [Path(".clang-tidy"), *sorted(includes[file])]:
+            digest.update(each.read_bytes())
+        stamp = build / "lint" / digest.hexdigest()
+        if not stamp.exists() and passes(command):
+            stamp.touch()
+        return stamp.exists()
+
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        return all(list(pool.map(check, [file for file in files if file not in covered])))
+
+
+def main(build: Path, named: list[str]) -> int:
+    files = [Path(name) for name in named] or new_files()
+    cpp, python, shell = ([file for file in files if language_of(file) == each] for each in ("c++", "python", "shell"))
+    checks = [
+        ([CLANG_FORMAT, "--dry-run", "--Werror"], cpp),
+        (["flake8", "--max-line-length=120"], python),
+        (["mypy", "--strict", "--follow-imports=silent", f"--cache-dir={build}/mypy"],
+         [file for file in python if file.parts[0] != "tests"]),
+        (["shellcheck", "--external-sources"], shell),
+    ]
+    results = [passes([*command, *map(str, inputs)]) for command, inputs in checks if inputs]
+    is_clean = tidy_passes(cpp, build) and all(results)
+    print(f"Lint: {len(files)} files, {'clean' if is_clean else 'FAILED'}")
+    return 0 if is_clean else 1
+
+
+if __name__ == "__main__":
+    if len(sys.argv) < 2:
+        sys.exit(__doc__)
+    sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))

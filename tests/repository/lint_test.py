@@ -1,0 +1,69 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The real linters find a fault in each kind of new file, and leave older files alone."""
+import json
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+TOP = Path(__file__).resolve().parents[2]
+UNTIDY = "inline int* nothing()\n{\n    return 0;\n}\n"
+UNTYPED = "def same(value):\n    return value\n"
+
+
+class LintTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.top = Path(folder.name)
+        for name in (".clang-tidy", ".clang-format"):
+            shutil.copy(TOP / name, self.top)
+        unity = self.write("build/Unity/unity.cxx", f'#include "{self.top}/ui/new.cpp"\n')
+        self.write("build/compile_commands.json",
+                   json.dumps([{"file": str(unity), "command": f"c++ -I{self.top} -std=c++20 -c {unity}"}]))
+        self.write(".ci/unlinted.txt", "ui/old.h\n")
+        self.write("ui/old.h", UNTIDY.replace("\n", "  "))
+
+    def write(self, name, text):
+        path = self.top / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+        return path
+
+    def expect(self, status, text):
+        done = subprocess.run([sys.executable, str(TOP / ".ci/lint.py"), "build"], cwd=self.top, text=True,
+                              capture_output=True, check=False)
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        self.assertIn(text, done.stdout)
+
+    def test_old_headers_and_untyped_tests_pass(self):
+        self.write("ui/new.cpp", '#include "ui/old.h"\n')
+        self.write("tests/new.py", UNTYPED)
+        self.expect(0, "2 files, clean")
+
+    def test_each_linter_fails_a_new_file(self):
+        for name, text, finding in (
+                ("ui/new.cpp", UNTIDY, "modernize-use-nullptr"),
+                ("tests/alone.h", UNTIDY, "modernize-use-nullptr"),
+                ("tests/new.cpp", "int   spaced;\n", "clang-format"),
+                ("tests/new.py", "import os\n", "F401"),
+                ("app/new.py", UNTYPED, "no-untyped-def"),
+                ("script", "#!/bin/sh\nls $1\n", "SC2086")):
+            with self.subTest(name):
+                path = self.write(name, text)
+                self.expect(1, finding)
+                path.unlink()
+
+    def test_a_changed_header_is_checked_again(self):
+        self.write("ui/new.cpp", '#include "ui/new.h"\n')
+        self.write("ui/new.h", "#pragma once\n")
+        self.expect(0, "clean")
+        self.write("ui/new.h", UNTIDY)
+        self.expect(1, "modernize-use-nullptr")
+
+
+if __name__ == "__main__":
+    unittest.main()
