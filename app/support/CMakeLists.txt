@@ -4,6 +4,8 @@ raftarium_library(app_support
   SOURCES
     chaos.cpp
     chaos.h
+    console.cpp
+    console.h
     keyfile.cpp
     keyfile.h
     recorder.cpp

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QString>
+
+#include <string_view>
+
+// Everything that the programs print goes through here, so no text from a file or an argument can control
+// the terminal: control characters other than tabs and line breaks are replaced. No line break is added.
+namespace app::console {
+
+void print(const QString& text);
+void printStyled(const QString& text, const QString& style); // SGR parameters such as "1;31"; empty = plain
+void printJson(std::string_view json); // escapes control characters, so the values do not change
+void printError(const QString& text);
+
+// Replaces line breaks with blanks, so that a title or a name cannot pass for a line of the program's own.
+QString oneLine(QString text);
+
+// Prints to standard error from now on, because standard output carries a file.
+void leaveStandardOutput();
+bool isTerminal(); // whether print() goes to a terminal
+int outputError(); // the errno with which printing failed, or 0
+
+} // namespace app::console
