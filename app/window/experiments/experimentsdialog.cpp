@@ -39,7 +39,7 @@ namespace {
 constexpr int progressMs = 250;
 constexpr int mostRuns = 100'000;
 constexpr qint64 largestFile = qint64{64} << 20U;
-enum Column { Name, Median, Worst, Mean, Missing, Columns };
+enum TableColumn { Name, Median, Worst, Mean, Missing, Columns };
 
 QString plain(std::string_view text)
 {
