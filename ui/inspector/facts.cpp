@@ -5,6 +5,7 @@
 #include "ui/inspector/faulttally.h"
 #include "ui/narration/citationtext.h"
 #include "ui/narration/narrator.h"
+#include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 
 #include <QCoreApplication>
@@ -168,6 +169,32 @@ Section stateMachineOf(const NodeState& node)
     }
     if (section.facts.empty())
         section.facts.push_back({Tr::tr("empty: no keys are set"), {}, true});
+    return section;
+}
+
+// The rules, timers and limits in which a node differs from its cluster.
+Section ownSettingsOf(const NodeState& node, const RaftTuning& common)
+{
+    Section section{Tr::tr("SETTINGS FOR THIS NODE ONLY"), {}};
+    for (const auto& [rule, on] : node.ownRules)
+        section.facts.push_back({rules::title(rule), on ? Tr::tr("on", "a rule") : Tr::tr("off", "a rule")});
+    const RaftTuning own = node.ownTuning.value_or(common);
+    const auto add = [&](const QString& label, auto field, auto format) {
+        if (own.*field != common.*field)
+            section.facts.push_back({label, format(own.*field)});
+    };
+    const auto count = [](std::uint64_t n) { return text::of(n); };
+    add(Tr::tr("min. election timeout"), &RaftTuning::electionTimeoutMin, text::duration);
+    add(Tr::tr("max. election timeout"), &RaftTuning::electionTimeoutMax, text::duration);
+    add(Tr::tr("heartbeat interval"), &RaftTuning::heartbeatInterval, text::duration);
+    add(Tr::tr("max. messages in flight"), &RaftTuning::maxInflightMessages, count);
+    add(Tr::tr("max. bytes in flight"), &RaftTuning::maxInflightBytes, text::bytes);
+    add(Tr::tr("max. uncommitted bytes"), &RaftTuning::maxUncommittedBytes, text::bytes);
+    add(Tr::tr("max. pending reads"), &RaftTuning::maxPendingReads, count);
+    add(Tr::tr("snapshot entry threshold"), &RaftTuning::snapshotEntries, count);
+    add(Tr::tr("snapshot size threshold"), &RaftTuning::snapshotBytes, text::bytes);
+    add(Tr::tr("entries kept"), &RaftTuning::keptEntries, count);
+    add(Tr::tr("max. chunks in flight"), &RaftTuning::maxInflightChunks, count);
     return section;
 }
 
@@ -345,6 +372,10 @@ Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead
                               {{Narrator::fault(fault->fault), {}, true},
                                {Tr::tr("since"), text::clock(fault->since)},
                                {Tr::tr("first event"), text::of(fault->event)}}});
+    if (fault->until)
+        facts.sections.back().facts.push_back({Tr::tr("ends at"), text::clock(*fault->until)});
+    if (fault->repeat)
+        facts.sections.back().facts.push_back({Tr::tr("repeats every"), text::duration(fault->repeat->every)});
     if (store && tally) {
         const FaultTally::Counts& counts = tally->count(*fault, *store, state.n);
         facts.sections.push_back(deedsOf(*fault, counts));
@@ -393,6 +424,8 @@ Facts factsOfNode(const NodeState& node, const ClusterState& state, Time playhea
         facts.subtitle = Tr::tr("%1 · paused").arg(Narrator::role(node.role));
     else
         facts.subtitle = Tr::tr("%1 · for %2").arg(Narrator::role(node.role), text::duration(playhead - node.roleSince));
+    if (Section own = ownSettingsOf(node, state.tuning); !own.facts.empty())
+        facts.sections.push_back(std::move(own));
     if (node.up)
         facts.sections.push_back(volatileOf(node, playhead));
     facts.sections.push_back(persistentOf(node));

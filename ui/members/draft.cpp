@@ -25,8 +25,7 @@ void insert(std::vector<NodeId>& list, const NodeId& node)
 std::optional<QString> changeUnderWay(const Draft& draft, const ClusterState& state)
 {
     const raft::trace::NodeState* leader = state.leader();
-    const bool isOneAtATime = std::find(state.rulesOff.begin(), state.rulesOff.end(), raft::toString(raft::Rule::OneChangeAtATime)) == state.rulesOff.end();
-    if (!leader || !leader->change || !leader->change->isUnderWay() || !isOneAtATime)
+    if (!leader || !leader->change || !leader->change->isUnderWay() || !state.rulesOf(leader->id).isOn(raft::Rule::OneChangeAtATime))
         return std::nullopt;
     std::vector<NodeId> behind;
     for (const raft::trace::CatchUpView& newcomer : leader->change->newcomers) {

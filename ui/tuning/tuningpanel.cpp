@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "ui/tuning/tuningpanel.h"
 
+#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/narration/timing.h"
 #include "ui/tuning/tuningform.h"
 
+#include <QComboBox>
 #include <QEvent>
+#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -14,19 +17,23 @@ namespace ui {
 using raft::RaftTuning;
 
 TuningPanel::TuningPanel(Session& session, ThemeManager& themes, QWidget* parent)
-    : QWidget(parent), m_session(session), m_form(new TuningForm(themes, TuningForm::Part::All, this)), m_defaults(new QPushButton(this))
+    : QWidget(parent), m_session(session), m_targetTitle(new QLabel(this)), m_target(new QComboBox(this))
+    , m_form(new TuningForm(themes, TuningForm::Part::All, this)), m_defaults(new QPushButton(this))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(14, 8, 14, 12);
     column->setSpacing(6);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_targetTitle);
+    row->addWidget(m_target, 1);
+    m_targetTitle->setBuddy(m_target);
+    column->addLayout(row);
     column->addWidget(m_form);
     column->addWidget(m_defaults, 0, Qt::AlignLeft);
     column->addStretch(1);
     connect(m_form, &TuningForm::edited, this, &TuningPanel::apply);
-    connect(m_defaults, &QPushButton::clicked, this, [this] {
-        // What the cluster began with.
-        m_session.submit(raft::cluster::command::Tune{m_session.header().tuning()});
-    });
+    connect(m_defaults, &QPushButton::clicked, this, [this] { m_session.submit(raft::cluster::command::Tune{defaults(), target()}); });
+    connect(m_target, &QComboBox::currentIndexChanged, this, &TuningPanel::showWhatHolds);
     connect(&m_session, &Session::refreshed, this, &TuningPanel::refresh);
     connect(&m_session, &Session::opened, this, &TuningPanel::showWhatHolds);
     connect(&m_session, &Session::commandRefused, this, [this] { // back to what holds
@@ -35,28 +42,67 @@ TuningPanel::TuningPanel(Session& session, ThemeManager& themes, QWidget* parent
     });
     connect(&m_session, &Session::commandsWhileRewound, this, &TuningPanel::showWhatHolds, Qt::QueuedConnection);
     retranslate();
-    refresh();
+}
+
+raft::NodeId TuningPanel::target() const
+{
+    return raft::NodeId::parse(m_target->currentData().toString().toStdString()).value_or(raft::NodeId());
+}
+
+RaftTuning TuningPanel::defaults() const
+{
+    return target().isEmpty() ? m_session.header().tuning() : m_session.state().tuning;
+}
+
+// Updates the list in place, so that it can stay open while the cluster runs.
+void TuningPanel::listTargets()
+{
+    const QSignalBlocker blocker(m_target);
+    const QString chosen = m_target->currentData().toString();
+    int row = 0;
+    const auto put = [&](const QString& label, const QString& id) {
+        if (row == m_target->count())
+            m_target->addItem(label);
+        m_target->setItemText(row, label);
+        m_target->setItemData(row++, id);
+    };
+    put(tr("All nodes"), {});
+    for (const raft::trace::NodeState& node : m_session.state().nodes)
+        put(node.ownTuning ? tr("%1 (own settings)").arg(text::of(node.id)) : text::of(node.id), QString::fromStdString(node.id.toString()));
+    while (m_target->count() > row)
+        m_target->removeItem(row);
+    if (m_target->currentData().toString() != chosen)
+        m_target->setCurrentIndex(std::max(0, m_target->findData(chosen)));
 }
 
 RaftTuning TuningPanel::entered() const
 {
-    return m_form->entered(m_session.state().tuning);
+    return m_form->entered(m_session.state().tuningOf(target()));
 }
 
 void TuningPanel::apply()
 {
     const RaftTuning tuning = entered();
     showWarning(tuning);
-    if (timing::obstacle(tuning).isEmpty() && tuning != m_session.state().tuning) {
-        m_given = tuning;
-        m_session.submit(raft::cluster::command::Tune{tuning});
-    }
+    const RaftTuning before = m_given.value_or(m_session.state().tuningOf(target()));
+    if (!timing::obstacle(tuning).isEmpty() || tuning == before)
+        return;
+    // Sets only the edited fields, so that a node with its own settings keeps the others.
+    raft::cluster::command::Tune command{tuning, target()};
+    const auto addIfEdited = [&](const auto& field) {
+        if (tuning.*field.member != before.*field.member)
+            command.only.emplace_back(field.name);
+    };
+    std::apply([&](const auto&... fields) { (addIfEdited(fields), ...); }, RaftTuning::fields());
+    m_given = tuning;
+    m_session.submit(command);
 }
 
 // The boxes show the cluster as it is, whoever changed it, unless the person writes in one of them.
 void TuningPanel::refresh()
 {
-    const RaftTuning& now = m_session.state().tuning;
+    listTargets();
+    const RaftTuning& now = m_session.state().tuningOf(target());
     if (now == m_given)
         m_given.reset();
     if (now != m_shown && !m_given) {
@@ -64,7 +110,11 @@ void TuningPanel::refresh()
         m_shown = now;
     }
     m_form->setEditable(m_session.hasCluster());
-    m_defaults->setEnabled(m_session.hasCluster() && now != m_session.header().tuning());
+    const auto& nodes = m_session.state().nodes;
+    const bool isForAll = target().isEmpty();
+    const bool nodesDiffer = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.ownTuning.has_value(); });
+    m_defaults->setEnabled(m_session.hasCluster() && (now != defaults() || (isForAll && nodesDiffer)));
+    m_defaults->setToolTip(isForAll ? tr("Restore the timers and limits that the cluster started with") : tr("Give this node the cluster's timers and limits"));
     showWarning(entered());
 }
 
@@ -85,7 +135,9 @@ void TuningPanel::showWarning(const RaftTuning& tuning)
 void TuningPanel::retranslate()
 {
     m_defaults->setText(tr("Reset"));
-    m_defaults->setToolTip(tr("Restore the timers and limits that the cluster started with"));
+    m_targetTitle->setText(tr("Apply to"));
+    m_target->setAccessibleName(tr("Apply to"));
+    refresh();
 }
 
 void TuningPanel::changeEvent(QEvent* event)

@@ -7,6 +7,8 @@
 
 #include <optional>
 
+class QComboBox;
+class QLabel;
 class QPushButton;
 
 namespace ui {
@@ -15,7 +17,7 @@ class Session;
 class ThemeManager;
 class TuningForm;
 
-// Timers and limits of all nodes, which may be changed while the cluster runs.
+// Timers and limits of all nodes or of one, which may be changed while the cluster runs.
 class TuningPanel : public QWidget {
     Q_OBJECT
 
@@ -26,6 +28,9 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    raft::NodeId target() const; // Empty for all nodes.
+    raft::RaftTuning defaults() const;
+    void listTargets();
     raft::RaftTuning entered() const;
     void apply();
     void refresh();
@@ -34,6 +39,8 @@ private:
     void retranslate();
 
     Session& m_session;
+    QLabel* m_targetTitle;
+    QComboBox* m_target;
     TuningForm* m_form;
     QPushButton* m_defaults;
     std::optional<raft::RaftTuning> m_shown;

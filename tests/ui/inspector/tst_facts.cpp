@@ -35,6 +35,19 @@ private Q_SLOTS:
         QVERIFY(!words.contains(QStringLiteral("%1")));
     }
 
+    void aNodeListsOnlyTheSettingsInWhichItDiffers()
+    {
+        const ClusterState& state = history->stateAfter(trace->size());
+        NodeState node = state.nodes.front();
+        QVERIFY(!factsOfNode(node, state, state.t).toText().contains(QStringLiteral("SETTINGS")));
+        node.ownRules[Rule::PreVote] = false;
+        node.ownTuning = state.tuning;
+        node.ownTuning->heartbeatInterval = Duration(20'000);
+        const QString words = factsOfNode(node, state, state.t).toText();
+        QVERIFY2(words.contains(QStringLiteral("THIS NODE ONLY\nPreVote: off\nheartbeat interval: 20 ms\n")), qPrintable(words));
+        QVERIFY2(!words.contains(QStringLiteral("max.")), qPrintable(words));
+    }
+
     void ofAnotherProgramsRunOnlyWhatItsLogSays()
     {
         Header header;

@@ -8,6 +8,7 @@
 #include "ui/narration/timing.h"
 #include "ui/tuning/tuningpanel.h"
 
+#include <QComboBox>
 #include <QSpinBox>
 
 using namespace raft;
@@ -35,6 +36,27 @@ private Q_SLOTS:
         QVERIFY(!ui::timing::warning(tuning, Duration(110'000)).isEmpty()); // a heartbeat later it is too late
         state.faults = {{3, fault::Offset{{NodeId("S1")}, {}, Duration(400'000)}, {}, 0}}; // on top of every delay
         QCOMPARE(ui::timing::slowestAnswer(state, header), Duration(417'000));
+    }
+
+    void oneNodeCanBeTuned()
+    {
+        ui::ThemeManager themes;
+        ui::Session session;
+        auto cluster = std::make_shared<ui::test::FakeCluster>(test::syntheticElection());
+        session.open(cluster, cluster->trace());
+        ui::TuningPanel panel(session, themes);
+        auto* target = panel.findChild<QComboBox*>();
+        QSpinBox* heartbeat = panel.findChildren<QSpinBox*>().at(2);
+        target->setCurrentText(QStringLiteral("S2"));
+        heartbeat->setValue(20);
+        const auto* given = cluster->last<cluster::command::Tune>();
+        QVERIFY(given);
+        QCOMPARE(given->node, NodeId("S2"));
+        QCOMPARE(given->tuning.heartbeatInterval, Duration(20'000));
+        QCOMPARE(given->only, std::vector<std::string>{"heartbeatUs"});
+        target->setCurrentIndex(0);
+        QCOMPARE(heartbeat->value(), 50);
+        QCOMPARE(cluster->commands.size(), std::size_t(1));
     }
 
     void impossibleTimersAreNotSent()
