@@ -23,6 +23,12 @@ std::vector<Event> eventsOf(const raft::trace::TraceStore& store, std::uint64_t 
     return events;
 }
 
+// Ignores Event::order, which only live runs record.
+bool isSameEvent(const Event& left, const Event& right)
+{
+    return left.t == right.t && left.node == right.node && left.body == right.body;
+}
+
 Parting partingAt(const Event& left, const Event& right)
 {
     const auto isCommand = [](const Event& event) { return std::holds_alternative<raft::trace::CommandGiven>(event.body); };
@@ -49,7 +55,7 @@ bool FirstDifference::work(std::uint64_t most)
     while (m_compared < end) {
         const std::uint64_t to = std::min(end, m_compared + stretch);
         const std::vector<Event> left = eventsOf(*m_left, m_compared + 1, to), right = eventsOf(*m_right, m_compared + 1, to);
-        const auto [a, b] = std::mismatch(left.begin(), left.end(), right.begin(), right.end());
+        const auto [a, b] = std::mismatch(left.begin(), left.end(), right.begin(), right.end(), isSameEvent);
         m_compared += static_cast<std::uint64_t>(a - left.begin());
         if (a != left.end() && b != right.end()) {
             m_found = partingAt(*a, *b);
