@@ -17,6 +17,7 @@ struct Report {
     std::vector<trace::Violated> violations;
     raft::Time end{};
     std::uint64_t events = 0, hash = 0;
+    std::string moral{};
     bool passed() const { return failures.empty(); }
 };
 

@@ -4,6 +4,7 @@
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/scenario/condition.h"
 
+#include <array>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,12 +25,22 @@ struct Expectation {
     std::string say; // what it means, for a person; may be empty
 };
 
+struct AnswerKey {
+    std::string why;                // shown to a student who picks this answer
+    std::optional<Condition> check; // what the answer predicts: must hold if it is the right one, and must not otherwise
+};
+
+enum class CheckAt : std::uint8_t { Question, NextCaption, End };
+inline constexpr std::array<std::string_view, 3> checkAtNames{"question", "next-caption", "end"};
+
 struct Question { // before the cluster goes on, the person predicts
     In in;
     std::string text;
     std::vector<std::string> answers;
     std::size_t right = 0;
     std::string why;
+    std::vector<AnswerKey> keys{}; // in the order of the answers; may be shorter
+    CheckAt checkAt = CheckAt::End;
 };
 
 struct Step {
@@ -60,6 +71,8 @@ struct Scenario {
     std::vector<Step> steps;
     std::vector<Expectation> expect;  // at the end
     std::vector<Variant> variants;    // besides the standard one
+    std::string moral{};              // shown at the end
+    std::vector<std::string> citations{}; // "§5.2", "dissertation §9.6"
 
     std::vector<std::string> variantNames() const; // the standard one first
     const cluster::LabOptions* clusterOf(std::string_view variant) const; // null = there is none of this name
