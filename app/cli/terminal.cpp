@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/terminal.h"
 
+#include "app/support/console.h"
 #include "raftcore/trace/file.h"
 #include "ui/narration/text.h"
 
 #include <QByteArray>
 
-#include <cerrno>
 #include <cstdio>
-#include <unistd.h>
 
 namespace cli {
 
 using namespace raft::trace;
+namespace console = app::console;
 
 namespace {
 
@@ -23,41 +23,14 @@ int colourOf(const raft::NodeId& node)
     return colours[std::hash<raft::NodeId>{}(node) % std::size(colours)];
 }
 
-int firstOutputError = 0;
-
-void write(const QByteArray& text)
-{
-    const auto size = static_cast<std::size_t>(text.size());
-    if (std::fwrite(text.constData(), 1, size, stdout) < size && firstOutputError == 0)
-        firstOutputError = errno;
-}
-
-// What comes from outside must not command the terminal.
-QString harmless(QString text)
-{
-    for (QChar& c : text) {
-        if (c.category() == QChar::Other_Control || c.category() == QChar::Other_Format)
-            c = QChar(0xFFFD);
-    }
-    return text;
-}
-
 } // namespace
 
-void print(const QString& text) { write(text.toUtf8()); }
+void print(const QString& text) { console::print(text); }
 
-int outputError()
-{
-    if (std::fflush(stdout) != 0 && firstOutputError == 0)
-        firstOutputError = errno;
-    return firstOutputError == EPIPE ? 0 : firstOutputError; // whoever stops reading has read enough
-}
+int outputError() { return console::outputError(); }
 
 Terminal::Terminal(Style style, bool verbose, const raft::trace::TraceStore* run)
-    : m_style(style), m_verbose(verbose), m_narrator([this](raft::PacketId id) {
-          const auto found = m_packets.find(id);
-          return found == m_packets.end() ? ui::KnownPacket{} : found->second;
-      }, [run] { return run; }, [this](FaultId id, std::uint64_t) {
+    : m_style(style), m_verbose(verbose), m_narrator([this](raft::PacketId id) { return packet(id); }, [run] { return run; }, [this](FaultId id, std::uint64_t) {
           const auto found = m_faults.find(id);
           return found == m_faults.end() ? std::nullopt : std::optional(found->second);
       })
@@ -67,19 +40,19 @@ Terminal::Terminal(Style style, bool verbose, const raft::trace::TraceStore* run
 
 bool Terminal::wantsColours()
 {
-    return isatty(STDOUT_FILENO) == 1 && qEnvironmentVariableIsEmpty("NO_COLOR") && qgetenv("TERM") != "dumb";
+    return console::isTerminal() && qEnvironmentVariableIsEmpty("NO_COLOR") && qgetenv("TERM") != "dumb";
 }
 
 void Terminal::problem(const QString& text)
 {
-    const QByteArray bytes = (QStringLiteral("raftarium-cli: ") + text + QLatin1Char('\n')).toUtf8();
-    std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stderr);
+    console::printError(QStringLiteral("raftarium-cli: ") + text + QLatin1Char('\n'));
 }
 
 void Terminal::line(const QString& text)
 {
+    summarizeRepeats(m_repeats.finish());
     if (!isJson())
-        print(text + QLatin1Char('\n'));
+        print(console::oneLine(text) + QLatin1Char('\n'));
 }
 
 void Terminal::remember(const Event& event)
@@ -116,30 +89,64 @@ bool Terminal::isShown(const Event& event) const
            && m_narrator.categoryOf(event) != ui::Category::Heartbeats;
 }
 
+ui::KnownPacket Terminal::packet(raft::PacketId id) const
+{
+    const auto found = m_packets.find(id);
+    return found == m_packets.end() ? ui::KnownPacket{} : found->second;
+}
+
 void Terminal::tell(const Event& event)
 {
     remember(event);
-    if (isShown(event)) {
-        if (isJson()) {
-            write(QByteArray::fromStdString(toJsonLine(event)) + '\n');
-        } else {
-            const ui::Story story = m_narrator.tell(event);
-            const QString time = ui::text::clock(event.t).rightJustified(10);
-            const QString subject = harmless(story.subject).leftJustified(8);
-            const QString section = story.section.isEmpty() ? QString() : QStringLiteral("  (%1)").arg(story.section);
-            const QString sentence = harmless(story.sentence);
-            if (m_style == Style::Plain) {
-                line(QStringLiteral("%1  %2  %3%4").arg(time, subject, sentence, section));
-            } else {
-                const auto* violated = std::get_if<Violated>(&event.body);
-                const bool alarm = violated != nullptr && !violated->assumption;
-                const QString colour = alarm ? QStringLiteral("1;31") : QString::number(event.node.isEmpty() ? 33 : colourOf(event.node));
-                line(QStringLiteral("\x1b[2m%1\x1b[0m  \x1b[%2m%3\x1b[0m  %4%5\x1b[2m%6\x1b[0m")
-                         .arg(time, colour, subject, alarm ? QStringLiteral("\x1b[1;31m") : QString(), sentence, section));
-            }
-        }
-    }
+    if (!isJson())
+        narrate(event);
+    else if (isShown(event))
+        console::printJson(toJsonLine(event) + '\n');
     forget(event);
+}
+
+void Terminal::narrate(const Event& event)
+{
+    m_now = event.t;
+    summarizeRepeats(m_repeats.advance(event));
+    if (!isShown(event))
+        return;
+    const auto series = m_verbose ? std::nullopt : m_repeats.add(event, [this](raft::PacketId id) { return packet(id); });
+    if (series && series->repeats > 0)
+        return;
+    const auto* violated = std::get_if<Violated>(&event.body);
+    const Row row{m_narrator.tell(event), event.node, event.t, violated != nullptr && !violated->assumption};
+    printRow(row);
+    if (series)
+        m_firstRows.emplace(event.n, row);
+}
+
+void Terminal::summarizeRepeats(const std::vector<ui::Repeats::Series>& ended)
+{
+    for (const ui::Repeats::Series& series : ended) {
+        const auto first = m_firstRows.extract(series.first);
+        if (first.empty() || series.repeats == 0)
+            continue;
+        Row& row = first.mapped();
+        row.story.sentence = QCoreApplication::translate("cli", "[%1 more like this since %2] %3", "count, time, an event")
+                                 .arg(ui::text::of(series.repeats), ui::text::clock(row.time), row.story.sentence);
+        row.time = m_now;
+        printRow(row);
+    }
+}
+
+void Terminal::printRow(const Row& row) const
+{
+    const auto put = [this](const QString& words, const QString& style) {
+        console::printStyled(console::oneLine(words), m_style == Style::Plain ? QString() : style);
+    };
+    const QString gap = QStringLiteral("  "), faint = QStringLiteral("2"), alarm = QStringLiteral("1;31");
+    put(ui::text::clock(row.time).rightJustified(10) + gap, faint);
+    put(row.story.subject.leftJustified(8) + gap, row.isAlarm ? alarm : QString::number(row.node.isEmpty() ? 33 : colourOf(row.node)));
+    put(row.story.sentence, row.isAlarm ? alarm : QString());
+    if (!row.story.section.isEmpty())
+        put(QStringLiteral("  (%1)").arg(row.story.section), faint);
+    print(QStringLiteral("\n"));
 }
 
 } // namespace cli

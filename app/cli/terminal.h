@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/types.h"
 #include "ui/narration/narrator.h"
+#include "ui/narration/repeats.h"
 
 #include <QString>
 
@@ -11,12 +12,12 @@
 
 namespace cli {
 
-void print(const QString& text); // to standard output, as it stands
+void print(const QString& text); // to standard output; control characters other than newline and tab are replaced
 int outputError();               // the errno for which something of it was lost; 0 if nothing was
 
 enum class Style : std::uint8_t { Coloured, Plain, Json };
 
-// Writes a run as lines for a person (or a program, as JSON), one an event.
+// Writes a run as lines for a person (or a program, as JSON), one per event. For a person, repeats are folded unless `verbose`.
 class Terminal {
 public:
     // `run`: what is told comes from there; it lives as long as this.
@@ -34,12 +35,26 @@ private:
     void remember(const raft::trace::Event& event);
     void forget(const raft::trace::Event& event);
     bool isShown(const raft::trace::Event& event) const;
+    ui::KnownPacket packet(raft::PacketId id) const;
+    void narrate(const raft::trace::Event& event);
+    void summarizeRepeats(const std::vector<ui::Repeats::Series>& ended);
+
+    struct Row {
+        ui::Story story;
+        raft::NodeId node;
+        raft::Time time;
+        bool isAlarm;
+    };
+    void printRow(const Row& row) const;
 
     Style m_style;
     bool m_verbose;
     ui::Narrator m_narrator;
     std::unordered_map<raft::PacketId, ui::KnownPacket> m_packets; // those in flight
     std::unordered_map<raft::trace::FaultId, raft::trace::Fault> m_faults; // those that act
+    ui::Repeats m_repeats;
+    std::unordered_map<std::uint64_t, Row> m_firstRows; // of the open series, by event number
+    raft::Time m_now{};
 };
 
 } // namespace cli

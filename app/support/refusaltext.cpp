@@ -15,23 +15,23 @@ QString words(raft::wire::Cause cause)
     switch (cause) {
     case Cause::Empty: return Tr::tr("empty");
     case Cause::TooBig: return Tr::tr("larger than this cluster's limit");
-    case Cause::WrongAddress: return Tr::tr("from an address that is not the sender's");
+    case Cause::WrongAddress: return Tr::tr("wrong source address");
     case Cause::NotJson: return Tr::tr("not JSON");
     case Cause::BadChecksum: return Tr::tr("wrong checksum");
-    case Cause::BadMac: return Tr::tr("sealed with another key, or not at all");
-    case Cause::BadEnvelope: return Tr::tr("no envelope of this protocol");
-    case Cause::BadVersion: return Tr::tr("another version of the protocol");
-    case Cause::ForeignCluster: return Tr::tr("of another cluster");
-    case Cause::BadCookie: return Tr::tr("of an earlier run of this cluster");
-    case Cause::WrongReceiver: return Tr::tr("addressed to somebody else");
-    case Cause::SelfSent: return Tr::tr("claims to come from its receiver");
-    case Cause::UnknownSender: return Tr::tr("from nobody of this cluster");
-    case Cause::UnknownType: return Tr::tr("no known message");
-    case Cause::Unsupported: return Tr::tr("a message that this program does not carry out");
-    case Cause::BadField: return Tr::tr("a field is missing or out of range");
-    case Cause::TermTooHigh: return Tr::tr("a term too high to be true");
-    case Cause::BadIndex: return Tr::tr("indexes that cannot be");
-    case Cause::NotContiguous: return Tr::tr("entries that do not follow each other");
+    case Cause::BadMac: return Tr::tr("missing or wrong authentication code");
+    case Cause::BadEnvelope: return Tr::tr("invalid envelope");
+    case Cause::BadVersion: return Tr::tr("unsupported protocol version");
+    case Cause::ForeignCluster: return Tr::tr("from another cluster");
+    case Cause::BadCookie: return Tr::tr("from an earlier run of this cluster");
+    case Cause::WrongReceiver: return Tr::tr("addressed to another node");
+    case Cause::SelfSent: return Tr::tr("same sender and receiver");
+    case Cause::UnknownSender: return Tr::tr("unknown sender");
+    case Cause::UnknownType: return Tr::tr("unknown message type");
+    case Cause::Unsupported: return Tr::tr("unsupported message type");
+    case Cause::BadField: return Tr::tr("missing or out-of-range field");
+    case Cause::TermTooHigh: return Tr::tr("implausibly high term");
+    case Cause::BadIndex: return Tr::tr("invalid index");
+    case Cause::NotContiguous: return Tr::tr("non-consecutive entries");
     }
     return {};
 }
@@ -51,7 +51,7 @@ QStringList refusalLines(const raft::cluster::Refusals& refusals)
             lines << counted(refusals.byCause[i], words(static_cast<raft::wire::Cause>(i)));
     }
     if (refusals.strays > 0)
-        lines << counted(refusals.strays, Tr::tr("too late, or sent again by somebody"));
+        lines << counted(refusals.strays, Tr::tr("late or replayed"));
     return lines;
 }
 

@@ -37,7 +37,7 @@ Result<Duration> parseDuration(const QString& text)
         factor = 3600e6;
     const double us = match.captured(1).toDouble() * factor;
     if (!match.hasMatch() || us > 1e15)
-        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is no duration: expected a number with a unit, such as 250us, 12ms, 3s, 2min or 1h"), text);
+        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is not a duration: expected a number with a unit, such as 250us, 12ms, 3s, 2min or 1h"), text);
     return Duration(std::llround(us));
 }
 
@@ -47,7 +47,7 @@ Result<std::pair<Duration, Duration>> parseDurationRange(const QString& text)
     auto first = parseDuration(dash < 0 ? text : text.left(dash));
     auto second = parseDuration(dash < 0 ? text : text.mid(dash + 1));
     if (!first || !second || *second < *first)
-        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is no range of durations: expected the shorter and the longer one, such as 150ms-300ms"), text);
+        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is not a range of durations: expected a minimum and a maximum, such as 150ms-300ms"), text);
     return std::pair{*first, *second};
 }
 
@@ -58,7 +58,7 @@ Result<std::uint64_t> parseShare(const QString& text)
     bool ok = false;
     const double value = (percent ? trimmed.chopped(1) : trimmed).toDouble(&ok) / (percent ? 100.0 : 1.0);
     if (!ok || value < 0 || value > 1 || std::isnan(value))
-        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is no share: expected 0% to 100%, or 0 to 1"), text);
+        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is not a probability: expected 0% to 100%, or 0 to 1"), text);
     return static_cast<std::uint64_t>(std::llround(value * 1e6));
 }
 
@@ -77,7 +77,7 @@ Result<std::uint64_t> parseBytes(const QString& text)
     constexpr std::uint64_t most = std::uint64_t{1} << 40U;
     const std::uint64_t value = match.captured(1).toULongLong();
     if (!match.hasMatch() || value > (most >> shift))
-        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is no size: expected a number of bytes, such as 65536, 64KiB or 16MiB, up to 1024GiB"), text);
+        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is not a size: expected a number of bytes, such as 65536, 64KiB or 16MiB, up to 1024GiB"), text);
     return value << shift;
 }
 
@@ -89,7 +89,7 @@ Result<double> parsePerSecond(const QString& text)
     bool ok = false;
     const double value = trimmed.toDouble(&ok);
     if (!ok || value < 0 || value > 1e6 || std::isnan(value))
-        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is no rate: expected a number of requests a second, such as 20/s"), text);
+        return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is not a rate: expected requests per second, such as 20/s"), text);
     return value;
 }
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/rulebook.h"
+#include "ui/narration/citation.h"
+#include "ui/narration/pageline.h"
 
 #include <QString>
 
@@ -15,38 +17,11 @@ namespace ui::alight {
 enum class Group : std::uint8_t { State, Everybody, Followers, Candidates, Leaders, Votes, Appends, Snapshots, Members, Reads };
 inline constexpr std::size_t groupCount = 10;
 
-// In the order of the page.
-enum class Line : std::uint8_t {
-    // what a server knows
-    Term, Vote, Log, Disk, Commit, Applied, Progress,
-    // every server
-    Apply, HigherTerm, StaleAnswer, RandomTimeout, Restart,
-    // followers
-    Answer, TimerWound, TimerRanOut,
-    // candidates
-    AskFirst, RaiseTerm, OwnVote, OwnTimer, AskForVotes, CountOnce, Win, Yield, GiveUp, TryAgain,
-    // leaders
-    Heartbeat, EmptyEntry, TakeCommand, Replicate, MoveUp, GoBack, CommitOwn, Reply, QuorumLost,
-    // who is asked for its vote
-    VoteOld, VoteSticky, VoteTaken, VoteBehind, VoteGiven, PreVoteAnswer,
-    // who is sent entries
-    AppendOld, AppendMismatch, AppendConflict, AppendNew, AppendCommit,
-    // snapshots
-    Snapshot, Compact, SendSnapshot, InstallSnapshot, DamagedSnapshot,
-    // members and leadership
-    NewestMembers, CatchUp, Joint, Single, LeaveJoint, OneChange, OwnTermFirst, RemovedLeader, Transfer,
-    // reads and clients
-    Forward, ReadIndex, ReadLease, ReadLog, ReadLocal, Session,
-    Count
-};
-inline constexpr std::size_t lineCount = static_cast<std::size_t>(Line::Count);
-
 struct LineInfo {
     Line line;
     Group group;
     const char* words;   // in English; shown by words()
-    const char* section; // of the paper …
-    const char* dissertation = ""; // … and of the dissertation
+    raft::Citation paper{}, dissertation{}; // both are empty for what this implementation adds
     std::optional<raft::Rule> rule{};   // its switch in the rule book …
     std::optional<raft::Rule> second{}; // … and another one
 };

@@ -76,13 +76,13 @@ void PageView::layOpen(Line line, double width, double& y, std::vector<Row>& row
         y = addRow({Kind::Use, {}, tr("%1  %2 %3", "an instant, who, what happened").arg(text::clock(event.t), story.subject, story.sentence), line, n}, y, width, rows);
     }
     if (m_openUses.empty())
-        y = addRow({Kind::Note, {}, tr("It has not acted up to here."), line}, y, width, rows);
+        y = addRow({Kind::Note, {}, tr("Not used yet."), line}, y, width, rows);
     if (m_openNext != 0 && m_session.trace()->read(m_openNext, event))
-        y = addRow({Kind::Next, {}, tr("The next use: %1 ›", "an instant").arg(text::clock(event.t)), line, m_openNext}, y, width, rows);
+        y = addRow({Kind::Next, {}, tr("Next use: %1 ›", "an instant").arg(text::clock(event.t)), line, m_openNext}, y, width, rows);
     const alight::LineInfo& info = alight::info(line);
     for (const auto& rule : {info.rule, info.second}) {
         if (rule)
-            y = addRow({Kind::Switch, {}, tr("In the rule book: %1 ›").arg(rules::title(*rule)), line, 0, rule}, y, width, rows);
+            y = addRow({Kind::Switch, {}, tr("Show rule: %1 ›").arg(rules::title(*rule)), line, 0, rule}, y, width, rows);
     }
     y += m_themes.theme().scaled(6);
 }

@@ -131,11 +131,11 @@ void PageView::updateGlows()
 QString PageView::introduction() const
 {
     if (!m_session.isOpen())
-        return tr("Start a cluster, or open a recording: then each rule lights up here when it acts.");
+        return tr("Start a cluster or open a recording. Each rule lights up here when a node uses it.");
     const std::uint64_t size = m_session.trace()->size();
     if (m_index.lookedAt() < size && size - m_index.lookedAt() > portion)
-        return tr("Reading the run: %1 %").arg(m_index.lookedAt() * 100 / size);
-    return tr("What the paper's Figure 2 sums up, in other words, and what this program has beyond it. A rule lights up in the colour of the term when it acts; click it for its last uses.");
+        return tr("Reading the run: %1%").arg(m_index.lookedAt() * 100 / size);
+    return tr("The rules of the paper's Figure 2, plus extensions. A rule lights up in the term's color when a node uses it. Click a rule to see its latest uses.");
 }
 
 bool PageView::isOff(raft::Rule rule) const
@@ -151,7 +151,7 @@ QString PageView::switchedOff(Line line) const
         if (rule && isOff(*rule))
             off << rules::title(*rule);
     }
-    return off.isEmpty() ? QString() : tr("Switched off: %1", "a rule of the rule book").arg(off.join(QStringLiteral(", ")));
+    return off.isEmpty() ? QString() : tr("Turned off: %1", "a rule of the rule book").arg(off.join(QStringLiteral(", ")));
 }
 
 QString PageView::smallPrint(Line line) const
@@ -161,7 +161,7 @@ QString PageView::smallPrint(Line line) const
     if (now.count == 0)
         return tr("%1 · not used yet", "section of the paper").arg(section);
     const QString who = now.nodes.size() > 4 ? tr("%n nodes", nullptr, static_cast<int>(now.nodes.size())) : text::nodes(now.nodes);
-    const QString count = tr("%1 ×", "so many times").arg(text::of(now.count));
+    const QString count = tr("used %1×", "so many times").arg(text::of(now.count));
     return now.nodes.empty() ? tr("%1 · %2", "section of the paper, how often used").arg(section, count)
                              : tr("%1 · %2 · %3", "section of the paper, how often used, by whom lately").arg(section, count, who);
 }
@@ -175,7 +175,7 @@ QString PageView::itemName(int item) const
         return row.text;
     QStringList parts{row.text, smallPrint(row.line)};
     if (glow(row.line) > 0)
-        parts << tr("acts now, term %1").arg(text::of(standing(row.line).term));
+        parts << tr("in use now, term %1").arg(text::of(standing(row.line).term));
     if (const QString off = switchedOff(row.line); !off.isEmpty())
         parts << off;
     return parts.join(QStringLiteral(", "));

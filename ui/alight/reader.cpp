@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/alight/reader.h"
 
+#include "ui/narration/reasons.h"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -56,45 +58,14 @@ void sent(const PacketSent& packet, Role role, Acted& acted)
 
 void voted(const raft::VoteDecided& vote, Acted& acted)
 {
-    if (is<why::OwnCandidacy>(vote.why)) {
-        if (vote.pre)
-            acted.push_back(Line::AskFirst);
-        else
-            acted.insert(acted.end(), {Line::Vote, Line::OwnVote});
-        return;
-    }
     if (vote.granted && !vote.pre && !is<why::VoteRepeated>(vote.why))
         acted.push_back(Line::Vote);
-    // Dissertation §4.2.3; who has just come up may have answered a leader right before (`started`).
-    if (is<why::LeaderAlive, why::Started>(vote.why))
-        acted.push_back(Line::VoteSticky);
-    if (vote.pre) {
-        acted.push_back(Line::PreVoteAnswer);
+    if (is<why::OwnCandidacy>(vote.why))
         return;
-    }
-    if (vote.granted)
+    if (vote.pre)
+        acted.push_back(Line::PreVoteAnswer);
+    else if (vote.granted)
         acted.push_back(Line::VoteGiven);
-    else if (is<why::StaleTerm>(vote.why))
-        acted.push_back(Line::VoteOld);
-    else if (is<why::AlreadyVoted>(vote.why))
-        acted.push_back(Line::VoteTaken);
-    else if (is<why::LogBehind>(vote.why))
-        acted.push_back(Line::VoteBehind);
-}
-
-void ignored(const raft::MessageIgnored& message, Acted& acted)
-{
-    const bool isRequest = message.message == MessageKind::AppendEntries || message.message == MessageKind::Heartbeat || message.message == MessageKind::InstallSnapshot;
-    if (is<why::StaleTerm>(message.why))
-        acted.push_back(isRequest ? Line::AppendOld : Line::StaleAnswer);
-    else if (is<why::LogTooShort, why::TermMismatch>(message.why))
-        acted.push_back(Line::AppendMismatch);
-    else if (is<why::AlreadyCounted>(message.why))
-        acted.push_back(Line::CountOnce);
-    else if (is<why::SnapshotDamaged>(message.why))
-        acted.push_back(Line::DamagedSnapshot);
-    else if (!isRequest && is<why::StaleReply, why::WrongRole, why::Overtaken>(message.why))
-        acted.push_back(Line::StaleAnswer);
 }
 
 void members(const raft::MembersChanging& change, Acted& acted)
@@ -106,12 +77,7 @@ void members(const raft::MembersChanging& change, Acted& acted)
     case CaughtUp: acted.push_back(Line::CatchUp); return;
     case Joint: acted.push_back(Line::Joint); return;
     case Final: acted.push_back(Line::LeaveJoint); return;
-    case Refused:
-        if (is<why::ChangePending>(change.why))
-            acted.push_back(Line::OneChange);
-        else if (is<why::NoCommitInTerm>(change.why))
-            acted.push_back(Line::OwnTermFirst);
-        return;
+    case Refused: // the reason has the line
     case Single: // told by the configuration: only that says how many voters differ
     case Done:
     case GivenUp: return;
@@ -146,10 +112,17 @@ Acted Reader::read(const Event& event)
         return acted;
     }
     Node& node = m_nodes[event.node];
+    // A transfer or a membership change that ends with the leadership repeats the reason of that role change.
+    const auto* change = as<raft::MembersChanging>(event);
+    const bool repeatsReason = as<raft::TransferChanged>(event) || (change && change->what != raft::MembersChanging::What::Refused);
+    if (const auto line = reasons::lineOf(event.body); line && !repeatsReason)
+        acted.push_back(*line);
     life(node, event, acted);
     elections(node, event, acted);
     log(node, event, acted);
     clients(event, acted);
+    std::sort(acted.begin(), acted.end());
+    acted.erase(std::unique(acted.begin(), acted.end()), acted.end());
     return acted;
 }
 
@@ -172,8 +145,6 @@ void Reader::life(Node& node, const Event& event, Acted& acted)
             acted.push_back(Line::TimerWound);
     } else if (const auto* packet = as<PacketSent>(event)) {
         sent(*packet, node.role, acted);
-    } else if (const auto* message = as<raft::MessageIgnored>(event)) {
-        ignored(*message, acted);
     }
 }
 
@@ -181,13 +152,8 @@ void Reader::elections(Node& node, const Event& event, Acted& acted)
 {
     if (const auto* term = as<raft::TermChanged>(event)) {
         acted.push_back(Line::Term);
-        if (is<why::HigherTerm>(term->why)) {
-            acted.push_back(Line::HigherTerm);
-        } else if (is<why::ElectionTimeout, why::PreVoteWon, why::TransferAsked>(term->why)) {
-            acted.push_back(Line::RaiseTerm);
-            if (node.role == Role::Candidate && is<why::ElectionTimeout>(term->why))
-                acted.push_back(Line::TryAgain); // its role stays: no other event tells
-        }
+        if (node.role == Role::Candidate && is<why::ElectionTimeout>(term->why))
+            acted.push_back(Line::TryAgain); // its role stays: no other event tells
     } else if (const auto* change = as<raft::RoleChanged>(event)) {
         role(node, *change, acted);
     } else if (const auto* vote = as<raft::VoteDecided>(event)) {
@@ -220,18 +186,8 @@ void Reader::role(Node& node, const raft::RoleChanged& change, Acted& acted)
     node.firstOwn = {};
     if (change.from == Role::Leader)
         node.isTimerFirst = true;
-    if (is<why::ElectionTimeout>(change.why))
-        acted.push_back(change.from == Role::Candidate ? Line::TryAgain : Line::TimerRanOut);
-    if (change.to == Role::Leader)
+    if (change.to == Role::Leader && is<why::Unknown>(change.why)) // an imported run
         acted.push_back(Line::Win);
-    else if (is<why::LeaderFound>(change.why))
-        acted.push_back(Line::Yield);
-    else if (is<why::ElectionLost>(change.why))
-        acted.push_back(Line::GiveUp);
-    else if (is<why::QuorumLost>(change.why))
-        acted.push_back(Line::QuorumLost);
-    else if (is<why::NotMember>(change.why))
-        acted.push_back(Line::RemovedLeader);
 }
 
 void Reader::progress(Node& node, const raft::ProgressChanged& change, Acted& acted)
@@ -267,10 +223,8 @@ void Reader::log(Node& node, const Event& event, Acted& acted)
     } else if (const auto* commit = as<raft::CommitAdvanced>(event)) {
         acted.push_back(Line::Commit);
         const auto* quorum = std::get_if<why::QuorumReached>(&commit->why);
-        if (quorum && !node.firstOwn.isZero() && quorum->index >= node.firstOwn) // else the rule is off
-            acted.push_back(Line::CommitOwn);
-        else if (is<why::LeaderCommit>(commit->why))
-            acted.push_back(Line::AppendCommit);
+        if (quorum && (node.firstOwn.isZero() || quorum->index < node.firstOwn)) // the rule is off
+            std::erase(acted, Line::CommitOwn);
     } else if (const auto* applied = as<Applied>(event)) {
         acted.insert(acted.end(), {Line::Applied, Line::Apply});
         if (applied->duplicate)

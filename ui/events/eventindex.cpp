@@ -62,6 +62,8 @@ void EventIndex::open(std::shared_ptr<const TraceStore> store)
 {
     m_store = std::move(store);
     m_shown.clear();
+    m_repeats = {};
+    m_folded.clear();
     m_sentAt.clear();
     m_packetCategories.clear();
     m_terms.clear();
@@ -75,6 +77,8 @@ void EventIndex::setFilter(const Filter& filter)
         return;
     m_filter = filter;
     m_shown.clear();
+    m_repeats = {};
+    m_folded.clear();
     m_lookedAt = 0;
 }
 
@@ -88,7 +92,8 @@ bool EventIndex::work(std::uint64_t most)
         notePacket(event);
         noteTerm(event);
         noteFault(event);
-        if (!passes(event))
+        m_repeats.advance(event);
+        if (!passes(event) || fold(event))
             return true;
         if (replacesLast(event))
             m_shown.back() = static_cast<std::uint32_t>(event.n);
@@ -98,6 +103,25 @@ bool EventIndex::work(std::uint64_t most)
     });
     m_lookedAt = to;
     return m_lookedAt < size;
+}
+
+bool EventIndex::fold(const Event& event)
+{
+    if (!m_filter.folds || m_filter.packets || m_filter.details)
+        return false;
+    const auto series = m_repeats.add(event, [this](raft::PacketId id) { return packet(id); });
+    if (!series || series->repeats == 0)
+        return false;
+    m_folded[series->first].push_back(static_cast<std::uint32_t>(event.n));
+    return true;
+}
+
+std::size_t EventIndex::repeatsOf(std::uint64_t first, std::uint64_t n) const
+{
+    const auto found = m_folded.find(first);
+    if (found == m_folded.end())
+        return 0;
+    return static_cast<std::size_t>(std::upper_bound(found->second.begin(), found->second.end(), n) - found->second.begin());
 }
 
 void EventIndex::notePacket(const Event& event)

@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/store.h"
 #include "ui/narration/narrator.h"
+#include "ui/narration/repeats.h"
 
 #include <QString>
 
@@ -21,6 +22,7 @@ struct Filter {
     bool details = false;         // also what is of little weight: timers set, writes begun, progress noted
     QString text;                 // in the subject or the sentence; case does not matter
     std::optional<raft::NodeId> node;
+    bool folds = true; // repeats share the row of their first event, unless packets or details are shown
     friend bool operator==(const Filter&, const Filter&) = default;
 
     bool has(Category category) const { return (categories >> static_cast<unsigned>(category)) & 1U; }
@@ -47,6 +49,8 @@ public:
     const std::vector<std::uint32_t>& shown() const { return m_shown; }
     // How many of them are at or before event n.
     std::size_t countUpTo(std::uint64_t n) const;
+    // How many events up to event n are folded into the row of event `first`, not counting that one.
+    std::size_t repeatsOf(std::uint64_t first, std::uint64_t n) const;
     bool event(std::uint64_t n, raft::trace::Event& out) const;
     const Narrator& narrator() const { return m_narrator; }
     KnownPacket packet(raft::PacketId id) const;
@@ -62,12 +66,15 @@ private:
     void noteTerm(const raft::trace::Event& event);
     void noteFault(const raft::trace::Event& event);
     bool replacesLast(const raft::trace::Event& event) const;
+    bool fold(const raft::trace::Event& event); // true if it is a repeat and needs no row
     bool passes(const raft::trace::Event& event) const;
     Category categoryOf(const raft::trace::Event& event) const;
 
     std::shared_ptr<const raft::trace::TraceStore> m_store;
     Filter m_filter = Filter::standard();
     std::vector<std::uint32_t> m_shown;
+    Repeats m_repeats;
+    std::unordered_map<std::uint64_t, std::vector<std::uint32_t>> m_folded; // by the event that they repeat
     std::uint64_t m_lookedAt = 0;
     std::vector<std::uint32_t> m_sentAt;          // by packet number: n of its `sent`; 0 = unknown
     std::vector<std::uint8_t> m_packetCategories; // by packet number

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/events/eventlist.h"
 
+#include "ui/narration/citationtext.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/textlines.h"
@@ -140,16 +141,19 @@ std::uint64_t EventList::eventOfRow(std::size_t row) const
 const EventList::Told& EventList::told(std::uint64_t n) const
 {
     const auto found = m_stories.constFind(n);
-    if (found != m_stories.constEnd())
+    const std::size_t repeats = m_index.repeatsOf(n, m_session.state().n);
+    if (found != m_stories.constEnd() && found->repeats == repeats)
         return *found;
     if (m_stories.size() > mostStories)
         m_stories.clear();
     raft::trace::Event event;
     m_index.event(n, event);
     const Theme& theme = m_themes.theme();
-    const Story story = m_index.narrator().tell(event);
+    Story story = m_index.narrator().tell(event);
+    if (repeats > 0)
+        story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{repeats + 1}), story.sentence);
     const double room = viewport()->width() - theme.scaled(10) - columnsFor(story.subject).sentence;
-    return *m_stories.insert(n, {event, story, inLines(story.sentence, theme.font(FontRole::Small), std::max(room, theme.scaled(40)), mostLines)});
+    return *m_stories.insert(n, {event, story, inLines(story.sentence, theme.font(FontRole::Small), std::max(room, theme.scaled(40)), mostLines), repeats});
 }
 
 // ------------------------------------------------------------ where rows stand
@@ -218,9 +222,9 @@ void EventList::paintEvent(QPaintEvent*)
         painter.setFont(theme.font(FontRole::Small));
         painter.setPen(theme.color(ColorRole::TextMuted));
         painter.drawText(viewport()->rect().adjusted(16, 12, -16, -12), Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap,
-                         m_work.isActive()                  ? tr("Searching …")
-                         : m_index.filter().text.isEmpty() ? tr("Nothing here yet. The chips above choose what is told.")
-                                                           : tr("No event up to here speaks of that."));
+                         m_work.isActive()                  ? tr("Searching…")
+                         : m_index.filter().text.isEmpty() ? tr("No events yet. Use the filters above to show more.")
+                                                           : tr("No events up to the playhead match your search."));
         return;
     }
     for (const Row& row : rowsInSight())
@@ -326,11 +330,19 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
     const std::uint64_t n = chosen->n;
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("Go to this instant"), this, [this, n] { m_session.seekEvent(n); });
+    menu->addAction(tr("Go to this event"), this, [this, n] { m_session.seekEvent(n); });
     menu->addAction(tr("Ask why"), this, [this, n] { Q_EMIT whyWanted(EventRef{n}); });
     menu->addAction(tr("Copy as text"), this, [this, n] {
         QGuiApplication::clipboard()->setText(inOneLine(n));
     });
+    if (!m_index.filter().packets && !m_index.filter().details) {
+        menu->addSeparator();
+        menu->addAction(m_index.filter().folds ? tr("Unfold repeats") : tr("Fold repeats"), this, [this] {
+            events::Filter filter = m_index.filter();
+            filter.folds = !filter.folds;
+            setFilter(filter);
+        });
+    }
     menu->popup(event->globalPos());
 }
 
@@ -381,9 +393,13 @@ bool EventList::viewportEvent(QEvent* event)
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
         if (const auto row = rowAt(help->pos())) {
-            const auto& [shown, story, lines] = told(eventOfRow(*row));
-            const QString section = story.section.isEmpty() ? QString() : QLatin1Char('\n') + tr("The Raft paper, %1").arg(story.section);
-            QToolTip::showText(help->globalPos(), tr("%1 · %2", "who, when").arg(story.subject, text::clock(shown.t)) + QLatin1Char('\n') + story.sentence + section, this);
+            const Told& words = told(eventOfRow(*row));
+            QStringList tip{tr("%1 · %2", "who, when").arg(words.story.subject, text::clock(words.event.t)), words.story.sentence,
+                            text::fullCitation(words.story.citation)};
+            if (words.repeats > 0)
+                tip << tr("Similar events are folded into this row. Right-click to unfold them.");
+            tip.removeAll(QString());
+            QToolTip::showText(help->globalPos(), tip.join(QLatin1Char('\n')), this);
         } else {
             QToolTip::hideText();
         }

@@ -74,6 +74,7 @@ private:
         raft::trace::Event event;
         Story story;
         QStringList lines; // the sentence, broken for the room behind the subject
+        std::size_t repeats = 0; // folded into this row, up to the playhead
     };
     struct Columns { // from the left of a row, in pixels
         double timeWidth = 0; // 0: there is no room for it

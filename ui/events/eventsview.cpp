@@ -130,10 +130,10 @@ void EventsView::showCount()
 
 void EventsView::retranslate()
 {
-    m_search->setPlaceholderText(tr("Search the events"));
-    m_search->setAccessibleName(tr("Search the events"));
+    m_search->setPlaceholderText(tr("Search events"));
+    m_search->setAccessibleName(tr("Search events"));
     m_filters->setText(tr("Filters"));
-    m_filters->setToolTip(tr("What is told: elections, replication and so on"));
+    m_filters->setToolTip(tr("Choose which kinds of events to show"));
     for (const Chip& chip : m_chips)
         chip.button->setText(chip.title());
     fold();

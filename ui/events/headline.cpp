@@ -3,6 +3,8 @@
 
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
+#include "ui/narration/citationtext.h"
+#include "ui/narration/reasons.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
@@ -26,85 +28,28 @@ namespace {
 
 constexpr std::uint64_t lookBack = 4'000; // events; what is further back is no news
 
-// Why a leader stepped down, a vote was refused: the rule behind it, by the reason that the event bears.
 struct Tr {
     Q_DECLARE_TR_FUNCTIONS(ui::Headline)
 };
 
-QString aboutCandidacy(const Why& why)
+QString aboutVote(const RuleBook& book)
 {
-    return std::visit(Overloaded{
-                          [](const raft::why::TransferAsked&) {
-                              return Tr::tr("Its election needs no timer to run out, and the others vote although they hear a leader: that is why handing over costs so little time.");
-                          },
-                          [](const raft::why::PreVoteWon&) {
-                              return Tr::tr("Only now does it raise its term, vote for itself and ask for real votes: who cannot win disturbs nobody.");
-                          },
-                          [](const auto&) {
-                              return Tr::tr("A follower that hears nothing from a leader for its election timeout raises its term, votes for itself and asks the others for their votes.");
-                          },
-                      },
-                      why);
-}
-
-QString aboutStepDown(const Why& why)
-{
-    return std::visit(Overloaded{
-                          [](const raft::why::HigherTerm&) {
-                              return Tr::tr("Whoever sees a higher term steps down at once; terms are how old leaders find out.");
-                          },
-                          [](const raft::why::QuorumLost&) {
-                              return Tr::tr("Without a majority it can commit nothing. It makes room, so that its clients look for another leader instead of waiting.");
-                          },
-                          [](const raft::why::NotMember&) {
-                              return Tr::tr("A leader that was removed leads on until the configuration without it is committed.");
-                          },
-                          [](const auto&) { return QString(); },
-                      },
-                      why);
-}
-
-bool isOff(const ClusterState& state, Rule rule)
-{
-    return std::find(state.rulesOff.begin(), state.rulesOff.end(), toString(rule)) != state.rulesOff.end();
-}
-
-QString aboutVote(const ClusterState& state)
-{
-    if (isOff(state, Rule::OneVoteATerm))
+    if (!book.isOn(Rule::OneVoteATerm))
         return {};
-    return isOff(state, Rule::DurableVote) ? Tr::tr("A node has one vote a term, first come, first served.")
-                                           : Tr::tr("A node has one vote a term, first come, first served, and writes it to its disk before it answers.");
-}
-
-QString aboutRefusal(const Why& why, const ClusterState& state)
-{
-    return std::visit(Overloaded{
-                          [](const raft::why::LogBehind&) {
-                              return Tr::tr("A vote goes only to a candidate whose log is at least as up to date: so whoever wins holds all that is committed.");
-                          },
-                          [&](const raft::why::AlreadyVoted&) { return aboutVote(state); },
-                          [](const raft::why::LeaderAlive&) {
-                              return Tr::tr("While a leader is heard, nobody else gets a vote: a server that has lost touch cannot depose a leader that works.");
-                          },
-                          [](const raft::why::StaleTerm&) {
-                              return Tr::tr("Whoever asks in an old term is told the new one, and has to begin anew in it.");
-                          },
-                          [](const auto&) { return QString(); },
-                      },
-                      why);
+    return !book.isOn(Rule::DurableVote) ? Tr::tr("A node has one vote per term: first come, first served.")
+                                           : Tr::tr("A node has one vote per term: first come, first served. It saves the vote to disk before it replies.");
 }
 
 // A session remembers what was done in it (dissertation §6.3).
-QString aboutUnknown(const Responded& response, const ClusterState& state)
+QString aboutUnknown(const Responded& response, const ClusterState& state, const RuleBook& book)
 {
     const ClientView* client = state.client(response.client);
     const bool isInSession = client && std::any_of(client->history.begin(), client->history.end(), [&](const ClientRequestView& asked) {
         return asked.request.serial == response.serial && !asked.request.session.isZero();
     });
-    return isInSession && !isOff(state, Rule::Sessions)
-               ? Tr::tr("It may have been done, or may still be. Sent again with the same serial it takes effect once: its session remembers it.")
-               : Tr::tr("It may have been done, or may still be: asking again could do it twice.");
+    return isInSession && book.isOn(Rule::Sessions)
+               ? Tr::tr("The command may have been executed, or may be executed later. Retrying is safe: within a session, it takes effect once.")
+               : Tr::tr("The command may have been executed, or may be executed later. Retrying could execute it twice.");
 }
 
 } // namespace
@@ -210,9 +155,9 @@ QString Headline::present() const
         return tr("No cluster yet.");
     const ClusterState& state = m_session.state();
     if (const NodeState* leader = leaderInForce(state))
-        return tr("%1 leads in term %2.").arg(text::of(leader->id), text::of(leader->currentTerm));
-    return state.highestTerm.isZero() ? tr("The nodes wait. The first timer to run out starts an election.")
-                                      : tr("Nobody leads. The highest term is %1.").arg(text::of(state.highestTerm));
+        return tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm));
+    return state.highestTerm.isZero() ? tr("All nodes start as followers. The first one to time out starts an election.")
+                                      : tr("There is no leader. The highest term is %1.").arg(text::of(state.highestTerm));
 }
 
 QString Headline::sentence() const
@@ -237,8 +182,8 @@ void Headline::refresh()
         m_words = present();
         m_background->setText(!m_session.isOpen()          ? tr("Start one with Ctrl+N, or open a recording with Ctrl+O.")
                               : !m_session.hasCluster()    ? tr("Press Space to play the recording, or drag along the timeline.")
-                              : m_session.state().leader() ? tr("Press A to append an entry, L to kill the leader, Space to stop the time.")
-                                                           : tr("Press A to append an entry, Space to stop the time."));
+                              : m_session.state().leader() ? tr("Press A to append an entry, L to kill the leader, or Space to pause.")
+                                                           : tr("Press A to append an entry, or Space to pause."));
         m_section->clear();
         fit();
         return;
@@ -247,12 +192,7 @@ void Headline::refresh()
     m_words = tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence).trimmed();
     m_words[0] = m_words[0].toUpper(); // "you …"
     m_background->setText(background(event));
-    QString section = story.section; // of the paper, unless it says "dissertation"
-    if (section.startsWith(QChar(0xa7)))
-        section = tr("Raft paper %1").arg(section);
-    else if (!section.isEmpty())
-        section[0] = section[0].toUpper();
-    m_section->setText(section);
+    m_section->setText(text::fullCitation(story.citation));
     fit();
 }
 
@@ -268,12 +208,12 @@ void Headline::alert()
     const Heard before = std::exchange(m_heard, now);
     if (now.violations > before.violations && !state.violations.empty()) {
         const Violated& broken = state.violations.back();
-        accessible::alert(this, broken.assumption ? tr("An assumption was broken: %1").arg(Narrator::property(broken.property))
-                                                  : tr("A property of Raft is broken: %1").arg(Narrator::property(broken.property)));
+        accessible::alert(this, broken.assumption ? tr("Property violated after one of Raft's assumptions was broken: %1").arg(Narrator::property(broken.property))
+                                                  : tr("Property violated: %1").arg(Narrator::property(broken.property)));
     } else if (leader && (before.leader != now.leader || before.term != now.term)) {
-        accessible::alert(this, tr("%1 leads in term %2.").arg(text::of(leader->id), text::of(leader->currentTerm)));
+        accessible::alert(this, tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm)));
     } else if (!leader && before.leader) {
-        accessible::alert(this, tr("%1 leads no more: there is no leader.").arg(text::of(*before.leader)));
+        accessible::alert(this, tr("%1 is no longer the leader. There is no leader now.").arg(text::of(*before.leader)));
     }
 }
 
@@ -281,9 +221,9 @@ QString Headline::aboutRead(raft::ReadMode mode)
 {
     switch (mode) {
     case raft::ReadMode::Log: return {};
-    case raft::ReadMode::ReadIndex: return tr("A majority confirmed first that the leader still leads: the answer cannot be stale, and nothing was written.");
-    case raft::ReadMode::Lease: return tr("The leader answered alone, since a majority had heard from it a moment ago. That is right as long as the clocks run alike.");
-    case raft::ReadMode::Local: return tr("Nobody was asked: the node told what it has applied itself, and that may be old.");
+    case raft::ReadMode::ReadIndex: return tr("With ReadIndex, a majority first confirms the leader. This prevents stale reads without writing to the log.");
+    case raft::ReadMode::Lease: return tr("While it holds a lease, the leader replies without contacting other nodes. This is safe only if clock drift is bounded.");
+    case raft::ReadMode::Local: return tr("The node replied from its own state machine without contacting other nodes, so the result may be stale.");
     }
     return {};
 }
@@ -291,89 +231,97 @@ QString Headline::aboutRead(raft::ReadMode mode)
 QString Headline::background(const Event& event) const
 {
     const ClusterState& state = m_session.state();
+    const RuleBook book = state.rulesOf(event.node);
+    const QString ofReason = reasons::of(event.body).background;
     return std::visit(
         raft::Overloaded{
             [&](const RoleChanged& e) {
                 switch (e.to) {
-                case raft::Role::Candidate: return aboutCandidacy(e.why);
-                case raft::Role::Leader:
-                    return isOff(state, Rule::NoOpAtTermStart)
-                               ? tr("From now on it alone takes new entries in this term, and its heartbeats keep the others from starting an election.")
-                               : tr("From now on it alone takes new entries in this term, and its heartbeats keep the others from starting an election. Its first entry is empty: with it, it can commit what earlier leaders left.");
-                case raft::Role::Follower:
-                    return e.from == raft::Role::Leader ? aboutStepDown(e.why) : QString();
                 case raft::Role::PreCandidate:
+                case raft::Role::Candidate: return ofReason;
+                case raft::Role::Leader:
+                    return !book.isOn(Rule::NoOpAtTermStart)
+                               ? tr("Only the leader accepts new entries, and its heartbeats prevent new elections.")
+                               : tr("Only the leader accepts new entries, and its heartbeats prevent new elections. Its first entry is a no-op, which lets it commit entries from earlier terms.");
+                case raft::Role::Follower:
+                    return e.from == raft::Role::Leader ? ofReason : QString();
                 case raft::Role::Learner: return QString();
                 }
                 return QString();
             },
             [&](const VoteDecided& e) {
                 if (e.granted)
-                    return e.pre ? tr("A pre-vote promises nothing: the term stays, and a vote may still go to somebody else.") : aboutVote(state);
-                return aboutRefusal(e.why, state);
+                    return e.pre ? tr("A pre-vote is not a promise. The node keeps its term and can still vote for another candidate.") : aboutVote(book);
+                return ofReason;
             },
-            [&](const CommitAdvanced& e) {
+            [&](const CommitAdvanced&) {
                 if (const auto counted = m_narrator.counted(event); counted && counted->isOlder())
-                    return tr("Without it: %1").arg(rules::without(raft::Rule::CommitOwnTermOnly));
-                return std::holds_alternative<raft::why::QuorumReached>(e.why)
-                           ? tr("An entry of the leader's own term is committed when a majority has it on disk; all before it are committed with it. The followers learn of it with the next AppendEntries.")
-                           : QString();
+                    return tr("Without this rule: %1").arg(rules::without(raft::Rule::CommitOwnTermOnly));
+                return ofReason;
             },
             [&](const LogTruncated&) {
-                if (state.violationCount > state.excusedCount)
-                    return tr("In Raft only entries that were never committed are removed. A property is broken in this run, so that need not hold here.");
-                return tr("These entries were never committed: another leader's entries take their place. Their clients were never told that they are safe.");
+                if (state.violationCount > 0 || !book.isOn(Rule::TruncateOnConflictOnly))
+                    return tr("Raft removes only uncommitted entries. That may not hold here, because a rule is off or a property was violated.");
+                return tr("These entries were never committed, so no client was told that they were accepted. The current leader overwrites them.");
             },
-            [](const Stopped&) { return tr("Its role, its timers and its commit index were in memory only. Term, vote and log are on its disk and come back with it."); },
+            [&](const Stopped&) {
+                return !book.isOn(Rule::DurableVote) || !book.isOn(Rule::DurableEntries)
+                           ? tr("Only what has reached its disk survives. A persistence rule is off, so it may lose votes or entries that it has acknowledged.")
+                           : tr("Its term, vote and log are on disk and survive a restart. Its role and timers do not.");
+            },
             [](const Started& e) {
                 return e.lastIndex.isZero() && e.term.isZero() ? QString()
-                                                               : tr("It comes back as a follower. What is committed it learns from the leader anew.");
+                                                               : tr("A node never restarts as leader. It waits to hear from one, and then catches up.");
             },
-            [](const Requested&) { return tr("A client may ask any node; a node that does not lead passes the request on to the leader."); },
+            [](const Requested&) { return tr("Here, a client can contact any node, which forwards the request to the leader if needed. In the paper, the node redirects the client instead."); },
             [&](const Responded& e) {
+                for (const Rule rule : {Rule::ConfirmReads, Rule::OwnTermBeforeReads}) {
+                    if (e.outcome == Outcome::Ok && e.mode == raft::ReadMode::ReadIndex && !book.isOn(rule))
+                        return tr("The result may be stale, because the rule “%1” is off.").arg(rules::title(rule));
+                }
                 if (e.outcome == Outcome::Ok && e.mode && e.mode != raft::ReadMode::Log)
                     return aboutRead(*e.mode);
                 switch (e.outcome) {
-                case Outcome::Ok: return tr("The answer comes only when the entry is committed and applied.");
-                case Outcome::Refused: return tr("Refused: this try certainly did nothing. It may be asked again.");
-                case Outcome::Unknown: return aboutUnknown(e, state);
+                case Outcome::Ok: return tr("The client gets its reply only after the entry is committed and applied.");
+                case Outcome::Refused: return tr("This attempt had no effect, so the client can try again.");
+                case Outcome::Unknown: return aboutUnknown(e, state, book);
                 }
                 return QString();
             },
             [](const FaultBegan& e) {
                 if (std::holds_alternative<fault::Partition>(e.fault))
-                    return tr("Only a side that holds a majority of all nodes can elect a leader and commit.");
+                    return tr("Only a group with a majority of the voters can elect a leader and commit.");
                 const auto* cut = std::get_if<fault::Cut>(&e.fault);
-                return cut && !cut->from.empty() && !cut->to.empty() ? tr("What is sent this way is lost. The other direction is a link of its own.") : QString();
+                return cut && !cut->from.empty() && !cut->to.empty() ? tr("Packets in this direction are dropped. The opposite direction is a separate link.") : QString();
             },
             [](const FaultHealed&) { return QString(); },
             [](const raft::TransferChanged& e) {
-                return e.what == raft::TransferChanged::What::TimeoutNow
-                           ? tr("Its election needs no timer to run out, and the others vote although they hear a leader: that is why handing over costs so little time.")
-                           : QString();
+                if (e.what == raft::TransferChanged::What::GivenUp)
+                    return tr("If it is still the leader, it accepts entries again. If it has already sent TimeoutNow, it holds no lease until it hears from the target.");
+                return e.what == raft::TransferChanged::What::TimeoutNow ? reasons::of(Why(raft::why::TransferAsked{})).background : QString();
             },
             [](const raft::MembersChanging& e) {
                 using What = raft::MembersChanging::What;
-                return e.what == What::CatchingUp ? tr("An empty server that votes at once could keep entries from being committed until it holds the log.")
-                       : e.what == What::Joint    ? tr("A configuration counts as soon as it is in a log. Neither the old nor the new voters decide alone, so there are never two leaders in a term.")
+                return e.what == What::CatchingUp ? tr("If a node with an empty log became a voter at once, it could block commits until it had caught up.")
+                       : e.what == What::Joint    ? tr("A node uses a configuration as soon as it is in its log. Neither the old nor the new voters can decide alone, so they cannot elect two leaders in one term.")
                        : e.what == What::Final    ? tr("A leader that is not among the new voters steps down when this entry is committed.")
                                                   : QString();
             },
             [](const raft::SnapshotNoted& e) {
                 return e.what == raft::SnapshotNoted::What::Sending && e.offset == 0
-                           ? tr("The entries that it lacks are no more in the leader's log: the state after them goes instead, in chunks.")
+                           ? tr("The leader has already compacted the entries that the follower needs, so it sends its snapshot instead, in chunks.")
                            : QString();
             },
             [](const RuleSwitched& e) {
                 const auto rule = raft::ruleFromString(e.name);
-                return rule && !e.on ? tr("Without it: %1").arg(rules::without(*rule)) : QString();
+                return rule && !e.on ? tr("Without this rule: %1").arg(rules::without(*rule)) : QString();
             },
             [](const Violated& e) {
                 if (e.assumption)
-                    return tr("This is no bug: a fault outside of Raft's model took away what the property rests on. The inspector has the fault and what followed.");
+                    return tr("This is not a bug: a fault or a command broke one of Raft's assumptions. The Inspector shows the consequences.");
                 return e.property == Property::Liveness
-                    ? tr("Raft promises progress while a majority is healthy and messages arrive in time. The events that show it are in the inspector.")
-                    : tr("This must never happen in Raft. The events that led to it are in the inspector.");
+                    ? tr("Raft should make progress while a majority is up and messages arrive in time. The Inspector shows the relevant events.")
+                    : tr("This must never happen in Raft. The Inspector shows the events that led to it.");
             },
             [](const auto&) { return QString(); },
         },

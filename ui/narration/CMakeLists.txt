@@ -10,6 +10,13 @@ raftarium_library(ui_narration
     messagetext.cpp
     narrator.cpp
     narrator.h
+    pageline.h
+    reasons.cpp
+    reasons.h
+    rejectiontext.cpp
+    rejectiontext.h
+    repeats.cpp
+    repeats.h
     rules.cpp
     rules.h
     teller.cpp
@@ -19,5 +26,4 @@ raftarium_library(ui_narration
     text.h
     timing.cpp
     timing.h
-    whytext.cpp
   LINK raftcore_trace Qt6::Core)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "ui/narration/narrator.h"
+#include "ui/narration/reasons.h"
 #include "ui/narration/text.h"
 
 #include <QStringList>
@@ -15,7 +16,7 @@ QString Narrator::messageName(MessageKind kind)
     switch (kind) {
     case MessageKind::RequestVote: return QStringLiteral("RequestVote");
     case MessageKind::VoteAccepted: return tr("vote granted");
-    case MessageKind::VoteRejected: return tr("vote refused");
+    case MessageKind::VoteRejected: return tr("vote denied");
     case MessageKind::AppendEntries: return QStringLiteral("AppendEntries");
     case MessageKind::Heartbeat: return tr("heartbeat");
     case MessageKind::EntriesAccepted: return tr("entries accepted");
@@ -25,9 +26,9 @@ QString Narrator::messageName(MessageKind kind)
     case MessageKind::TimeoutNow: return QStringLiteral("TimeoutNow");
     case MessageKind::PreVote: return QStringLiteral("PreVote");
     case MessageKind::PreVoteAccepted: return tr("pre-vote granted");
-    case MessageKind::PreVoteRejected: return tr("pre-vote refused");
+    case MessageKind::PreVoteRejected: return tr("pre-vote denied");
     case MessageKind::Forward: return tr("forwarded request");
-    case MessageKind::ForwardResult: return tr("answer to a forwarded request");
+    case MessageKind::ForwardResult: return tr("reply to a forwarded request");
     }
     return {};
 }
@@ -40,47 +41,47 @@ QString Narrator::message(const Message& msg)
         Overloaded{
             [&](const RequestVote& m) {
                 if (m.transfer) {
-                    return tr("%1 · term %2 · last entry %3 of term %4 · the leader asked for it")
+                    return tr("%1 · term %2 · last entry %3 (term %4) · leadership transfer")
                         .arg(name, text::of(m.term), text::of(m.lastLogIndex), text::of(m.lastLogTerm));
                 }
-                return tr("%1 · term %2 · last entry %3 of term %4")
+                return tr("%1 · term %2 · last entry %3 (term %4)")
                     .arg(name, text::of(m.term), text::of(m.lastLogIndex), text::of(m.lastLogTerm));
             },
             [&](const VoteAccepted& m) { return tr("%1 · term %2").arg(name, text::of(m.term)); },
             [&](const VoteRejected& m) { return tr("%1 · term %2").arg(name, text::of(m.term)); },
             [&](const AppendEntries& m) {
                 if (m.entries.empty()) {
-                    return tr("%1 · term %2 · after %3 of term %4 · commit %5")
+                    return tr("%1 · term %2 · after index %3 (term %4) · commit %5")
                         .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.prevLogTerm),
                              text::of(m.leaderCommit));
                 }
                 if (m.entries.size() == 1) {
-                    return tr("%1 · term %2 · one entry after %3 of term %4 · commit %5")
+                    return tr("%1 · term %2 · 1 entry after index %3 (term %4) · commit %5")
                         .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.prevLogTerm), text::of(m.leaderCommit));
                 }
-                return tr("%1 · term %2 · %n entries after %3 of term %4 · commit %5", nullptr,
+                return tr("%1 · term %2 · %n entries after index %3 (term %4) · commit %5", nullptr,
                           static_cast<int>(m.entries.size()))
                     .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.prevLogTerm),
                          text::of(m.leaderCommit));
             },
             [&](const EntriesAccepted& m) {
-                return tr("%1 · term %2 · agrees up to %3").arg(name, text::of(m.term), text::of(m.matchIndex));
+                return tr("%1 · term %2 · matches up to index %3").arg(name, text::of(m.term), text::of(m.matchIndex));
             },
             [&](const EntriesRejected& m) {
-                return tr("%1 · term %2 · no match at %3, try %4")
+                return tr("%1 · term %2 · no match at index %3, try %4")
                     .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.conflictIndex));
             },
             [&](const InstallSnapshot& m) {
-                return tr("%1 · term %2 · up to %3 of term %4 · bytes %5 to %6 of %7")
+                return tr("%1 · term %2 · up to index %3 (term %4) · bytes %5 to %6 of %7")
                     .arg(name, text::of(m.term), text::of(m.lastIncludedIndex), text::of(m.lastIncludedTerm),
                          text::of(m.offset), text::of(m.offset + m.data.length), text::of(m.total));
             },
             [&](const SnapshotReceived& m) {
-                return tr("%1 · term %2 · snapshot up to %3 · holds the first %4")
+                return tr("%1 · term %2 · snapshot up to index %3 · %4 received")
                     .arg(name, text::of(m.term), text::of(m.lastIncludedIndex), text::bytes(m.offset));
             },
             [&](const TimeoutNow& m) {
-                return tr("%1 · term %2 · the log ends at %3 of term %4 · start an election at once")
+                return tr("%1 · term %2 · last entry %3 (term %4) · start an election now")
                     .arg(name, text::of(m.term), text::of(m.lastLogIndex), text::of(m.lastLogTerm));
             },
             [&](const Forward& m) {
@@ -89,15 +90,15 @@ QString Narrator::message(const Message& msg)
                 if (m.op == ForwardOp::Read)
                     return tr("%1 · read %2 · %3").arg(name, text::data(m.query), readMode(m.mode));
                 if (!m.entries.empty() && m.entries.front().type == EntryType::Session)
-                    return tr("%1 · about a session").arg(name);
+                    return tr("%1 · session").arg(name);
                 return m.entries.size() == 1
                            ? tr("%1 · %2").arg(name, text::data(m.entries.front().data))
                            : tr("%1 · %n entries", nullptr, static_cast<int>(m.entries.size())).arg(name);
             },
             [&](const ForwardResult& m) {
                 if (m.ok)
-                    return tr("%1 · done, index %2").arg(name, text::of(m.lastIndex));
-                return m.unknown ? tr("%1 · outcome unknown").arg(name) : tr("%1 · refused").arg(name);
+                    return tr("%1 · accepted at index %2").arg(name, text::of(m.lastIndex));
+                return m.unknown ? tr("%1 · outcome unknown").arg(name) : tr("%1 · rejected").arg(name);
             },
         },
         msg);
@@ -107,18 +108,18 @@ QString Narrator::cause(LossCause cause)
 {
     switch (cause) {
     case LossCause::Cut: return tr("the link was cut");
-    case LossCause::CutInFlight: return tr("the link was cut while it was on its way");
-    case LossCause::Rule: return tr("a rule for this link drops it");
-    case LossCause::Loss: return tr("the network loses some packets, and this was one");
-    case LossCause::Corrupt: return tr("bits were flipped on the way, the checksum noticed");
-    case LossCause::QueueFull: return tr("the queue of the link is full");
-    case LossCause::ReceiverDown: return tr("the receiver is down");
-    case LossCause::InboxFull: return tr("the inbox of the paused receiver is full");
-    case LossCause::StaleDisk: return tr("it was meant for an earlier disk of that node");
-    case LossCause::TooBig: return tr("it does not fit a datagram");
-    case LossCause::Rejected: return tr("it is malformed, or not from this cluster");
+    case LossCause::CutInFlight: return tr("the link was cut while the packet was in flight");
+    case LossCause::Rule: return tr("a packet rule dropped it");
+    case LossCause::Loss: return tr("random packet loss");
+    case LossCause::Corrupt: return tr("it was corrupted and failed its checksum");
+    case LossCause::QueueFull: return tr("the link's queue was full");
+    case LossCause::ReceiverDown: return tr("the receiver was down");
+    case LossCause::InboxFull: return tr("the paused receiver's inbox was full");
+    case LossCause::StaleDisk: return tr("it was sent before the receiver's disk was replaced");
+    case LossCause::TooBig: return tr("it was too large for a datagram");
+    case LossCause::Rejected: return tr("it was malformed or from another cluster");
     case LossCause::Kernel: return tr("the operating system dropped it");
-    case LossCause::ByHand: return tr("somebody took it out of the air");
+    case LossCause::ByHand: return tr("it was dropped manually");
     }
     return {};
 }
@@ -140,7 +141,7 @@ QString Narrator::timer(Timer timer)
     switch (timer) {
     case Timer::Election: return tr("election timer");
     case Timer::Heartbeat: return tr("heartbeat timer");
-    case Timer::Quorum: return tr("quorum timer");
+    case Timer::Quorum: return tr("CheckQuorum timer");
     case Timer::Transfer: return tr("transfer timer");
     case Timer::Request: return tr("request timer");
     }
@@ -174,13 +175,13 @@ QString Narrator::members(const Configuration& configuration)
     if (configuration.isJoint()) {
         const QString old = text::nodes(configuration.outgoing);
         return configuration.learners.empty()
-                   ? tr("both the old voters %1 and the new voters %2").arg(old, voters)
-                   : tr("both the old voters %1 and the new voters %2; learners %3").arg(old, voters, learners);
+                   ? tr("old voters %1; new voters %2").arg(old, voters)
+                   : tr("old voters %1; new voters %2; learners %3").arg(old, voters, learners);
     }
     if (configuration.voters.empty() && configuration.learners.empty())
-        return tr("nobody");
-    return configuration.learners.empty() ? tr("the voters %1").arg(voters)
-                                          : tr("the voters %1; learners %2").arg(voters, learners);
+        return tr("no members");
+    return configuration.learners.empty() ? tr("voters %1").arg(voters)
+                                          : tr("voters %1; learners %2").arg(voters, learners);
 }
 
 QString Narrator::category(Category category)
@@ -204,61 +205,61 @@ QString Narrator::property(trace::Property property)
 {
     using P = trace::Property;
     switch (property) {
-    case P::ElectionSafety: return tr("at most one leader a term");
-    case P::OneVote: return tr("one vote a term");
-    case P::VoteCheck: return tr("votes only for logs that are up to date");
+    case P::ElectionSafety: return tr("Election Safety (at most one leader per term)");
+    case P::OneVote: return tr("one vote per term");
+    case P::VoteCheck: return tr("votes go only to up-to-date logs");
     case P::Quorum: return tr("a leader needs a majority");
-    case P::Terms: return tr("terms never fall");
-    case P::AppendOnly: return tr("a leader only appends");
-    case P::LogMatching: return tr("same index and term, same log");
-    case P::StateMachineSafety: return tr("one entry committed at an index");
-    case P::LeaderCompleteness: return tr("a leader holds all that was committed");
-    case P::CommitRule: return tr("a leader counts only entries of its own term");
-    case P::CommitDurable: return tr("what is committed is durable on a majority");
-    case P::CommitMonotone: return tr("the commit index never falls");
-    case P::MatchIsTrue: return tr("what a leader counts is really on that disk");
-    case P::Apply: return tr("entries are applied in order, once, alike everywhere");
-    case P::Acknowledged: return tr("what a client was told is kept");
-    case P::ExactlyOnce: return tr("a request takes effect once");
-    case P::Accounting: return tr("packets add up");
-    case P::Order: return tr("events stand in the promised order");
-    case P::FreshReads: return tr("a read sees all that was answered before it");
-    case P::Lease: return tr("nobody else leads while a lease lasts");
-    case P::Snapshot: return tr("a snapshot is the state of the log that it stands for");
-    case P::Membership: return tr("members change one step at a time");
-    case P::Linearizable: return tr("clients see one order of all that was done");
+    case P::Terms: return tr("terms never decrease");
+    case P::AppendOnly: return tr("Leader Append-Only (a leader never overwrites its log)");
+    case P::LogMatching: return tr("Log Matching (logs that share an entry match up to it)");
+    case P::StateMachineSafety: return tr("State Machine Safety (one committed entry per index)");
+    case P::LeaderCompleteness: return tr("Leader Completeness (a new leader has all committed entries)");
+    case P::CommitRule: return tr("a leader counts replicas only for current-term entries");
+    case P::CommitDurable: return tr("committed entries are durable on a majority");
+    case P::CommitMonotone: return tr("the commit index never decreases");
+    case P::MatchIsTrue: return tr("a follower stores every entry up to its matchIndex");
+    case P::Apply: return tr("all nodes apply the same entries, once and in order");
+    case P::Acknowledged: return tr("acknowledged writes are never lost");
+    case P::ExactlyOnce: return tr("a request takes effect at most once");
+    case P::Accounting: return tr("every packet is accounted for");
+    case P::Order: return tr("events are recorded in order");
+    case P::FreshReads: return tr("a read sees every write acknowledged before it");
+    case P::Lease: return tr("no other leader is elected during a lease");
+    case P::Snapshot: return tr("a snapshot matches the entries that it replaces");
+    case P::Membership: return tr("membership changes one step at a time");
+    case P::Linearizable: return tr("client operations are linearizable");
     case P::Liveness: return tr("a healthy majority makes progress");
     case P::Determinism: return tr("the same seed gives the same run");
     }
     return {};
 }
 
-QString Narrator::section(trace::Property property)
+Citation reasons::citationOf(trace::Property property)
 {
     using P = trace::Property;
     switch (property) {
-    case P::Terms: return QStringLiteral("§5.1");
+    case P::Terms: return cite::paper("5.1");
     case P::ElectionSafety:
     case P::OneVote:
-    case P::Quorum: return QStringLiteral("§5.2");
+    case P::Quorum: return cite::paper("5.2");
     case P::AppendOnly:
     case P::LogMatching:
     case P::CommitDurable:
     case P::CommitMonotone:
     case P::MatchIsTrue:
-    case P::Apply: return QStringLiteral("§5.3");
-    case P::LeaderCompleteness: return QStringLiteral("§5.4");
-    case P::VoteCheck: return QStringLiteral("§5.4.1");
-    case P::CommitRule: return QStringLiteral("§5.4.2");
-    case P::StateMachineSafety: return QStringLiteral("§5.4.3");
-    case P::Liveness: return QStringLiteral("§5.6");
-    case P::Membership: return QStringLiteral("§6");
-    case P::Snapshot: return QStringLiteral("§7");
+    case P::Apply: return cite::paper("5.3");
+    case P::LeaderCompleteness: return cite::paper("5.4");
+    case P::VoteCheck: return cite::paper("5.4.1");
+    case P::CommitRule: return cite::paper("5.4.2");
+    case P::StateMachineSafety: return cite::paper("5.4.3");
+    case P::Liveness: return cite::paper("5.6");
+    case P::Membership: return cite::paper("6");
+    case P::Snapshot: return cite::paper("7");
     case P::Acknowledged:
     case P::ExactlyOnce:
     case P::FreshReads:
-    case P::Linearizable: return QStringLiteral("§8");
-    case P::Lease: return dissertation(QStringLiteral("6.4.1"));
+    case P::Linearizable: return cite::paper("8");
+    case P::Lease: return cite::dissertation("6.4.1");
     case P::Accounting:
     case P::Order:
     case P::Determinism: break;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/narration/narrator.h"
 
+#include "ui/narration/citationtext.h"
+#include "ui/narration/reasons.h"
 #include "ui/narration/text.h"
 
 namespace ui {
@@ -53,16 +55,25 @@ Category categoryOfCommand(std::string_view what)
 
 } // namespace
 
+QString Narrator::why(const Why& reason) { return reasons::of(reason).clause; }
+QString Narrator::section(const Why& reason) { return text::citation(reasons::of(reason).citation); }
+QString Narrator::section(Property property) { return text::citation(reasons::citationOf(property)); }
+
+QString Narrator::dissertation(const QString& number)
+{
+    return text::citation(Citation::find(Citation::Document::Dissertation, number.toStdString()).value_or(Citation()));
+}
+
 QString Narrator::entry(const Entry& entry)
 {
     switch (entry.type) {
     case EntryType::Command: return text::data(entry.data);
-    case EntryType::NoOp: return tr("the empty entry of a new leader");
+    case EntryType::NoOp: return tr("no-op");
     case EntryType::Configuration: {
         const std::optional<Configuration> configuration = decodeConfiguration(entry.data);
-        return configuration ? tr("a configuration, %1").arg(Narrator::members(*configuration)) : tr("a configuration");
+        return configuration ? tr("a configuration with %1").arg(Narrator::members(*configuration)) : tr("a configuration");
     }
-    case EntryType::Session: return tr("a session of “%1”").arg(text::plain(entry.client, 40));
+    case EntryType::Session: return tr("a session entry for “%1”").arg(text::plain(entry.client, 40));
     }
     return {};
 }

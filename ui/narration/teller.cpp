@@ -2,6 +2,8 @@
 #include "ui/narration/teller.h"
 
 #include "raftcore/trace/import/importer.h"
+#include "ui/narration/citationtext.h"
+#include "ui/narration/reasons.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 
@@ -21,10 +23,12 @@ QString Teller::nameOf(PacketId id) const
     return msg ? Narrator::message(*msg) : tr("packet %1").arg(QString::fromStdString(toString(id)));
 }
 
-QString Teller::reason(const Why& why)
+QString Teller::reason()
 {
-    m_story.section = Narrator::section(why);
-    return std::holds_alternative<why::ElectionTimeout>(why) && isFiredByHand() ? tr("its election timer was fired by hand") : Narrator::why(why);
+    const reasons::Info info = reasons::of(m_event.body);
+    m_story.citation = info.citation;
+    const Why* cause = reasons::whyOf(m_event.body);
+    return cause && std::holds_alternative<why::ElectionTimeout>(*cause) && isFiredByHand() ? tr("its election timer was triggered manually") : info.clause;
 }
 
 // The order stands right before the timer, and that before the new term and role.
@@ -44,50 +48,50 @@ bool Teller::isFiredByHand() const
 QString Teller::operator()(const Started& e)
 {
     if (e.disk == trace::unknownDisk)
-        return tr("is there; what was before is not known");
+        return tr("appears; its earlier state is unknown");
     if (e.lastIndex.isZero() && e.term.isZero())
-        return tr("comes up with an empty disk");
-    const QString vote = e.votedFor ? text::of(*e.votedFor) : tr("nobody");
-    return tr("comes up again: its disk kept term %1, its vote for %2 and the log up to %3")
-        .arg(text::of(e.term), vote, text::of(e.lastIndex));
+        return tr("starts with an empty disk");
+    if (!e.votedFor)
+        return tr("restarts from its disk: term %1, no vote, log up to index %2").arg(text::of(e.term), text::of(e.lastIndex));
+    return tr("restarts from its disk: term %1, voted for %2, log up to index %3").arg(text::of(e.term), text::of(*e.votedFor), text::of(e.lastIndex));
 }
 
 QString Teller::operator()(const Loaded& e)
 {
-    return tr("finds entry %1 on its disk: %2").arg(text::of(e.index), Narrator::entry(*e.entry));
+    return tr("loads entry %1 from its disk: %2").arg(text::of(e.index), Narrator::entry(*e.entry));
 }
 
 QString Teller::operator()(const StateLoaded& e)
 {
-    return tr("finds a snapshot on its disk: the state after entry %1, with %n keys", nullptr, static_cast<int>(e.contents.size()))
+    return tr("loads a snapshot from its disk: %n keys, up to index %1", nullptr, static_cast<int>(e.contents.size()))
         .arg(text::of(e.index));
 }
 
-QString Teller::operator()(const Stopped& e)
+QString Teller::operator()(const Stopped&)
 {
-    return tr("stops: %1. All it had in memory is gone").arg(reason(e.why));
+    return tr("stops: %1. Its volatile state is lost").arg(reason());
 }
 
 QString Teller::operator()(const Paused&)
 {
-    return tr("is paused: none of its code runs, packets wait in its inbox");
+    return tr("is paused; incoming packets wait in its inbox");
 }
 
 QString Teller::operator()(const Resumed&)
 {
-    return tr("goes on; what waited in its inbox comes first");
+    return tr("resumes and processes its inbox");
 }
 
 QString Teller::operator()(const TimerSet& e)
 {
-    return e.deadline ? tr("sets its %1 to %2 from now").arg(Narrator::timer(e.timer), text::duration(*e.deadline - m_event.t))
+    return e.deadline ? tr("sets its %1 to expire in %2").arg(Narrator::timer(e.timer), text::duration(*e.deadline - m_event.t))
                       : tr("stops its %1").arg(Narrator::timer(e.timer));
 }
 
 QString Teller::operator()(const RandomDrawn& e)
 {
-    m_story.section = QStringLiteral("§5.2");
-    return tr("draws election timeout number %1: %2")
+    m_story.citation = cite::paper("5.2");
+    return tr("picks a random election timeout of %2 (draw %1)")
         .arg(text::of(e.key), text::duration(Duration(static_cast<std::int64_t>(e.value))));
 }
 
@@ -95,24 +99,23 @@ QString Teller::operator()(const TimerFired& e)
 {
     switch (e.timer) {
     case Timer::Election:
-        m_story.section = QStringLiteral("§5.2");
-        return tr("sees its election timer run out");
-    case Timer::Heartbeat: return tr("sees its heartbeat timer run out");
+        m_story.citation = cite::paper("5.2");
+        return tr("reaches its election timeout");
+    case Timer::Heartbeat: return tr("reaches the end of its heartbeat interval");
     case Timer::Quorum:
-        m_story.section = Narrator::dissertation(QStringLiteral("6.2"));
-        return tr("asks itself whether a majority answered in the last election timeout");
+        m_story.citation = cite::dissertation("6.2");
+        return tr("checks whether a majority has replied within the election timeout");
     case Timer::Transfer:
-        m_story.section = Narrator::dissertation(QStringLiteral("3.10"));
-        return tr("has waited an election timeout for the new leader");
-    case Timer::Request: return tr("looks at the requests that have waited for long");
+        m_story.citation = cite::dissertation("3.10");
+        return tr("times out waiting for the leadership transfer");
+    case Timer::Request: return tr("checks for overdue client requests");
     }
     return {};
 }
 
 QString Teller::operator()(const TermChanged& e)
 {
-    const QString why = reason(e.why);
-    m_story.section = QStringLiteral("§5.1");
+    const QString why = reason();
     return tr("moves from term %1 to term %2: %3").arg(text::of(e.from), text::of(e.to), why);
 }
 
@@ -120,34 +123,33 @@ QString Teller::operator()(const RoleChanged& e)
 {
     switch (e.to) {
     case Role::Candidate:
-        return tr("starts an election for term %1: %2").arg(text::of(e.term), reason(e.why));
+        return tr("starts an election for term %1: %2").arg(text::of(e.term), reason());
     case Role::PreCandidate:
         // Its term stays what it is, and it asks for the next one (dissertation §9.6).
-        return tr("asks whether it could win term %1: %2").arg(text::of(e.term.next()), reason(e.why));
-    case Role::Leader: return tr("is leader of term %1: %2").arg(text::of(e.term), reason(e.why));
+        return tr("requests pre-votes for term %1: %2").arg(text::of(e.term.next()), reason());
+    case Role::Leader: return tr("becomes leader of term %1: %2").arg(text::of(e.term), reason());
     case Role::Follower:
         return e.from == Role::Leader
-                   ? tr("steps down, it led until now: %1").arg(reason(e.why))
-                   : tr("is a follower in term %1: %2").arg(text::of(e.term), reason(e.why));
-    case Role::Learner: return tr("is a learner in term %1, it has no vote: %2").arg(text::of(e.term), reason(e.why));
+                   ? tr("steps down: %1").arg(reason())
+                   : tr("becomes a follower in term %1: %2").arg(text::of(e.term), reason());
+    case Role::Learner: return tr("becomes a learner in term %1: %2").arg(text::of(e.term), reason());
     }
     return {};
 }
 
 QString Teller::operator()(const VoteDecided& e)
 {
+    const QString why = reason();
     if (e.candidate == m_event.node)
-        return e.pre ? tr("would vote for itself in term %1").arg(text::of(e.term))
+        return e.pre ? tr("grants itself a pre-vote for term %1").arg(text::of(e.term))
                      : tr("votes for itself in term %1").arg(text::of(e.term));
     if (e.pre) {
-        const QString why = reason(e.why);
-        m_story.section = Narrator::dissertation(QStringLiteral("9.6"));
-        return e.granted ? tr("would vote for %1 in term %2: %3").arg(text::of(e.candidate), text::of(e.term), why)
-                         : tr("would not vote for %1 in term %2: %3").arg(text::of(e.candidate), text::of(e.term), why);
+        return e.granted ? tr("grants %1 a pre-vote for term %2: %3").arg(text::of(e.candidate), text::of(e.term), why)
+                         : tr("denies %1 a pre-vote for term %2: %3").arg(text::of(e.candidate), text::of(e.term), why);
     }
     return e.granted
-               ? tr("votes for %1 in term %2: %3").arg(text::of(e.candidate), text::of(e.term), reason(e.why))
-               : tr("refuses %1 its vote in term %2: %3").arg(text::of(e.candidate), text::of(e.term), reason(e.why));
+               ? tr("votes for %1 in term %2: %3").arg(text::of(e.candidate), text::of(e.term), why)
+               : tr("denies %1 its vote in term %2: %3").arg(text::of(e.candidate), text::of(e.term), why);
 }
 
 QString Teller::operator()(const PacketSent& e)
@@ -159,19 +161,19 @@ QString Teller::operator()(const PacketSent& e)
 QString Teller::operator()(const PacketDue& e)
 {
     if (e.where == PacketPlace::Gate && e.at)
-        return tr("lets others pass, for %1 at most: %2").arg(text::duration(*e.at - m_event.t), nameOf(e.id));
+        return tr("held for up to %1 so that other packets overtake it: %2").arg(text::duration(*e.at - m_event.t), nameOf(e.id));
     if (e.where == PacketPlace::Gate)
-        return tr("held at the gate: %1").arg(nameOf(e.id));
+        return tr("held: %1").arg(nameOf(e.id));
     if (e.where == PacketPlace::Inbox)
-        return tr("waits in the inbox of a paused node: %1").arg(nameOf(e.id));
-    return e.at ? tr("will arrive in %1: %2").arg(text::duration(*e.at - m_event.t), nameOf(e.id))
-                : tr("on its way: %1").arg(nameOf(e.id));
+        return tr("waiting in the inbox of a paused node: %1").arg(nameOf(e.id));
+    return e.at ? tr("due in %1: %2").arg(text::duration(*e.at - m_event.t), nameOf(e.id))
+                : tr("in flight: %1").arg(nameOf(e.id));
 }
 
 QString Teller::operator()(const PacketDelivered& e)
 {
     link(e.from, m_event.node);
-    return tr("arrives: %1").arg(nameOf(e.id));
+    return tr("delivered: %1").arg(nameOf(e.id));
 }
 
 QString Teller::operator()(const PacketLost& e)
@@ -185,52 +187,52 @@ QString Teller::operator()(const PacketLost& e)
 
 QString Teller::operator()(const PacketDuplicated& e)
 {
-    return e.from ? tr("an old packet is sent once more: %1").arg(nameOf(e.id))
-                  : tr("gets a copy, made by the network: %1").arg(nameOf(e.id));
+    return e.from ? tr("is sent an old packet again: %1").arg(nameOf(e.id))
+                  : tr("is sent a duplicate: %1").arg(nameOf(e.id));
 }
 
 QString Teller::operator()(const EntryAppended& e)
 {
-    m_story.section = QStringLiteral("§5.3");
-    return tr("appends entry %1 of term %2: %3")
+    m_story.citation = cite::paper("5.3");
+    return tr("appends entry %1 (term %2): %3")
         .arg(text::of(e.index), text::of(e.entry->term), Narrator::entry(*e.entry));
 }
 
 QString Teller::operator()(const LogTruncated& e)
 {
-    return tr("removes entries from %1 on: %2").arg(text::of(e.from), reason(e.why));
+    return tr("truncates its log from index %1: %2").arg(text::of(e.from), reason());
 }
 
 QString Teller::operator()(const WriteStarted& e)
 {
-    return tr("writes to its disk: term %1, log up to %2").arg(text::of(e.term), text::of(e.lastIndex));
+    return tr("writes to its disk: term %1, log up to index %2").arg(text::of(e.term), text::of(e.lastIndex));
 }
 
 QString Teller::operator()(const WriteDurable& e)
 {
-    return tr("has write %1 on its disk now").arg(e.token.value());
+    return tr("learns that write %1 is durable").arg(e.token.value());
 }
 
 QString Teller::operator()(const WriteReported& e)
 {
-    return tr("has write %1 on its disk, and will hear of it in its turn").arg(e.token.value());
+    return tr("has not yet learned that write %1 is durable").arg(e.token.value());
 }
 
 QString Teller::operator()(const DiskError& e)
 {
-    return tr("is told by its disk: %1").arg(text::plain(e.error));
+    return tr("gets a disk error: %1").arg(text::plain(e.error));
 }
 
 QString Teller::operator()(const DiskChanged& e)
 {
     const QString log = text::of(e.lastIndex), term = text::of(e.term);
     switch (e.why.code) {
-    case DiskChange::Lost: return tr("lost what was not durable: its disk holds term %1, log up to %2").arg(term, log);
-    case DiskChange::Torn: return tr("keeps a part of the write under way: its disk holds term %1, log up to %2").arg(term, log);
-    case DiskChange::Lied: return tr("lost what its disk had said was durable: it holds term %1, log up to %2").arg(term, log);
-    case DiskChange::Wiped: return tr("has an empty disk now");
-    case DiskChange::Rotten: return tr("has a damaged disk now");
-    case DiskChange::RolledBack: return tr("has an older disk now: term %1, log up to %2").arg(term, log);
+    case DiskChange::Lost: return tr("loses the writes that were not yet durable: its disk has term %1, log up to index %2").arg(term, log);
+    case DiskChange::Torn: return tr("keeps only part of an interrupted write: its disk has term %1, log up to index %2").arg(term, log);
+    case DiskChange::Lied: return tr("loses writes that were reported as durable: its disk has term %1, log up to index %2").arg(term, log);
+    case DiskChange::Wiped: return tr("now has an empty disk");
+    case DiskChange::Rotten: return tr("now has a corrupt disk");
+    case DiskChange::RolledBack: return tr("has its disk rolled back to term %1, log up to index %2").arg(term, log);
     }
     return {};
 }
@@ -239,28 +241,28 @@ QString Teller::operator()(const ProgressChanged& e)
 {
     switch (e.state) {
     case ProgressState::Probe:
-        return tr("believes that %1 agrees up to %2 and probes from %3, one message at a time")
+        return tr("probes the log of %1: matchIndex %2, nextIndex %3")
             .arg(text::of(e.peer), text::of(e.match), text::of(e.next));
     case ProgressState::Replicate:
-        return tr("believes that %1 agrees up to %2, sends it %3 next")
+        return tr("replicates to %1: matchIndex %2, nextIndex %3")
             .arg(text::of(e.peer), text::of(e.match), text::of(e.next));
     case ProgressState::Snapshot:
-        return tr("sends %1 its snapshot; known to agree up to %2").arg(text::of(e.peer), text::of(e.match));
+        return tr("sends its snapshot to %1: matchIndex %2").arg(text::of(e.peer), text::of(e.match));
     }
     return {};
 }
 
 QString Teller::counting(const CommitAdvanced& e)
 {
-    const QString words = reason(e.why);
+    const QString words = reason();
     const auto* quorum = std::get_if<why::QuorumReached>(&e.why);
     const std::optional<Counted> counted = m_narrator.counted(m_event);
     if (!quorum || !counted)
         return words;
     const QString nodes = text::nodesInShort(quorum->nodes), have = text::of(quorum->have), needed = text::of(quorum->needed);
     if (!counted->isOlder())
-        return tr("on %1 (%2, needs %3), and of its own term").arg(nodes, have, needed);
-    return tr("on %1 (%2, needs %3), but entry %4 is of the older term %5, not of its own, %6: the rule “%7” is off")
+        return tr("entry %4 is from the current term and is stored on %1 (%2, needs %3)").arg(nodes, have, needed, text::of(counted->index));
+    return tr("entry %4 is stored on %1 (%2, needs %3). It is from term %5, not the current term %6, but the rule “%7” is off")
         .arg(nodes, have, needed, text::of(counted->index), text::of(counted->term), text::of(counted->own), rules::title(Rule::CommitOwnTermOnly));
 }
 
@@ -278,6 +280,8 @@ Story Narrator::tell(const Event& event) const
     story.weight = weightOf(event);
     story.subject = event.node.isEmpty() ? tr("you") : text::of(event.node);
     story.sentence = std::visit(Teller(*this, event, story), event.body);
+    if (story.section.isEmpty())
+        story.section = text::citation(story.citation);
     return story;
 }
 

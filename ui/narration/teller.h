@@ -66,7 +66,7 @@ private:
     void link(const raft::NodeId& from, const raft::NodeId& to);
     const raft::trace::TraceStore* run() const { return m_narrator.m_trace ? m_narrator.m_trace() : nullptr; } // null: the event stands alone
     QString nameOf(raft::PacketId id) const;
-    QString reason(const raft::Why& why); // sets the section too
+    QString reason(); // the event's reason as a clause; also sets the citation
     bool isFiredByHand() const; // the election timer that made a node campaign
     QString counting(const raft::CommitAdvanced& e); // why a node may commit: whose copies it counted, and of which term
 

@@ -2,6 +2,7 @@
 #include "ui/narration/teller.h"
 
 #include "ui/narration/commandtext.h"
+#include "ui/narration/reasons.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 
@@ -20,7 +21,18 @@ constexpr qsizetype mostOfAnswer = 120; // characters: an error is told whole
 
 QString nameOfClient(const std::string& client)
 {
-    return client == "you" ? Narrator::tr("you", "a client in quotes: “answers …”, “gets a request from …”") : text::plain(client, 40);
+    return client == "you" ? Narrator::tr("you", "a client in quotes: “replies to …”, “receives a request from …”") : text::plain(client, 40);
+}
+
+Citation citationOfRead(ReadMode mode)
+{
+    switch (mode) {
+    case ReadMode::ReadIndex: return cite::dissertation("6.4");
+    case ReadMode::Lease: return cite::dissertation("6.4.1");
+    case ReadMode::Log:
+    case ReadMode::Local: break;
+    }
+    return cite::paper("8");
 }
 
 // What a person does follows their command at once. What ends by itself, or is used up, follows what nodes do, or nothing.
@@ -53,6 +65,22 @@ bool isLost(const TraceStore& run, std::uint64_t n, const NodeId& node)
     return false;
 }
 
+// The latest round of a repeating fault, if `id` is that of the round or of the repetition. Looks only so far back.
+std::optional<FaultBegan> roundOf(const TraceStore* run, FaultId id, std::uint64_t before)
+{
+    constexpr std::uint64_t furthest = 65'536; // events
+    std::optional<FaultBegan> found;
+    for (std::uint64_t reach = 256; run && before > 1 && !found && reach <= furthest; reach *= 16) {
+        run->forEach(before > reach ? before - reach : 1, before - 1, [&](const Event& event) {
+            const auto* began = std::get_if<FaultBegan>(&event.body);
+            if (began && (began->id == id || (began->repeat && began->repeat->id == id)))
+                found = *began;
+            return true;
+        });
+    }
+    return found && found->repeat ? found : std::nullopt;
+}
+
 // Only a person ends these.
 bool endsByHand(const Fault& fault)
 {
@@ -64,27 +92,31 @@ bool endsByHand(const Fault& fault)
 QString Teller::operator()(const Applied& e)
 {
     if (e.duplicate) {
-        m_story.section = Narrator::dissertation(QStringLiteral("6.3"));
-        return tr("does not carry out entry %1 again: its session has had that serial already").arg(text::of(e.index));
+        m_story.citation = cite::dissertation("6.3");
+        return tr("skips entry %1: the session has already executed this request").arg(text::of(e.index));
     }
-    m_story.section = QStringLiteral("§5.3");
+    m_story.citation = cite::paper("5.3");
     return tr("applies entry %1 to its state machine").arg(text::of(e.index));
 }
 
 QString Teller::operator()(const ConfigurationTaken& e)
 {
-    m_story.section = QStringLiteral("§6");
+    m_story.citation = cite::paper("6");
     if (e.configuration.voters.empty() && e.configuration.learners.empty())
-        return tr("knows no members yet: it waits for a leader");
-    return e.index.isZero() ? tr("counts from now on: %1").arg(Narrator::members(e.configuration))
-                            : tr("counts from now on, by entry %1: %2")
+        return tr("has no configuration yet and waits for a leader");
+    return e.index.isZero() ? tr("uses the initial configuration: %1").arg(Narrator::members(e.configuration))
+                            : tr("uses the configuration in entry %1: %2")
                                   .arg(text::of(e.index), Narrator::members(e.configuration));
 }
 
 QString Teller::operator()(const MessageIgnored& e)
 {
-    return tr("does not take a message from %1 (%2): %3")
-        .arg(text::of(e.from), Narrator::messageName(e.message), reason(e.why));
+    const QString peer = text::of(e.from), name = Narrator::messageName(e.message);
+    if (std::holds_alternative<why::Overtaken>(e.why)) // the node's own reply; `from` is its receiver
+        return tr("discards its reply to %1 (%2): %3").arg(peer, name, reason());
+    const auto line = reasons::lineOf(m_event.body);
+    const bool isRejected = line == alight::Line::AppendMismatch || line == alight::Line::AppendOld;
+    return (isRejected ? tr("rejects a message from %1 (%2): %3") : tr("ignores a message from %1 (%2): %3")).arg(peer, name, reason());
 }
 
 QString Teller::operator()(const Requested& e)
@@ -92,85 +124,89 @@ QString Teller::operator()(const Requested& e)
     const QString client = nameOfClient(e.client);
     switch (e.op) {
     case ClientOp::Range:
-        return tr("gets a request from “%1”: entries %2 to %3").arg(client, text::of(e.from), text::of(e.to));
+        return tr("receives a request from “%1”: read entries %2 to %3").arg(client, text::of(e.from), text::of(e.to));
     case ClientOp::Read:
-        m_story.section = QStringLiteral("§8");
-        return tr("gets a question by “%1”: %2 (%3)")
+        m_story.citation = citationOfRead(e.mode.value_or(ReadMode::Log));
+        return tr("receives a read from “%1”: %2 (%3)")
             .arg(client, text::data(e.query), Narrator::readMode(e.mode.value_or(ReadMode::Log)));
     case ClientOp::Register:
-        m_story.section = Narrator::dissertation(QStringLiteral("6.3"));
-        return e.limit == 0 ? tr("is asked by “%1” to open a session").arg(client)
-                            : tr("is asked by “%1” to open a session, and to let at most %2 be open").arg(client, text::of(e.limit));
+        m_story.citation = cite::dissertation("6.3");
+        return e.limit == 0 ? tr("receives a request from “%1” to open a session").arg(client)
+                            : tr("receives a request from “%1” to open a session (session limit: %2)").arg(client, text::of(e.limit));
     case ClientOp::Close:
-        m_story.section = Narrator::dissertation(QStringLiteral("6.3"));
-        return tr("is asked by “%1” to close session %2").arg(client, text::of(e.session));
+        m_story.citation = cite::dissertation("6.3");
+        return tr("receives a request from “%1” to close session %2").arg(client, text::of(e.session));
     case ClientOp::Append: break;
     }
     if (e.entries.size() == 1) {
         return e.session.isZero()
-                   ? tr("gets a request from “%1”: append %2").arg(client, text::data(e.entries.front()))
-                   : tr("gets a request from “%1”: append %2 (session %3, serial %4)")
+                   ? tr("receives a request from “%1”: append %2").arg(client, text::data(e.entries.front()))
+                   : tr("receives a request from “%1”: append %2 (session %3, serial number %4)")
                          .arg(client, text::data(e.entries.front()), text::of(e.session), text::of(e.serial));
     }
-    return tr("gets a request from “%1”: append %n entries", nullptr, static_cast<int>(e.entries.size())).arg(client);
+    return tr("receives a request from “%1”: append %n entries", nullptr, static_cast<int>(e.entries.size())).arg(client);
 }
 
 QString Teller::operator()(const Responded& e)
 {
     const QString client = nameOfClient(e.client);
-    const QString why = e.why ? reason(*e.why) : QString();
+    const QString why = reason();
     switch (e.outcome) {
     case Outcome::Ok:
         if (e.mode) {
-            m_story.section = QStringLiteral("§8");
-            return tr("answers “%1”: %2, as it was after index %3 (%4)")
+            m_story.citation = citationOfRead(*e.mode);
+            return tr("replies to “%1”: %2, as of index %3 (%4)")
                 .arg(client, text::data(e.result, mostOfAnswer), text::of(e.index), Narrator::readMode(*e.mode));
         }
         if (e.result.starts_with("error: "))
-            return tr("answers “%1”: %2, index %3").arg(client, text::data(e.result, mostOfAnswer), text::of(e.index));
-        return e.result.empty() ? tr("answers “%1”: done, index %2").arg(client, text::of(e.index))
-                                : tr("answers “%1”: done, index %2, %3")
+            return tr("replies to “%1”: %2, index %3").arg(client, text::data(e.result, mostOfAnswer), text::of(e.index));
+        return e.result.empty() ? tr("replies to “%1”: accepted at index %2").arg(client, text::of(e.index))
+                                : tr("replies to “%1”: accepted at index %2, result %3")
                                       .arg(client, text::of(e.index), text::data(e.result, mostOfAnswer));
-    case Outcome::Refused: return tr("refuses the request by “%1”: %2").arg(client, why);
+    case Outcome::Refused: return tr("rejects the request from “%1”: %2").arg(client, why);
     case Outcome::Unknown: break;
     }
     if (e.why && std::holds_alternative<why::Aborted>(*e.why)) { // the client's own deed
         m_story.subject = text::data(e.client, 40);
-        return tr("waits no longer for the answer of %1, and will not hear what becomes of its request").arg(text::of(m_event.node));
+        return tr("stops waiting for a reply from %1; the outcome is unknown").arg(text::of(m_event.node));
     }
-    return tr("answers “%1” that the outcome is unknown: %2").arg(client, why);
+    return tr("tells “%1” that the outcome is unknown: %2").arg(client, why);
 }
 
 QString Teller::operator()(const AdminGiven& e)
 {
     if (e.what == "campaign")
-        return tr("has its election timer fired by hand");
+        return tr("has its election timer triggered manually");
     if (e.what == "pin-timeout")
-        return tr("has its next random election timeout set by hand");
+        return tr("has its next election timeout set manually");
     if (e.what == "transfer")
-        return e.to ? tr("is told to hand leadership to %1").arg(text::of(*e.to))
-                    : tr("is told to hand leadership to whoever holds most of the log");
+        return e.to ? tr("is told to transfer leadership to %1").arg(text::of(*e.to))
+                    : tr("is told to transfer leadership to the most up-to-date follower");
     if (e.what == "abort-transfer")
-        return tr("is told to keep leadership after all");
+        return tr("is told to abort the leadership transfer");
     if (e.what == "change-members" && e.configuration) {
-        return e.joint ? tr("is told to change the members, by joint consensus: %1").arg(Narrator::members(*e.configuration))
-                       : tr("is told to change the members, as a single-server change: %1")
+        return e.joint ? tr("is told to change the membership by joint consensus: %1").arg(Narrator::members(*e.configuration))
+                       : tr("is told to make a single-server change: %1")
                              .arg(Narrator::members(*e.configuration));
     }
     if (e.what == "abort-change")
-        return tr("is told to give up the change of members");
+        return tr("is told to abort the membership change");
     if (e.what == "snapshot")
         return tr("is told to take a snapshot");
     if (e.what == "forget-leader")
-        return tr("is told to forget who leads");
+        return tr("is told to forget its leader");
     if (e.what == "added")
-        return tr("is there as a new server: empty, and no member yet");
-    if (e.what == "timeouts" && e.tuning) {
-        return tr("is given timers and limits: election timeout %1 to %2, heartbeat every %3")
+        return tr("is added as a new node; it has an empty log and is not a member yet");
+    if (e.what == "force-recovery")
+        return tr("is told to force recovery from its own log: committed entries that it lacks will be lost");
+    if (e.what == "node-timeouts" && !e.tuning)
+        return tr("goes back to the cluster's timers and limits");
+    if ((e.what == "timeouts" || e.what == "node-timeouts") && e.tuning) {
+        return tr("gets new timers and limits: election timeout %1 to %2, heartbeat every %3")
             .arg(text::duration(e.tuning->electionTimeoutMin), text::duration(e.tuning->electionTimeoutMax),
                  text::duration(e.tuning->heartbeatInterval));
     }
-    return tr("is told: %1").arg(text::plain(e.what));
+    return tr("receives a command: %1").arg(text::plain(e.what));
 }
 
 QString Teller::operator()(const CommandGiven& e)
@@ -182,6 +218,10 @@ QString Teller::operator()(const CommandGiven& e)
 
 QString Teller::operator()(const FaultBegan& e)
 {
+    if (e.repeat && e.repeat->round > 1) {
+        m_story.subject = tr("a fault", "a fault ends: …");
+        return tr("repeats: %1", "a fault …; what it is").arg(Narrator::fault(e.fault));
+    }
     // A node that comes to its crash point is down the moment that fault is over.
     const TraceStore* store = run();
     Event before;
@@ -190,27 +230,36 @@ QString Teller::operator()(const FaultBegan& e)
     const std::optional<Fault> former = healed ? m_narrator.healed(healed->id, before.n) : std::nullopt;
     if (former && std::holds_alternative<fault::CrashAt>(*former) && targetOf(*former) == targetOf(e.fault)) {
         m_story.subject = text::of(std::get<fault::Down>(e.fault).node);
-        return tr("crashes, as was set up");
+        return tr("reaches its crash point");
     }
     // Where a disk is missing the program wipes it: that is how a node learns that it has forgotten something.
     const auto* wipe = std::get_if<fault::Wipe>(&e.fault);
     if (wipe && store && isLost(*store, m_event.n, wipe->node)) {
         m_story.subject = text::of(wipe->node);
-        return tr("has lost its disk, and gets an empty one");
+        return tr("has lost its disk and gets an empty one");
     }
     m_story.subject = tr("you");
+    if (e.repeat && e.repeat->lasts == Duration::zero())
+        return tr("%1 (every %2)", "you wipe the disk of S1 (…)").arg(Narrator::deed(e.fault), text::duration(e.repeat->every));
+    if (e.repeat)
+        return tr("%1 (for %2, every %3)", "you cut S1 → S2 (…)").arg(Narrator::deed(e.fault), text::duration(e.repeat->lasts), text::duration(e.repeat->every));
     return Narrator::deed(e.fault);
 }
 
 QString Teller::operator()(const FaultHealed& e)
 {
+    const std::optional<FaultBegan> round = roundOf(run(), e.id, m_event.n);
+    if (round && round->id != e.id) {
+        m_story.subject = tr("a fault", "a fault ends: …");
+        return tr("stops repeating: %1", "a fault …; what it was").arg(Narrator::fault(round->fault));
+    }
     const std::optional<Fault> fault = m_narrator.healed(e.id, m_event.n);
-    if (!(fault && endsByHand(*fault)) && !isCommanded(m_event, run())) {
-        m_story.subject = tr("a fault", "a fault is over: …");
-        return fault ? tr("is over: %1", "a fault …; what it was").arg(Narrator::fault(*fault)) : tr("is over", "a fault …");
+    if (!(fault && !round && endsByHand(*fault)) && !isCommanded(m_event, run())) {
+        m_story.subject = tr("a fault", "a fault ends: …");
+        return fault ? tr("ends: %1", "a fault …; what it was").arg(Narrator::fault(*fault)) : tr("ends", "a fault …");
     }
     m_story.subject = tr("you");
-    return fault ? Narrator::mending(*fault) : tr("heal a fault", "you …");
+    return fault ? Narrator::mending(*fault) : tr("remove a fault", "you …");
 }
 
 QString Teller::operator()(const RuleSwitched& e)
@@ -218,9 +267,14 @@ QString Teller::operator()(const RuleSwitched& e)
     m_story.subject = tr("you");
     const std::optional<Rule> rule = ruleFromString(e.name);
     const QString title = rule ? rules::title(*rule) : text::plain(e.name);
-    if (rule)
+    if (rule) {
+        const std::vector<Citation> cited = rules::citations(*rule);
+        m_story.citation = cited.empty() ? Citation() : cited.front();
         m_story.section = rules::section(*rule);
-    return e.on ? tr("switch on the rule “%1”").arg(title) : tr("switch off the rule “%1”").arg(title);
+    }
+    if (!m_event.node.isEmpty())
+        return (e.on ? tr("turn on the rule “%1” for %2") : tr("turn off the rule “%1” for %2")).arg(title, text::of(m_event.node));
+    return e.on ? tr("turn on the rule “%1”").arg(title) : tr("turn off the rule “%1”").arg(title);
 }
 
 QString Teller::operator()(const Noted& e)
@@ -231,9 +285,9 @@ QString Teller::operator()(const Noted& e)
 QString Teller::operator()(const Violated& e)
 {
     m_story.subject = e.nodes.empty() ? tr("the cluster") : text::nodes(e.nodes);
-    m_story.section = Narrator::section(e.property);
-    return e.assumption ? tr("– an assumption was broken: %1").arg(Narrator::property(e.property))
-                        : tr("broke a property of Raft: %1").arg(Narrator::property(e.property));
+    m_story.citation = reasons::citationOf(e.property);
+    return e.assumption ? tr("violated a property after one of Raft's assumptions was broken: %1").arg(Narrator::property(e.property))
+                        : tr("violated a property: %1").arg(Narrator::property(e.property));
 }
 
 QString Teller::operator()(const Ended&)
@@ -244,20 +298,20 @@ QString Teller::operator()(const Ended&)
 
 QString Teller::operator()(const SnapshotNoted& e)
 {
-    const QString why = reason(e.why);
-    m_story.section = QStringLiteral("§7");
+    const QString why = reason();
+    m_story.citation = cite::paper("7");
     switch (e.what) {
     case SnapshotNoted::What::Taken:
-        return tr("takes a snapshot of its state up to entry %1 of term %2, %3: %4")
+        return tr("takes a snapshot up to index %1 (term %2, %3): %4")
             .arg(text::of(e.index), text::of(e.term), text::bytes(e.bytes), why);
     case SnapshotNoted::What::Sending:
         return e.offset == 0
-                   ? tr("begins to send %1 its snapshot up to entry %2, %3: %4")
+                   ? tr("starts sending %1 its snapshot up to index %2 (%3): %4")
                          .arg(text::of(e.peer), text::of(e.index), text::bytes(e.bytes), why)
-                   : tr("has brought %1 of %2 of its snapshot to %3")
+                   : tr("continues sending its snapshot to %3: %1 of %2 done")
                          .arg(text::bytes(e.offset), text::bytes(e.bytes), text::of(e.peer));
     case SnapshotNoted::What::Installed:
-        return tr("takes over the snapshot of %1 up to entry %2 of term %3, %4, in place of its log up to there")
+        return tr("installs a snapshot from %1, replacing its log up to index %2 (term %3, %4)")
             .arg(text::of(e.peer), text::of(e.index), text::of(e.term), text::bytes(e.bytes));
     }
     return {};
@@ -265,60 +319,59 @@ QString Teller::operator()(const SnapshotNoted& e)
 
 QString Teller::operator()(const LogCompacted& e)
 {
-    m_story.section = QStringLiteral("§7");
-    return tr("drops its log before entry %1: the snapshot stands for it").arg(text::of(e.firstIndex));
+    m_story.citation = cite::paper("7");
+    return tr("compacts its log: the snapshot replaces all entries before index %1").arg(text::of(e.firstIndex));
 }
 
 QString Teller::operator()(const LeaseChanged& e)
 {
-    m_story.section = Narrator::dissertation(QStringLiteral("6.4.1"));
-    return e.until ? tr("may answer reads alone for %1 from now").arg(text::duration(*e.until - m_event.t))
-                   : tr("gives up its lease: it answers no more reads alone");
+    m_story.citation = cite::dissertation("6.4.1");
+    return e.until ? tr("holds a read lease for the next %1").arg(text::duration(*e.until - m_event.t))
+                   : tr("gives up its read lease");
 }
 
 QString Teller::operator()(const TransferChanged& e)
 {
-    const QString to = text::of(e.to), why = reason(e.why);
-    m_story.section = Narrator::dissertation(QStringLiteral("3.10"));
+    const QString to = text::of(e.to), why = reason();
+    m_story.citation = cite::dissertation("3.10");
     switch (e.what) {
-    case TransferChanged::What::Begun: return tr("begins to hand leadership to %1, and takes no new entries meanwhile").arg(to);
+    case TransferChanged::What::Begun: return tr("starts a leadership transfer to %1 and stops accepting new entries").arg(to);
     case TransferChanged::What::TimeoutNow:
-        return std::holds_alternative<why::RestOnItsWay>(e.why) ? tr("tells %1 to start an election at once: %2").arg(to, why)
-                                                                : tr("tells %1 to start an election at once").arg(to);
-    case TransferChanged::What::Done: return tr("steps down for the election of %1: %2").arg(to, why);
+        return std::holds_alternative<why::RestOnItsWay>(e.why) ? tr("tells %1 to start an election now: %2").arg(to, why)
+                                                                : tr("tells %1 to start an election now").arg(to);
+    case TransferChanged::What::Done: return tr("steps down so that %1 can take over: %2").arg(to, why);
     case TransferChanged::What::GivenUp:
-        if (!std::holds_alternative<why::TimedOut>(e.why) && !std::holds_alternative<why::Aborted>(e.why)) // it leads no more
-            return tr("gives up handing leadership to %1: %2").arg(to, why);
-        return tr("gives up handing leadership to %1, and takes entries again: %2; no leases until %1 has been heard again, if it was told to campaign").arg(to, why);
-    case TransferChanged::What::Refused: return tr("does not hand leadership to %1: %2").arg(to, why);
+        return tr("aborts the leadership transfer to %1: %2").arg(to, why);
+    case TransferChanged::What::Refused: return tr("rejects the leadership transfer: %1").arg(why);
     }
     return {};
 }
 
 QString Teller::operator()(const MembersChanging& e)
 {
-    const QString peer = text::of(e.peer), entry = text::of(e.target), why = reason(e.why);
-    m_story.section = QStringLiteral("§6");
+    const QString peer = text::of(e.peer), entry = text::of(e.target), why = reason();
+    if (e.what != MembersChanging::What::Refused && e.what != MembersChanging::What::GivenUp) // these cite their reason
+        m_story.citation = cite::paper("6");
     switch (e.what) {
     case MembersChanging::What::CatchingUp:
-        m_story.section = Narrator::dissertation(QStringLiteral("4.2.1"));
-        return tr("lets %1 catch up without a vote before the members change").arg(peer);
+        m_story.citation = cite::dissertation("4.2.1");
+        return tr("lets %1 catch up as a learner before the membership change").arg(peer);
     case MembersChanging::What::Round:
-        m_story.section = Narrator::dissertation(QStringLiteral("4.2.1"));
-        return tr("begins round %1 of bringing %2 up to date: up to entry %3").arg(text::of(e.round), peer, entry);
+        m_story.citation = cite::dissertation("4.2.1");
+        return tr("starts catch-up round %1 for %2, up to index %3").arg(text::of(e.round), peer, entry);
     case MembersChanging::What::CaughtUp:
-        m_story.section = Narrator::dissertation(QStringLiteral("4.2.1"));
-        return tr("sees that %1 is up to date: %2").arg(peer, why);
+        m_story.citation = cite::dissertation("4.2.1");
+        return tr("sees that %1 has caught up: %2").arg(peer, why);
     case MembersChanging::What::Joint:
-        return tr("enters joint consensus with entry %1: it takes a majority of the old and one of the new voters").arg(entry);
+        return tr("enters joint consensus with entry %1: decisions now need majorities of both the old and the new voters").arg(entry);
     case MembersChanging::What::Single:
-        m_story.section = Narrator::dissertation(QStringLiteral("4.1"));
-        return tr("changes the members with entry %1, in one step").arg(entry);
+        m_story.citation = cite::dissertation("4.1");
+        return tr("changes the membership in one step with entry %1").arg(entry);
     case MembersChanging::What::Final:
-        return tr("leaves joint consensus with entry %1: the new voters alone count from here").arg(entry);
-    case MembersChanging::What::Done: return tr("has changed the members: entry %1 is committed").arg(entry);
-    case MembersChanging::What::GivenUp: return tr("gives up the change of members: %1").arg(why);
-    case MembersChanging::What::Refused: return tr("refuses the change of members: %1").arg(why);
+        return tr("leaves joint consensus with entry %1: only the new voters count from now on").arg(entry);
+    case MembersChanging::What::Done: return tr("completes the membership change: entry %1 is committed").arg(entry);
+    case MembersChanging::What::GivenUp: return tr("aborts the membership change: %1").arg(why);
+    case MembersChanging::What::Refused: return tr("rejects the membership change: %1").arg(why);
     }
     return {};
 }

@@ -53,7 +53,7 @@ QString isolated(const QString& text)
 QString nodes(std::span<const raft::NodeId> list)
 {
     if (list.empty())
-        return QCoreApplication::translate("ui::text", "nobody");
+        return QCoreApplication::translate("ui::text", "none");
     QStringList names;
     for (const raft::NodeId& node : list)
         names.append(of(node));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/narration/timing.h"
 
+#include "ui/narration/citationtext.h"
 #include "ui/narration/text.h"
 
 #include <QCoreApplication>
@@ -39,32 +40,34 @@ Duration slowestAnswer(const raft::trace::ClusterState& state, const raft::trace
     return network + more + node + disk;
 }
 
-QString warning(const raft::RaftTuning& tuning, Duration slowest)
+QString warning(const raft::RaftTuning& tuning, Duration slowest, bool hasPreVote)
 {
     const QString most = text::duration(slowest), least = text::duration(tuning.electionTimeoutMin);
     if (slowest >= tuning.electionTimeoutMin) {
-        return Tr::tr("A message and its write can take %1, the shortest election timeout is %2: elections will happen although the leader lives (§5.6).")
-            .arg(most, least);
+        const QString form = hasPreVote
+            ? Tr::tr("A message and its disk write can take %1, but the minimum election timeout is %2. Followers may time out while the leader is up (%3). With PreVote, that leads to an election only if a majority agrees.")
+            : Tr::tr("A message and its disk write can take %1, but the minimum election timeout is %2. Followers may time out while the leader is up (%3).");
+        return form.arg(most, least, text::citation(raft::cite::paper("5.6")));
     }
     if (tuning.heartbeatInterval + slowest >= tuning.electionTimeoutMin) {
-        return Tr::tr("A heartbeat comes every %1 and can take %2, the shortest election timeout is %3: one late heartbeat starts an election.")
+        return Tr::tr("Heartbeats are sent every %1 and can take %2, but the minimum election timeout is %3. One late heartbeat can make a follower time out.")
             .arg(text::duration(tuning.heartbeatInterval), most, least);
     }
     if (tuning.electionTimeoutMax - tuning.electionTimeoutMin < slowest)
-        return Tr::tr("The election timeouts differ by less than a message takes (%1): candidates will meet and split the votes.").arg(most);
+        return Tr::tr("The range of election timeouts is narrower than the time a message can take (%1), so split votes are more likely.").arg(most);
     return {};
 }
 
 QString obstacle(const raft::RaftTuning& tuning)
 {
     if (tuning.electionTimeoutMin <= Duration::zero() || tuning.heartbeatInterval <= Duration::zero())
-        return Tr::tr("Timers must be longer than nothing.");
+        return Tr::tr("Timers must be greater than zero.");
     if (tuning.electionTimeoutMax < tuning.electionTimeoutMin)
-        return Tr::tr("The longest election timeout is below the shortest.");
+        return Tr::tr("The maximum election timeout must not be less than the minimum.");
     if (tuning.heartbeatInterval >= tuning.electionTimeoutMin)
-        return Tr::tr("The heartbeat must come before the shortest election timeout runs out.");
+        return Tr::tr("The heartbeat interval must be shorter than the minimum election timeout.");
     if (tuning.maxInflightMessages == 0 || tuning.maxInflightBytes == 0 || tuning.maxUncommittedBytes == 0)
-        return Tr::tr("With a limit of 0 nothing could be sent.");
+        return Tr::tr("Limits must be greater than zero.");
     return {};
 }
 

@@ -14,7 +14,7 @@ namespace ui::timing {
 raft::Duration slowestAnswer(const raft::trace::ClusterState& state, const raft::trace::Header& header);
 
 // Why these timers do not suit the world (§5.6: broadcastTime ≪ electionTimeout); empty when they do.
-QString warning(const raft::RaftTuning& tuning, raft::Duration slowest);
+QString warning(const raft::RaftTuning& tuning, raft::Duration slowest, bool hasPreVote = false);
 
 // Why these timers and limits cannot be; empty when they can.
 QString obstacle(const raft::RaftTuning& tuning);

@@ -97,9 +97,11 @@ private Q_SLOTS:
     {
         for (const auto& info : ui::alight::page()) {
             QVERIFY(ui::alight::words(info.line).size() > 20);
-            QVERIFY(ui::alight::section(info.line).contains(QStringLiteral("§")));
+            const bool isOurOwn = info.line == Line::GiveUp || info.line == Line::DamagedSnapshot;
+            QCOMPARE(ui::alight::section(info.line).contains(QStringLiteral("§")), !isOurOwn);
             QVERIFY(!ui::alight::heading(info.group).isEmpty());
         }
+        QCOMPARE(ui::alight::section(Line::Forward), QStringLiteral("dissertation §6.2"));
     }
 
     void anElectionLightsItsStepsInTheirOrder()
@@ -351,9 +353,9 @@ private Q_SLOTS:
         bool hasNext = false;
         for (int i = 0; i < view.itemCount(); ++i) {
             QVERIFY(!view.itemName(i).isEmpty());
-            if (view.itemName(i).startsWith(QStringLiteral("In the rule book")))
+            if (view.itemName(i).startsWith(QStringLiteral("Show rule")))
                 view.activate(i);
-            if (view.itemName(i).startsWith(QStringLiteral("The next use"))) {
+            if (view.itemName(i).startsWith(QStringLiteral("Next use"))) {
                 view.activate(i);
                 hasNext = true;
             }
@@ -418,8 +420,8 @@ private Q_SLOTS:
         QTRY_COMPARE(view.glow(Line::Win), 1.0); // it does not fade
         session.seek(event.t + session.clusterTimeFor(std::chrono::milliseconds(3'000)));
         QTRY_COMPARE(view.glow(Line::Win), 0.0);
-        QTRY_VERIFY(view.itemName(static_cast<int>(Line::Win)).contains(QStringLiteral("Switched off")));
-        QVERIFY(!view.itemName(static_cast<int>(Line::Yield)).contains(QStringLiteral("Switched off")));
+        QTRY_VERIFY(view.itemName(static_cast<int>(Line::Win)).contains(QStringLiteral("Turned off")));
+        QVERIFY(!view.itemName(static_cast<int>(Line::Yield)).contains(QStringLiteral("Turned off")));
     }
 };
 

@@ -89,7 +89,7 @@ private Q_SLOTS:
         EventIndex index;
         index.open(trace);
         Filter filter = Filter::standard();
-        filter.text = QStringLiteral("IS LEADER of");
+        filter.text = QStringLiteral("BECOMES LEADER of");
         index.setFilter(filter);
         workAll(index);
         QVERIFY(!index.shown().empty());
@@ -142,6 +142,35 @@ private Q_SLOTS:
         QCOMPARE(index.narrator().tell(event).subject, QStringLiteral("→ S1"));
     }
 
+    void repeatsShareARowUntilTheSituationChanges()
+    {
+        const auto store = std::make_shared<TraceStore>(Header{});
+        const auto lose = [&store](int ms, const char* to) {
+            const raft::PacketId id{store->size() + 1, 0};
+            store->append(raft::Time(ms * 1'000), raft::NodeId("S1"), PacketSent{id, raft::NodeId(to), raft::RequestVote{}});
+            store->append(raft::Time(ms * 1'000), raft::NodeId(to), PacketLost{id, raft::LossCause::Cut});
+        };
+        for (int round = 0; round < 50; ++round) {
+            lose(round * 50, "S2");
+            lose(round * 50, "S3");
+        }
+        store->append(raft::Time(2'500'000), {}, FaultHealed{1});
+        lose(2'500, "S2");
+        lose(9'000, "S2"); // after a long silence
+        EventIndex index;
+        index.open(store);
+        workAll(index);
+        QCOMPARE(index.shown(), (std::vector<std::uint32_t>{2, 4, 201, 203, 205}));
+        QCOMPARE(index.repeatsOf(2, store->size()), std::size_t(49));
+        QCOMPARE(index.repeatsOf(2, 10), std::size_t(2)); // nothing beyond the playhead
+        Filter filter = Filter::standard();
+        filter.folds = false;
+        index.setFilter(filter);
+        workAll(index);
+        QCOMPARE(index.shown().size(), std::size_t(103));
+        QCOMPARE(index.repeatsOf(2, store->size()), std::size_t(0));
+    }
+
     void aMovedSliderIsToldOnce()
     {
         const auto store = std::make_shared<TraceStore>(Header{});
@@ -157,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(index.shown(), (std::vector<std::uint32_t>{1, 3, 4, 5}));
         Event event;
         QVERIFY(index.event(4, event));
-        QCOMPARE(index.narrator().tell(event).sentence, QStringLiteral("is over: 6 % of packets lost on all links"));
+        QCOMPARE(index.narrator().tell(event).sentence, QStringLiteral("ends: 6 % of packets lost on all links"));
     }
 
     void longTracesStayCheapPerPortion()

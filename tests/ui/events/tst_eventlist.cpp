@@ -62,6 +62,19 @@ private Q_SLOTS:
         }
     }
 
+    void aFoldedRowCountsUpToThePlayhead()
+    {
+        const auto store = std::make_shared<trace::TraceStore>(run->header());
+        for (int i = 1; i <= 5; ++i)
+            store->append(Time(i * 200'000), NodeId("S1"), trace::TimerFired{Timer::Election});
+        session.open(nullptr, store);
+        session.seekEvent(5);
+        QTRY_VERIFY(list.rowText(0).contains(QStringLiteral("(5×)")));
+        QCOMPARE(list.rows(), std::size_t(1));
+        session.seekEvent(3);
+        QTRY_VERIFY(list.rowText(0).contains(QStringLiteral("(3×)")));
+    }
+
 private:
     std::shared_ptr<trace::TraceStore> run;
     std::shared_ptr<ui::test::FakeCluster> fake;

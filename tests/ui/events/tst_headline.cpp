@@ -35,15 +35,15 @@ private Q_SLOTS:
         goOn(Time(500'000));
         const NodeId first = cluster.leader();
         QVERIFY(!first.isEmpty());
-        QTRY_COMPARE(headline.accessibleName(), QStringLiteral("%1 leads in term 1.").arg(QString::fromStdString(first.toString())));
+        QTRY_COMPARE(headline.accessibleName(), QStringLiteral("%1 is the leader of term 1.").arg(QString::fromStdString(first.toString())));
         cluster.begin(trace::fault::Down{first});
         goOn(Time(500'000));
-        QTRY_VERIFY(headline.accessibleName().contains(QStringLiteral("there is no leader")));
+        QTRY_VERIFY(headline.accessibleName().contains(QStringLiteral("There is no leader")));
         goOn(Time(1'200'000));
-        QTRY_VERIFY(headline.accessibleName().startsWith(QString::fromStdString(cluster.leader().toString()) + QStringLiteral(" leads in term")));
+        QTRY_VERIFY(headline.accessibleName().startsWith(QString::fromStdString(cluster.leader().toString()) + QStringLiteral(" is the leader of term")));
         cluster.trace()->append(Time(1'200'000), {}, trace::Violated{});
         goOn(Time(1'200'000));
-        QTRY_VERIFY(headline.accessibleName().contains(QStringLiteral("is broken")));
+        QTRY_VERIFY(headline.accessibleName().contains(QStringLiteral("Property violated")));
 
         // Whoever looks back is told nothing of the kind.
         const QString last = headline.accessibleName();
@@ -68,7 +68,7 @@ private Q_SLOTS:
         ui::ThemeManager themes;
         ui::Headline headline(session, themes);
         session.open(fake, cluster.trace());
-        QTRY_COMPARE(headline.sentence(), QStringLiteral("%1 leads in term 1.").arg(QString::fromStdString(leader.toString())));
+        QTRY_COMPARE(headline.sentence(), QStringLiteral("%1 is the leader of term 1.").arg(QString::fromStdString(leader.toString())));
         std::uint64_t elected = 0, committed = 0;
         cluster.trace()->forEach(1, cluster.trace()->size(), [&](const trace::Event& event) {
             const auto* role = std::get_if<RoleChanged>(&event.body);
@@ -81,16 +81,16 @@ private Q_SLOTS:
         session.seekEvent(committed);
         QTRY_VERIFY2(headline.sentence().contains(QStringLiteral("commits")), qPrintable(headline.sentence()));
         session.seekEvent(elected);
-        QTRY_VERIFY2(headline.sentence().contains(QStringLiteral("is leader")), qPrintable(headline.sentence()));
+        QTRY_VERIFY2(headline.sentence().contains(QStringLiteral("becomes leader")), qPrintable(headline.sentence()));
         session.follow(); // more has happened since than is looked at
-        QTRY_COMPARE(headline.sentence(), QStringLiteral("%1 leads in term 1.").arg(QString::fromStdString(leader.toString())));
+        QTRY_COMPARE(headline.sentence(), QStringLiteral("%1 is the leader of term 1.").arg(QString::fromStdString(leader.toString())));
         QVERIFY(headline.explanation().contains(QStringLiteral("kill the leader")));
         for (int i = 0; i < 5'000; ++i)
             cluster.trace()->append(Time(510'000 + i), leader, i == 0 ? trace::EventBody(trace::Stopped{}) : trace::EventBody(trace::TimerSet{}));
         fake->reading = {cluster.trace()->lastTime(), 1.0, true, false};
         Q_EMIT fake->clockChanged();
         Q_EMIT fake->grown();
-        QTRY_VERIFY2(headline.sentence().startsWith(QStringLiteral("Nobody leads")), qPrintable(headline.sentence()));
+        QTRY_VERIFY2(headline.sentence().startsWith(QStringLiteral("There is no leader")), qPrintable(headline.sentence()));
         QVERIFY(!headline.explanation().contains(QStringLiteral("kill")));
     }
 
@@ -105,14 +105,14 @@ private Q_SLOTS:
         ui::ThemeManager themes;
         ui::Headline headline(session, themes);
         session.open(fake, cluster.trace());
-        QTRY_VERIFY2(headline.sentence().contains(QStringLiteral("comes up")), qPrintable(headline.sentence()));
+        QTRY_VERIFY2(headline.sentence().contains(QStringLiteral("starts with")), qPrintable(headline.sentence()));
         cluster.runUntil(Time(500'000));
         for (int i = 0; i < 5'000; ++i)
             cluster.trace()->append(Time(500'000 + i), cluster.leader(), trace::TimerSet{});
         fake->reading = {cluster.trace()->lastTime(), 1.0, true, false};
         Q_EMIT fake->clockChanged();
         Q_EMIT fake->grown();
-        QTRY_COMPARE(headline.sentence(), QStringLiteral("%1 leads in term 1.").arg(QString::fromStdString(cluster.leader().toString())));
+        QTRY_COMPARE(headline.sentence(), QStringLiteral("%1 is the leader of term 1.").arg(QString::fromStdString(cluster.leader().toString())));
     }
 
     void theExplanationFitsTheReason()
@@ -150,12 +150,12 @@ private Q_SLOTS:
             return headline.explanation();
         };
         QVERIFY(explained(cutOff).contains(QStringLiteral("Without a majority")));
-        QVERIFY(explained(alive).contains(QStringLiteral("While a leader is heard")));
-        QVERIFY(explained(behind).contains(QStringLiteral("at least as up to date")));
+        QVERIFY(explained(alive).contains(QStringLiteral("while they hear from a leader")));
+        QVERIFY(explained(behind).contains(QStringLiteral("The later last term wins")));
         QVERIFY(explained(removed).startsWith(QStringLiteral("These entries were never committed")));
-        QVERIFY(explained(vote).contains(QStringLiteral("to its disk before it answers")));
-        QVERIFY(explained(elected).contains(QStringLiteral("Its first entry is empty")));
-        QVERIFY(explained(unknown).contains(QStringLiteral("could do it twice")));
+        QVERIFY(explained(vote).contains(QStringLiteral("to disk before it replies")));
+        QVERIFY(explained(elected).contains(QStringLiteral("Its first entry is a no-op")));
+        QVERIFY(explained(unknown).contains(QStringLiteral("could execute it twice")));
         QVERIFY(explained(inSession).contains(QStringLiteral("takes effect once")));
         session.seekEvent(last); // what the rules that are off would do is not told
         session.select(ui::EventRef{vote});
@@ -165,7 +165,7 @@ private Q_SLOTS:
         session.seekEvent(broken);
         session.select({});
         session.select(ui::EventRef{removed});
-        QVERIFY2(headline.explanation().contains(QStringLiteral("need not hold here")), qPrintable(headline.explanation()));
+        QVERIFY2(headline.explanation().contains(QStringLiteral("may not hold here")), qPrintable(headline.explanation()));
     }
 };
 

@@ -4,10 +4,13 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/trace/store.h"
+#include "ui/narration/citationtext.h"
 #include "ui/narration/commandtext.h"
 #include "ui/narration/narrator.h"
+#include "ui/narration/reasons.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
+#include "ui/narration/timing.h"
 
 #include <QRegularExpression>
 
@@ -79,22 +82,65 @@ private Q_SLOTS:
         QCOMPARE(Narrator::section(why::QuorumReached{}), QStringLiteral("§5.4.2"));
     }
 
+    void onlyExistingSectionsCanBeCited()
+    {
+        for (const char* wrong : {"", "5.2", "§4.2.3", "§6.4.1", "§9.6", "§5.", "dissertation §5.6", "dissertation §4.2 (erratum of 2015)"})
+            QVERIFY2(!Citation::fromString(wrong), wrong);
+        static_assert(cite::paper("5.2") != cite::dissertation("5.2"));
+        static_assert(cite::dissertation("3.9") < cite::dissertation("3.10"));
+        QCOMPARE(ui::text::fullCitation(cite::paper("5.2")), QStringLiteral("Raft paper §5.2"));
+        QCOMPARE(ui::text::fullCitation(cite::dissertation("4.2.3")), QStringLiteral("Dissertation §4.2.3"));
+        for (const RuleInfo& info : allRules())
+            QCOMPARE(ui::rules::section(info.rule), QString::fromStdString(std::string(info.section)));
+    }
+
+    void aReasonIsReadInTheContextOfItsEvent()
+    {
+        const auto tell = [](EventBody body) { return Narrator().tell({1, Time(), NodeId("S2"), std::move(body)}); };
+        QCOMPARE(tell(RoleChanged{Role::Follower, Role::PreCandidate, Term(1), why::ElectionTimeout{}}).section, QStringLiteral("dissertation §9.6"));
+        QCOMPARE(tell(RoleChanged{Role::Follower, Role::Candidate, Term(1), why::ElectionTimeout{}}).section, QStringLiteral("§5.2"));
+        QCOMPARE(tell(RoleChanged{Role::Candidate, Role::Follower, Term(1), why::ElectionLost{}}).section, QString());
+        QCOMPARE(tell(RoleChanged{Role::Candidate, Role::Leader, Term(1), why::ElectionWon{1, 2}}).section, QString());
+        QCOMPARE(tell(MembersChanging{MembersChanging::What::Refused, {}, 0, {}, why::NoCommitInTerm{}}).section,
+                 QStringLiteral("dissertation §4.1 (erratum of 2015)"));
+        const auto ignored = [](MessageKind kind, Why reason) {
+            MessageIgnored event;
+            event.from = NodeId("S1");
+            event.message = kind;
+            event.why = std::move(reason);
+            return EventBody(event);
+        };
+        QVERIFY(ui::reasons::of(ignored(MessageKind::VoteAccepted, why::StaleTerm{})).rule == Rule::IgnoreStaleReplies);
+        QVERIFY(!ui::reasons::of(ignored(MessageKind::Heartbeat, why::StaleTerm{})).rule);
+        QVERIFY(tell(ignored(MessageKind::Heartbeat, why::StaleTerm{})).sentence.startsWith(QLatin1String("rejects")));
+        QVERIFY(tell(ignored(MessageKind::VoteAccepted, why::Overtaken{})).sentence.startsWith(QLatin1String("discards its reply to S1")));
+        QCOMPARE(tell(RuleSwitched{"preVote", false}).sentence, QStringLiteral("turn off the rule “PreVote” for S2"));
+        QCOMPARE(Narrator::why(why::BadRequest{"not a question: %1 <b>"}), QStringLiteral("“%1 <b>” is not a valid read"));
+    }
+
+    void aSlowLinkIsNotSaidToCauseElections()
+    {
+        const QString warning = ui::timing::warning(RaftTuning(), Duration(800'000), true);
+        QVERIFY(warning.contains(QLatin1String("may time out")) && warning.contains(QLatin1String("only if a majority")));
+        QVERIFY(!ui::timing::warning(RaftTuning(), Duration(800'000), false).contains(QLatin1String("PreVote")));
+    }
+
     void aRefusalTellsTheNumbersThatDecidedIt()
     {
         const Event event{1, Time(), NodeId("S2"), VoteDecided{NodeId("S1"), Term(4), false, false, why::LogBehind{Term(2), Index(9), Term(3), Index(7)}}};
         const ui::Story story = Narrator().tell(event);
         QCOMPARE(story.subject, QStringLiteral("S2"));
-        QCOMPARE(story.sentence, QStringLiteral("refuses S1 its vote in term 4: its own log ends at index 7 of term 3, the candidate's only at index 9 of term 2"));
+        QCOMPARE(story.sentence, QStringLiteral("denies S1 its vote in term 4: the candidate's log (last term 2, index 9) is less up-to-date than its own (last term 3, index 7)"));
         QCOMPARE(story.section, QStringLiteral("§5.4.1"));
     }
 
     void aVoteForALogThatIsBehindSaysThatTheRuleIsOff()
     {
         QCOMPARE(Narrator::why(why::LogUpToDate{Term(1), Index(2), Term(1), Index(2)}),
-                 QStringLiteral("the candidate's log ends at index 2 of term 1, its own at index 2 of term 1: up to date"));
+                 QStringLiteral("the candidate's log (last term 1, index 2) is at least as up-to-date as its own (last term 1, index 2)"));
         QCOMPARE(Narrator::why(why::LogUpToDate{Term(0), Index(0), Term(1), Index(1)}),
-                 QStringLiteral("the candidate's log ends at index 0 of term 0, its own at index 1 of term 1: behind, "
-                                "but the rule “Votes only for logs that are up to date” is off"));
+                 QStringLiteral("the candidate's log (last term 0, index 0) is less up-to-date than its own (last term 1, index 1), "
+                                "but the election restriction is off"));
     }
 
     void everyRuleHasWordsOfItsOwn()
@@ -107,57 +153,57 @@ private Q_SLOTS:
             titles << ui::rules::title(info.rule);
         }
         const ui::Story story = Narrator().tell({1, Time(), NodeId(), RuleSwitched{"oneVoteATerm", false}});
-        QCOMPARE(story.sentence, QStringLiteral("switch off the rule “One vote a term”"));
+        QCOMPARE(story.sentence, QStringLiteral("turn off the rule “One vote per term”"));
     }
 
     void preVotesTransfersAndChangesAreToldWithTheirNumbers()
     {
         const auto tell = [](EventBody body) { return Narrator().tell({1, Time(), NodeId("S2"), std::move(body)}); };
         const ui::Story pre = tell(VoteDecided{NodeId("S5"), Term(9), false, true, why::LeaderAlive{NodeId("S1"), Duration(40'000), Duration(150'000)}});
-        QCOMPARE(pre.sentence, QStringLiteral("would not vote for S5 in term 9: it heard the leader S1 only 40 ms ago; for 150 ms after that it votes for nobody else"));
+        QCOMPARE(pre.sentence, QStringLiteral("denies S5 a pre-vote for term 9: it heard from leader S1 only 40 ms ago, within the minimum election timeout of 150 ms"));
         QCOMPARE(pre.section, QStringLiteral("dissertation §9.6"));
         QCOMPARE(tell(VoteDecided{NodeId("S5"), Term(9), false, true, why::LeaderAlive{NodeId("S2"), Duration(0), Duration(150'000)}}).sentence,
-                 QStringLiteral("would not vote for S5 in term 9: S2 is the leader"));
+                 QStringLiteral("denies S5 a pre-vote for term 9: S2 is the leader"));
         QCOMPARE(tell(Stopped{why::DiskFailed{"There is no room left. Free some space."}}).sentence,
-                 QStringLiteral("stops: its disk failed: There is no room left. Free some space. All it had in memory is gone"));
+                 QStringLiteral("stops: its disk failed: There is no room left. Free some space. Its volatile state is lost"));
         MembersChanging round;
         round.what = MembersChanging::What::Round;
         round.peer = NodeId("S4");
         round.round = 2;
         round.target = Index(17);
-        QCOMPARE(tell(round).sentence, QStringLiteral("begins round 2 of bringing S4 up to date: up to entry 17"));
+        QCOMPARE(tell(round).sentence, QStringLiteral("starts catch-up round 2 for S4, up to index 17"));
         QCOMPARE(tell(TransferChanged{TransferChanged::What::Begun, NodeId("S3"), why::Asked{}}).weight, ui::Weight::Headline);
         QCOMPARE(tell(TransferChanged{TransferChanged::What::TimeoutNow, NodeId("S3"), why::RestOnItsWay{NodeId("S3"), Index(7), Index(9)}}).sentence,
-                 QStringLiteral("tells S3 to start an election at once: S3 holds the log up to 7, and the rest, up to 9, is on its way to it"));
+                 QStringLiteral("tells S3 to start an election now: S3 has the log up to index 7, and the entries up to index 9 are in flight"));
         QCOMPARE(tell(TransferChanged{TransferChanged::What::Done, NodeId("S3"), why::TransferEnded{NodeId("S1"), Term(3)}}).sentence,
-                 QStringLiteral("steps down for the election of S3: a message from S1 shows that term 3 has begun"));
+                 QStringLiteral("steps down so that S3 can take over: a message from S1 shows that term 3 has begun"));
         QCOMPARE(tell(TransferChanged{TransferChanged::What::GivenUp, NodeId("S3"), why::Aborted{}}).sentence,
-                 QStringLiteral("gives up handing leadership to S3, and takes entries again: it was taken back; no leases until S3 has been heard again, if it was told to campaign"));
+                 QStringLiteral("aborts the leadership transfer to S3: the request was canceled"));
         Configuration joint;
         joint.voters = {NodeId("S1"), NodeId("S4")};
         joint.outgoing = {NodeId("S1"), NodeId("S2")};
-        QCOMPARE(Narrator::members(joint), QStringLiteral("both the old voters S1, S2 and the new voters S1, S4"));
+        QCOMPARE(Narrator::members(joint), QStringLiteral("old voters S1, S2; new voters S1, S4"));
     }
 
     void anErrorIsToldWholeAndNotAsDone()
     {
         const std::string error = "error: not a command: expected set, get, del or cas";
         QCOMPARE(Narrator().tell({1, Time(), NodeId("S1"), Responded{"you", 4, Outcome::Ok, Index(2), {}, error, {}}}).sentence,
-                 QStringLiteral("answers “you”: “%1”, index 2").arg(QString::fromStdString(error)));
+                 QStringLiteral("replies to “you”: “%1”, index 2").arg(QString::fromStdString(error)));
     }
 
     void whatAClientGivesUpIsNoAnswerOfTheNode()
     {
         const ui::Story story = Narrator().tell({1, Time(), NodeId("S1"), Responded{"c", 4, Outcome::Unknown, Index(), {}, {}, why::Aborted{}}});
         QCOMPARE(story.subject, QStringLiteral("“c”"));
-        QVERIFY2(story.sentence.startsWith(QStringLiteral("waits no longer for the answer of S1")), qPrintable(story.sentence));
+        QVERIFY2(story.sentence.startsWith(QStringLiteral("stops waiting for a reply from S1")), qPrintable(story.sentence));
     }
 
     void aWipedNodeComesUpWithAnEmptyDisk()
     {
         Started started;
         started.incarnation = Incarnation(3);
-        QCOMPARE(Narrator().tell({1, Time(), NodeId("S1"), started}).sentence, QStringLiteral("comes up with an empty disk"));
+        QCOMPARE(Narrator().tell({1, Time(), NodeId("S1"), started}).sentence, QStringLiteral("starts with an empty disk"));
     }
 
     void aPreVoteIsForTheNextTerm()
@@ -241,7 +287,7 @@ private Q_SLOTS:
         QVERIFY(run.read(10'003, event));
         QCOMPARE(narrator.tell(event).sentence, QStringLiteral("mend the cut S2 → S4"));
         QVERIFY(run.read(10'004, event)); // of one that this run has not seen
-        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("heal a fault"));
+        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("remove a fault"));
     }
 
     void whatHappensByItselfIsNotYourDeed()
@@ -266,10 +312,29 @@ private Q_SLOTS:
                 told << narrator.tell(event).subject + QLatin1Char(' ') + narrator.tell(event).sentence;
             return true;
         });
-        QVERIFY2(told.filter(QStringLiteral("a fault is over: ")).size() == 3, qPrintable(told.join(QLatin1Char('\n'))));
-        QVERIFY2(told.contains(QStringLiteral("S4 crashes, as was set up")), qPrintable(told.join(QLatin1Char('\n'))));
+        QVERIFY2(told.filter(QStringLiteral("a fault ends: ")).size() == 3, qPrintable(told.join(QLatin1Char('\n'))));
+        QVERIFY2(told.contains(QStringLiteral("S4 reaches its crash point")), qPrintable(told.join(QLatin1Char('\n'))));
         QCOMPARE(told.last(), QStringLiteral("you start S4 again"));
-        QVERIFY(told.filter(QStringLiteral("you heal")).isEmpty() && told.filter(QStringLiteral("you kill")).isEmpty());
+        QVERIFY(told.filter(QStringLiteral("you remove a fault")).isEmpty() && told.filter(QStringLiteral("you kill")).isEmpty());
+    }
+
+    void onlyTheFirstRoundOfARepeatingFaultIsYours()
+    {
+        cluster::Lab lab{cluster::LabOptions()};
+        cluster::command::Inflict flap{fault::Down{NodeId("S2")}};
+        flap.lasts = Duration(100'000);
+        flap.every = Duration(300'000);
+        flap.times = 2;
+        QVERIFY(lab.give(flap));
+        lab.runUntil(Time(1'000'000));
+        const Narrator narrator({}, [&lab] { return lab.trace().get(); });
+        QStringList told;
+        lab.trace()->forEach(1, lab.trace()->size(), [&](const Event& event) {
+            if (std::holds_alternative<FaultBegan>(event.body) || std::holds_alternative<FaultHealed>(event.body))
+                told << narrator.tell(event).sentence.section(QLatin1Char(':'), 0, 0);
+            return true;
+        });
+        QCOMPARE(told.join(QLatin1Char('|')), QStringLiteral("kill S2 (for 100 ms, every 300 ms)|ends|repeats|ends|stops repeating"));
     }
 
     void dataOfStrangersIsHarmless()
