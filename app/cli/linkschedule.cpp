@@ -86,12 +86,7 @@ public:
             fail(ScheduleText::tr("“%1” cannot be set here: expected something like %2").arg(m_values.constBegin().key(), m_example));
         return m_error ? Result<Timed>(*m_error) : Result<Timed>(timed(m_at, std::move(command)));
     }
-    Result<Timed> inflict(raft::trace::Fault fault)
-    {
-        command::Inflict made{std::move(fault)};
-        duration(QStringLiteral("for"), made.lasts);
-        return give(std::move(made));
-    }
+    Result<Timed> inflict(raft::trace::Fault fault) { return give(command::Inflict{std::move(fault)}); }
 
 private:
     QString m_example;
@@ -113,7 +108,7 @@ Result<Timed> between(const QString& text)
     const auto from = nodesAt(ends.constFirst());
     const auto to = nodesAt(ends.constLast());
     if (ends.size() != 2 || !from || !to)
-        return error(ScheduleText::tr("“%1” names no link: expected something like S1->S2").arg(settings.what()));
+        return error(ScheduleText::tr("“%1” is not a link: expected something like S1->S2").arg(settings.what()));
     return settings.inflict(LinkFault{*from, *to});
 }
 
@@ -139,7 +134,7 @@ Result<Timed> delay(const QString& text)
     settings.read(QStringLiteral("shape"), made.shape, [](const QString& name) -> Result<std::optional<raft::trace::DelayShape>> {
         const auto shape = raft::trace::delayShapeFromString(name.toStdString());
         if (!shape)
-            return error(ScheduleText::tr("“%1” is no shape of a delay: expected uniform, exponential or normal").arg(name));
+            return error(ScheduleText::tr("“%1” is not a delay distribution: expected uniform, exponential or normal").arg(name));
         return shape;
     });
     return settings.inflict(std::move(made));
@@ -189,7 +184,7 @@ Result<Timed> rate(const QString& text)
     double perSecond = 0;
     settings.take(app::parsePerSecond(settings.what()), perSecond);
     if (perSecond < 0 || perSecond > 1e6 || perSecond != static_cast<double>(static_cast<std::uint64_t>(perSecond)))
-        settings.fail(ScheduleText::tr("“%1” is no whole number of packets a second from 1 to 1000000").arg(settings.what()));
+        settings.fail(ScheduleText::tr("“%1” is not a whole number of packets per second from 1 to 1000000").arg(settings.what()));
     else
         made.perSecond = static_cast<std::uint64_t>(perSecond);
     settings.number(QStringLiteral("burst"), made.burst);
@@ -208,7 +203,7 @@ struct End {
 Result<End> parseEnd(QString text) // "leader", "S1+S2"
 {
     End end;
-    const auto party = raft::trace::partyFromString(text.toStdString());
+    const auto party = raft::trace::partyFromString(text.toLower().toStdString());
     if (party && *party != raft::trace::Party::Listed) {
         end.party = *party;
         return end;
@@ -229,7 +224,7 @@ Result<Timed> packetRule(const QString& text)
     if (const auto deed = raft::trace::packetDeedFromString(settings.what().toStdString()))
         made.deed = *deed;
     else
-        settings.fail(ScheduleText::tr("“%1” is nothing that a rule does: expected drop, delay, duplicate, corrupt, reorder or hold")
+        settings.fail(ScheduleText::tr("“%1” is not an action of a packet rule: expected drop, delay, duplicate, corrupt, reorder or hold")
                           .arg(settings.what()));
     End from, to;
     settings.read(QStringLiteral("from"), from, &parseEnd);
@@ -267,8 +262,7 @@ Result<Timed> packet(const QString& text)
     settings.number(QStringLiteral("packets"), made.packets);
     settings.duration(QStringLiteral("most"), made.atMost);
     if (!id || (deed != QLatin1String("replay") && !deeds.contains(deed)))
-        settings.fail(ScheduleText::tr("“%1” is nothing to do to a packet: expected drop, deliver, duplicate, hold, release, reorder or "
-                             "replay, and its number: hold:42")
+        settings.fail(ScheduleText::tr("“%1” is not an action on a packet: expected drop, deliver, duplicate, hold, release, reorder or replay, then the packet's number, as in hold:42")
                           .arg(settings.what()));
     if (deed == QLatin1String("replay"))
         return settings.give(command::ReplayPacket{id.value_or(raft::PacketId{}).number, id.value_or(raft::PacketId{}).copies});
@@ -283,25 +277,23 @@ Result<Timed> packet(const QString& text)
 const std::vector<ScheduledOption>& linkOptions()
 {
     static const std::vector<ScheduledOption> all{
-        {"cut", "Cut one direction of a link: \"S1->S2@3s\", \"leader->random-2,for=2s@3s\".", "link[,for=2s][@time]", &between<fault::Cut>},
-        {"hold", "Hold what comes on a link; nothing is lost: \"S1->S2@3s\".", "link[,for=2s][@time]", &between<fault::Hold>},
+        {"cut", "Cut one direction of a link: \"S1->S2@3s\". A flapping link: \"S3->S1,for=200ms,every=1s@1s\".", "link[,for=2s][,every=5s][@time]", &between<fault::Cut>},
+        {"hold", "Hold the packets on a link until it is healed: \"S1->S2@3s\".", "link[,for=2s][,every=5s][@time]", &between<fault::Hold>},
         {"loss",
-         "Share of packets that get lost. Here and below, \"from\" and \"to\" are nodes (S1+S2) or who they are when it begins: "
-         "leader, followers, minority, majority, random-2; \"for\" ends it: \"5%,from=leader,for=2s@3s\".",
-         "share[,from=nodes][,to=nodes][,for=2s][@time]", &ofShare<fault::Loss>},
-        {"duplicate", "Share of packets that come twice.", "share[,from=nodes][,to=nodes][,for=2s][@time]", &ofShare<fault::Duplicate>},
-        {"link-delay", "Another delay, of shape uniform (else), exponential or normal.", "time[,jitter=5ms][,shape=normal][,from=nodes][,to=nodes][,for=2s][@time]", &delay},
-        {"offset", "More delay, on top of every other: \"20ms,from=S1@3s\".", "time[,from=nodes][,to=nodes][,for=2s][@time]", &offset},
-        {"burst", "Losses in bursts: the share of packets at which a link falls ill, and at which it gets well.", "share[,leave=20%][,loss=100%][,from=nodes][,to=nodes][,for=2s][@time]", &burst},
-        {"corrupt", "Share of packets whose bits flip on the way.", "share[,from=nodes][,to=nodes][,for=2s][@time]", &ofShare<fault::Corrupt>},
-        {"reorder", "Share of packets that wait until others have passed them.", "share[,packets=1][,most=100ms][,from=nodes][,to=nodes][,for=2s][@time]", &reorder},
-        {"rate-limit", "Packets a second that a link lets pass, at once, and that wait.", "rate[,burst=1][,queue=16][,from=nodes][,to=nodes][,for=2s][@time]", &rate},
+         "Drop this percentage of packets. Here and below, \"from\" and \"to\" take nodes (S1+S2) or selectors: \"5%,from=leader,for=2s@3s\".",
+         "percent[,from=nodes][,to=nodes][,for=2s][@time]", &ofShare<fault::Loss>},
+        {"duplicate", "Duplicate this percentage of packets.", "percent[,from=nodes][,to=nodes][,for=2s][@time]", &ofShare<fault::Duplicate>},
+        {"link-delay", "Replace the delay of links. The jitter is uniform (default), exponential or normal.", "time[,jitter=5ms][,shape=normal][,from=nodes][,to=nodes][,for=2s][@time]", &delay},
+        {"offset", "Add to the delay of links: \"20ms,from=S1@3s\".", "time[,from=nodes][,to=nodes][,for=2s][@time]", &offset},
+        {"burst", "Drop packets in bursts. Each packet starts a burst with this probability, and ends one with the probability \"leave\".", "percent[,leave=20%][,loss=100%][,from=nodes][,to=nodes][,for=2s][@time]", &burst},
+        {"corrupt", "Corrupt this percentage of packets.", "percent[,from=nodes][,to=nodes][,for=2s][@time]", &ofShare<fault::Corrupt>},
+        {"reorder", "Delay this percentage of packets until later ones have overtaken them.", "percent[,packets=1][,most=100ms][,from=nodes][,to=nodes][,for=2s][@time]", &reorder},
+        {"rate-limit", "Limit links to this many packets per second, with a burst size and a queue length.", "rate[,burst=1][,queue=16][,from=nodes][,to=nodes][,for=2s][@time]", &rate},
         {"rule-packet",
-         "What happens to packets that fit: drop, delay, duplicate, corrupt, reorder or hold. Ends are nodes, leader, "
-         "followers, minority or majority: \"drop,types=append_entries,from=leader,to=S3,count=1@3s\".",
-         "deed[,types=a+b][,from=end][,to=end][,nth=n][,count=n][,since=time][,until=time][,share=5%][,delay=100ms][,packets=n][,for=2s][@time]",
+         "Drop, delay, duplicate, corrupt, reorder or hold the packets that match: \"drop,types=append_entries,from=leader,to=S3,count=1@3s\".",
+         "action[,types=a+b][,from=nodes][,to=nodes][,nth=n][,count=n][,since=time][,until=time][,share=5%][,delay=100ms][,packets=n][,for=2s][@time]",
          &packetRule},
-        {"packet", "One packet by its number: drop, deliver, duplicate, hold, release, reorder or replay it: hold:42@3s.", "deed:packet@time[,packets=1][,most=500ms]", &packet},
+        {"packet", "Drop, deliver, duplicate, hold, release, reorder or replay the packet with this number: hold:42@3s.", "action:packet@time[,packets=1][,most=500ms]", &packet},
     };
     return all;
 }

@@ -19,16 +19,15 @@ namespace {
 
 void addOptions(QCommandLineParser& parser)
 {
-    parser.setApplicationDescription(Tr::tr("Runs a real Raft cluster over UDP, narrates it, and watches its safety.\n"
-                                        "Exit code: 0 = every property held, 1 = one broke, 2 = wrong arguments, 3 = it could not run."));
+    parser.setApplicationDescription(Tr::tr("Runs a real Raft cluster over UDP, narrates it, and checks its safety.\nExit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the cluster could not run."));
     addHelpOption(parser);
     parser.addOptions({
-        option(QStringLiteral("rate"), "Cluster seconds a second, 0.001 to 10.", QStringLiteral("r"), QStringLiteral("1")),
-        option(QStringLiteral("chaos"), "Break things at random, with this seed.", QStringLiteral("seed")),
-        option(QStringLiteral("data"), "Keep the disks in this directory (made if missing, reopened if there).", QStringLiteral("dir")),
+        option(QStringLiteral("rate"), "The speed, in cluster seconds per real second: 0.001 to 10.", QStringLiteral("r"), QStringLiteral("1")),
+        option(QStringLiteral("chaos"), "Inject random faults, drawn from this seed.", QStringLiteral("seed")),
+        option(QStringLiteral("data"), "Keep the disks in this directory. An existing cluster there is reopened.", QStringLiteral("dir")),
         QCommandLineOption(QStringLiteral("memory"), Tr::tr("Keep the disks in memory: nothing is durable.")),
         option(QStringLiteral("listen"), "Bind to this address instead of loopback; needs --key-file.", QStringLiteral("address")),
-        option(QStringLiteral("key-file"), "File with the key that seals every datagram, 16 bytes at least.", QStringLiteral("file")),
+        option(QStringLiteral("key-file"), "A file with the key that authenticates every datagram (at least 16 bytes).", QStringLiteral("file")),
     });
     addRunOptions(parser);
 }
@@ -39,7 +38,7 @@ void readCluster(OptionReader& reader, raft::cluster::LiveOptions& cluster)
         bool ok = false;
         const double rate = text.toDouble(&ok);
         if (!ok || !(rate >= 0.001 && rate <= 10))
-            return error(Tr::tr("“%1” is no rate from 0.001 to 10").arg(text));
+            return error(Tr::tr("“%1” is not a rate from 0.001 to 10").arg(text));
         return rate;
     });
     readRun(reader, cluster);
@@ -48,7 +47,7 @@ void readCluster(OptionReader& reader, raft::cluster::LiveOptions& cluster)
     reader.read(QStringLiteral("listen"), cluster.listen, [](const QString& text) -> Result<QHostAddress> {
         const QHostAddress address(text);
         if (address.isNull())
-            return error(Tr::tr("“%1” is no IPv4 or IPv6 address").arg(text));
+            return error(Tr::tr("“%1” is not an IPv4 or IPv6 address").arg(text));
         return address;
     });
 }
@@ -63,7 +62,7 @@ Result<LiveArguments> parseLiveArguments(const QStringList& arguments)
         return error(parser.errorText());
     showHelpIfAsked(parser, QStringLiteral("live"));
     if (!parser.positionalArguments().isEmpty())
-        return error(Tr::tr("“%1” was not expected; raftarium-cli live --help lists what is").arg(parser.positionalArguments().constFirst()));
+        return error(Tr::tr("unexpected argument “%1”; see raftarium-cli live --help").arg(parser.positionalArguments().constFirst()));
 
     LiveArguments result;
     result.cluster.rate = 1;
@@ -87,7 +86,7 @@ Result<LiveArguments> parseLiveArguments(const QStringList& arguments)
     result.cluster.directory = parser.value(QStringLiteral("data"));
     result.cluster.durable = !parser.isSet(QStringLiteral("memory"));
     if (!result.cluster.durable && !result.cluster.directory.isEmpty())
-        return error(Tr::tr("--memory and --data exclude one another"));
+        return error(Tr::tr("--memory and --data cannot be used together"));
     result.keyFile = parser.value(QStringLiteral("key-file"));
     readShow(parser, result.show);
     return result;
@@ -98,7 +97,7 @@ QStringList askedInVain(const LiveArguments& arguments, const raft::cluster::Liv
     QStringList lines;
     const QString& directory = arguments.cluster.directory;
     if (arguments.nodes && *arguments.nodes != taken.nodes)
-        lines << Tr::tr("--nodes %1: not taken, as the cluster in %2 has its own nodes (%3)").arg(*arguments.nodes).arg(directory).arg(taken.nodes);
+        lines << Tr::tr("--nodes %1: ignored, because the cluster in %2 has its own nodes (%3)").arg(*arguments.nodes).arg(directory).arg(taken.nodes);
     const raft::RaftTuning& kept = taken;
     QStringList options;
     for (const auto& [name, value] : arguments.limits) {
@@ -114,10 +113,10 @@ QStringList askedInVain(const LiveArguments& arguments, const raft::cluster::Liv
             off << QString::fromStdString(std::string(raft::toString(rule)));
     }
     if (!off.isEmpty())
-        lines << Tr::tr("the cluster in %1 goes on without these rules of Raft, as it was left: %2; --rule %3=on@0s switches one on again")
+        lines << Tr::tr("the cluster in %1 was saved with these rules off, and keeps them off: %2; use --rule %3=on@0s to turn one on")
                      .arg(directory, off.join(QStringLiteral(", ")), off.constFirst());
     if (!options.isEmpty())
-        lines << Tr::tr("%1: not taken, as the cluster in %2 keeps its own timers and limits; --tune changes them while it runs")
+        lines << Tr::tr("%1: ignored, because the cluster in %2 keeps its own timers and limits; use --tune to change them")
                      .arg(options.join(QLatin1Char(' ')), directory);
     return lines;
 }

@@ -66,7 +66,7 @@ Result<Timed> crashAt(const QString& text)
         QStringList names;
         for (int k = 0; k <= static_cast<int>(raft::trace::CrashPoint::SnapshotInstalled); ++k)
             names += QString::fromStdString(std::string(toString(static_cast<raft::trace::CrashPoint>(k))));
-        return error(ScheduleText::tr("“%1” is no point at which a node can crash: expected one of %2")
+        return error(ScheduleText::tr("“%1” is not a crash point: expected one of %2")
                          .arg(given->value, names.join(QStringLiteral(", "))));
     }
     return timed(given->at, command::Inflict{fault::CrashAt{given->node, *point}});
@@ -97,7 +97,7 @@ Result<Timed> drift(const QString& text)
     bool isNumber = false;
     const double percent = given->value.chopped(given->value.endsWith(QLatin1Char('%')) ? 1 : 0).toDouble(&isNumber);
     if (!isNumber || percent < 50 || percent > 200)
-        return error(ScheduleText::tr("“%1” is no rate of a clock: expected between 50% and 200%").arg(given->value));
+        return error(ScheduleText::tr("“%1” is not a clock rate: expected 50% to 200%").arg(given->value));
     return timed(given->at, command::Inflict{fault::Drift{given->node, static_cast<std::uint64_t>(std::llround(percent * 10'000))}});
 }
 
@@ -134,22 +134,22 @@ Result<Timed> rollBack(const QString& text)
 const std::vector<ScheduledOption>& nodeFaultOptions()
 {
     static const std::vector<ScheduledOption> all{
-        {"pin-timeout", "The next random election timeout of a node: S2=150ms@1s.", "node=duration@time", &ofDuration<command::PinTimeout>},
-        {"hold-timer", "Hold a node's election timer: it does not run out.", "node@time", &faultOf<fault::HoldTimer>},
-        {"crash-at", "A node crashes when it comes to this point of its work: S2:after-vote-durable@3s.", "node:point@time", &crashAt},
-        {"slow-node", "Handling an input takes a node so long: S2=20ms@1s.", "node=duration@time", &ofDuration<fault::SlowNode>},
-        {"drift", "A node's clock runs at this rate: S2=150%@1s.", "node=rate@time", &drift},
-        {"skew", "A node's wall clock is wrong, which Raft does not care about: S2=-30s@1s.", "node=duration@time", &skew},
-        {"disk-slow", "Each write of a node takes so long: S2=40ms@1s.", "node=duration@time", &ofDuration<fault::SlowDisk>},
-        {"disk-stall", "Nothing becomes durable on a node's disk: S2@3s.", "node@time", &faultOf<fault::StallDisk>},
-        {"disk-lose", "From then on a crash of the node loses what is not durable.", "node@time", &faultOf<fault::LoseWrites>},
-        {"disk-tear", "… and a part of the write under way survives. (Lab)", "node@time", &faultOf<fault::TearWrites>},
-        {"disk-full", "The next write of a node fails: no space left.", "node@time", &faultOf<fault::FullDisk>},
-        {"disk-broken", "The next write of a node fails: input/output error.", "node@time", &faultOf<fault::BrokenDisk>},
-        {"disk-lie", "A node's disk says at once that writes are durable, and loses the youngest at a crash: S2=1s@2s. (Lab)", "node=duration@time", &ofDuration<fault::LyingDisk>},
-        {"disk-rot", "A node's disk is damaged, which is found out at its next start. (Lab)", "node@time", &faultOf<fault::Rot>},
-        {"wipe", "A node's disk is empty from then on: S2@3s. The node is down, if it was not.", "node@time", &faultOf<fault::Wipe>},
-        {"roll-back", "A node's disk holds again what it held before the last writes: S2=3@4s. (Lab)", "node[=writes]@time", &rollBack},
+        {"pin-timeout", "Set a node's next election timeout: S2=150ms@1s.", "node=duration@time", &ofDuration<command::PinTimeout>},
+        {"hold-timer", "Keep a node's election timer from expiring.", "node@time", &faultOf<fault::HoldTimer>},
+        {"crash-at", "Crash a node when it reaches this point: S2:after-vote-durable@3s.", "node:point@time", &crashAt},
+        {"slow-node", "Make a node take this long to handle each input: S2=20ms@1s.", "node=duration@time", &ofDuration<fault::SlowNode>},
+        {"drift", "Run a node's clock at this rate: S2=150%@1s.", "node=rate@time", &drift},
+        {"skew", "Offset a node's wall clock, which Raft does not use: S2=-30s@1s.", "node=duration@time", &skew},
+        {"disk-slow", "Make each disk write of a node take this long: S2=40ms@1s.", "node=duration@time", &ofDuration<fault::SlowDisk>},
+        {"disk-stall", "Stall a node's disk, so that no write becomes durable: S2@3s.", "node@time", &faultOf<fault::StallDisk>},
+        {"disk-lose", "When the node crashes, lose the writes that are not durable yet.", "node@time", &faultOf<fault::LoseWrites>},
+        {"disk-tear", "When the node crashes, keep only part of the write in progress. Lab only.", "node@time", &faultOf<fault::TearWrites>},
+        {"disk-full", "Fill a node's disk, so that its next write fails.", "node@time", &faultOf<fault::FullDisk>},
+        {"disk-broken", "Make a node's next write fail with an I/O error.", "node@time", &faultOf<fault::BrokenDisk>},
+        {"disk-lie", "Make a disk report writes as durable this much too early, and lose them in a crash: S2=1s@2s. Lab only.", "node=duration@time", &ofDuration<fault::LyingDisk>},
+        {"disk-rot", "Corrupt a node's disk. The node detects this when it next starts. Lab only.", "node@time", &faultOf<fault::Rot>},
+        {"wipe", "Kill a node and wipe its disk: S2@3s. With for=1s it restarts a second later.", "node@time", &faultOf<fault::Wipe>},
+        {"roll-back", "Kill a node and undo its last disk writes: S2=3@4s. Lab only.", "node[=writes]@time", &rollBack},
     };
     return all;
 }

@@ -22,22 +22,23 @@ OptionReader::OptionReader(const QCommandLineParser& parser) : m_parser(parser)
     for (const char* name : {"trace", "data", "key-file", "schedule", "save-schedule", "scenario", "csv"}) {
         const QString option = QLatin1String(name);
         if (!m_error && parser.optionNames().contains(option) && parser.value(option).isEmpty())
-            m_error = error(Tr::tr("--%1: a name was expected, and there is none").arg(option));
+            m_error = error(Tr::tr("--%1: a name was expected, but the value is empty").arg(option));
     }
 }
 
 void OptionReader::read(std::vector<Timed>& schedule)
 {
     QHash<QString, qsizetype> seen;
+    const bool tunesSingleNodes = !m_parser.values(QStringLiteral("tune")).filter(QStringLiteral("node=")).isEmpty();
     for (const QString& name : m_parser.optionNames()) {
         for (const ScheduledOption& option : scheduledOptions()) {
             if (m_error || name != QLatin1String(option.name))
                 continue;
-            auto result = option.parse(m_parser.values(name).at(seen[name]++));
+            auto result = parseScheduled(option, m_parser.values(name).at(seen[name]++), tunesSingleNodes);
             if (!result)
                 m_error = error(QStringLiteral("--%1: %2").arg(name, QString::fromStdString(result.error().message)));
             else
-                schedule.push_back(std::move(*result));
+                schedule.insert(schedule.end(), result->begin(), result->end());
         }
     }
     std::stable_sort(schedule.begin(), schedule.end(), [](const Timed& a, const Timed& b) { return a.at < b.at; });
@@ -50,7 +51,7 @@ raft::Result<raft::RuleBook> withoutRule(raft::RuleBook rules, const QString& na
     if (!rule)
         return rule.error();
     if (!raft::RuleBook().isOn(*rule))
-        return error(Tr::tr("the rule “%1” is off already: Raft does without it, so switching it off changes nothing").arg(name));
+        return error(Tr::tr("the rule “%1” is off already: it is optional, and off by default").arg(name));
     rules.set(*rule, false);
     return rules;
 }
@@ -79,13 +80,13 @@ void addClusterOptions(QCommandLineParser& parser)
 {
     const QString time = QStringLiteral("time");
     parser.addOptions({
-        option(QStringLiteral("nodes"), "How many nodes, 1 to 50.", QStringLiteral("n"), QStringLiteral("5")),
-        option(QStringLiteral("for"), "Stop after so much cluster time, such as 10s. Without it, live runs until Ctrl+C, and the Lab for 60s.", time),
-        option(QStringLiteral("delay"), "Delay of every link, one way.", time, QStringLiteral("0ms")),
-        option(QStringLiteral("jitter"), "Half the spread of that delay.", time, QStringLiteral("0ms")),
-        option(QStringLiteral("disk-latency"), "Modelled on top of the real disk.", time, QStringLiteral("0ms")),
-        option(QStringLiteral("trace"), "Record everything to a .raftlog (or .raftlog.gz) file.", QStringLiteral("file")),
-        QCommandLineOption(QStringLiteral("quiet"), Tr::tr("Only the summary at the end.")),
+        option(QStringLiteral("nodes"), "The number of nodes, 1 to 50.", QStringLiteral("n"), QStringLiteral("5")),
+        option(QStringLiteral("for"), "Stop after this much cluster time, such as 10s. By default, live runs until Ctrl+C and the Lab runs for 60s.", time),
+        option(QStringLiteral("delay"), "The one-way delay of every link.", time, QStringLiteral("0ms")),
+        option(QStringLiteral("jitter"), "The delay varies by up to this much in either direction.", time, QStringLiteral("0ms")),
+        option(QStringLiteral("disk-latency"), "The minimum time that a disk write takes.", time, QStringLiteral("0ms")),
+        option(QStringLiteral("trace"), "Record the run to a .raftlog or .raftlog.gz file; - is standard output.", QStringLiteral("file")),
+        QCommandLineOption(QStringLiteral("quiet"), Tr::tr("Print only the final summary.")),
     });
     addRuleOptions(parser);
     for (const Limit& limit : limits())
@@ -96,10 +97,10 @@ void addRunOptions(QCommandLineParser& parser)
 {
     addClusterOptions(parser);
     parser.addOptions({
-        option(QStringLiteral("seed"), "Seed of the timeouts and the network's coins.", QStringLiteral("n")),
-        QCommandLineOption(QStringLiteral("json"), Tr::tr("One JSON line an event instead of sentences.")),
-        QCommandLineOption(QStringLiteral("no-color"), Tr::tr("No colours, also on a terminal.")),
-        QCommandLineOption(QStringLiteral("verbose"), Tr::tr("Every event, packets and timers too.")),
+        option(QStringLiteral("seed"), "The seed for election timeouts and random network behavior.", QStringLiteral("n")),
+        QCommandLineOption(QStringLiteral("json"), Tr::tr("Print one JSON line per event instead of sentences.")),
+        QCommandLineOption(QStringLiteral("no-color"), Tr::tr("Do not use colors, even on a terminal.")),
+        QCommandLineOption(QStringLiteral("verbose"), Tr::tr("Print every event, including packets, timers and repeats.")),
     });
     for (const ScheduledOption& scheduled : scheduledOptions())
         parser.addOption(option(QLatin1String(scheduled.name), scheduled.description, QLatin1String(scheduled.value)));
@@ -139,7 +140,7 @@ void readTuning(OptionReader& reader, raft::RaftTuning& tuning)
 raft::Result<raft::Ok> checkTimers(const raft::RaftTuning& tuning)
 {
     if (tuning.heartbeatInterval >= tuning.electionTimeoutMin || tuning.heartbeatInterval <= raft::Duration{})
-        return error(Tr::tr("--heartbeat must be more than 0, and less than the shortest --election"));
+        return error(Tr::tr("--heartbeat must be greater than 0 and less than the shortest --election timeout"));
     return raft::Ok{};
 }
 

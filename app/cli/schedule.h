@@ -28,4 +28,8 @@ struct ScheduledOption {
 };
 const std::vector<ScheduledOption>& scheduledOptions();
 
+// Reads one value of an option, with the settings that options share: for=, every= and times= of any fault, and node= of
+// --rule and --tune. `tunesSingleNodes` says that some node of this run gets timers of its own.
+raft::Result<std::vector<Timed>> parseScheduled(const ScheduledOption& option, const QString& text, bool tunesSingleNodes);
+
 } // namespace cli

@@ -39,6 +39,9 @@ raft::trace::Fault withoutSelectors(raft::trace::Fault fault)
                 of.from.clear();
                 of.to.clear();
             }
+        } else if constexpr (requires { of.groups; }) {
+            for (std::vector<NodeId>& group : of.groups)
+                std::erase_if(group, &raft::cluster::isSelector);
         }
     }, fault);
     return fault;
@@ -61,10 +64,11 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
     all.insert(all.end(), plannedCommands.begin(), plannedCommands.end());
     const std::vector<NodeId> known = withAdded(nodes, all);
     for (std::size_t k = 0; k < commands.size(); ++k) {
+        commands[k] = raft::cluster::withExactNames(commands[k], known);
         const auto* inflict = std::get_if<raft::cluster::command::Inflict>(&commands[k]);
         const bool isOfLinks = inflict != nullptr && !raft::trace::targetOf(inflict->fault);
         for (const NodeId& id : raft::scenario::nodesIn(commands[k])) {
-            if (std::find(known.begin(), known.end(), id) == known.end() && !(isOfLinks && raft::cluster::isSelector(id)))
+            if (std::find(known.begin(), known.end(), id) == known.end() && !raft::cluster::isSelector(id))
                 return raft::cluster::text::unknownNode(id);
         }
         if (!isOfLinks)

@@ -31,7 +31,7 @@ Result<std::uint64_t> parseNumber(const QString& text, std::uint64_t least, std:
     bool ok = false;
     const qulonglong value = text.trimmed().toULongLong(&ok);
     if (!ok || value < least || value > most)
-        return error(ValueTr::tr("“%1” is no whole number from %2 to %3").arg(text).arg(least).arg(most));
+        return error(ValueTr::tr("“%1” is not a whole number from %2 to %3").arg(text).arg(least).arg(most));
     return static_cast<std::uint64_t>(value);
 }
 
@@ -42,7 +42,7 @@ Result<NodeId> parseNode(const QString& text)
     // These part names from one another on the command line.
     const bool isPlain = std::none_of(name.begin(), name.end(), [](QChar c) { return QStringLiteral(",+=@|>:").contains(c); });
     if (!node || !isPlain)
-        return error(ValueTr::tr("“%1” is no name of a node: expected something like S3").arg(text));
+        return error(ValueTr::tr("“%1” is not a node name: expected something like S3 or leader").arg(text));
     return *node;
 }
 
@@ -82,7 +82,7 @@ Result<Moment> parseMoment(const QString& text, const QString& example, const QS
         moment.what = text.left(at).trimmed();
         const auto time = app::parseDuration(rest.takeFirst());
         if (!time)
-            return error(ValueTr::tr("“%1” names no time: %2").arg(text, QString::fromStdString(time.error().message)));
+            return error(ValueTr::tr("“%1” has an invalid time: %2").arg(text, QString::fromStdString(time.error().message)));
         moment.at = *time;
     } else if (otherwise) {
         rest = text.split(QLatin1Char(','));
@@ -95,7 +95,7 @@ Result<Moment> parseMoment(const QString& text, const QString& example, const QS
         const QString name = setting.section(QLatin1Char('='), 0, 0).trimmed();
         if (!names.contains(name)) {
             const QString known = names.isEmpty() ? ValueTr::tr("nothing") : names.join(QStringLiteral(", "));
-            return error(ValueTr::tr("“%1” cannot be set here (%2 can): expected something like %3").arg(name, known, example));
+            return error(ValueTr::tr("“%1” cannot be set here (allowed: %2): expected something like %3").arg(name, known, example));
         }
         moment.settings.insert(name, setting.section(QLatin1Char('='), 1).trimmed());
     }

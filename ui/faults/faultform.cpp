@@ -42,11 +42,40 @@ FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
     layout->addWidget(m_questions);
     layout->addWidget(m_add);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultForm::showKind);
-    connect(m_add, &QPushButton::clicked, this, [this] {
-        if (const auto made = fault())
-            m_session.submit(raft::cluster::command::Inflict{*made, raft::Duration(static_cast<std::int64_t>(m_lasts.answer().number))});
-    });
+    connect(m_add, &QPushButton::clicked, this, &FaultForm::inject);
     retranslate();
+}
+
+void FaultForm::inject()
+{
+    namespace command = raft::cluster::command;
+    const auto made = fault();
+    if (!made)
+        return;
+    const auto duration = [](const Row& row) { return raft::Duration(static_cast<std::int64_t>(row.answer().number)); };
+    const bool repeats = m_every.answer().number > 0;
+    const bool isTimed = repeats || m_lasts.answer().number > 0;
+    if (const auto* down = std::get_if<raft::trace::fault::Down>(&*made); down && !isTimed)
+        m_session.submit(command::KillNode{down->node});
+    else if (const auto* pause = std::get_if<raft::trace::fault::Pause>(&*made); pause && !isTimed)
+        m_session.submit(command::PauseNode{pause->node});
+    else
+        m_session.submit(command::Inflict{*made, duration(m_lasts), duration(m_every), repeats ? m_times.answer().number : 0});
+}
+
+// Only a repeating fault has rounds, and each round must end before the next begins.
+void FaultForm::linkTiming()
+{
+    auto* lasts = qobject_cast<QDoubleSpinBox*>(m_lasts.editor);
+    auto* every = qobject_cast<QDoubleSpinBox*>(m_every.editor);
+    for (QDoubleSpinBox* box : {lasts, every})
+        box->setSingleStep(100);
+    m_times.editor->setEnabled(false);
+    connect(every, &QDoubleSpinBox::valueChanged, m_times.editor, [times = m_times.editor](double interval) { times->setEnabled(interval > 0); });
+    connect(every, &QDoubleSpinBox::editingFinished, lasts, [lasts, every] {
+        if (lasts->value() <= 0)
+            lasts->setValue(every->value() / 2);
+    });
 }
 
 void FaultForm::choose(const QString& kind) { m_kind->setCurrentIndex(std::max(0, m_kind->findData(kind))); }
@@ -64,21 +93,28 @@ std::optional<raft::trace::Fault> FaultForm::fault() const
 
 // ------------------------------------------------------------ the questions
 
-FaultForm::Row FaultForm::makeEnd()
+FaultForm::Row FaultForm::makeEnd(const Field& field)
 {
     auto* box = new QComboBox(m_questions);
     std::vector<Answer> answers;
     const auto add = [&](const QString& text, Answer answer) {
         box->addItem(text);
+        if (toString(answer.party) == field.who.view() || answer.nodes == std::vector{field.who})
+            box->setCurrentIndex(box->count() - 1);
         answers.push_back(std::move(answer));
     };
-    add(tr("all nodes"), {});
+    if (field.kind == Field::Kind::End) {
+        add(tr("all nodes"), {});
+        add(tr("the followers"), {0, Party::Followers, {}});
+        add(tr("the minority"), {0, Party::Minority, {}});
+        add(tr("the majority"), {0, Party::Majority, {}});
+        add(tr("two random nodes"), {0, Party::Listed, {raft::NodeId("random-2")}});
+        add(tr("a random node"), {0, Party::Listed, {raft::NodeId("random-1")}});
+    }
     add(tr("the leader"), {0, Party::Leader, {}});
-    add(tr("the followers"), {0, Party::Followers, {}});
-    add(tr("the minority"), {0, Party::Minority, {}});
-    add(tr("the majority"), {0, Party::Majority, {}});
-    add(tr("a random node"), {0, Party::Listed, {raft::NodeId("random-1")}});
-    add(tr("two random nodes"), {0, Party::Listed, {raft::NodeId("random-2")}});
+    add(tr("the first follower"), {0, Party::Listed, {raft::NodeId("follower-1")}});
+    add(tr("the second follower"), {0, Party::Listed, {raft::NodeId("follower-2")}});
+    add(tr("a candidate"), {0, Party::Listed, {raft::NodeId("candidate")}});
     for (const raft::NodeId& node : m_nodes)
         add(text::of(node), {0, Party::Listed, {node}});
     return {box, [box, answers = std::move(answers)] { return answers[static_cast<std::size_t>(std::max(0, box->currentIndex()))]; }};
@@ -89,7 +125,8 @@ FaultForm::Row FaultForm::makeRow(const Field& field)
     constexpr int shareUnit = 10'000, timeUnit = 1'000; // percent, milliseconds
     switch (field.kind) {
     case Field::Kind::End:
-        return makeEnd();
+    case Field::Kind::Node:
+        return makeEnd(field);
     case Field::Kind::Choice: {
         auto* box = new QComboBox(m_questions);
         box->addItems(field.choices);
@@ -108,8 +145,8 @@ FaultForm::Row FaultForm::makeRow(const Field& field)
         const double unit = isShare ? shareUnit : timeUnit;
         auto* spin = new QDoubleSpinBox(m_questions);
         spin->setDecimals(isShare ? 1 : 0);
-        spin->setRange(0, static_cast<double>(field.most) / unit);
-        spin->setSuffix(isShare ? tr(" %") : tr(" ms"));
+        spin->setRange(static_cast<double>(field.least) / unit, static_cast<double>(field.most) / unit);
+        spin->setSuffix(isShare ? tr("%") : tr(" ms"));
         spin->setSpecialValueText(field.zero);
         spin->setValue(static_cast<double>(field.standard) / unit);
         return {spin, [spin, unit] { return Answer{static_cast<std::uint64_t>(spin->value() * unit + 0.5), Party::Listed, {}}; }};
@@ -140,6 +177,10 @@ void FaultForm::showKind()
     const auto add = [&](const Field& field) {
         Row row = makeRow(field);
         row.editor->setAccessibleName(field.label);
+        if (auto* box = qobject_cast<QComboBox*>(row.editor)) { // a long choice must not widen the panel
+            box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+            box->setMinimumContentsLength(8);
+        }
         auto* label = new QLabel(field.label, m_questions);
         label->setBuddy(row.editor);
         form->addRow(label, row.editor);
@@ -150,13 +191,16 @@ void FaultForm::showKind()
     for (const Field& field : kind.fields)
         m_rows.push_back(add(field));
     m_lasts = add({tr("Ends after"), Field::Kind::Time, 0, 0, hour, tr("never")});
+    m_every = add({tr("Repeats every"), Field::Kind::Time, 0, 0, hour, tr("no repeat")});
+    m_times = add({tr("Rounds"), Field::Kind::Count, 0, 0, 1'000'000, tr("until healed")});
+    linkTiming();
     setTabOrder(before, m_add);
 }
 
 void FaultForm::refresh()
 {
     m_add->setEnabled(m_session.hasCluster());
-    m_add->setToolTip(m_session.hasCluster() ? QString() : tr("A recording cannot be changed."));
+    m_add->setToolTip(m_session.hasCluster() ? QString() : tr("To inject faults into a recording, fork it first."));
     std::vector<raft::NodeId> nodes;
     if (m_session.isOpen()) {
         for (const raft::trace::NodeState& node : m_session.state().nodes)
@@ -176,7 +220,7 @@ void FaultForm::showKindAnew()
         for (const Row& row : m_rows)
             all.push_back(row.editor);
         if (m_lasts.editor)
-            all.push_back(m_lasts.editor);
+            all.insert(all.end(), {m_lasts.editor, m_every.editor, m_times.editor});
         return all;
     };
     std::vector<std::pair<double, QString>> entered;
@@ -200,7 +244,7 @@ void FaultForm::showKindAnew()
 void FaultForm::retranslate()
 {
     const int chosen = std::max(0, m_kind->currentIndex());
-    m_kinds = faults::linkFaultKinds();
+    m_kinds = faults::allFaultKinds();
     {
         const QSignalBlocker quiet(m_kind);
         m_kind->clear();
@@ -209,7 +253,7 @@ void FaultForm::retranslate()
         m_kind->setCurrentIndex(chosen);
     }
     m_kind->setAccessibleName(tr("Kind of fault"));
-    m_add->setText(tr("Add this fault"));
+    m_add->setText(tr("Inject"));
     showKindAnew();
     refresh();
 }

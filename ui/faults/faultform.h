@@ -45,7 +45,9 @@ private:
     void showKind();
     void showKindAnew();
     Row makeRow(const faults::Field& field);
-    Row makeEnd();
+    Row makeEnd(const faults::Field& field);
+    void linkTiming();
+    void inject();
     void retranslate();
 
     Session& m_session;
@@ -57,7 +59,7 @@ private:
     QWidget* m_questions = nullptr;
     QPushButton* m_add = nullptr;
     std::vector<Row> m_rows;
-    Row m_lasts; // how long the fault does, whatever its kind
+    Row m_lasts, m_every, m_times; // how long the fault lasts and how it repeats, whatever its kind
 };
 
 } // namespace ui

@@ -18,13 +18,15 @@ struct Field {
         Time,   // microseconds; shown in milliseconds
         Count,
         Choice, // the place in `choices`
-        End     // nodes, or who they are
+        End,    // nodes, or who they are
+        Node    // like End, but only one node
     };
     QString label;
     Kind kind = Kind::Count;
     std::uint64_t standard = 0, least = 0, most = 1'000'000;
     QString zero = {};        // what 0 is called, where it is not a number
     QStringList choices = {};
+    raft::NodeId who{};       // the selector that End and Node offer first; empty = all nodes
 };
 
 // What was answered: a number, or who.
@@ -36,7 +38,7 @@ struct Answer {
 
 // A kind of fault as a person chooses it.
 struct FaultKind {
-    QString id;      // stable: whatOf() of the fault that comes of it
+    QString id;      // stable; whatOf() of its fault, unless several kinds make that fault
     QString title;
     QString meaning; // one sentence
     std::vector<Field> fields;
@@ -45,5 +47,6 @@ struct FaultKind {
 
 // In the language of the moment.
 std::vector<FaultKind> linkFaultKinds();
+std::vector<FaultKind> allFaultKinds(); // also outages, and faults of processes, clocks and disks
 
 } // namespace ui::faults

@@ -5,11 +5,13 @@
 #include "ui/faults/faultform.h"
 #include "ui/faults/hints.h"
 #include "ui/faults/linkmatrix.h"
+#include "ui/narration/commandtext.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
+#include "ui/theme/plaintext.h"
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 
@@ -20,6 +22,8 @@
 #include <QSlider>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace ui {
 
@@ -42,7 +46,7 @@ QString timeWords(std::int64_t us)
 
 QString percentWords(std::int64_t ppm)
 {
-    return FaultsPanel::tr("%1 %").arg(text::percent(static_cast<std::uint64_t>(ppm)));
+    return FaultsPanel::tr("%1%").arg(text::percent(static_cast<std::uint64_t>(ppm)));
 }
 
 template <class T>
@@ -208,7 +212,7 @@ void FaultsPanel::refresh()
     refreshHint();
     m_form->refresh();
     const raft::trace::PacketCounts& sums = m_session.state().packets;
-    m_sums->setText(tr("%1 sent + %2 copies = %3 delivered + %4 lost + %5 on their way")
+    m_sums->setText(tr("Packets: %1 sent + %2 duplicates = %3 delivered + %4 lost + %5 in flight")
                         .arg(text::of(sums.sent), text::of(sums.copies), text::of(sums.delivered), text::of(sums.lostTotal()), text::of(sums.inFlight())));
 }
 
@@ -239,15 +243,25 @@ void FaultsPanel::refreshKnobs()
 
 void FaultsPanel::refreshFaults()
 {
-    const std::vector<raft::trace::ActiveFault> wrong = wrongNow(m_session.state());
-    std::vector<raft::trace::FaultId> now;
+    // A repeating fault keeps its place between rounds, so that it can be clicked.
+    std::vector<raft::trace::ActiveFault> wrong = m_session.state().repeating;
+    for (raft::trace::ActiveFault& active : wrong)
+        active.id = active.repeat->id;
+    std::stable_sort(wrong.begin(), wrong.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
+    for (raft::trace::ActiveFault& active : wrongNow(m_session.state())) {
+        if (active.repeat && std::any_of(wrong.begin(), wrong.end(), [&](const auto& listed) { return listed.id == active.repeat->id; }))
+            continue;
+        active.repeat.reset();
+        wrong.push_back(std::move(active));
+    }
+    decltype(m_shownFaults) now;
     for (const raft::trace::ActiveFault& active : wrong)
-        now.push_back(active.id);
+        now.emplace_back(active.id, active.fault);
     const bool isImported = m_session.header().mode == raft::trace::Mode::Imported;
-    m_nothingWrong->setText(m_session.hasCluster() ? tr("Nothing. Cut a link above, or press L to kill the leader.")
-                            : isImported           ? tr("Nothing. This is the log of another program: it can only be looked at.")
-                            : m_session.isOpen()   ? tr("Nothing. This is a recording: fork it with Ctrl+B to break something.")
-                                                   : tr("There is no cluster yet: start one with Ctrl+N."));
+    m_nothingWrong->setText(m_session.hasCluster() ? tr("None. Cut a link above, or press L to kill the leader.")
+                            : isImported           ? tr("None. This log was imported from another program and is read-only.")
+                            : m_session.isOpen()   ? tr("None. To inject faults into a recording, fork it with Ctrl+B.")
+                                                   : tr("There is no cluster yet. Press Ctrl+N to start one."));
     std::vector<faults::Failure> failures = faults::failuresIn(m_session.state());
     const bool isAnythingWrong = !now.empty() || !failures.empty();
     m_nothingWrong->setVisible(!isAnythingWrong);
@@ -258,18 +272,22 @@ void FaultsPanel::refreshFaults()
     m_shownFailures = std::move(failures);
     clear(m_wrong->layout());
     for (const raft::trace::ActiveFault& active : wrong) {
-        const QString words = Narrator::fault(active.fault);
+        QString words = Narrator::fault(active.fault);
+        if (active.repeat)
+            words = QStringLiteral("%1 (%2)").arg(words, repeatText(*active.repeat));
+        else if (active.until)
+            words = tr("%1 (until %2)", "a fault, the time at which it ends").arg(words, text::clock(*active.until));
         addWrong(words, tr("%1\nClick to heal it.").arg(words), tr("Heal: %1").arg(words), [this, active] {
-            if (const auto* down = std::get_if<fault::Down>(&active.fault))
+            if (const auto* down = std::get_if<fault::Down>(&active.fault); down && !active.repeat)
                 m_session.submit(command::StartNode{down->node});
-            else if (const auto* paused = std::get_if<fault::Pause>(&active.fault))
+            else if (const auto* paused = std::get_if<fault::Pause>(&active.fault); paused && !active.repeat)
                 m_session.submit(command::ResumeNode{paused->node});
             else
                 m_session.submit(command::Heal{active.id});
         });
     }
     for (const faults::Failure& failure : m_shownFailures)
-        addWrong(failure.words, tr("%1\nClick to start it again.").arg(failure.words), tr("Start again: %1").arg(failure.words),
+        addWrong(failure.words, tr("%1\nClick to restart it.").arg(failure.words), tr("Restart: %1").arg(failure.words),
                  [this, node = failure.node] { m_session.submit(command::StartNode{node}); });
     breakWords();
 }
@@ -291,13 +309,13 @@ void FaultsPanel::addWrong(const QString& words, const QString& help, const QStr
 // A button does not break its words by itself. What is longer is cut; the tool tip says all of it.
 void FaultsPanel::breakWords()
 {
-    constexpr int mostLines = 3;
+    constexpr int mostLines = 4;
     const QMargins margins = layout()->contentsMargins();
     const int frame = static_cast<int>(m_themes.theme().scaled(30)) + 4; // of a button: its padding, its border
     for (QPushButton* chip : m_wrong->findChildren<QPushButton*>()) {
         const int room = width() - margins.left() - margins.right() - frame - chip->iconSize().width();
         chip->ensurePolished(); // it may have another font then
-        chip->setText(inLines(chip->property("words").toString(), chip->font(), std::max(40, room), mostLines).join(QLatin1Char('\n')));
+        chip->setText(withoutMnemonic(inLines(chip->property("words").toString(), chip->font(), std::max(40, room), mostLines).join(QLatin1Char('\n'))));
     }
 }
 
@@ -310,7 +328,7 @@ void FaultsPanel::resizeEvent(QResizeEvent* event)
 void FaultsPanel::refreshHint()
 {
     const QString words = m_session.isOpen() ? hintFor(m_session.state(), m_session.hasCluster())
-                                             : tr("A scenario tells a story that somebody has prepared: Ctrl+E.");
+                                             : tr("Press Ctrl+E to open a lesson.");
     if (m_hint->text() != words)
         m_hint->setText(words);
 }
@@ -344,11 +362,11 @@ void FaultsPanel::retranslate()
 {
     m_networkHeading->setText(tr("NETWORK"));
     m_linksHeading->setText(tr("LINKS  from ↓ to →"));
-    m_wrongHeading->setText(tr("WRONG NOW"));
-    m_addHeading->setText(tr("ADD A FAULT"));
+    m_wrongHeading->setText(tr("ACTIVE FAULTS"));
+    m_addHeading->setText(tr("INJECT A FAULT"));
     m_hintHeading->setText(tr("TRY THIS"));
     const QString key = m_actions.shortcutText(QStringLiteral("cluster.scenarios"));
-    m_scenarios->setText(key.isEmpty() ? tr("Play a scenario") : tr("Play a scenario (%1)").arg(key));
+    m_scenarios->setText(key.isEmpty() ? tr("Open a lesson") : tr("Open a lesson (%1)").arg(key));
     for (const Knob* knob : {&m_delay, &m_jitter, &m_loss, &m_duplicates}) {
         knob->title->setText(knob->name());
         knob->slider->setAccessibleName(knob->name());

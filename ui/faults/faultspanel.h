@@ -79,7 +79,7 @@ private:
     QLabel* m_nothingWrong = nullptr;
     QLabel* m_hint = nullptr;
     QPushButton* m_scenarios = nullptr;
-    std::vector<raft::trace::FaultId> m_shownFaults;
+    std::vector<std::pair<raft::trace::FaultId, raft::trace::Fault>> m_shownFaults;
     std::vector<faults::Failure> m_shownFailures;
     bool m_settling = false; // sliders are being set from the state, not by the person
     int m_grippedAt = 0;     // the value of the slider that is held

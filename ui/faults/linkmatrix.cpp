@@ -280,7 +280,7 @@ void LinkMatrix::leaveEvent(QEvent*)
 void LinkMatrix::nameIt()
 {
     setAccessibleName(tr("Links, from row to column"));
-    setAccessibleDescription(tr("Arrow keys choose a link, Return cuts or mends it, Ctrl and Return holds or releases it."));
+    setAccessibleDescription(tr("Arrow keys select a link. Return cuts or restores it. Ctrl+Return holds or releases its packets."));
 }
 
 QString LinkMatrix::describe(Cell cell) const
@@ -289,10 +289,10 @@ QString LinkMatrix::describe(Cell cell) const
     const raft::NodeId &from = state.nodes[cell.from].id, &to = state.nodes[cell.to].id;
     const QString a = text::of(from), b = text::of(to);
     if (state.isCut(from, to))
-        return tr("%1 → %2 is cut. Click to mend it.").arg(a, b);
+        return tr("%1 → %2 is cut. Click to restore it.").arg(a, b);
     if (state.isHeld(from, to))
-        return tr("%1 → %2 is held. Ctrl and click to release it.").arg(a, b);
-    return tr("%1 → %2 is whole. Click to cut it, Ctrl and click to hold it.").arg(a, b);
+        return tr("%1 → %2 is holding packets. Ctrl+click to release them.").arg(a, b);
+    return tr("%1 → %2 is working. Click to cut it, or Ctrl+click to hold its packets.").arg(a, b);
 }
 
 bool LinkMatrix::event(QEvent* event)

@@ -97,8 +97,8 @@ QString presetTitle(Preset preset)
     switch (preset) {
     case Preset::IsolateLeader: return Tr::tr("Isolate the leader");
     case Preset::Halves: return Tr::tr("Split into halves");
-    case Preset::MinorityWithLeader: return Tr::tr("Leader into the minority");
-    case Preset::MinorityThird: return Tr::tr("Cut a third off");
+    case Preset::MinorityWithLeader: return Tr::tr("Put the leader in a minority");
+    case Preset::MinorityThird: return Tr::tr("Cut off a third");
     case Preset::Bridge: return Tr::tr("Bridge");
     case Preset::MajoritiesRing: return Tr::tr("Ring of majorities");
     }
@@ -108,12 +108,12 @@ QString presetTitle(Preset preset)
 QString presetDescription(Preset preset)
 {
     switch (preset) {
-    case Preset::IsolateLeader: return Tr::tr("It can commit nothing any more, and steps down when it notices; the others elect a new leader.");
+    case Preset::IsolateLeader: return Tr::tr("The isolated leader can no longer commit. If the others are a majority, they elect a new leader.");
     case Preset::Halves: return Tr::tr("With an even number of nodes, neither side has a majority.");
-    case Preset::MinorityWithLeader: return Tr::tr("Until the old one steps down there are two leaders, in different terms: the one in the minority commits nothing.");
-    case Preset::MinorityThird: return Tr::tr("The rest goes on; the third asks for votes in vain.");
-    case Preset::Bridge: return Tr::tr("Two halves that only one node can reach both of.");
-    case Preset::MajoritiesRing: return Tr::tr("Everybody hears a majority, and no two hear the same one.");
+    case Preset::MinorityWithLeader: return Tr::tr("The majority elects a new leader in a higher term. The old leader cannot commit anything.");
+    case Preset::MinorityThird: return Tr::tr("The majority keeps working. The nodes that are cut off cannot win an election.");
+    case Preset::Bridge: return Tr::tr("The cluster splits in two, and only one node can reach both sides.");
+    case Preset::MajoritiesRing: return Tr::tr("Every node reaches a majority, but no two nodes reach the same one.");
     }
     return {};
 }
@@ -122,9 +122,9 @@ std::optional<QString> obstacleTo(Preset preset, const ClusterState& state)
 {
     const bool needsLeader = preset == Preset::IsolateLeader || preset == Preset::MinorityWithLeader;
     if (needsLeader && !state.leader())
-        return Tr::tr("There is no leader at this instant.");
+        return Tr::tr("There is no leader right now.");
     if (state.nodes.size() < leastNodes(preset))
-        return Tr::tr("It needs at least %n nodes.", nullptr, static_cast<int>(leastNodes(preset)));
+        return Tr::tr("This partition needs at least %n nodes.", nullptr, static_cast<int>(leastNodes(preset)));
     return std::nullopt;
 }
 

@@ -45,7 +45,7 @@ public:
         return usual;
     }
     NodeId node(std::string_view name = "node") const { return value<NodeId>(name); }
-    QString name(std::string_view name = "node") const { return text::of(node(name)); }
+    QString name(std::string_view name = "node") const { return nameOrRole(node(name)); }
     QString number(std::string_view name) const { return text::of(value<std::uint64_t>(name)); }
     QString client() const { return text::plain(value<std::string>("client", "you"), 40); }
     bool isOn() const { return value("on", true); }
@@ -73,14 +73,21 @@ QString handOn(const Given& x)
     if (what == "drop")
         return Narrator::tr("drop packet %1", "you …").arg(packet);
     if (what == "deliver-now")
-        return Narrator::tr("deliver packet %1 at once", "you …").arg(packet);
+        return Narrator::tr("deliver packet %1 immediately", "you …").arg(packet);
     if (what == "duplicate")
         return Narrator::tr("duplicate packet %1", "you …").arg(packet);
     if (what == "hold")
         return Narrator::tr("hold packet %1", "you …").arg(packet);
     if (what == "release")
         return Narrator::tr("release packet %1", "you …").arg(packet);
-    return Narrator::tr("let others pass packet %1", "you …").arg(packet);
+    return Narrator::tr("let other packets overtake packet %1", "you …").arg(packet);
+}
+
+QString injecting(const Given& x)
+{
+    const QString deed = Narrator::deed(x.value<trace::Fault>("fault"));
+    const trace::Repeat timing{0, x.value<Duration>("lastsUs"), x.value<Duration>("everyUs"), 0, x.value<std::uint64_t>("times")};
+    return timing == trace::Repeat{} ? deed : QStringLiteral("%1 (%2)").arg(deed, repeatText(timing));
 }
 
 QString healing(const Given& x)
@@ -99,8 +106,8 @@ QString appending(const Given& x)
 QString streaming(const Given& x)
 {
     const double perSecond = x.value<double>("perSecond");
-    return perSecond > 0 ? x.at(Narrator::tr("let %1 entries a second be appended", "you …").arg(QLocale().toString(perSecond)))
-                         : Narrator::tr("end the stream of entries", "you …");
+    return perSecond > 0 ? x.at(Narrator::tr("append %1 entries per second", "you …").arg(QLocale().toString(perSecond)))
+                         : Narrator::tr("stop the stream of entries", "you …");
 }
 
 QString changing(const Given& x)
@@ -108,11 +115,15 @@ QString changing(const Given& x)
     Configuration wanted;
     wanted.voters = x.value<std::vector<NodeId>>("voters");
     wanted.learners = x.value<std::vector<NodeId>>("learners");
-    return Narrator::tr("change the members: %1", "you …").arg(Narrator::members(wanted));
+    return Narrator::tr("change the membership: %1", "you …").arg(Narrator::members(wanted));
 }
 
 QString tuning(const Given& x)
 {
+    if (!x.node().isEmpty())
+        return Narrator::tr("change the timers and limits of %1", "you …").arg(x.name());
+    if (!x.value<std::vector<std::string>>("only").empty())
+        return Narrator::tr("change the timers and limits of all nodes", "you …");
     const auto wanted = x.value<RaftTuning>("tuning");
     return Narrator::tr("set the timers and limits: election timeout %1 to %2, heartbeat every %3", "you …")
         .arg(text::duration(wanted.electionTimeoutMin), text::duration(wanted.electionTimeoutMax), text::duration(wanted.heartbeatInterval));
@@ -123,47 +134,49 @@ QString switching(const Given& x)
     const std::string name = x.value<std::string>("rule");
     const auto rule = ruleFromString(name);
     const QString title = rule ? rules::title(*rule) : text::plain(name);
-    return x.isOn() ? Narrator::tr("switch on the rule “%1”").arg(title) : Narrator::tr("switch off the rule “%1”").arg(title);
+    if (!x.node().isEmpty())
+        return (x.isOn() ? Narrator::tr("turn on the rule “%1” for %2", "you …") : Narrator::tr("turn off the rule “%1” for %2", "you …")).arg(title, x.name());
+    return x.isOn() ? Narrator::tr("turn on the rule “%1”").arg(title) : Narrator::tr("turn off the rule “%1”").arg(title);
 }
 
 using Sentence = QString (*)(const Given&);
 const std::map<std::string_view, Sentence> sentences{
-    {"start", [](const Given& x) { return Narrator::tr("start %1", "you …").arg(x.name()); }},
+    {"start", [](const Given& x) { return Narrator::tr("restart %1", "you …").arg(x.name()); }},
     {"kill", [](const Given& x) { return Narrator::deed(fault::Down{x.node()}); }},
     {"kill-leader", [](const Given&) { return Narrator::tr("kill the leader", "you …"); }},
     {"pause-node", [](const Given& x) { return Narrator::deed(fault::Pause{x.node()}); }},
-    {"resume-node", [](const Given& x) { return Narrator::tr("let %1 go on", "you …").arg(x.name()); }},
-    {"time-out", [](const Given& x) { return Narrator::tr("fire the election timer of %1", "you …").arg(x.name()); }},
+    {"resume-node", [](const Given& x) { return Narrator::tr("resume %1", "you …").arg(x.name()); }},
+    {"time-out", [](const Given& x) { return Narrator::tr("make the election timer of %1 expire", "you …").arg(x.name()); }},
     {"pin-timeout", [](const Given& x) { return Narrator::tr("set the next election timeout of %1 to %2", "you …").arg(x.name(), text::duration(x.value<Duration>("timeoutUs"))); }},
-    {"inflict", [](const Given& x) { return Narrator::deed(x.value<trace::Fault>("fault")); }},
+    {"inflict", injecting},
     {"heal", healing},
     {"heal-same", [](const Given& x) { return Narrator::mending(x.value<trace::Fault>("fault")); }},
-    {"start-all", [](const Given&) { return Narrator::tr("start all nodes that are down", "you …"); }},
-    {"heal-all", [](const Given&) { return Narrator::tr("heal everything", "you …"); }},
+    {"start-all", [](const Given&) { return Narrator::tr("restart all nodes that are down", "you …"); }},
+    {"heal-all", [](const Given&) { return Narrator::tr("heal all faults", "you …"); }},
     {"cut-link", [](const Given& x) {
-         return x.isOn() ? Narrator::deed(fault::Cut{{x.node("from")}, {x.node("to")}}) : Narrator::tr("mend the link from %1 to %2", "you …").arg(x.name("from"), x.name("to"));
+         return x.isOn() ? Narrator::deed(fault::Cut{{x.node("from")}, {x.node("to")}}) : Narrator::tr("restore the link from %1 to %2", "you …").arg(x.name("from"), x.name("to"));
      }},
     {"hold-link", [](const Given& x) {
-         return x.isOn() ? Narrator::deed(fault::Hold{{x.node("from")}, {x.node("to")}}) : Narrator::tr("let packets go on from %1 to %2", "you …").arg(x.name("from"), x.name("to"));
+         return x.isOn() ? Narrator::deed(fault::Hold{{x.node("from")}, {x.node("to")}}) : Narrator::tr("release the packets from %1 to %2", "you …").arg(x.name("from"), x.name("to"));
      }},
     {"packet", handOn},
-    {"replay-packet", [](const Given& x) { return Narrator::tr("send packet %1 once more", "you …").arg(x.packet()); }},
+    {"replay-packet", [](const Given& x) { return Narrator::tr("send packet %1 again", "you …").arg(x.packet()); }},
     {"append", appending},
-    {"range", [](const Given& x) { return x.at(Narrator::tr("ask for entries %1 to %2", "you …").arg(x.number("from"), x.number("to"))); }},
+    {"range", [](const Given& x) { return x.at(Narrator::tr("read entries %1 to %2", "you …").arg(x.number("from"), x.number("to"))); }},
     {"stream", streaming},
-    {"read", [](const Given& x) { return x.at(Narrator::tr("ask %1", "you …, a question").arg(text::data(x.value<std::string>("query")))); }},
+    {"read", [](const Given& x) { return x.at(Narrator::tr("send the read %1", "you …, a question").arg(text::data(x.value<std::string>("query")))); }},
     {"client", [](const Given& x) { return Narrator::tr("set up the client “%1”", "you …").arg(x.client()); }},
-    {"retry", [](const Given& x) { return x.at(Narrator::tr("send request %1 of “%2” again", "you …").arg(x.number("serial"), x.client())); }},
-    {"give-up", [](const Given& x) { return Narrator::tr("let “%1” wait no longer for the answer to request %2", "you …").arg(x.client(), x.number("serial")); }},
-    {"add", [](const Given& x) { return x.node().isEmpty() ? Narrator::tr("add a server", "you …") : Narrator::tr("add the server %1", "you …").arg(x.name()); }},
+    {"retry", [](const Given& x) { return x.at(Narrator::tr("retry request %1 of “%2”", "you …").arg(x.number("serial"), x.client())); }},
+    {"give-up", [](const Given& x) { return Narrator::tr("make “%1” stop waiting for the reply to request %2", "you …").arg(x.client(), x.number("serial")); }},
+    {"add", [](const Given& x) { return x.node().isEmpty() ? Narrator::tr("add a node", "you …") : Narrator::tr("add node %1", "you …").arg(x.name()); }},
     {"change-members", changing},
-    {"abort-change", [](const Given&) { return Narrator::tr("give up the change of members", "you …"); }},
+    {"abort-change", [](const Given&) { return Narrator::tr("cancel the membership change", "you …"); }},
     {"transfer", [](const Given& x) {
-         return x.node("to").isEmpty() ? Narrator::tr("hand leadership to whoever holds most of the log", "you …") : Narrator::tr("hand leadership to %1", "you …").arg(x.name("to"));
+         return x.node("to").isEmpty() ? Narrator::tr("transfer leadership to the most up-to-date voter", "you …") : Narrator::tr("transfer leadership to %1", "you …").arg(x.name("to"));
      }},
-    {"abort-transfer", [](const Given&) { return Narrator::tr("let the leader keep leadership after all", "you …"); }},
-    {"snapshot", [](const Given& x) { return Narrator::tr("let %1 take a snapshot", "you …").arg(x.name()); }},
-    {"forget-leader", [](const Given& x) { return Narrator::tr("let %1 forget who leads", "you …").arg(x.name()); }},
+    {"abort-transfer", [](const Given&) { return Narrator::tr("cancel the leadership transfer", "you …"); }},
+    {"snapshot", [](const Given& x) { return Narrator::tr("make %1 take a snapshot", "you …").arg(x.name()); }},
+    {"forget-leader", [](const Given& x) { return Narrator::tr("make %1 forget its leader", "you …").arg(x.name()); }},
     {"tune", tuning},
     {"rule", switching},
     {"note", [](const Given& x) { return Narrator::tr("note: %1").arg(text::plain(x.value<std::string>("text"))); }},

@@ -15,4 +15,7 @@ namespace ui {
 QString deedOf(std::string_view command, const raft::trace::TraceStore* run = nullptr, std::uint64_t n = 0);
 QString deedAt(raft::Time at, std::string_view command, const raft::trace::TraceStore* run = nullptr); // "At 0.490 s you kill the leader."
 
+QString nameOrRole(const raft::NodeId& node);          // "S2", "the leader"
+QString repeatText(const raft::trace::Repeat& repeat); // "for 200 ms every 1 s"
+
 } // namespace ui

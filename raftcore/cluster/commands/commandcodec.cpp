@@ -151,7 +151,7 @@ Result<Command> readTiming(const JsonLines& lines, const Json& object, Command g
         return given;
     const std::optional<trace::Fault> fault = faultBegunBy(given);
     if (!fault)
-        return lines.error(object, *first, "applies only to a command that begins a fault");
+        return lines.error(object, *first, files::ErrorText::tr("applies only to a command that begins a fault"));
     command::Inflict timed{*fault};
     for (const auto& [name, out] : {std::pair("for", &timed.lasts), std::pair("lastsUs", &timed.lasts),
                                     std::pair("every", &timed.every), std::pair("everyUs", &timed.every)}) {
@@ -160,7 +160,7 @@ Result<Command> readTiming(const JsonLines& lines, const Json& object, Command g
             continue;
         const std::optional<Duration> time = trace::durationFromJson(*value);
         if (!time)
-            return lines.error(object, name, "should be a time such as \"3s\" or \"250ms\", or a number of microseconds");
+            return lines.error(object, name, files::ErrorText::tr("should be a time such as \"3s\" or \"250ms\", or a number of microseconds"));
         *out = *time;
     }
     trace::JsonIn in;
@@ -213,14 +213,14 @@ Result<Planned> plannedFromJson(const JsonLines& lines, const Json& object)
 {
     Planned planned;
     if (!object.IsObject())
-        return lines.error(object, {}, "each command should be an object such as {\"at\":\"3s\",\"do\":\"kill\",\"node\":\"S1\"}");
+        return lines.error(object, {}, files::ErrorText::tr("a command should be an object such as %1").arg(R"({"at":"3s","do":"kill","node":"S1"})"));
     if (const Json* at = trace::find(object, "at")) {
         const std::optional<Duration> time = trace::durationFromJson(*at);
         if (!time)
-            return lines.error(object, "at", "should be a time such as \"3s\" or \"250ms\", or a number of microseconds");
+            return lines.error(object, "at", files::ErrorText::tr("should be a time such as \"3s\" or \"250ms\", or a number of microseconds"));
         planned.at = *time;
     } else {
-        return lines.error(object, "at", "is missing: it says when the command is given");
+        return lines.error(object, "at", files::ErrorText::tr("is missing: every command needs a time"));
     }
     trace::JsonIn in;
     in.member(object, "byHand", planned.byHand);
@@ -279,14 +279,14 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
     std::string word;
     trace::JsonIn in;
     if (!object.IsObject())
-        return lines.error(object, {}, "a command should be an object such as {\"do\":\"kill\",\"node\":\"S1\"}");
+        return lines.error(object, {}, files::ErrorText::tr("a command should be an object such as %1").arg(R"({"do":"kill","node":"S1"})"));
     in.required(object, "do", word);
     if (!in.isFine())
         return lines.error(in);
     Command command;
     const auto wordOfType = [](auto type) { return CommandShape<typename decltype(type)::type>::word; };
     if (!trace::JsonIn::chooseByName<Command>(word, wordOfType, command))
-        return lines.error(object, "do", "names no command: " + trace::quoted(std::string_view(word).substr(0, 40)));
+        return lines.error(object, "do", files::ErrorText::tr("names an unknown command: “%1”").arg(word.substr(0, 40)));
     const bool beginsFault = faultBegunBy(command).has_value();
     const Result<Ok> done = std::visit(
         [&](auto& of) -> Result<Ok> {
@@ -329,9 +329,9 @@ Result<std::vector<Planned>> scheduleFromJson(std::string_view text)
 Result<std::vector<Planned>> scheduleFromJson(const JsonLines& lines, const Json& list)
 {
     if (!list.IsArray())
-        return lines.error(list, {}, "a schedule is a list of commands");
+        return lines.error(list, {}, files::ErrorText::tr("a schedule should be a list of commands"));
     if (list.Size() > mostPlanned)
-        return Error{"it holds more than " + std::to_string(mostPlanned) + " commands"};
+        return Error{files::ErrorText::tr("the schedule has more than %1 commands").arg(mostPlanned)};
     std::vector<Planned> schedule;
     for (const Json& each : list.GetArray()) {
         Result<Planned> planned = plannedFromJson(lines, each);

@@ -18,15 +18,15 @@ Error unknownNode(const NodeId& node)
 }
 Error nodeIsUp(const NodeId& node)
 {
-    return error(QCoreApplication::translate("Cluster", "%1 is running already.").arg(name(node)));
+    return error(QCoreApplication::translate("Cluster", "%1 is already running.").arg(name(node)));
 }
 Error nodeExists(const NodeId& node)
 {
-    return error(QCoreApplication::translate("Cluster", "There is a node %1 already.").arg(name(node)));
+    return error(QCoreApplication::translate("Cluster", "A node named %1 already exists.").arg(name(node)));
 }
 Error nodeIsStarting(const NodeId& node)
 {
-    return error(QCoreApplication::translate("Cluster", "%1 is being started.").arg(name(node)));
+    return error(QCoreApplication::translate("Cluster", "%1 is still starting.").arg(name(node)));
 }
 Error nodeIsDown(const NodeId& node)
 {
@@ -42,23 +42,23 @@ Error nodeIsNotPaused(const NodeId& node)
 }
 Error noLeader()
 {
-    return error(QCoreApplication::translate("Cluster", "There is no leader at this moment."));
+    return error(QCoreApplication::translate("Cluster", "There is no leader right now."));
 }
 Error noTransfer(const NodeId& leader)
 {
-    return error(QCoreApplication::translate("Cluster", "%1 leads, and is not handing leadership over.").arg(name(leader)));
+    return error(QCoreApplication::translate("Cluster", "The leader, %1, is not transferring leadership.").arg(name(leader)));
 }
 Error noLeaderToForget(const NodeId& node)
 {
-    return error(QCoreApplication::translate("Cluster", "%1 follows nobody: it has no leader to forget.").arg(name(node)));
+    return error(QCoreApplication::translate("Cluster", "%1 has no leader to forget.").arg(name(node)));
 }
 Error nothingToSnapshot(const NodeId& node)
 {
-    return error(QCoreApplication::translate("Cluster", "%1 has applied nothing new: there is nothing to take a snapshot of.").arg(name(node)));
+    return error(QCoreApplication::translate("Cluster", "%1 has applied no new entries, so there is nothing to snapshot.").arg(name(node)));
 }
 Error noPartition()
 {
-    return error(QCoreApplication::translate("Cluster", "Nobody fits this choice of nodes: a minority and a majority are there while a partition is on."));
+    return error(QCoreApplication::translate("Cluster", "“Minority” and “majority” can only be chosen during a partition."));
 }
 Error noNodeMatches(const NodeId& selector)
 {
@@ -90,15 +90,15 @@ Error noNodeIsUp()
 }
 Error noSuchFault(std::uint64_t id)
 {
-    return error(QCoreApplication::translate("Cluster", "Fault %1 is healed already, or never was.").arg(id));
+    return error(QCoreApplication::translate("Cluster", "Fault %1 is not active.").arg(id));
 }
 Error notAWorldFault()
 {
-    return error(QCoreApplication::translate("Cluster", "Use kill or pause for a node."));
+    return error(QCoreApplication::translate("Cluster", "Use the command “kill” or “pause-node”, or give this fault a duration."));
 }
 Error badProbability()
 {
-    return error(QCoreApplication::translate("Cluster", "A probability lies between 0 and 100 %."));
+    return error(QCoreApplication::translate("Cluster", "A probability must be between 0% and 100%."));
 }
 Error sameNode(const NodeId& node)
 {
@@ -106,7 +106,7 @@ Error sameNode(const NodeId& node)
 }
 Error packetHasEnded()
 {
-    return error(QCoreApplication::translate("Cluster", "That packet is no longer on its way."));
+    return error(QCoreApplication::translate("Cluster", "That packet is no longer in flight."));
 }
 Error packetIsNotHeld()
 {
@@ -114,11 +114,11 @@ Error packetIsNotHeld()
 }
 Error packetIsForgotten()
 {
-    return error(QCoreApplication::translate("Cluster", "What that packet said is no longer known: only the newest can be sent again."));
+    return error(QCoreApplication::translate("Cluster", "That packet is too old. Only recent packets can be sent again."));
 }
 Error badReordering(std::uint64_t most)
 {
-    return error(QCoreApplication::translate("Cluster", "Between 1 and %1 packets can pass another, in a time above 0 and up to one hour.").arg(most));
+    return error(QCoreApplication::translate("Cluster", "A packet can be overtaken by 1 to %1 packets, and must wait between 1 µs and one hour.").arg(most));
 }
 Error nothingToAppend()
 {
@@ -126,96 +126,95 @@ Error nothingToAppend()
 }
 Error tooMuchHeld(const std::string& client)
 {
-    return error(QCoreApplication::translate("Cluster", "Too many commands of “%1” wait for its session.")
+    return error(QCoreApplication::translate("Cluster", "Client “%1” has too many commands waiting for its session to open.")
                      .arg(QString::fromStdString(client)));
 }
 Error tooManyRetries(std::uint64_t most)
 {
-    return error(QCoreApplication::translate("Cluster", "A request is sent again %1 times at most.").arg(most));
+    return error(QCoreApplication::translate("Cluster", "A request can be retried at most %1 times.").arg(most));
 }
 Error noSuchRequest(const std::string& client, std::uint64_t serial)
 {
-    return error(QCoreApplication::translate("Cluster", "“%1” has no request %2 that can be sent again.")
+    return error(QCoreApplication::translate("Cluster", "Client “%1” has no request %2 to retry.")
                      .arg(QString::fromStdString(client))
                      .arg(serial));
 }
 Error badStream()
 {
-    return error(QCoreApplication::translate("Cluster", "A stream sends between 0 and 100,000 entries a second."));
+    return error(QCoreApplication::translate("Cluster", "A stream can send between 0 and 100,000 entries per second."));
 }
 Error badRate(double slowest, double fastest)
 {
-    return error(QCoreApplication::translate("Cluster", "The rate must lie between %1 and %2.").arg(slowest).arg(fastest));
+    return error(QCoreApplication::translate("Cluster", "The rate must be between %1 and %2.").arg(slowest).arg(fastest));
 }
 Error noRequestWaits(const std::string& client, std::uint64_t serial)
 {
-    return error(QCoreApplication::translate("Cluster", "“%1” is not waiting for an answer to a request %2.")
+    return error(QCoreApplication::translate("Cluster", "Client “%1” is not waiting for a reply to request %2.")
                      .arg(QString::fromStdString(client))
                      .arg(serial));
 }
 Error badTimeout()
 {
-    return error(QCoreApplication::translate("Cluster", "An election timeout lies between 1 µs and an hour."));
+    return error(QCoreApplication::translate("Cluster", "An election timeout must be between 1 µs and one hour."));
 }
 Error badDuration()
 {
-    return error(QCoreApplication::translate("Cluster", "The time that it takes lies between 1 µs and an hour."));
+    return error(QCoreApplication::translate("Cluster", "The duration must be between 1 µs and one hour."));
 }
 Error badDrift()
 {
-    return error(QCoreApplication::translate("Cluster", "A clock runs between half as fast and twice as fast."));
+    return error(QCoreApplication::translate("Cluster", "A clock rate must be between 50% and 200%."));
 }
 Error badWriteCount()
 {
-    return error(QCoreApplication::translate("Cluster", "A disk goes back by one write at least."));
+    return error(QCoreApplication::translate("Cluster", "A disk must be rolled back by at least one write."));
 }
 Error tooFarBack(std::size_t writes)
 {
-    return error(QCoreApplication::translate("Cluster", "Only the last %1 writes of this disk can be taken back.").arg(writes));
+    return error(QCoreApplication::translate("Cluster", "Only the last %1 writes of this disk can be rolled back.").arg(writes));
 }
 Error tornOnlyInLab()
 {
-    return error(QCoreApplication::translate("Cluster", "Only in the Lab: a real database writes all of a transaction or nothing."));
+    return error(QCoreApplication::translate("Cluster", "Only in the Lab: a real database never writes part of a transaction."));
 }
 Error lieOnlyInLab()
 {
-    return error(QCoreApplication::translate("Cluster", "Only in the Lab: what a real disk has said is durable cannot be taken back."));
+    return error(QCoreApplication::translate("Cluster", "Only in the Lab: a real disk cannot be made to lose durable writes."));
 }
 Error rollBackOnlyInLab()
 {
-    return error(QCoreApplication::translate("Cluster", "Only in the Lab: nothing keeps older states of a real database."));
+    return error(QCoreApplication::translate("Cluster", "Only in the Lab: a real database does not keep its earlier states."));
 }
 Error rotOnlyInLab()
 {
-    return error(QCoreApplication::translate("Cluster", "Only in the Lab: a database that was damaged on purpose could not be repaired."));
+    return error(QCoreApplication::translate("Cluster", "Only in the Lab: a real database could not be repaired afterward."));
 }
 Error needsKey(const std::string& address)
 {
-    return error(QCoreApplication::translate("Cluster", "%1 is no loopback address: a key is needed to listen there.")
+    return error(QCoreApplication::translate("Cluster", "%1 is not a loopback address, so listening on it requires a key.")
                      .arg(QString::fromStdString(address)));
 }
 Error needsOwnAddress(const std::string& address)
 {
-    return error(QCoreApplication::translate("Cluster", "Nobody can send to %1: name one of this machine's own addresses.")
+    return error(QCoreApplication::translate("Cluster", "Packets cannot be sent to %1. Use one of this machine's own addresses.")
                      .arg(QString::fromStdString(address)));
 }
 Error badNodeCount(std::size_t most)
 {
-    return error(QCoreApplication::translate("Cluster", "A cluster has between 1 and %1 nodes.").arg(most));
+    return error(QCoreApplication::translate("Cluster", "A cluster must have between 1 and %1 nodes.").arg(most));
 }
 Error badTimeouts()
 {
     return error(QCoreApplication::translate(
-        "Cluster", "The election timeouts must be longer than 0, the largest not below the smallest, the heartbeat "
-                   "interval shorter than both, and no window may be 0."));
+        "Cluster", "The heartbeat interval must be shorter than the minimum election timeout, which must not exceed the maximum. Timers and flow control limits must be greater than 0."));
 }
 Error notOnDisk()
 {
-    return error(QCoreApplication::translate("Cluster", "This cluster keeps its disks in memory; it cannot be saved."));
+    return error(QCoreApplication::translate("Cluster", "This cluster keeps its disks in memory, so it cannot be saved."));
 }
 Error strangerOnDisk(const NodeId& node, const NodeId& stranger)
 {
-    return error(QCoreApplication::translate("Cluster", "The disk of %1 names %2 as a member, and there is no node %2 in this cluster.")
+    return error(QCoreApplication::translate("Cluster", "The disk of %1 lists %2 as a member, but there is no node %2 in this cluster.")
                      .arg(name(node), name(stranger)));
 }
 

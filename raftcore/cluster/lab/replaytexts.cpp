@@ -24,37 +24,37 @@ QString tell(const std::optional<trace::EventBody>& body)
 Error replayOfImport()
 {
     return error(QCoreApplication::translate(
-        "Cluster", "This run was recorded by another program: only runs of Raftarium's own nodes can be replayed."));
+        "Cluster", "This run was recorded by another program. Only Raftarium's own runs can be replayed."));
 }
 Error replayOfUnknownRule(const std::string& rule)
 {
-    return error(QCoreApplication::translate("Cluster", "The run was made without the rule “%1”, which this version does not know.")
+    return error(QCoreApplication::translate("Cluster", "The recording turns off the rule “%1”, which this version does not know.")
                      .arg(QString::fromStdString(rule)));
 }
 Error replayLacksCommands()
 {
-    return error(QCoreApplication::translate("Cluster", "The recording does not hold the commands that were given: an older version made it."));
+    return error(QCoreApplication::translate("Cluster", "The recording was made by an older version and does not contain the commands that were given."));
 }
 Error replayIsSilent()
 {
-    return error(QCoreApplication::translate("Cluster", "The recording leads to a cluster in which nothing ever happens."));
+    return error(QCoreApplication::translate("Cluster", "The replay is stuck: the cluster produces no more events."));
 }
 Error replayLacksSnapshot(const NodeId& node, Index index)
 {
     return error(QCoreApplication::translate(
-                     "Cluster", "%1 came up with a snapshot up to entry %2, and the recording does not hold what is in it: it was too long.")
+                     "Cluster", "%1 started with a snapshot up to entry %2 that was too large to record.")
                      .arg(name(node))
                      .arg(index.value()));
 }
 Error replayLacksEntries(const NodeId& node)
 {
     return error(QCoreApplication::translate(
-                     "Cluster", "%1 came up with entries on its disk that the recording does not hold.").arg(name(node)));
+                     "Cluster", "%1 started with entries on its disk that are not in the recording.").arg(name(node)));
 }
 Error replayLacksDisk(const NodeId& node)
 {
     return error(QCoreApplication::translate(
-                     "Cluster", "%1 came up with another disk, and the recording does not hold what is on it.").arg(name(node)));
+                     "Cluster", "%1 started with a different disk, whose contents are not in the recording.").arg(name(node)));
 }
 Error replayDiffers(const ReplayDifference& difference)
 {

@@ -125,6 +125,10 @@ void LiveEngine::startNodes()
         m_core.unpin();
     for (const Command& command : firstCommands(m_parts.options.rules))
         (void)m_core.carryOut(command);
+    if (m_parts.directory) {
+        for (const Command& command : nodeSettingCommands(m_parts.directory->manifest().settings, m_parts.options))
+            (void)m_core.carryOut(command);
+    }
     const auto ready = std::exchange(m_ready, {});
     for (item::DiskOpened& opened : m_firstDisks) {
         if (m_parts.opening->isCancelled)
@@ -195,6 +199,7 @@ void LiveEngine::keep()
     const storage::Manifest& manifest = m_parts.directory->manifest();
     QJsonObject settings = manifest.settings;
     keepSettings(m_core.tuning(), m_core.rules(), settings);
+    keepNodeSettings(m_core, settings);
     if (!m_core.allowsAbstentions())
         keepNoAbstentions(settings);
     if (const auto kept = m_parts.directory->update(manifest.nodes, std::move(settings)); !kept)

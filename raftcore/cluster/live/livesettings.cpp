@@ -12,6 +12,7 @@ QString textOf(std::string_view name)
     return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
 }
 
+const QString nodeSettingsKey = QStringLiteral("nodeSettings");
 const QString rulesKey = QStringLiteral("rules");
 const QString foundersKey = QStringLiteral("founders");
 const QString noAbstentionsKey = QStringLiteral("noAbstentions");
@@ -52,6 +53,47 @@ QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const st
         names.append(QString::fromStdString(id.toString()));
     settings[foundersKey] = names;
     return settings;
+}
+
+void keepNodeSettings(const ClusterCore& core, QJsonObject& settings)
+{
+    QJsonObject nodes;
+    for (const NodeId& id : core.nodeIds()) {
+        const ServerNode& node = *core.node(id);
+        QJsonObject own, rules;
+        if (node.ownTuning)
+            keepSettings(*node.ownTuning, RuleBook(), own);
+        for (const auto& [rule, on] : node.ownRules)
+            rules[textOf(toString(rule))] = on;
+        if (!rules.isEmpty())
+            own[rulesKey] = rules;
+        if (!own.isEmpty())
+            nodes[textOf(id.view())] = own;
+    }
+    if (nodes.isEmpty())
+        settings.remove(nodeSettingsKey);
+    else
+        settings[nodeSettingsKey] = nodes;
+}
+
+std::vector<Command> nodeSettingCommands(const QJsonObject& settings, const ClusterOptions& options)
+{
+    std::vector<Command> commands;
+    const QJsonObject nodes = settings.value(nodeSettingsKey).toObject();
+    for (auto kept = nodes.begin(); kept != nodes.end(); ++kept) {
+        const std::optional<NodeId> id = NodeId::parse(kept.key().toStdString());
+        if (!id)
+            continue;
+        ClusterOptions own = options;
+        takeSettings(kept.value().toObject(), own);
+        if (const RaftTuning& tuning = own; tuning != static_cast<const RaftTuning&>(options))
+            commands.emplace_back(command::Tune{tuning, *id});
+        for (const RuleInfo& info : allRules()) {
+            if (own.rules.isOn(info.rule) != options.rules.isOn(info.rule))
+                commands.emplace_back(command::SetRule{info.rule, own.rules.isOn(info.rule), *id});
+        }
+    }
+    return commands;
 }
 
 void takeSettings(const QJsonObject& settings, ClusterOptions& options)

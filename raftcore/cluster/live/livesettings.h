@@ -13,6 +13,10 @@ QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const st
 void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& settings); // the founders stay
 void keepNoAbstentions(QJsonObject& settings); // see RaftOptions::mayAbstain
 
+// The rules and timers that single nodes have of their own, and the commands that give them back.
+void keepNodeSettings(const ClusterCore& core, QJsonObject& settings);
+std::vector<Command> nodeSettingCommands(const QJsonObject& settings, const ClusterOptions& options);
+
 // Takes over what is kept. A rule that is to be off for this run is so in any case.
 void takeSettings(const QJsonObject& settings, ClusterOptions& options);
 std::vector<NodeId> foundersOf(const QJsonObject& settings, const std::vector<NodeId>& nodes);

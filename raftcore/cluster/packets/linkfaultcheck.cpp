@@ -53,7 +53,7 @@ public:
         links(of);
         for (const std::uint64_t ppm : {of.enterPpm, of.leavePpm, of.ppm})
             probability(ppm);
-        require(of.enterPpm > 0, Tr::tr("Bursts that never begin do nothing: a share above 0 % was expected."));
+        require(of.enterPpm > 0, Tr::tr("The probability that a burst starts must be greater than 0%."));
     }
     void operator()(const trace::fault::Delay& of)
     {
@@ -75,28 +75,28 @@ public:
     void operator()(const trace::fault::Rate& of)
     {
         links(of);
-        number(of.perSecond, 1, Tr::tr("A link lets between 1 and %1 packets a second pass."));
-        number(of.burst, 1, Tr::tr("Between 1 and %1 packets may follow each other at once."));
-        number(of.queue, 0, Tr::tr("A queue holds between 0 and %1 packets."));
+        number(of.perSecond, 1, Tr::tr("A rate limit must be between 1 and %1 packets per second."));
+        number(of.burst, 1, Tr::tr("The burst size must be between 1 and %1 packets."));
+        number(of.queue, 0, Tr::tr("The queue length must be between 0 and %1 packets."));
     }
     void operator()(const trace::fault::PacketRule& of)
     {
         links(of);
         probability(of.ppm);
         for (const std::string& type : of.types)
-            require(kindsOf(type).has_value(), Tr::tr("“%1” is no type of message: expected one of %2.")
+            require(kindsOf(type).has_value(), Tr::tr("“%1” is not a message type: expected one of %2.")
                                                    .arg(QString::fromStdString(type), knownTypes()));
         require(of.until == Time{} || (of.until > of.since && of.until > m_now),
-                Tr::tr("The rule would end before it can act."));
+                Tr::tr("The packet rule would end before it begins."));
         if (of.deed == trace::PacketDeed::Delay)
-            require(of.delay > Duration::zero(), Tr::tr("A rule that delays needs a delay above 0."));
+            require(of.delay > Duration::zero(), Tr::tr("The delay of a packet rule must be greater than 0."));
         if (of.deed == trace::PacketDeed::Delay)
             delay(of.delay);
         if (of.deed == trace::PacketDeed::Reorder)
             overtaking(of.packets, of.delay);
         if (of.deed == trace::PacketDeed::Duplicate)
             require(of.packets >= 1 && of.packets <= Network::mostCopies,
-                    Tr::tr("A rule makes between 1 and %1 copies.").arg(Network::mostCopies));
+                    Tr::tr("A packet rule can make between 1 and %1 duplicates.").arg(Network::mostCopies));
     }
     template <class OfANode>
     void operator()(const OfANode&)
@@ -123,7 +123,7 @@ private:
     void delay(Duration delay)
     {
         require(delay >= Duration::zero() && delay <= LinkConditions::longestDelay,
-                Tr::tr("A delay lies between 0 and one hour."));
+                Tr::tr("A delay must be between 0 and one hour."));
     }
     void number(std::uint64_t value, std::uint64_t least, const QString& otherwise)
     {
@@ -132,8 +132,8 @@ private:
     void overtaking(std::uint64_t packets, Duration atMost)
     {
         require(packets >= 1 && packets <= Network::mostPassing,
-                Tr::tr("Between 1 and %1 packets can pass another.").arg(Network::mostPassing));
-        require(atMost > Duration::zero(), Tr::tr("A packet that lets others pass needs a longest wait above 0."));
+                Tr::tr("A packet can be overtaken by 1 to %1 packets.").arg(Network::mostPassing));
+        require(atMost > Duration::zero(), Tr::tr("The maximum wait of a reordered packet must be greater than 0."));
         delay(atMost);
     }
     void nodes(const std::vector<NodeId>& named)

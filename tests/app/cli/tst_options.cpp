@@ -164,6 +164,38 @@ private Q_SLOTS:
         }
     }
 
+    void aRuleSetComesBeforeSingleRules()
+    {
+        QVERIFY(parse({"--rules", "production"})->cluster.rules == raft::RuleBook());
+        raft::RuleBook wanted = raft::RuleBook::paper();
+        wanted.set(raft::Rule::Sessions, false);
+        QVERIFY(parse({"--rule-off", "SESSIONS", "--rules", "figure-2"})->cluster.rules == wanted);
+    }
+
+    void everyFaultEndsAndRepeats()
+    {
+        for (const char* line : {"--cut S3->S1%1@1s", "--loss 5%%1,to=S2@1s", "--kill S2%1@1s", "--kill-leader-at 1s%1", "--pause-node leader@1s%1",
+                                 "--isolate leader%1@1s", "--partition S1,S2|S3%1@1s", "--disk-slow S2=40ms%1@1s", "--roll-back S2%1@1s",
+                                 "--crash-at S2:mid-append@1s%1"}) {
+            const auto given = only<command::Inflict>(QString::fromLatin1(line).arg(QStringLiteral(",for=200ms,every=2s,times=3")).split(QLatin1Char(' ')));
+            QVERIFY2(given.lasts.count() == 200'000 && given.every.count() == 2'000'000 && given.times == 3 && m_at.count() == 1'000'000, line);
+        }
+        QCOMPARE(only<command::Note>({"--note", "wait,for=it@1s"}).text, std::string("wait,for=it"));
+    }
+
+    void rulesAndTimersCanBeSetPerNode()
+    {
+        for (const char* value : {"PreVote=off,node=S2@1s", "prevote=OFF@1s,node=S2", "node=S2,preVote=off@1s"}) {
+            const auto given = only<command::SetRule>({"--rule", value});
+            QVERIFY2(given.rule == raft::Rule::PreVote && !given.on && given.node == NodeId("S2"), value);
+        }
+        QCOMPARE(parse({"--rule", "preVote=off,node=S2+S3@1s"})->schedule.size(), std::size_t(2));
+        const auto tune = only<command::Tune>({"--tune", "heartbeat=50ms node=leader kept-entries=5@1s"});
+        QCOMPARE(tune.node, NodeId("leader"));
+        QCOMPARE(tune.only, (std::vector<std::string>{"heartbeatUs", "keptEntries"}));
+        QVERIFY(only<command::Tune>({"--tune", "heartbeat=30ms@1s"}).only.empty());
+    }
+
     void whatHappensIsOrderedByTimeAndThenAsWritten()
     {
         const auto parsed = parse({"--note", "third@2s", "--kill", "S1@1s", "--note", "first@1s", "--restart", "S1@2s"});
@@ -185,52 +217,61 @@ private Q_SLOTS:
         };
         row("--add", "S6", "no duration");
         row("--add", "@", "no duration");
-        row("--add", "a b@1s", "no name of a node");
+        row("--add", "a b@1s", "not a node name");
         row("--members", "S1,S2", "does not say when");
-        row("--members", "S1,S2@soon", "names no time");
+        row("--members", "S1,S2@soon", "invalid time");
         row("--members", "S1,S1@1s", "named twice");
         row("--members", "S1+S1@1s", "voter and learner");
         row("--members", "S1+S2+S3@1s", "more than one");
-        row("--members", "@1s", "no name of a node");
+        row("--members", "@1s", "not a node name");
         row("--members", "S1,S2@1s,joint", "cannot be set here");
-        row("--transfer", "S3@later", "names no time");
+        row("--transfer", "S3@later", "invalid time");
         row("--abort-transfer-at", "S3@1s", "no duration");
         row("--snapshot", "S1", "does not say when");
         row("--tune", "speed=3@1s", "sets no timer or limit");
         row("--tune", "heartbeat@1s", "sets no timer or limit");
         row("--tune", "heartbeat=5@1s", "no duration");
         row("--tune", "@1s", "nothing is set");
-        row("--client", "bob,retries=many", "no whole number");
+        row("--client", "bob,retries=many", "not a whole number");
         row("--client", "bob,session=maybe", "expected on, off, or how many");
         row("--client", "bob,session=0", "expected on, off, or how many");
         row("--client", "bob,colour=red", "cannot be set here");
-        row("--client", ",session", "names no client");
-        row("--read", "get x@1s,mode=quick", "no way to read");
+        row("--client", ",session", "does not name a client");
+        row("--read", "get x@1s,mode=quick", "not a read mode");
         row("--read", "@1s", "does not say what to read");
         row("--read", "get x", "does not say when");
         row("--write", "set x 1", "does not say when");
-        row("--retry", "bob@1s", "names no request");
-        row("--retry", "bob:0@1s", "no whole number");
+        row("--retry", "bob@1s", "does not name a request");
+        row("--retry", "bob:0@1s", "not a whole number");
         row("--rule", "preVote@1s", "neither on nor off");
         row("--rule", "noRule=off@1s", "there is no rule");
         row("--rule-off", "noRule", "there is no rule");
         row("--rule-off", "saveCommitIndex", "off already");
-        row("--snapshot-entries", "-1", "no whole number");
+        row("--snapshot-entries", "-1", "not a whole number");
         row("--snapshot-bytes", "64MB", "no size");
-        row("--max-inflight", "0", "no whole number");
+        row("--max-inflight", "0", "not a whole number");
         row("--max-uncommitted", "0", "nothing through");
-        row("--partition", "S1|@1s", "no name of a node");
-        row("--hold", "S1-S2@1s", "names no link");
-        row("--cut", "S1->S2->S3@1s", "names no link");
+        row("--partition", "S1|@1s", "not a node name");
+        row("--hold", "S1-S2@1s", "not a link");
+        row("--cut", "S1->S2->S3@1s", "not a link");
         row("--append", "fast", "no rate");
         row("--loss", "120%", "no share");
-        row("--link-delay", "20ms,shape=odd", "no shape of a delay");
+        row("--link-delay", "20ms,shape=odd", "not a delay distribution");
         row("--burst", "2%,lost=3%", "cannot be set here");
-        row("--rate-limit", "0.5/s", "no whole number of packets");
+        row("--rate-limit", "0.5/s", "not a whole number of packets");
         row("--reorder", "10%,packets=1,packets=2", "set twice");
-        row("--rule-packet", "burn,count=1", "nothing that a rule does");
-        row("--rule-packet", "drop,from=everybody,count=-1", "no whole number");
-        row("--packet", "burn:42@1s", "nothing to do to a packet");
+        row("--rule-packet", "burn,count=1", "not an action of a packet rule");
+        row("--rule-packet", "drop,from=everybody,count=-1", "not a whole number");
+        row("--packet", "burn:42@1s", "not an action on a packet");
+        row("--cut", "S1->S2,every=1s@1s", "needs a duration");
+        row("--cut", "S1->S2,for=1s,every=1s@1s", "shorter than its interval");
+        row("--cut", "S1->S2,for=1us,every=2us@1s", "between 1 ms");
+        row("--cut", "S1->S2,for=1s,every=0s@1s", "between 1 ms");
+        row("--kill", "S1,for=1s,times=2@1s", "needs a repeat interval");
+        row("--kill", "S1,for=1s@1s,for=2s", "set twice");
+        row("--snapshot", "S1,for=1s@1s", "only to faults");
+        row("--rule", "preVote=off,node=@1s", "not a node name");
+        row("--rules", "strict", "not a rule set");
         row("--heartbeat", "1s", "less than the shortest");
     }
     void everyBadValueIsRefusedWithTheOptionAndTheReason()

@@ -3,6 +3,8 @@
 
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/trace/clusterstate.h"
+#include "raftcore/trace/file.h"
+#include "raftcore/wire/codec.h"
 #include "tests/raftcore/cluster/livescene.h"
 
 #include <QTemporaryDir>
@@ -67,6 +69,8 @@ class ReplayTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void inputsOfOneMicrosecondReplayInTheirOrder();
+    void soDoThoseOfAClusterThatComesBackWithSettingsPerNode();
     void freshReplicasFedWithALiveRunReachTheSameStates();
     void soDoThoseOfARunWithEverythingThatAPersonCanAsk();
     void soDoThoseOfARunWithFaultsOfNodesAndPackets();
@@ -363,6 +367,80 @@ void ReplayTest::soDoThoseOfAClusterThatComesBackWithAWipedDisk()
         QVERIFY(scene.waiter().waitForBody<RoleChanged>(standing(Role::Follower)));
         scene.stream(100);
         QVERIFY(scene.done(10));
+    }
+    QCOMPARE(violations(*store), QString());
+    QCOMPARE(replayed(*store), QString());
+}
+
+// A stream's tick leaves no event, but its request goes to a node that is up. So it matters whether a node's disk opened
+// before or after the tick. The test plays the world, and lets both happen in the same microsecond.
+void ReplayTest::inputsOfOneMicrosecondReplayInTheirOrder()
+{
+    for (const bool ticksFirst : {true, false}) {
+        const std::vector<NodeId> nodes = cluster::numberedNodes(3);
+        const cluster::ClusterOptions options;
+        const auto store = std::make_shared<trace::TraceStore>(cluster::headerOf(trace::Mode::Live, options, nodes, nodes, "test"));
+        cluster::Recorder recorder(store, {});
+        cluster::LabWorld world(options.seed);
+        cluster::ClusterCore core(cluster::coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, wire::CodecOptions()), nodes, world, recorder);
+        core.recordOrder();
+        world.attach(core);
+        const auto runUntil = [&core](Time end) {
+            while (core.nextTime() && *core.nextTime() <= end)
+                core.handleNext();
+        };
+        for (const NodeId& id : nodes) {
+            world.addDisk(id);
+            world.openDisk(id);
+        }
+        runUntil(Time(0));
+        const cluster::Command tick = cluster::command::AppendStream{{}, "stream", 100}, start = cluster::command::StartNode{nodes[0]};
+        QVERIFY(core.carryOut(cluster::command::KillNode{nodes[0]}));
+        QVERIFY(core.carryOut(ticksFirst ? tick : start, true) && core.carryOut(ticksFirst ? start : tick, true));
+        runUntil(Time(100'000));
+
+        QTemporaryDir directory;
+        const std::string path = directory.filePath(QStringLiteral("run.raftlog")).toStdString();
+        auto file = trace::FileWriter::create(path, store->header());
+        QVERIFY(file);
+        trace::TraceStore unordered(store->header()); // as older versions recorded it
+        store->forEach(1, store->size(), [&](const trace::Event& event) {
+            unordered.append(event.t, event.node, event.body);
+            return bool((*file)->write(event));
+        });
+        QVERIFY((*file)->close(core.now()));
+        QCOMPARE(replayed(*store), QString());
+        QCOMPARE(cluster::replayFile(path)->reason, std::string());
+        QCOMPARE(replayed(*trace::loadFile(path)->store), QString());
+        QCOMPARE(replayed(unordered).isEmpty(), !ticksFirst);
+    }
+}
+
+void ReplayTest::soDoThoseOfAClusterThatComesBackWithSettingsPerNode()
+{
+    const NodeId s2("S2");
+    QTemporaryDir directory;
+    cluster::LiveOptions options = fastOptions(3);
+    options.directory = directory.filePath(QStringLiteral("cluster"));
+    options.durable = true;
+    RaftTuning own = options;
+    own.electionTimeoutMax *= 2;
+    const auto isSet = [&](const trace::ClusterState& state) {
+        return state.tuningOf(s2) == own && state.tuning != own && !state.rulesOf(s2).isOn(Rule::PreVote) && state.rules().isOn(Rule::PreVote);
+    };
+    {
+        LiveScene scene(options);
+        scene.submit(cluster::command::Tune{own, s2});
+        scene.submit(cluster::command::SetRule{Rule::PreVote, false, s2});
+        QVERIFY(scene.until(isSet));
+    }
+    std::shared_ptr<const trace::TraceStore> store;
+    {
+        LiveScene scene(options);
+        store = scene.cluster().trace();
+        QVERIFY(scene.until(isSet));
+        scene.submit(cluster::command::Inflict{trace::fault::Down{s2}, Duration(20'000), Duration(100'000)});
+        QVERIFY(scene.until([&](const trace::ClusterState& state) { return state.node(s2)->incarnation >= Incarnation(5); }));
     }
     QCOMPARE(violations(*store), QString());
     QCOMPARE(replayed(*store), QString());

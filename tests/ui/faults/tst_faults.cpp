@@ -6,20 +6,21 @@
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/faults/failures.h"
+#include "ui/faults/faultform.h"
 #include "ui/faults/faultspanel.h"
-#include "ui/faults/firststeps.h"
 #include "ui/faults/hints.h"
 #include "ui/faults/linkmatrix.h"
 #include "ui/faults/presets.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
+#include <QDoubleSpinBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QSlider>
-#include <QToolButton>
 
 #include <algorithm>
+#include <set>
 
 using namespace raft;
 using namespace raft::trace;
@@ -164,58 +165,48 @@ private Q_SLOTS:
         QVERIFY2(lost.contains(QStringLiteral("1 of 3")), qPrintable(lost));
     }
 
-    void theFirstFiveThingsGoOnAsTheyAreDone()
+    void theFormRepeatsEveryKindOfFault()
     {
-        const auto event = [](EventBody body) { return Event{1, Time(1), {}, std::move(body)}; };
-        const Fault parted = fault::Partition{{}, {{NodeId("S1")}, {NodeId("S2")}}};
-        ui::FirstThings things;
-        QCOMPARE(things.next(), std::optional(ui::FirstThing::Append));
-        Requested asked;
-        asked.client = "stream";
-        things.take(event(asked));
-        QCOMPARE(things.done(), 0); // that was nobody's hand
-        asked.client = "you";
-        things.take(event(asked));
-        QCOMPARE(things.next(), std::optional(ui::FirstThing::Kill));
-        things.take(event(FaultBegan{2, parted})); // out of turn: it need not be done again
-        things.take(event(FaultBegan{1, fault::Down{NodeId("S1")}}));
-        QCOMPARE(things.next(), std::optional(ui::FirstThing::Heal));
-        things.take(event(FaultHealed{}));
-        things.noteTimeStopped();
-        QVERIFY(!things.next());
-        QCOMPARE(ui::FirstThings::fromNumber(things.number()), things);
-        for (const auto thing : {ui::FirstThing::Append, ui::FirstThing::Kill, ui::FirstThing::Part, ui::FirstThing::Heal, ui::FirstThing::StopTime})
-            QVERIFY(!ui::hintFor(thing).isEmpty() && !ui::actionFor(thing).isEmpty());
+        Stage stage(raft::test::syntheticElection());
+        ui::FaultForm form(stage.session, stage.themes);
+        std::set<std::size_t> kinds;
+        for (const FaultKind& kind : allFaultKinds()) {
+            form.choose(kind.id);
+            const QHash<QString, int> timing{{QStringLiteral("Ends after"), 200}, {QStringLiteral("Repeats every"), 1'000}, {QStringLiteral("Rounds"), 3}};
+            for (QAbstractSpinBox* box : form.findChildren<QAbstractSpinBox*>()) {
+                if (timing.contains(box->accessibleName()))
+                    box->setProperty("value", timing[box->accessibleName()]);
+            }
+            form.findChild<QPushButton*>()->click();
+            const auto* given = stage.fake->last<command::Inflict>();
+            QVERIFY(given && given->lasts == Duration(200'000) && given->every == Duration(1'000'000) && given->times == 3);
+            kinds.insert(given->fault.index());
+        }
+        QCOMPARE(kinds.size(), std::variant_size_v<Fault>);
+        form.choose(QStringLiteral("kill"));
+        form.findChild<QPushButton*>()->click();
+        QVERIFY(stage.fake->last<command::KillNode>());
+        QCOMPARE(stage.fake->last<command::KillNode>()->node, NodeId("leader"));
     }
 
-    void theLineForNewcomersGoesWhenItIsClosed()
+    void aRepeatingFaultIsListedOnceAndCanBeStoppedInEitherPhase()
     {
-        const auto trace = raft::test::syntheticElection();
-        const auto fake = std::make_shared<ui::test::FakeCluster>(trace);
-        fake->reading = {trace->lastTime(), 1.0, true, false};
-        ui::Session session;
-        ui::ThemeManager themes;
-        ui::ActionRegistry actions(themes);
-        ui::FirstSteps steps(session, themes, actions);
-        QVERIFY(!steps.isOn()); // nothing to try it with
-        session.open(fake, trace);
-        QVERIFY(steps.isOn());
-        QCOMPARE(steps.things().done(), 0); // what the trace held before is not this person's
-        raft::trace::Requested asked;
-        asked.client = "you";
-        steps.setCounting(false); // nor is what a scenario does
-        trace->append(trace->lastTime(), raft::NodeId("S1"), asked);
-        Q_EMIT session.refreshed();
-        steps.setCounting(true);
-        Q_EMIT session.refreshed();
-        QCOMPARE(steps.things().done(), 0);
-        trace->append(trace->lastTime(), raft::NodeId("S1"), asked);
-        Q_EMIT session.refreshed();
-        QCOMPARE(steps.things().done(), 1);
-        steps.findChild<QToolButton*>()->click();
-        QVERIFY(!steps.isOn());
-        steps.setThings({}); // the preferences
-        QVERIFY(steps.isOn());
+        for (const bool isBetweenRounds : {false, true}) {
+            const auto trace = raft::test::syntheticElection();
+            trace->append(trace->lastTime(), {}, FaultBegan{91, fault::Pause{NodeId("S2")}, Repeat{90, Duration(200'000), Duration(1'000'000), 1, 0}});
+            if (isBetweenRounds)
+                trace->append(trace->lastTime(), {}, FaultHealed{91});
+            Stage stage(trace);
+            ui::FaultsPanel panel(stage.session, stage.themes, stage.actions);
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            QList<QPushButton*> chips = panel.findChildren<QPushButton*>();
+            chips.removeIf([](const QPushButton* each) { return !each->accessibleName().contains(QStringLiteral("S2 is paused")); });
+            QCOMPARE(chips.size(), 1);
+            QCOMPARE(chips[0]->accessibleName(), QStringLiteral("Heal: S2 is paused (for 200 ms every 1 s)"));
+            chips[0]->click();
+            QVERIFY(stage.fake->last<command::Heal>());
+            QCOMPARE(stage.fake->last<command::Heal>()->id, FaultId(90));
+        }
     }
 
     void aClickInTheMatrixCutsThatDirection()
@@ -344,7 +335,7 @@ private Q_SLOTS:
         QStringList words;
         for (const QLabel* label : panel.findChildren<QLabel*>())
             words << label->text();
-        for (const char* value : {"1 s", "± 500 µs", "90.5 %"})
+        for (const char* value : {"1 s", "± 500 µs", "90.5%"})
             QVERIFY2(words.contains(QString::fromUtf8(value)), value);
         panel.findChildren<QSlider*>()[1]->setValue(7);
         QVERIFY(stage.fake->last<command::Inflict>());
