@@ -89,18 +89,19 @@ Result<Timed> partition(const QString& text)
 
 // ---------------------------------------------------------------- members, leadership, rules
 
-// "S6@1s", or "1s" for the next free name
-Result<Timed> add(const QString& text)
+// "S6@1s", or "1s" where the cluster chooses the node
+template <class Given>
+Result<Timed> ofOptionalNode(const QString& text)
 {
-    const auto moment = parseMoment(text.contains(QLatin1Char('@')) ? text : QLatin1Char('@') + text, QStringLiteral("S6@1s"));
+    const auto moment = parseMoment(text.contains(QLatin1Char('@')) ? text : QLatin1Char('@') + text, QStringLiteral("S3@1s"));
     if (!moment)
         return moment.error();
     if (moment->what.isEmpty())
-        return timed(moment->at, command::AddNode{});
+        return timed(moment->at, Given{});
     const auto node = parseNode(moment->what);
     if (!node)
         return node.error();
-    return timed(moment->at, command::AddNode{*node});
+    return timed(moment->at, Given{*node});
 }
 
 // "S1,S2,S3+S4@2s": voters, and behind the plus the learners
@@ -128,20 +129,6 @@ Result<Timed> members(const QString& text)
             return error(ScheduleText::tr("%1 cannot be both voter and learner").arg(QString::fromStdString(id.toString())));
     }
     return timed(moment->at, command::ChangeMembers{std::move(*voters), std::move(learners), isJoint});
-}
-
-// "S3@2s", or "2s" for the voter that holds most of the log
-Result<Timed> transfer(const QString& text)
-{
-    const auto moment = parseMoment(text.contains(QLatin1Char('@')) ? text : QLatin1Char('@') + text, QStringLiteral("S3@2s"));
-    if (!moment)
-        return moment.error();
-    if (moment->what.isEmpty())
-        return timed(moment->at, command::Transfer{});
-    const auto node = parseNode(moment->what);
-    if (!node)
-        return node.error();
-    return timed(moment->at, command::Transfer{*node});
 }
 
 // The fields of RaftTuning that valid settings name: they come out equal, whatever they were before.
@@ -454,12 +441,13 @@ const std::vector<ScheduledOption>& scheduledOptions()
             {"read", "Send one read: \"get x@1s\". The mode is read-index (default), log, lease or local.", "text@time[,mode=lease][,client=bob][,node=S2]", &read},
             {"retry", "Resend a client's request with the same serial number: bob:3@2s.", "client:serial@time[,node=S4]", &retry},
             {"give-up", "Make a client stop waiting for a reply: bob:3@2s.", "client:serial@time", &giveUp},
-            {"add", "Start an empty node that is not a member yet. By default it gets the next free name.", "[node@]time", &add},
+            {"add", "Start an empty node that is not a member yet. By default it gets the next free name.", "[node@]time", &ofOptionalNode<command::AddNode>},
             {"members", "Change the membership by joint consensus. Learners follow a plus sign: S1,S2,S3+S4@2s.", "members@time", &members<true>},
             {"members-single", "Add or remove one voter by a single-server change.", "members@time", &members<false>},
             {"abort-change-at", "Cancel a membership change that is waiting for new nodes to catch up.", "time", &atTime<command::AbortChange>},
-            {"transfer", "Transfer leadership, by default to the voter with the most up-to-date log.", "[node@]time", &transfer},
+            {"transfer", "Transfer leadership, by default to the voter with the most up-to-date log.", "[node@]time", &ofOptionalNode<command::Transfer>},
             {"abort-transfer-at", "Cancel a leadership transfer.", "time", &atTime<command::AbortTransfer>},
+            {"force-recovery", "Accept the loss of too many disks: the node with the most up-to-date log, or the one named, becomes leader. Committed entries that it lacks are lost.", "[node@]time", &ofOptionalNode<command::ForceRecovery>},
             {"snapshot", "Make a node take a snapshot: S1@3s.", "node@time", &ofNode<command::TakeSnapshot>},
             {"forget-leader", "Make a follower forget its leader: S2@3s.", "node@time", &ofNode<command::ForgetLeader>},
             {"time-out", "Make a node's election timer expire: S2@3s.", "node@time", &ofNode<command::TimeOutNode>},

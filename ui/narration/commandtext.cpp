@@ -177,6 +177,10 @@ const std::map<std::string_view, Sentence> sentences{
     {"abort-transfer", [](const Given&) { return Narrator::tr("cancel the leadership transfer", "you …"); }},
     {"snapshot", [](const Given& x) { return Narrator::tr("make %1 take a snapshot", "you …").arg(x.name()); }},
     {"forget-leader", [](const Given& x) { return Narrator::tr("make %1 forget its leader", "you …").arg(x.name()); }},
+    {"force-recovery", [](const Given& x) {
+         return x.node().isEmpty() ? Narrator::tr("force recovery from the most up-to-date log, losing any committed entries that it lacks", "you …")
+                                   : Narrator::tr("force recovery from the log of %1, losing any committed entries that it lacks", "you …").arg(x.name());
+     }},
     {"tune", tuning},
     {"rule", switching},
     {"note", [](const Given& x) { return Narrator::tr("note: %1").arg(text::plain(x.value<std::string>("text"))); }},

@@ -159,7 +159,7 @@ bool takesOneNode(const Command& given)
 {
     return std::holds_alternative<command::Transfer>(given) || std::holds_alternative<command::AppendCommand>(given) ||
         std::holds_alternative<command::AppendStream>(given) || std::holds_alternative<command::ConfigureClient>(given) ||
-        std::holds_alternative<command::RetryRequest>(given);
+        std::holds_alternative<command::RetryRequest>(given) || std::holds_alternative<command::ForceRecovery>(given);
 }
 
 // Isolating "followers" also cuts them off from each other. The nodes that are left form one group.

@@ -44,6 +44,7 @@ private Q_SLOTS:
     {
         QVERIFY(only<command::Transfer>({"--transfer", "2s"}).to.isEmpty());
         QCOMPARE(only<command::Transfer>({"--transfer", "S3@2s"}).to, NodeId("S3"));
+        QVERIFY(only<command::ForceRecovery>({"--force-recovery", "2s"}).node.isEmpty());
         QVERIFY(only<command::AddNode>({"--add", "1s"}).node.isEmpty());
         QCOMPARE(only<command::AddNode>({"--add", "S6@1s"}).node, NodeId("S6"));
     }
