@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/languages.h"
 
+#include "raftcore/files/errortext.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QLibraryInfo>
@@ -16,7 +18,10 @@ const QString prefix = QStringLiteral("raftarium_");
 
 } // namespace
 
-Languages::Languages(QObject* parent) : QObject(parent) {}
+Languages::Languages(QObject* parent) : QObject(parent)
+{
+    raft::files::setTranslator([](const char* context, const char* source) { return QCoreApplication::translate(context, source).toStdString(); });
+}
 
 Languages::~Languages() = default;
 

@@ -73,7 +73,7 @@ bool findDisplay(int argc, char** argv, Closing& close)
 // In place of this program; comes back only if that fails.
 void showInTerminal(const std::string& program, char** arguments)
 {
-    std::fputs("There is no display to open a window on: the cluster runs in this terminal.\n", stderr);
+    std::fputs("There is no display for the window, so the cluster runs in this terminal.\n", stderr);
     std::string narrator = program + "-cli", command = "live";
     std::vector<char*> all{narrator.data(), command.data()};
     for (; *arguments; ++arguments)
@@ -143,14 +143,7 @@ int main(int argc, char** argv)
         // Before its parts knew their sizes, the window may have grown beyond what they need.
         if (wanted.isValid() && !window.isMaximized() && !window.isFullScreen())
             window.resize(wanted);
-        if (!options->scenario.isEmpty())
-            window.openScenario(options->scenario, options->variant);
-        else if (!options->recording.isEmpty())
-            window.openRecording(options->recording);
-        else if (options->isLab)
-            window.startLab(options->lab, {options->cluster.rate, options->cluster.startPaused, {}});
-        else
-            window.startLive(options->cluster, options->choosesNodes ? app::ClusterKeeper::Chosen::Nodes : app::ClusterKeeper::Chosen::Nothing);
+        window.start(*options);
     });
     return QApplication::exec();
 }

@@ -4,6 +4,7 @@
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/actions/actions.h"
 #include "app/window/complaint.h"
+#include "app/window/modebar.h"
 #include "app/window/presenter.h"
 #include "app/window/runs/exporter.h"
 #include "app/window/scenarios/scenariopictures.h"
@@ -16,6 +17,8 @@
 #include "ui/logs/logsview.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
+#include "ui/rules/rulesets.h"
+#include "ui/rules/rulespanel.h"
 #include "ui/theme/icons.h"
 
 #include <QCloseEvent>
@@ -34,6 +37,7 @@ namespace app {
 namespace {
 
 constexpr int usualWidth = 1440, usualHeight = 900;
+constexpr QLatin1String ruleSetSetting("cluster/rules");
 
 } // namespace
 
@@ -149,14 +153,39 @@ void MainWindow::declareActions()
     declareEditActions(m_actions, time);
     declareNodeActions(m_actions, m_session, deeds);
     declareMemberActions(m_actions, m_session);
+    declareRuleSets();
     declareQuitAction(m_actions, deeds);
     declareFaultActions(m_actions, m_session, deeds);
     declareRunActions(m_actions, m_session, [this] { return m_teller ? m_teller->noViolation() : std::nullopt; });
     declareTimeActions(m_actions, m_session, time);
     declareViewActions(m_actions, deeds);
+    declareWorkspaces();
     declareFilters();
     declarePictureActions();
     declareHelpActions(m_actions, deeds);
+}
+
+void MainWindow::declareRuleSets()
+{
+    m_ruleSet = raft::ruleSetFromString(QSettings().value(ruleSetSetting).toString().toStdString()).value_or(m_ruleSet);
+    const ActionMenu menu(m_actions, "cluster/rules", QT_TRANSLATE_NOOP("app::actions", "Rule set"));
+    for (const raft::RuleSet set : raft::allRuleSets) {
+        menu.action(ModeBar::actionFor(set))
+            .title([set] { return tr("Use %1 rules", "a rule set").arg(ui::rulesets::title(set)); })
+            .description([set] { return ui::rulesets::description(set); })
+            .checkedIf([this, set] { return ui::rulesets::inUse(m_session.state()) == set; })
+            .unless(needsCluster(m_session))
+            .does([this, set] {
+                rememberRuleSet(set);
+                m_rules->applyRuleSet(set);
+            });
+    }
+}
+
+void MainWindow::rememberRuleSet(raft::RuleSet set)
+{
+    m_ruleSet = set;
+    QSettings().setValue(ruleSetSetting, QString::fromUtf8(raft::toString(set)));
 }
 
 void MainWindow::makeMenus()
@@ -185,6 +214,7 @@ void MainWindow::makeMenus()
             });
     }
     m_actions.fillMenuBar(menuBar());
+    new ModeBar(m_session, m_actions, *menuBar());
 }
 
 // True timings, whatever the speed at which they are watched; and where the disks are.
@@ -212,10 +242,10 @@ void MainWindow::refreshStatus()
     showRulesOff();
 }
 
-// A cluster with a rule off says so in the title too.
+// A cluster without a rule that Raft needs says so in the title too.
 void MainWindow::showRulesOff()
 {
-    const std::vector<std::string>& off = m_session.state().rulesOff;
+    const std::vector<std::string> off = ui::rulesets::neededRulesOff(m_session.state());
     const QString words = off.empty() ? QString() : tr("Rules off: %1").arg(ui::rules::titles(off));
     const QString kind = kindOfRun();
     if (!off.empty())
@@ -277,14 +307,11 @@ void MainWindow::restoreLayout()
 {
     QSettings settings;
     restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray());
-    if (!restoreState(settings.value(QStringLiteral("window/state")).toByteArray(), layoutVersion))
-        defaultLayout();
+    restoreWorkspace();
     m_actions.loadShortcuts(settings);
     m_picture->load(settings);
     m_logs->load(settings);
     m_charts->load(settings);
-    showFirstSteps(); // the line was there when the window was left, or was not
-    m_tabs.settleSoon();
 }
 
 QSize MainWindow::firstSize() const
@@ -296,7 +323,7 @@ void MainWindow::saveLayout()
 {
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), saveGeometry());
-    settings.setValue(QStringLiteral("window/state"), saveState(layoutVersion));
+    saveWorkspace();
     m_actions.saveShortcuts(settings);
     m_picture->save(settings);
     m_logs->save(settings);

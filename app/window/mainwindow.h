@@ -8,6 +8,8 @@
 #include "app/window/runs/recordingopener.h"
 #include "app/window/scenarios/storyteller.h"
 #include "app/window/statusline.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/files/reservation.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/clients/requestwatch.h"
 #include "ui/dialogs/whatifdialog.h"
@@ -29,7 +31,6 @@ class ClusterView;
 class CommandPalette;
 class EventsView;
 class FaultsPanel;
-class FirstSteps;
 class InspectorView;
 class LogsView;
 class PageView;
@@ -46,7 +47,9 @@ class Exporter;
 class Presenter;
 class ScenarioPictures;
 class TopBar;
+class TourBar;
 struct RunPlan;
+struct StartOptions;
 struct TimeDeeds;
 
 // The window: composes the views around one session, and remembers where they stand.
@@ -61,6 +64,7 @@ public:
     ui::Session& session() { return m_session; }
     ui::ActionRegistry& actions() { return m_actions; }
 
+    void start(const StartOptions& options); // what the command line asks for
     // False: it cannot be, and the person was told. One that is on disk is opened in the background; should that fail, the
     // person is told then, and `ifNot` is called.
     bool startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen = ClusterKeeper::Chosen::All,
@@ -78,6 +82,8 @@ protected:
 
 private:
     static constexpr int layoutVersion = 5;
+
+    enum class Workspace : std::uint8_t { Learn, Faults, Analyze };
 
     struct Dock {
         QDockWidget* widget;
@@ -106,7 +112,17 @@ private:
     void makeMenus();
     void fillPalette();
     QDockWidget* addDock(const char* id, std::function<QString()> title, QWidget* view, Qt::DockWidgetArea area);
-    void defaultLayout();
+    void declareRuleSets();
+    void rememberRuleSet(raft::RuleSet set);
+    void declareWorkspaces();
+    static QString idOf(Workspace workspace);
+    void showWorkspace(Workspace workspace);
+    void restoreWorkspace();
+    void saveWorkspace();
+    void applyLayout(const QByteArray& state);
+    void defaultLayout(); // of the current workspace
+    void sizeDocks();
+    QDockWidget* dockNamed(const char* id) const;
     void makeRoomForDiagram(QDockWidget* diagram);
     void takeRoomOfDiagram(QDockWidget* diagram);
     void saveLayout();
@@ -196,11 +212,12 @@ private:
     bool m_hasMovedBack = false; // nodes, when something was undone last
     DockTabs m_tabs;
     TopBar* m_topBar = nullptr;
-    ui::FirstSteps* m_steps = nullptr;
+    TourBar* m_tour = nullptr;
     QToolBar* m_stepsBar = nullptr;
     ui::FaultsPanel* m_faults = nullptr; // has a hint of its own
     ui::ClusterView* m_picture = nullptr;
     Comparison* m_comparison = nullptr;
+    raft::files::Reservation m_comparedFile; // no export may overwrite it
     ui::BranchStrip* m_branches = nullptr;
     ui::TimelineView* m_timeline = nullptr;
     ui::EventsView* m_events = nullptr;
@@ -218,7 +235,8 @@ private:
     std::vector<Dock> m_docks;
     QList<QDockWidget*> m_lowered; // by the space-time diagram when it came …
     QList<int> m_heights;          // … and how high they were
-    QByteArray m_defaultState;
+    Workspace m_workspace = Workspace::Learn;
+    raft::RuleSet m_ruleSet = raft::RuleSet::Figure2; // of new clusters
     std::size_t m_nodesTold = 0; // in the status line
 };
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/startoptions.h"
 
+#include "app/support/console.h"
 #include "app/support/keyfile.h"
 #include "app/window/languages.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
-
-#include <cstdio>
 
 namespace app {
 
@@ -42,8 +41,7 @@ std::optional<ui::ThemePreference> themeFrom(const QString& name)
 
 void complain(const QString& text)
 {
-    const QByteArray bytes = (QStringLiteral("raftarium: ") + text + QLatin1Char('\n')).toUtf8();
-    std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stderr);
+    console::printError(QStringLiteral("raftarium: ") + text + QLatin1Char('\n'));
 }
 
 Result<StartOptions> parseStartOptions(const QStringList& arguments)
@@ -59,6 +57,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
         {QStringLiteral("data"), StartTr::tr("Store the nodes' disks in this directory. If it contains a cluster, reopen that cluster."), QStringLiteral("dir")},
         {QStringLiteral("rate"), StartTr::tr("Speed relative to real time, 0.001 to 10. The Lab also accepts higher speeds, or max."), QStringLiteral("r"), QStringLiteral("0.04")},
         {QStringLiteral("seed"), StartTr::tr("Random seed for timeouts and the network. The default is random, or 1 in the Lab."), QStringLiteral("n"), QStringLiteral("0")},
+        {QStringLiteral("rules"), StartTr::tr("Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed."), QStringLiteral("set")},
         {QStringLiteral("paused"), StartTr::tr("Start paused.")},
         {QStringLiteral("listen"), StartTr::tr("Bind to this address instead of loopback; needs --key-file."), QStringLiteral("address")},
         {QStringLiteral("key-file"), StartTr::tr("File with the key that authenticates every packet (at least 16 bytes)."), QStringLiteral("file")},
@@ -89,6 +88,13 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     options.cluster.seed = parser.value(QStringLiteral("seed")).toULongLong(&ok);
     if (!ok || options.cluster.seed >= raft::Term::limit) // recordings hold it, and integers in them are below 2^53
         return error(StartTr::tr("--seed: expected a whole number up to 9007199254740991"));
+    options.choosesSeed = parser.isSet(QStringLiteral("seed"));
+    options.mayWaitForUser = true;
+    for (const char* name : {"seed", "rate", "paused", "data", "listen"})
+        options.mayWaitForUser &= !parser.isSet(QString::fromLatin1(name));
+    options.rules = raft::ruleSetFromString(parser.value(QStringLiteral("rules")).toStdString());
+    if (parser.isSet(QStringLiteral("rules")) && !options.rules)
+        return error(StartTr::tr("--rules: expected figure-2 or production"));
     options.lab.nodes = options.cluster.nodes;
     options.lab.seed = parser.isSet(QStringLiteral("seed")) ? options.cluster.seed : 1;
     options.cluster.startPaused = parser.isSet(QStringLiteral("paused"));
@@ -101,6 +107,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
             return error(StartTr::tr("--listen: expected an IPv4 or IPv6 address"));
     }
     if (parser.isSet(QStringLiteral("key-file"))) {
+        options.keyFile = raft::files::Reservation::forInput(parser.value(QStringLiteral("key-file")).toStdString());
         auto key = readKeyFile(parser.value(QStringLiteral("key-file")));
         if (!key)
             return error(QStringLiteral("--key-file: %1").arg(QString::fromStdString(key.error().message)));
@@ -138,7 +145,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     const bool isStory = parser.isSet(QStringLiteral("scenario"));
     if (isStory && !files.isEmpty())
         return error(StartTr::tr("Open either a scenario or a recording, not both."));
-    for (const char* name : {"lab", "nodes", "seed", "rate", "paused", "data", "listen"}) {
+    for (const char* name : {"lab", "nodes", "seed", "rules", "rate", "paused", "data", "listen"}) {
         if ((isStory || !files.isEmpty()) && parser.isSet(QString::fromLatin1(name)))
             return error(StartTr::tr("--%1: applies only to a new cluster, not to a scenario or a recording").arg(QString::fromLatin1(name)));
     }

@@ -4,6 +4,8 @@
 #include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/cluster/live/livecluster.h"
 #include "raftcore/consensus/result.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/files/reservation.h"
 #include "ui/theme/thememanager.h"
 
 #include <QSize>
@@ -17,6 +19,10 @@ namespace app {
 struct StartOptions {
     raft::cluster::LiveOptions cluster;
     bool choosesNodes = false; // else their number is the usual one, or that of the cluster that is there
+    bool choosesSeed = false;
+    bool mayWaitForUser = false; // no option asks for a particular run, so the tour may start it paused
+    std::optional<raft::RuleSet> rules;
+    raft::files::Reservation keyFile; // no export may overwrite it
     bool isLab = false;
     raft::cluster::LabOptions lab; // the same cluster in virtual time
     QString recording; // a file to open instead

@@ -6,6 +6,7 @@
 #include "app/window/mainwindow.h"
 #include "app/window/savepath.h"
 #include "app/window/topbar.h"
+#include "app/window/tour/tourbar.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "ui/actions/shortcutoverview.h"
 #include "ui/cluster/clusterview.h"
@@ -14,7 +15,6 @@
 #include "ui/dialogs/partitiondialog.h"
 #include "ui/dialogs/preferencesdialog.h"
 #include "ui/dialogs/streamdialog.h"
-#include "ui/faults/firststeps.h"
 #include "ui/narration/text.h"
 
 #include <QCoreApplication>
@@ -41,8 +41,11 @@ bool MainWindow::startLive(const raft::cluster::LiveOptions& options, ClusterKee
     m_opener.giveUp();
     m_preparing.giveUp();
     m_forker.giveUp();
-    if (!options.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(options.directory))
-        return openCluster(options, chosen, std::move(ifNot)), true; // its logs may be long
+    if (!options.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(options.directory)) {
+        raft::cluster::LiveOptions saved = options;
+        saved.rules = {}; // the directory lists only the rules that differ from the defaults
+        return openCluster(saved, chosen, std::move(ifNot)), true; // its logs may be long
+    }
     if (const auto started = m_keeper.startLive(options, chosen); !started)
         return complain(this, Deed::StartCluster, started.error()), false;
     return true;
@@ -100,9 +103,10 @@ void MainWindow::newCluster()
     if (m_keeper.isLab()) {
         const raft::cluster::LiveOptions live = former;
         static_cast<raft::cluster::ClusterOptions&>(former) = m_keeper.labOptions();
-        former.firstElectionAfter = live.firstElectionAfter; // the dialog does not ask for these
-        former.trace = live.trace;
+        former.trace = live.trace; // the dialog does not ask for it
     }
+    former.firstElectionAfter = {};
+    former.rules = raft::rulesOf(m_ruleSet);
     askForCluster(former, m_keeper.isLab() ? std::optional(m_keeper.labOptions().seed) : std::nullopt);
 }
 
@@ -115,6 +119,8 @@ void MainWindow::askForCluster(const raft::cluster::LiveOptions& proposed, std::
     while (!isDone && dialog.exec() == QDialog::Accepted) { // who stays after all finds it as it was filled in
         const auto hasFailed = std::make_shared<bool>(false);
         isDone = leaveCluster([this, hasFailed, isLab = dialog.isLab(), lab = dialog.labOptions(), live = dialog.options()] {
+            if (const auto set = raft::ruleSetOf(live.rules))
+                rememberRuleSet(*set);
             const auto askAgain = [this, live] { askForCluster(live, std::nullopt); };
             *hasFailed = isLab ? !startLab(lab, {}) : !startLive(live, ClusterKeeper::Chosen::All, askAgain);
         }) && !*hasFailed;
@@ -234,13 +240,8 @@ void MainWindow::showPreferences()
 {
     ui::PreferencesDialog dialog(m_themes, m_languages.available(), m_languages.preference(), this);
     connect(&dialog, &ui::PreferencesDialog::languageChosen, &m_languages, &Languages::choose);
-    dialog.setFirstSteps(m_steps->things().next().has_value());
-    connect(&dialog, &ui::PreferencesDialog::firstStepsWanted, m_steps, [this](bool shown) {
-        ui::FirstThings things; // from the beginning, or all
-        if (!shown)
-            things.finish();
-        m_steps->setThings(things);
-    });
+    dialog.setFirstSteps(m_tour->isWanted());
+    connect(&dialog, &ui::PreferencesDialog::firstStepsWanted, m_tour, &TourBar::setWanted);
     const auto preference = m_themes.preference();
     const auto motion = m_themes.motion();
     const double scale = m_themes.fontScale();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What the window is made of, and where it stands at first.
+// What the window is made of.
 #include "app/window/mainwindow.h"
 
 #include "app/window/packethand.h"
@@ -14,6 +14,7 @@
 #include "ui/charts/chartsview.h"
 #include "ui/clients/clientspanel.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/cluster/legend.h"
 #include "ui/events/eventsview.h"
 #include "ui/events/headline.h"
 #include "ui/faults/faultspanel.h"
@@ -152,6 +153,7 @@ void MainWindow::makeViews()
     m_logs = new ui::LogsView(m_session, m_themes, this);
     connect(m_logs, &ui::LogsView::whyWanted, this, &MainWindow::askWhy);
     addDock("logs", [] { return tr("Logs"); }, m_logs, Qt::RightDockWidgetArea);
+    addDock("legend", [] { return tr("Legend"); }, new Column(new ui::Legend(m_themes, this), this), Qt::RightDockWidgetArea);
     m_inspector = new ui::InspectorView(m_session, m_themes, this);
     addDock("inspector", [] { return tr("Inspector"); }, m_inspector, Qt::RightDockWidgetArea);
     m_events = new ui::EventsView(m_session, m_themes, this);
@@ -198,7 +200,6 @@ void MainWindow::makeViews()
     makePresenter();
     new ui::FocusPolicy(*this, *m_picture);
     defaultLayout();
-    m_defaultState = saveState(layoutVersion);
 }
 
 // The timeline, the branches on its scale, and the buttons of a player.
@@ -237,70 +238,6 @@ QDockWidget* MainWindow::addDock(const char* id, std::function<QString()> title,
     return dock;
 }
 
-void MainWindow::defaultLayout()
-{
-    const auto dock = [this](const char* id) { return findChild<QDockWidget*>(QString::fromLatin1(id)); };
-    for (const Dock& each : m_docks) { // they come when they have their places: side by side they would make the window grow
-        each.widget->setFloating(false);
-        each.widget->hide();
-    }
-    addDockWidget(Qt::LeftDockWidgetArea, dock("faults"));
-    addDockWidget(Qt::RightDockWidgetArea, dock("logs"));
-    // On a tall screen all three stand below each other; else events, inspector and charts share a place, and where that
-    // would leave the logs two rows, all of them do.
-    const double scale = m_themes.theme().scaled(1);
-    const bool isTall = height() >= 1000 * scale;
-    const bool isLow = height() < 760 * scale;
-    const bool isNarrow = width() < 900 * scale; // panels on both sides would leave no room for the picture
-    if (isTall) {
-        splitDockWidget(dock("logs"), dock("inspector"), Qt::Vertical);
-        splitDockWidget(dock("inspector"), dock("events"), Qt::Vertical);
-    } else if (isLow) {
-        tabifyDockWidget(dock("logs"), dock("events"));
-        tabifyDockWidget(dock("events"), dock("inspector"));
-    } else {
-        splitDockWidget(dock("logs"), dock("events"), Qt::Vertical);
-        tabifyDockWidget(dock("events"), dock("inspector"));
-    }
-    tabifyDockWidget(isTall ? dock("events") : dock("inspector"), dock("why"));
-    tabifyDockWidget(dock("why"), dock("charts"));
-    tabifyDockWidget(dock("charts"), dock("packets"));
-    tabifyDockWidget(dock("packets"), dock("clients"));
-    tabifyDockWidget(dock("clients"), dock("state"));
-    tabifyDockWidget(dock("state"), dock("rules"));
-    tabifyDockWidget(dock("rules"), dock("page"));
-    if (isNarrow)
-        tabifyDockWidget(dock("page"), dock("faults"));
-    tabifyDockWidget(dock("faults"), dock("members"));
-    tabifyDockWidget(dock("members"), dock("tuning"));
-    addDockWidget(Qt::BottomDockWidgetArea, dock("time"));
-    // The space-time diagram stands above the timeline when it is asked for.
-    splitDockWidget(dock("spacetime"), dock("time"), Qt::Vertical);
-    // So many tabs at once are hard to tell apart: some come when they are asked for.
-    for (const char* id : {"faults", "members", "tuning", "logs", "events", "inspector", "why", "charts", "clients", "rules", "time"})
-        dock(id)->show();
-    dock("faults")->raise();
-    dock(isLow ? "logs" : "events")->raise();
-    const int sideWidth = static_cast<int>(m_themes.theme().scaled(232));
-    const bool small = width() < 1200;
-    resizeDocks({dock("faults")}, {small ? std::min(sideWidth - 20, width() * 3 / 10) : sideWidth}, Qt::Horizontal);
-    resizeDocks({dock("logs")}, {small ? 300 : static_cast<int>(width() * 0.31)}, Qt::Horizontal);
-    const int tall = std::max(450, height() - 300);
-    const int logs = std::min(tall * 46 / 100, static_cast<int>(m_themes.theme().scaled(275)));
-    if (isTall) {
-        const int inspector = tall * 24 / 100;
-        resizeDocks({dock("logs"), dock("inspector"), dock("events")}, {logs, inspector, tall - logs - inspector}, Qt::Vertical);
-    } else {
-        resizeDocks({dock("logs"), dock("events")}, {logs, tall - logs}, Qt::Vertical);
-    }
-    const bool isReadable = height() >= 420 * scale; // else its names would take the room of the picture
-    const int rows = isReadable ? m_timeline->readableHeight() - m_timeline->minimumSizeHint().height() : 0;
-    resizeDocks({dock("time")}, {std::max(small ? 130 : 150, dock("time")->minimumSizeHint().height() + rows)}, Qt::Vertical);
-    m_picture->setFocus();
-    m_tabs.settle();     // the window knows how small it can be …
-    m_tabs.settleSoon(); // … and the tabs come with the layout
-}
-
 // Who asks for a panel goes on in it, with the keyboard too.
 void MainWindow::focusFirstIn(QWidget& panel)
 {
@@ -317,6 +254,8 @@ void MainWindow::goToPanel(int step)
 {
     std::vector<QWidget*> panels{m_picture};
     for (const Dock& dock : m_docks) {
+        if (dock.widget == dockNamed("legend")) // it has nothing to operate
+            continue;
         if (!dock.widget->isHidden() && !dock.widget->isFloating() && !DockTabs::isBehind(*dock.widget))
             panels.push_back(dock.widget->widget());
     }

@@ -181,6 +181,8 @@ void MainWindow::branchesChanged()
 
 void MainWindow::comparisonChanged()
 {
+    if (!m_comparison->isOn())
+        m_comparedFile = {};
     m_branches->setCompared(m_comparison->other(), m_comparison->parted());
     m_timeline->setParting(m_comparison->parted());
     m_comparison->otherPicture()->setShow(m_picture->shown());

@@ -4,7 +4,6 @@
 #include "app/window/mainwindow.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/whatif.h"
-#include "ui/rules/rulesmodel.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
@@ -21,7 +20,7 @@ void MainWindow::askWhatIf()
     m_session.pause();
     const raft::Time until = m_session.playhead();
     const raft::trace::ClusterState& state = m_session.state();
-    ui::RunFacts facts{ui::RulesModel::rulesOf(state), state.tuning, m_session.header().delay, m_session.header().jitter};
+    ui::RunFacts facts{state.rules(), state.tuning, m_session.header().delay, m_session.header().jitter};
     ui::WhatIfDialog dialog(std::move(facts), m_themes, this);
     if (dialog.exec() != QDialog::Accepted)
         return goOnWithoutFork();
@@ -75,11 +74,11 @@ void MainWindow::compareWithRecording()
     const QString path = QFileDialog::getOpenFileName(this, tr("Compare with a recording"), {}, tr("Recordings (*.raftlog *.raftlog.gz);;All files (*)"));
     if (path.isEmpty())
         return;
-    m_opener.open(path, [this, name = QFileInfo(path).fileName()](raft::Result<Recording> recording) {
-        if (recording)
-            m_comparison->compareWith(m_keeper.addBeside(std::move(*recording), name));
-        else
-            complain(this, Deed::OpenRecording, recording.error());
+    m_opener.open(path, [this, path](raft::Result<Recording> recording) {
+        if (!recording)
+            return complain(this, Deed::OpenRecording, recording.error());
+        m_comparison->compareWith(m_keeper.addBeside(std::move(*recording), QFileInfo(path).fileName()));
+        m_comparedFile = raft::files::Reservation::forInput(path.toStdString());
     });
 }
 

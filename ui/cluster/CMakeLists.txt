@@ -17,8 +17,12 @@ raftarium_library(ui_cluster
     knownplaces.h
     layout.cpp
     layout.h
+    legend.cpp
+    legend.h
     lineparting.cpp
     lineparting.h
+    linkcondition.cpp
+    linkcondition.h
     nodepainting.cpp
     picture.cpp
     picture.h
@@ -34,4 +38,4 @@ raftarium_library(ui_cluster
     walls.cpp
     walls.h
     wordpainting.cpp
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme ui_narration ui_actions ui_rules Qt6::Widgets)

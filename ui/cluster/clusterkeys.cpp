@@ -5,6 +5,7 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
+#include "ui/theme/plaintext.h"
 
 #include <QContextMenuEvent>
 #include <QMenu>
@@ -48,9 +49,9 @@ QAction* addEntry(QMenu* menu, const QString& title, const ActionRegistry& actio
 {
     const QString id = QString::fromLatin1(name);
     if (!actions.spec(id))
-        return menu->addAction(title);
+        return menu->addAction(withoutMnemonic(title));
     const auto why = actions.reason(id);
-    QAction* entry = menu->addAction(title + QLatin1Char('\t') + (why ? inShort(*why) : actions.shortcutText(id)));
+    QAction* entry = menu->addAction(withoutMnemonic(title) + QLatin1Char('\t') + (why ? inShort(*why) : actions.shortcutText(id)));
     entry->setEnabled(!why);
     entry->setToolTip(why.value_or(actions.description(id)));
     entry->setStatusTip(entry->toolTip());

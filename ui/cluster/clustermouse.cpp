@@ -9,6 +9,7 @@
 
 #include <QMouseEvent>
 
+#include <algorithm>
 #include <cmath>
 
 namespace ui {
@@ -46,11 +47,15 @@ void ClusterView::mousePressEvent(QMouseEvent* event)
     }
     const Subject subject = m_picture.subjectAt(m_pressedAt);
     m_session.select(subject);
-    if (const auto* node = std::get_if<NodeRef>(&subject)) {
-        const picture::NodeShape* shape = m_picture.node(node->node);
-        m_gesture = shape && m_picture.crownOf(*shape).contains(m_pressedAt) ? Gesture::PressedCrown : Gesture::PressedNode;
-        m_gestureNode = node->node;
-    } else if (std::holds_alternative<std::monostate>(subject)) {
+    // Only a node's body starts a drag from that node. A label, a link or a passing packet must not swallow a partition line.
+    const bool moves = event->modifiers().testFlag(Qt::ShiftModifier);
+    const auto node = std::find_if(m_picture.nodes.begin(), m_picture.nodes.end(), [&](const picture::NodeShape& each) {
+        return m_picture.isOnBody(each, m_pressedAt) || (moves && subject == Subject(NodeRef{each.id}));
+    });
+    if (node != m_picture.nodes.end()) {
+        m_gesture = m_picture.crownOf(*node).contains(m_pressedAt) ? Gesture::PressedCrown : Gesture::PressedNode;
+        m_gestureNode = node->id;
+    } else {
         m_gesture = Gesture::Line;
         m_line = QPolygonF{{m_pressedAt}};
     }
@@ -114,8 +119,10 @@ void ClusterView::mouseReleaseEvent(QMouseEvent* event)
 // A line across the picture is a partition along it.
 void ClusterView::finishLine()
 {
-    if (m_line.size() < 4 || distanceOf(m_line.first(), m_line.last()) < 30)
+    const QRectF extent = m_line.boundingRect();
+    if (std::hypot(extent.width(), extent.height()) < 40) // a click that slipped
         return;
+    m_session.select({});
     const std::vector<std::vector<raft::NodeId>> groups = picture::partedBy(m_line, m_picture);
     if (groups.size() == 2)
         m_session.submit(command::Inflict{raft::trace::fault::Partition{"free", groups}});
@@ -128,6 +135,8 @@ void ClusterView::finishLink(QPointF point)
 {
     const Subject subject = m_picture.subjectAt(point);
     const auto* target = std::get_if<NodeRef>(&subject);
+    if (!target)
+        Q_EMIT m_session.commandRefused(tr("To cut a link, drag onto another node. To draw a partition, start on empty space."));
     if (!target || target->node == m_gestureNode)
         return;
     const bool isCut = m_session.state().isCut(m_gestureNode, target->node);

@@ -83,7 +83,7 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     now.ratio = ratio;
     now.links.reserve(picture.links.size());
     for (const LinkShape& link : picture.links)
-        now.links.emplace_back(link.start, link.end, link.cut, link.held);
+        now.links.emplace_back(link.start, link.end, link.cut, link.held, link.impaired);
     for (const WallShape& wall : picture.walls)
         now.walls.push_back(wall.line);
     for (const BoxShape& box : picture.boxes)
@@ -104,11 +104,11 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture) const
     for (const BoxShape& box : picture.boxes)
         drawBox(painter, box);
     for (const LinkShape& link : picture.links) {
-        if (!link.cut && !link.held)
+        if (!link.cut && !link.held && !link.impaired)
             drawLink(painter, link, m_theme.color(ColorRole::LinkFaint), 1.2);
     }
     for (const LinkShape& link : picture.links) {
-        if (link.cut || link.held)
+        if (link.cut || link.held || link.impaired)
             drawLink(painter, link, mixed(m_theme.color(ColorRole::Fault), m_theme.color(ColorRole::Canvas), link.walled ? 0.68 : 0.4), 1.2);
     }
     for (const WallShape& wall : picture.walls)
@@ -164,7 +164,7 @@ void ClusterPainter::drawChosenLink(QPainter& painter, const Picture& picture, c
 
 void ClusterPainter::drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const
 {
-    QPen pen(color, width, link.cut ? Qt::DotLine : Qt::SolidLine, Qt::RoundCap);
+    QPen pen(color, width, link.cut ? Qt::DotLine : link.impaired ? Qt::DashLine : Qt::SolidLine, Qt::RoundCap);
     painter.setPen(pen);
     painter.setBrush(Qt::NoBrush);
     painter.drawPath(curve(link.start, link.control, link.end));
@@ -236,6 +236,8 @@ void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture) const
         drawNotice(painter, picture, taken, wordsOfRulesOff(picture.rulesOff), ColorRole::Fault, ColorRole::FaultSoft);
     if (picture.broken)
         drawNotice(painter, picture, taken, Tr::tr("Property violated: %1").arg(Narrator::property(*picture.broken)), ColorRole::Alarm, ColorRole::AlarmSoft);
+    for (const QString& badge : picture.badges)
+        drawNotice(painter, picture, taken, badge, ColorRole::Border, ColorRole::Canvas);
 }
 
 namespace {
@@ -263,15 +265,21 @@ double covered(const Picture& picture, const std::vector<QRectF>& taken, const Q
 // node or its words.
 void ClusterPainter::drawNotice(QPainter& painter, const Picture& picture, std::vector<QRectF>& taken, const QString& words, ColorRole edge, ColorRole ground) const
 {
-    painter.setFont(m_theme.font(FontRole::SmallStrong));
+    const bool isNeutral = edge == ColorRole::Border;
+    painter.setFont(m_theme.font(isNeutral ? FontRole::Small : FontRole::SmallStrong));
     painter.setPen(m_theme.color(ColorRole::Text)); // without a pen Qt measures nothing
     constexpr double mostHeight = 0.3; // of the picture
     constexpr QMarginsF rim(12, 4, 12, 4);
     const QFontMetricsF metrics(painter.font());
     const double line = std::ceil(metrics.height());
     const double widest = std::max(10.0, picture.size.width() / 2 - m_theme.scaled(80));
-    const double top = taken.empty() ? 12 : taken.back().bottom() + 8;
-    const double bottom = picture.size.height() - 12 - line - (taken.empty() ? 0 : line + 16);
+    double top = 12, bottom = picture.size.height() - 12 - line;
+    for (const QRectF& other : taken) {
+        if (other.center().y() < picture.size.height() / 2)
+            top = other.bottom() + 8;
+        else
+            bottom = other.top() - 8 - line;
+    }
     const auto onOneLine = [&](double y, double width) {
         const QString shown = metrics.elidedText(words, Qt::ElideRight, width);
         return std::pair(QRectF(20, y, metrics.horizontalAdvance(shown) + 1, line), shown);
@@ -288,7 +296,7 @@ void ClusterPainter::drawNotice(QPainter& painter, const Picture& picture, std::
     painter.setPen(QPen(m_theme.color(edge), 1.2));
     painter.setBrush(m_theme.color(ground));
     painter.drawRoundedRect(taken.back(), corner, corner);
-    painter.setPen(m_theme.color(ColorRole::Text));
+    painter.setPen(m_theme.color(isNeutral ? ColorRole::TextMuted : ColorRole::Text));
     painter.drawText(room, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, shown);
 }
 

@@ -37,11 +37,19 @@ public:
     void setShapesOnly(bool on) { m_shapesOnly = on; }
     void paint(QPainter& painter, const Picture& picture, const Highlight& highlight, double devicePixelRatio);
 
+    static QString status(const NodeShape& node); // the line under its name
+
+    // Single symbols, for the legend.
+    void drawSymbol(QPainter& painter, const NodeShape& node) const;
+    void drawCell(QPainter& painter, const Cell& cell) const;
+    void drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const;
+    void drawWall(QPainter& painter, const WallShape& wall) const;
+
 private:
     struct Resting { // what the kept layer was drawn from
         QSizeF size;
         double ratio = 0;
-        std::vector<std::tuple<QPointF, QPointF, bool, bool>> links;
+        std::vector<std::tuple<QPointF, QPointF, bool, bool, bool>> links;
         std::vector<QPolygonF> walls;
         std::vector<std::pair<QRectF, std::string>> boxes;
         friend bool operator==(const Resting&, const Resting&) = default;
@@ -52,7 +60,7 @@ private:
         QSizeF room;
         LabelSide side = LabelSide::Below;
         raft::Role role = raft::Role::Follower;
-        std::tuple<bool, bool, bool, bool> is; // up, paused, a member; roles are shown
+        std::tuple<bool, bool, bool, bool, bool> is; // up, paused, a member, with own settings; roles are shown
         std::size_t votes = 0, needed = 0;
         std::uint64_t hidden = 0;
         std::vector<std::tuple<raft::Index, raft::Term, bool, bool>> cells;
@@ -67,8 +75,6 @@ private:
     void drawChosenLink(QPainter& painter, const Picture& picture, const LinkRef& ref) const;
     void drawFlows(QPainter& painter, const Picture& picture) const;
     void drawFlowCounts(QPainter& painter, const Picture& picture, const Highlight& highlight);
-    void drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const;
-    void drawWall(QPainter& painter, const WallShape& wall) const;
     void drawNode(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight);
     void drawGlow(QPainter& painter, const NodeShape& node);
     void drawKeptBody(QPainter& painter, const NodeShape& node); // stamps the track and the body, drawn once per look
@@ -82,12 +88,12 @@ private:
     void drawReceived(QPainter& painter, const NodeShape& node) const;
     void drawBanner(QPainter& painter, const Picture& picture) const;
     void drawNotice(QPainter& painter, const Picture& picture, std::vector<QRectF>& taken, const QString& words, ColorRole edge, ColorRole ground) const;
+    static QString markedName(const NodeShape& node);
     static QString wordsOfRulesOff(const std::vector<std::string>& off);
     void drawKeptWords(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight); // name, role and log
     void drawLabel(QPainter& painter, const NodeShape& node, bool withRole) const;
     void drawWords(QPainter& painter, const QRectF& room, Qt::Alignment align, const QString& words) const;
     void drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight) const;
-    void drawCell(QPainter& painter, const Cell& cell) const;
     void drawContents(QPainter& painter, const Cell& cell) const;
     void drawNumbers(QPainter& painter, const NodeShape& node) const;
     void drawPackets(QPainter& painter, const Picture& picture, const Highlight& highlight);

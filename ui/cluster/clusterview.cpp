@@ -283,6 +283,7 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.fade = source.m_session.clusterTimeFor(fadeOfEnded);
     look.frame = source.m_session.isRunning() ? source.m_session.clusterTimeFor(usualFrame) : raft::Duration::zero();
     look.show = source.m_show;
+    look.badges = m_session.isOpen() && m_session.header().mode != raft::trace::Mode::Imported; // whose rules are unknown
     look.layout = source.m_layout;
     return look;
 }

@@ -2,8 +2,10 @@
 // What the things in the picture are, in words: for tool tips, F1 and screen readers.
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/cluster/linkcondition.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
+#include "ui/rules/rulesets.h"
 #include "ui/session/session.h"
 
 namespace ui {
@@ -48,6 +50,8 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
                                 : tr("To transfer leadership, drag the crown onto another node, or select that node and press %1.").arg(key));
     if (node->incoming && node->incoming->total > 0)
         lines << tr("It is receiving a snapshot from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
+    if (const QString own = rulesets::ownSettings(*node); !own.isEmpty())
+        lines << tr("Differs from the cluster: %1.").arg(own);
     if (node->paused)
         lines << tr("It is paused. Packets wait in its inbox.");
     if (node->role == raft::Role::Follower && node->leader)
@@ -106,10 +110,13 @@ QString ClusterView::explainLink(const LinkRef& link) const
 {
     const ClusterState& state = m_session.state();
     const QString from = text::of(link.from), to = text::of(link.to);
-    const QString flows = explainFlows(link);
-    if (state.isCut(link.from, link.to))
-        return tr("%1 → %2 is cut: all packets in this direction are dropped.").arg(from, to) + flows;
-    if (state.isHeld(link.from, link.to))
+    const picture::LinkCondition condition = picture::conditionOf(state, link.from, link.to, m_session.playhead());
+    QString flows = explainFlows(link);
+    for (const Fault* cause : condition.causes)
+        flows += QLatin1Char('\n') + tr("Fault: %1").arg(Narrator::fault(*cause));
+    if (condition.cut)
+        return tr("%1 → %2 is blocked: all packets in this direction are dropped.").arg(from, to) + flows;
+    if (condition.held)
         return tr("%1 → %2 is held: packets wait until you release them.").arg(from, to) + flows;
     if (!flows.isEmpty())
         return tr("%1 → %2").arg(from, to) + flows;

@@ -69,10 +69,19 @@ void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Pi
     } else {
         painter.setFont(m_theme.font(FontRole::Caption));
         painter.setPen(m_theme.color(ColorRole::TextMuted));
-        painter.drawText(node.label, Qt::AlignCenter | Qt::TextDontClip, text::of(node.id));
+        painter.drawText(node.label, Qt::AlignCenter | Qt::TextDontClip, markedName(node));
     }
     if (picture.contents)
         drawNumbers(painter, node);
+}
+
+void ClusterPainter::drawSymbol(QPainter& painter, const NodeShape& node) const
+{
+    drawTrack(painter, node);
+    drawBody(painter, node);
+    drawTimer(painter, node);
+    if (node.role == Role::Leader)
+        drawCrownAt(painter, node.center - QPointF(0, node.radius * 1.13), node.radius * 1.2, m_theme.termColor(node.term.value()), true);
 }
 
 // From near: what is left of the timer, under the term.

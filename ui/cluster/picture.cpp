@@ -2,9 +2,11 @@
 #include "ui/cluster/picture.h"
 
 #include "raftcore/trace/import/importer.h"
+#include "ui/cluster/linkcondition.h"
 #include "ui/cluster/smalllog.h"
 #include "ui/cluster/traffic.h"
 #include "ui/cluster/walls.h"
+#include "ui/rules/rulesets.h"
 
 #include <algorithm>
 #include <cmath>
@@ -35,6 +37,7 @@ NodeShape shapeOf(const NodeState& node, const Configuration& members, const Loo
     shape.role = node.role;
     shape.up = node.up;
     shape.paused = node.paused;
+    shape.hasOwnSettings = !node.ownRules.empty() || node.ownTuning;
     shape.pendingWrites = node.disk.pending.size();
     if (!members.voters.empty()) {
         const Configuration& own = node.configuration.voters.empty() ? members : node.configuration; // what its role follows from
@@ -68,19 +71,6 @@ void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
     }
 }
 
-// Cut or held by a fault that names it. A partition has its wall, and what befalls all links at once is said beside the picture.
-bool isStruckByItself(const ClusterState& state, const NodeId& from, const NodeId& to)
-{
-    const auto names = [](const trace::Fault& fault) {
-        const auto* cut = std::get_if<fault::Cut>(&fault);
-        const auto* hold = std::get_if<fault::Hold>(&fault);
-        return (cut && !(cut->from.empty() && cut->to.empty())) || (hold && !(hold->from.empty() && hold->to.empty()));
-    };
-    return std::any_of(state.faults.begin(), state.faults.end(), [&](const ActiveFault& active) {
-        return names(active.fault) && (cuts(active.fault, from, to) || holds(active.fault, from, to));
-    });
-}
-
 void addLinks(Picture& picture, const ClusterState& state, const Look& look)
 {
     const bool mesh = look.allLinks && picture.nodes.size() <= mostMeshed;
@@ -95,20 +85,32 @@ void addLinks(Picture& picture, const ClusterState& state, const Look& look)
             const bool leads = leader && (from.id == leader->id || to.id == leader->id);
             if (isWhole && !mesh && !leads)
                 continue;
-            const bool cut = !isWhole && state.isCut(from.id, to.id);
-            const bool held = !isWhole && state.isHeld(from.id, to.id);
-            if (!mesh && !leads && !((cut || held) && isStruckByItself(state, from.id, to.id)))
+            const LinkCondition condition = conditionOf(state, from.id, to.id, look.playhead);
+            if (!mesh && !leads && !condition.isTargeted)
                 continue;
             LinkShape link = linkBetween(from, to);
-            link.cut = cut;
-            link.held = held;
-            if (const auto wall = cut ? wallOn(link, picture.walls) : std::nullopt) {
-                link.barrier = *wall;
-                link.walled = true;
-            }
+            link.cut = condition.cut;
+            link.held = condition.held;
+            link.impaired = condition.isTargeted && !link.cut && !link.held;
             picture.links.push_back(link);
         }
     }
+}
+
+// The links that are drawn as working, and those on which a leader's messages travel without a line.
+std::vector<LinkShape> workingLinks(const Picture& picture, const ClusterState& state)
+{
+    std::vector<LinkShape> links = picture.links;
+    std::erase_if(links, [](const LinkShape& link) { return link.cut; });
+    for (const NodeShape& leader : picture.nodes) {
+        if (!leader.up || leader.role != Role::Leader || picture.nodes.size() <= mostMeshed)
+            continue;
+        for (const NodeShape& other : picture.nodes) {
+            if (&other != &leader && !state.isCut(leader.id, other.id))
+                links.insert(links.end(), {linkBetween(leader, other), linkBetween(other, leader)});
+        }
+    }
+    return links;
 }
 
 void addWalls(Picture& picture, const ClusterState& state)
@@ -117,11 +119,25 @@ void addWalls(Picture& picture, const ClusterState& state)
         const auto* partition = std::get_if<fault::Partition>(&fault.fault);
         if (!partition)
             continue;
-        for (WallShape& wall : wallsOf(picture, *partition)) {
+        for (WallShape& wall : withGapsFor(workingLinks(picture, state), wallsOf(picture, *partition), picture.radius * 0.7)) {
             wall.fault = fault.id;
             picture.walls.push_back(wall);
         }
     }
+    for (LinkShape& link : picture.links) {
+        if (const auto wall = link.cut ? wallOn(link, picture.walls) : std::nullopt) {
+            link.barrier = *wall;
+            link.walled = true;
+        }
+    }
+}
+
+// A label has room for a whole log. Only the part with the name and the role belongs to the node.
+QRectF textAreaOf(const NodeShape& node)
+{
+    const double spare = std::max(0.0, node.label.width() - node.label.height() * 1.8);
+    const double left = node.side == LabelSide::Left ? spare : isRight(node.side) ? 0 : spare / 2;
+    return node.label.adjusted(left, 0, left - spare, 0);
 }
 
 } // namespace
@@ -180,6 +196,11 @@ QRectF Picture::crownOf(const NodeShape& shape) const
     return {shape.center.x() - r * 0.42, shape.center.y() - r * 1.58, r * 0.84, r * 0.5};
 }
 
+bool Picture::isOnBody(const NodeShape& shape, QPointF point) const
+{
+    return lengthOf(shape.center - point) <= shape.radius * 1.12 || crownOf(shape).contains(point);
+}
+
 Subject Picture::subjectAt(QPointF point) const
 {
     constexpr double packetReach = 9;
@@ -196,13 +217,13 @@ Subject Picture::subjectAt(QPointF point) const
     if (nearest)
         return PacketRef{nearest->id};
     for (const NodeShape& n : nodes) {
-        if (lengthOf(n.center - point) <= n.radius * 1.12 || crownOf(n).contains(point))
+        if (isOnBody(n, point))
             return NodeRef{n.id};
         for (const Cell& cell : n.log) {
             if (cell.rect.adjusted(-1, -1, 1, 1).contains(point))
                 return EntryRef{n.id, cell.index};
         }
-        if (n.label.contains(point))
+        if (textAreaOf(n).contains(point))
             return NodeRef{n.id};
     }
     for (const LinkShape& link : links) {
@@ -292,7 +313,9 @@ Picture build(const ClusterState& state, const Look& look)
     picture.middle = placement.middle;
     picture.roles = placement.roles;
     picture.contents = placement.contents;
-    picture.rulesOff = state.rulesOff;
+    picture.rulesOff = rulesets::neededRulesOff(state);
+    if (look.badges)
+        picture.badges = rulesets::badges(state);
     for (const Violated& violated : state.violations) {
         if (!violated.assumption && !picture.broken)
             picture.broken = violated.property;
@@ -302,8 +325,8 @@ Picture build(const ClusterState& state, const Look& look)
     for (std::size_t i = 0; i < placement.boxes.size(); ++i)
         picture.boxes.push_back({datacentres[i].name, i + 1, datacentres[i].nodes, placement.boxes[i]});
     addNodes(picture, state, placement, look);
-    addWalls(picture, state);
     addLinks(picture, state, look);
+    addWalls(picture, state);
     addTraffic(picture, state, look);
     return picture;
 }

@@ -10,6 +10,7 @@
 #include <QPolygonF>
 #include <QRectF>
 #include <QSizeF>
+#include <QStringList>
 
 #include <optional>
 #include <vector>
@@ -43,6 +44,7 @@ struct NodeShape {
     raft::Role role = raft::Role::Follower;
     bool up = false;
     bool paused = false;
+    bool hasOwnSettings = false;     // its rules or timers differ from the cluster's
     bool member = true;              // of the configuration that counts now …
     bool voter = true;               // … with a vote, as far as it knows itself
     std::optional<double> timerLeft; // share of the election timer that is left, 0 … 1; none = not armed
@@ -65,6 +67,7 @@ struct LinkShape { // one direction
     QPointF start, control, end; // a quadratic curve from rim to rim
     bool cut = false;
     bool held = false;
+    bool impaired = false; // a fault on this link drops or delays some of its packets
     double barrier = 0.5; // share of the way at which the wall or the gate stands
     bool walled = false;  // a partition's wall stands there, so the link needs no bar of its own
     QPointF middle() const;
@@ -141,6 +144,7 @@ struct Picture {
     std::vector<BoxShape> boxes;
     Arrangement arrangement = Arrangement::Ring;
     std::optional<TransferMark> transfer;
+    QStringList badges;                // the rule set, and the nodes that differ from it
     std::vector<std::string> rulesOff; // a cluster that is not quite Raft says so in its picture …
     std::optional<raft::trace::Property> broken; // … and what came of it: the first property of Raft that was broken
     bool labelled = true; // room for names beside the nodes
@@ -150,6 +154,7 @@ struct Picture {
     const NodeShape* node(const raft::NodeId& id) const;
     // The crown of the leader, which can be dragged to another node; empty where nobody leads.
     QRectF crownOf(const NodeShape& node) const;
+    bool isOnBody(const NodeShape& node, QPointF point) const; // its disc or crown, not its label
     bool isInView(QPointF point, double reach) const;
     // What is under the point: a packet before a node before a link; nothing is monostate. A flow is its link.
     Subject subjectAt(QPointF point) const;
@@ -162,6 +167,7 @@ struct Look {
     raft::Duration fade{16'000}; // cluster time in which an ended packet fades
     Show show;
     bool allLinks = true;        // draw the mesh (up to 15 nodes)
+    bool badges = false;         // name the rule set in a corner
     Layout layout;
     // What passes in one frame of the window, while the cluster's time runs: packets that fly no longer than a few of
     // them become flows. 0: nothing moves, and each can be seen.

@@ -152,14 +152,61 @@ std::vector<WallShape> wallsAnywhere(const Picture& picture, const std::vector<s
     return walls;
 }
 
+struct Crossing {
+    double share = 0;      // of the lane
+    qsizetype segment = 0; // of the wall
+    QPointF point;
+};
+
+std::vector<Crossing> crossingsOf(const LinkShape& lane, const QPolygonF& wall)
+{
+    constexpr int steps = 12;
+    std::vector<Crossing> crossings;
+    for (int i = 0; i < steps; ++i) {
+        const QLineF part(lane.at(static_cast<double>(i) / steps), lane.at(static_cast<double>(i + 1) / steps));
+        const double left = std::min(part.x1(), part.x2()), right = std::max(part.x1(), part.x2());
+        const double top = std::min(part.y1(), part.y2()), bottom = std::max(part.y1(), part.y2());
+        for (qsizetype k = 0; k + 1 < wall.size(); ++k) {
+            const QPointF a = wall[k], b = wall[k + 1];
+            if (std::max(a.x(), b.x()) < left || std::min(a.x(), b.x()) > right || std::max(a.y(), b.y()) < top || std::min(a.y(), b.y()) > bottom)
+                continue;
+            QPointF where;
+            if (part.intersects(QLineF(a, b), &where) == QLineF::BoundedIntersection)
+                crossings.push_back({(i + (part.length() > 0 ? QLineF(part.p1(), where).length() / part.length() : 0.0)) / steps, k, where});
+        }
+    }
+    return crossings;
+}
+
+// The part of a line between two distances from its start. `along` holds the distance of each of its points.
+QPolygonF sectionOf(const QPolygonF& line, const QList<double>& along, double from, double to)
+{
+    QPolygonF section;
+    for (qsizetype k = 0; k + 1 < line.size(); ++k) {
+        const double first = std::max(from, along[k]), last = std::min(to, along[k + 1]);
+        if (first >= last)
+            continue;
+        const auto at = [&](double distance) { return QLineF(line[k], line[k + 1]).pointAt((distance - along[k]) / (along[k + 1] - along[k])); };
+        if (section.isEmpty())
+            section.append(at(first));
+        section.append(at(last));
+    }
+    return section;
+}
+
 } // namespace
 
 std::vector<WallShape> wallsOf(const Picture& picture, const raft::trace::fault::Partition& partition)
 {
+    std::vector<std::vector<NodeId>> parts = partition.groups;
+    for (const NodeShape& node : picture.nodes) {
+        if (groupOf(node.id, parts) == static_cast<int>(parts.size())) // nodes in no group are cut off from each other, too
+            parts.push_back({node.id});
+    }
     if (picture.arrangement != Arrangement::Ring)
-        return wallsAnywhere(picture, partition.groups);
+        return wallsAnywhere(picture, parts);
     std::vector<WallShape> walls;
-    const Ring ring = ringOf(picture, partition.groups);
+    const Ring ring = ringOf(picture, parts);
     const std::vector<Run> runs = runsOf(ring);
     if (runs.size() < 2)
         return walls;
@@ -197,26 +244,39 @@ std::vector<WallShape> wallsOf(const Picture& picture, const raft::trace::fault:
     return walls;
 }
 
+std::vector<WallShape> withGapsFor(const std::vector<LinkShape>& lanes, const std::vector<WallShape>& walls, double clearance)
+{
+    std::vector<WallShape> sections;
+    for (const WallShape& wall : walls) {
+        QList<double> along{0.0};
+        for (qsizetype k = 1; k < wall.line.size(); ++k)
+            along.append(along.last() + QLineF(wall.line[k - 1], wall.line[k]).length());
+        std::vector<double> gaps;
+        for (const LinkShape& lane : lanes) {
+            for (const Crossing& crossing : crossingsOf(lane, wall.line))
+                gaps.push_back(along[crossing.segment] + QLineF(wall.line[crossing.segment], crossing.point).length());
+        }
+        if (gaps.empty()) {
+            sections.push_back(wall);
+            continue;
+        }
+        gaps.insert(gaps.end(), {-clearance, along.last() + clearance});
+        std::sort(gaps.begin(), gaps.end());
+        for (std::size_t i = 1; i < gaps.size(); ++i) {
+            const double from = gaps[i - 1] + clearance, to = gaps[i] - clearance;
+            if (to - from > 2 * clearance) // a shorter stub would not look like a wall
+                sections.push_back({sectionOf(wall.line, along, from, to), wall.fault});
+        }
+    }
+    return sections;
+}
+
 std::optional<double> wallOn(const LinkShape& lane, const std::vector<WallShape>& walls)
 {
-    constexpr int steps = 12;
     std::optional<double> nearest;
-    for (int i = 0; i < steps && !nearest; ++i) {
-        const QLineF part(lane.at(static_cast<double>(i) / steps), lane.at(static_cast<double>(i + 1) / steps));
-        const double left = std::min(part.x1(), part.x2()), right = std::max(part.x1(), part.x2());
-        const double top = std::min(part.y1(), part.y2()), bottom = std::max(part.y1(), part.y2());
-        for (const WallShape& wall : walls) {
-            for (qsizetype k = 0; k + 1 < wall.line.size(); ++k) {
-                const QPointF a = wall.line[k], b = wall.line[k + 1];
-                if (std::max(a.x(), b.x()) < left || std::min(a.x(), b.x()) > right || std::max(a.y(), b.y()) < top || std::min(a.y(), b.y()) > bottom)
-                    continue;
-                QPointF where;
-                if (part.intersects(QLineF(a, b), &where) != QLineF::BoundedIntersection)
-                    continue;
-                const double share = (i + (part.length() > 0 ? QLineF(part.p1(), where).length() / part.length() : 0.0)) / steps;
-                nearest = std::min(nearest.value_or(1.0), share);
-            }
-        }
+    for (const WallShape& wall : walls) {
+        for (const Crossing& crossing : crossingsOf(lane, wall.line))
+            nearest = std::min(nearest.value_or(1.0), crossing.share);
     }
     return nearest;
 }

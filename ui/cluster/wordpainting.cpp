@@ -26,7 +26,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     const double overhang = m_theme.scaled(24); // large type may stand out of its room
     const QRectF room = node.label.united(node.logRect).united(node.counter).adjusted(-overhang, -4, overhang, 8);
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
-    Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, picture.roles}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
+    Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, node.hasOwnSettings, picture.roles}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
     words.cells.reserve(node.log.size());
     for (const Cell& cell : node.log)
         words.cells.emplace_back(cell.index, cell.term, cell.committed, cell.durable);
@@ -45,6 +45,27 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     painter.drawPixmap(corner, pixmap);
 }
 
+// The asterisk refers to the badge that lists the node's own settings.
+QString ClusterPainter::markedName(const NodeShape& node)
+{
+    return text::of(node.id) + QLatin1String(node.hasOwnSettings ? "*" : "");
+}
+
+QString ClusterPainter::status(const NodeShape& node)
+{
+    if (!node.up)
+        return QCoreApplication::translate("ui::ClusterPainter", "down");
+    if (node.paused)
+        return QCoreApplication::translate("ui::ClusterPainter", "paused");
+    if (!node.member)
+        return QCoreApplication::translate("ui::ClusterPainter", "not a member");
+    if (node.votesHere == 0)
+        return Narrator::role(node.role);
+    const QString tally = node.role == raft::Role::PreCandidate ? QCoreApplication::translate("ui::ClusterPainter", "%1 of %2 pre-votes")
+                                                                : QCoreApplication::translate("ui::ClusterPainter", "%1 of %2 votes");
+    return tally.arg(node.votesHere).arg(node.votesNeeded);
+}
+
 void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool withRole) const
 {
     const QFont name = m_theme.font(FontRole::NodeName), small = m_theme.font(FontRole::Small);
@@ -57,17 +78,12 @@ void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool wi
                                                                 : Qt::AlignHCenter);
     painter.setFont(name);
     painter.setPen(m_theme.color(ColorRole::Text));
-    drawWords(painter, upper, align, text::of(node.id));
+    drawWords(painter, upper, align, markedName(node));
     if (!withRole)
         return;
-    const QString role = !node.up ? QCoreApplication::translate("ui::ClusterPainter", "down")
-                         : node.paused ? QCoreApplication::translate("ui::ClusterPainter", "paused")
-                         : !node.member ? QCoreApplication::translate("ui::ClusterPainter", "not a member")
-                         : node.votesHere > 0 ? QCoreApplication::translate("ui::ClusterPainter", "%1 of %2 votes").arg(node.votesHere).arg(node.votesNeeded)
-                                       : Narrator::role(node.role);
     painter.setFont(small);
     painter.setPen(m_theme.color(node.up && !node.paused ? ColorRole::TextMuted : ColorRole::Fault));
-    drawWords(painter, lower, align, role);
+    drawWords(painter, lower, align, status(node));
 }
 
 // On a breath of the ground's colour, so that no line runs through the words. In large type they may stand out of their room, but are

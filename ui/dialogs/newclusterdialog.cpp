@@ -4,6 +4,7 @@
 #include "ui/dialogs/formarea.h"
 #include "ui/dialogs/limitsdialog.h"
 #include "ui/dialogs/rulesdialog.h"
+#include "ui/rules/rulesetbox.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -46,7 +47,7 @@ NewClusterDialog::NewClusterDialog(const raft::cluster::LiveOptions& former, The
     : SpokenDialog(parent), m_former(former), m_themes(themes), m_live(new QRadioButton(this)), m_lab(new QRadioButton(this)),
       m_kindRemark(new QStackedWidget(this)), m_nodes(new QSpinBox(this)), m_preset(new QComboBox(this)),
       m_electionMin(new QSpinBox(this)), m_electionMax(new QSpinBox(this)), m_heartbeat(new QSpinBox(this)), m_delay(new QSpinBox(this)),
-      m_jitter(new QSpinBox(this)), m_diskLatency(new QSpinBox(this)), m_ruleSet(new QComboBox(this)), m_rules(new QPushButton(this)),
+      m_jitter(new QSpinBox(this)), m_diskLatency(new QSpinBox(this)), m_ruleSet(new RuleSetBox(this)), m_rules(new QPushButton(this)),
       m_limitsNow(new QLabel(this)), m_limits(new QPushButton(this)), m_seed(new QLineEdit(QStringLiteral("1"), this)),
       m_dice(new QPushButton(this)), m_keep(new QCheckBox(this)),
       m_directory(new QLineEdit(this)), m_choose(new QPushButton(this)), m_seedRow(new QWidget(this)), m_diskRow(new QWidget(this)),
@@ -101,7 +102,6 @@ void NewClusterDialog::fillForm(QFormLayout* form)
     election->addWidget(m_electionMin);
     election->addWidget(say(new QLabel(this), [] { return tr("to", "from … to …"); }));
     election->addWidget(m_electionMax);
-    m_ruleSet->addItems({{}, {}});
     auto* rules = new QHBoxLayout;
     rules->addWidget(m_ruleSet, 1);
     rules->addWidget(m_rules);
@@ -154,9 +154,8 @@ void NewClusterDialog::connectAll()
     connect(m_preset, &QComboBox::activated, this, [this](int row) { apply(static_cast<Preset>(m_preset->itemData(row).toInt())); });
     for (QSpinBox* box : {m_nodes, m_electionMin, m_electionMax, m_heartbeat, m_delay, m_jitter, m_diskLatency})
         connect(box, &QSpinBox::valueChanged, this, &NewClusterDialog::check);
-    connect(m_ruleSet, &QComboBox::activated, this, [this](int row) {
-        if (row < 2)
-            m_former.rules = row == 0 ? raft::RuleBook() : raft::RuleBook::paper();
+    connect(m_ruleSet, &RuleSetBox::chosen, this, [this](raft::RuleSet set) {
+        m_former.rules = raft::rulesOf(set);
         showChosen();
     });
     connect(m_rules, &QPushButton::clicked, this, &NewClusterDialog::chooseRules);
@@ -196,9 +195,6 @@ void NewClusterDialog::speak()
     m_rules->setAccessibleName(tr("Choose individual rules"));
     m_limits->setText(tr("Choose…"));
     m_limits->setAccessibleName(tr("Choose limits for flow control and snapshots"));
-    m_ruleSet->setItemText(0, tr("All on"));
-    m_ruleSet->setItemText(1, tr("Figure 2 of the paper alone"));
-    m_ruleSet->setAccessibleName(tr("Rules"));
     showChosen();
     m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Start"));
     for (QSpinBox* box : {m_electionMin, m_electionMax, m_heartbeat, m_delay, m_jitter, m_diskLatency})
@@ -297,15 +293,9 @@ void NewClusterDialog::chooseLimits()
     showChosen();
 }
 
-// A third item stands for rules that were chosen one by one.
 void NewClusterDialog::showChosen()
 {
-    const bool all = m_former.rules == raft::RuleBook(), paper = m_former.rules == raft::RuleBook::paper();
-    if (m_ruleSet->count() > 2)
-        m_ruleSet->removeItem(2);
-    if (!all && !paper)
-        m_ruleSet->addItem(tr("One by one: %n off", nullptr, static_cast<int>(m_former.rules.off().size())));
-    m_ruleSet->setCurrentIndex(all ? 0 : paper ? 1 : 2);
+    m_ruleSet->setRuleSet(raft::ruleSetOf(m_former.rules));
     raft::RaftTuning limits = m_former; // the timers have fields of their own
     const raft::RaftTuning usual;
     limits.electionTimeoutMin = usual.electionTimeoutMin;

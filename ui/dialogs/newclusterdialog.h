@@ -19,6 +19,7 @@ class QStackedWidget;
 
 namespace ui {
 
+class RuleSetBox;
 class ThemeManager;
 
 // Live or Lab, how many nodes, which timings, which network, where the disks are or which seed. Says at once what does
@@ -62,7 +63,7 @@ private:
     QSpinBox* m_delay;
     QSpinBox* m_jitter;
     QSpinBox* m_diskLatency;
-    QComboBox* m_ruleSet;
+    RuleSetBox* m_ruleSet;
     QPushButton* m_rules;
     QLabel* m_limitsNow;
     QPushButton* m_limits;

@@ -24,6 +24,10 @@ RulesDialog::RulesDialog(const raft::RuleBook& former, ThemeManager& themes, QWi
         m_rules.set(rule, on);
         m_browser->setRules(m_rules, true);
     });
+    connect(m_browser, &RulesBrowser::ruleSetAsked, this, [this](raft::RuleSet set) {
+        m_rules = raft::rulesOf(set);
+        m_browser->setRules(m_rules, true);
+    });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     say([this] { setWindowTitle(tr("Rules for the new cluster")); });

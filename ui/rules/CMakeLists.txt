@@ -3,6 +3,10 @@ raftarium_library(ui_rules
   SOURCES
     rulesbrowser.cpp
     rulesbrowser.h
+    rulesetbox.cpp
+    rulesetbox.h
+    rulesets.cpp
+    rulesets.h
     rulesmodel.cpp
     rulesmodel.h
     rulespanel.cpp

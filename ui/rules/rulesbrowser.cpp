@@ -2,6 +2,7 @@
 #include "ui/rules/rulesbrowser.h"
 
 #include "ui/narration/rules.h"
+#include "ui/rules/rulesets.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -51,6 +52,7 @@ RulesBrowser::RulesBrowser(ThemeManager& themes, QWidget* parent)
     m_title->setWordWrap(true);
     m_details->setWordWrap(true);
     m_details->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_lesson->setTextFormat(Qt::RichText);
     m_lesson->setWordWrap(true);
     m_lesson->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     auto* top = new QHBoxLayout;
@@ -78,22 +80,12 @@ RulesBrowser::RulesBrowser(ThemeManager& themes, QWidget* parent)
         showRule(rule);
         Q_EMIT switchAsked(rule, on);
     });
-    connect(m_allOn, &QPushButton::clicked, this, &RulesBrowser::restore);
+    connect(m_allOn, &QPushButton::clicked, this, [this] { Q_EMIT ruleSetAsked(rulesets::nearest(m_model.rules())); });
     connect(m_lesson, &QLabel::linkActivated, this, &RulesBrowser::followLink);
     connect(&m_themes, &ThemeManager::changed, this, &RulesBrowser::dress);
     retranslate();
     dress();
     m_list->setCurrentIndex(m_filter.index(0, 0));
-}
-
-// Asks for every rule that is not as it is by default.
-void RulesBrowser::restore()
-{
-    const raft::RuleBook shown = m_model.rules();
-    for (const raft::RuleInfo& info : raft::allRules()) {
-        if (shown.isOn(info.rule) != info.onByDefault)
-            Q_EMIT switchAsked(info.rule, info.onByDefault);
-    }
 }
 
 void RulesBrowser::focusSearch()
@@ -118,11 +110,11 @@ void RulesBrowser::showRule(raft::Rule rule)
     m_list->scrollTo(index);
 }
 
-void RulesBrowser::setRules(const raft::RuleBook& rules, bool editable)
+void RulesBrowser::setRules(const raft::RuleBook& rules, bool editable, const RulesModel::Exceptions& exceptions)
 {
     m_model.setEditable(editable);
-    m_model.show(rules);
-    m_allOn->setEnabled(editable && m_model.rules() != raft::RuleBook());
+    m_model.show(rules, exceptions);
+    m_allOn->setEnabled(editable && (!raft::ruleSetOf(rules) || !exceptions.empty()));
     showDetails();
 }
 
@@ -137,7 +129,7 @@ void RulesBrowser::showDetails()
     }
     const raft::RuleInfo& info = m_model.info(index);
     m_title->setText(m_model.isOn(index) ? rules::title(info.rule) : tr("%1: off").arg(rules::title(info.rule)));
-    setKind(m_title, m_model.isOn(index) == info.onByDefault ? "heading" : "fault");
+    setKind(m_title, m_model.isOn(index) || !rulesets::isNeeded(info.rule) ? "heading" : "fault");
     m_details->setText(tr("%1\nWithout it: %2").arg(rules::what(info.rule), rules::without(info.rule)));
     const QString lesson = tr("Lesson %1").arg(info.lesson);
     const QString link = QStringLiteral("<a href=\"%1\">%2</a>");
@@ -171,7 +163,7 @@ void RulesBrowser::retranslate()
     m_search->setAccessibleName(tr("Find a rule"));
     m_offOnly->setText(tr("Changed"));
     m_offOnly->setToolTip(tr("Show only the rules that differ from the rule set"));
-    m_allOn->setText(tr("Restore"));
+    m_allOn->setText(tr("Reset"));
     m_allOn->setToolTip(tr("Reset all rules to the rule set"));
     m_list->setAccessibleName(tr("Raft rules"));
     m_list->setAccessibleDescription(tr("Space turns the selected rule on or off."));

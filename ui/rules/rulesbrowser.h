@@ -3,6 +3,7 @@
 
 #include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
+#include "raftcore/consensus/ruleset.h"
 #include "ui/rules/rulesmodel.h"
 
 class QLabel;
@@ -22,20 +23,20 @@ class RulesBrowser : public QWidget {
 public:
     explicit RulesBrowser(ThemeManager& themes, QWidget* parent = nullptr);
 
-    void setRules(const raft::RuleBook& rules, bool editable);
+    void setRules(const raft::RuleBook& rules, bool editable, const RulesModel::Exceptions& exceptions = {});
     void showRule(raft::Rule rule); // chooses it, and drops the filter where it hides it
     void focusSearch();
     void offerLessons(); // from now on the number of a rule's lesson is a link
 
 Q_SIGNALS:
     void switchAsked(raft::Rule rule, bool on);
+    void ruleSetAsked(raft::RuleSet set);
     void lessonAsked(raft::Rule rule, bool without); // to watch it, as it should be or without the rule
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void restore();
     void showDetails();
     void followLink(const QString& link);
     void retranslate();

@@ -10,23 +10,25 @@ namespace ui {
 using raft::RuleBook;
 using raft::RuleInfo;
 
-RuleBook RulesModel::rulesOf(const raft::trace::ClusterState& state)
+bool RulesModel::isChanged(raft::Rule rule) const
 {
-    RuleBook rules;
-    for (const auto& [names, on] : {std::pair(&state.rulesOff, false), std::pair(&state.rulesOn, true)}) {
-        for (const std::string& name : *names) {
-            if (const auto rule = raft::ruleFromString(name))
-                rules.set(*rule, on);
-        }
-    }
-    return rules;
+    return m_exceptions.contains(rule) || m_rules.isOn(rule) != raft::rulesOf(rulesets::nearest(m_rules)).isOn(rule);
 }
 
-void RulesModel::show(const RuleBook& rules)
+QString RulesModel::label(raft::Rule rule) const
 {
-    if (rules == m_rules)
+    const auto nodes = m_exceptions.find(rule);
+    if (nodes == m_exceptions.end())
+        return rules::title(rule);
+    return (m_rules.isOn(rule) ? tr("%1 (off for %2)") : tr("%1 (on for %2)")).arg(rules::title(rule), text::nodesInShort(nodes->second));
+}
+
+void RulesModel::show(const RuleBook& rules, const Exceptions& exceptions)
+{
+    if (rules == m_rules && exceptions == m_exceptions)
         return;
     m_rules = rules;
+    m_exceptions = exceptions;
     Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
 }
 
@@ -61,7 +63,7 @@ int RulesModel::columnCount(const QModelIndex& parent) const
 QVariant RulesModel::data(const QModelIndex& index, int role) const
 {
     const RuleInfo& rule = info(index);
-    const QString title = rules::title(rule.rule);
+    const QString title = label(rule.rule);
     switch (role) {
     case Qt::DisplayRole: return index.column() == Title ? title : rules::harm(rule.harm);
     case Qt::CheckStateRole:
@@ -76,7 +78,7 @@ QVariant RulesModel::data(const QModelIndex& index, int role) const
         return QStringList{title, rules::what(rule.rule), rules::without(rule.rule), rules::section(rule.rule), rules::harm(rule.harm), name}
             .join(QLatin1Char(' '));
     }
-    case OffRole: return m_rules.isOn(rule.rule) != rule.onByDefault;
+    case OffRole: return isChanged(rule.rule);
     default: return {};
     }
 }
@@ -128,3 +130,5 @@ bool RulesFilter::filterAcceptsRow(int row, const QModelIndex& parent) const
 } // namespace ui
 
 #include "moc_rulesmodel.cpp"
+#include "ui/narration/text.h"
+#include "ui/rules/rulesets.h"

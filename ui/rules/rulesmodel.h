@@ -15,14 +15,15 @@ class RulesModel : public QAbstractTableModel {
 
 public:
     enum Column : std::uint8_t { Title, Harm, ColumnCount };
-    enum Roles { SearchRole = Qt::UserRole, OffRole }; // OffRole: true when it differs from the default
+    enum Roles { SearchRole = Qt::UserRole, OffRole }; // OffRole: true when it differs from the rule set
 
     using QAbstractTableModel::QAbstractTableModel;
 
     // The switches as they stand; nothing else sets them.
-    void show(const raft::RuleBook& rules);
+    using Exceptions = std::map<raft::Rule, std::vector<raft::NodeId>>; // the nodes on which a rule is set the other way
+    void show(const raft::RuleBook& rules, const Exceptions& exceptions = {});
     void setEditable(bool editable); // not in a recording
-    static raft::RuleBook rulesOf(const raft::trace::ClusterState& state);
+    bool isChanged(raft::Rule rule) const; // from the nearest rule set, on any node
     const raft::RuleInfo& info(const QModelIndex& index) const;
     bool isOn(const QModelIndex& index) const { return m_rules.isOn(info(index).rule); }
     const raft::RuleBook& rules() const { return m_rules; }
@@ -39,7 +40,10 @@ Q_SIGNALS:
     void switchAsked(raft::Rule rule, bool on); // the person wants it; the state will say whether it is so
 
 private:
+    QString label(raft::Rule rule) const;
+
     raft::RuleBook m_rules;
+    Exceptions m_exceptions;
     bool m_editable = true;
 };
 

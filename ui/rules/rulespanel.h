@@ -3,7 +3,10 @@
 
 #include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "raftcore/consensus/rulebook.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/consensus/types.h"
+
+class QComboBox;
 
 namespace ui {
 
@@ -20,14 +23,21 @@ public:
 
     void showRule(raft::Rule rule);
     void focusSearch();
+    void applyRuleSet(raft::RuleSet set, const raft::NodeId& node = {}); // an empty node means all nodes
 
 Q_SIGNALS:
     void lessonAsked(raft::Rule rule, bool without); // see RulesBrowser
 
+protected:
+    void changeEvent(QEvent* event) override;
+
 private:
+    raft::NodeId target() const;
+    void fillTargets();
     void refresh();
 
     Session& m_session;
+    QComboBox* m_target;
     RulesBrowser* m_browser;
 };
 

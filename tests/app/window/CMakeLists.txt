@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-foreach(name scenarios forks experiments whatif names complaints)
+foreach(name scenarios forks experiments whatif names complaints start)
   raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window GUI)
 endforeach()
 
@@ -13,3 +13,12 @@ add_dependencies(app_window_program raftarium)
 add_test(NAME app_window_languages COMMAND raftarium --help)
 set_tests_properties(app_window_languages PROPERTIES
   ENVIRONMENT "LC_ALL=de_DE.UTF-8;QT_QPA_PLATFORM=offscreen" PASS_REGULAR_EXPRESSION "Ein echter Raft-Cluster" TIMEOUT 30)
+
+raftarium_test(app_window_tour_steps SOURCES tst_tour.cpp LINK app_window_tour raftcore_cluster)
+
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+set(first_steps Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps.py $<TARGET_FILE:raftarium>)
+add_test(NAME app_window_first_steps COMMAND ${first_steps})
+add_test(NAME app_window_first_steps_long COMMAND ${first_steps} --hesitate 30)
+set_tests_properties(app_window_first_steps PROPERTIES TIMEOUT 600)
+set_tests_properties(app_window_first_steps_long PROPERTIES LABELS long TIMEOUT 1200)

@@ -153,9 +153,12 @@ private Q_SLOTS:
     {
         QTest::addColumn<ui::ThemePreference>("theme");
         QTest::addColumn<QSize>("size");
+        QTest::addColumn<QString>("workspace");
         for (const auto& [theme, name] : {std::pair(ui::ThemePreference::Light, "light"), {ui::ThemePreference::Dark, "dark"}}) {
-            for (const QSize size : {QSize(1024, 700), QSize(1440, 900), QSize(1920, 1080)})
-                QTest::addRow("%s-%dx%d", name, size.width(), size.height()) << theme << size;
+            for (const QSize size : {QSize(1024, 700), QSize(1440, 900), QSize(1920, 1080)}) {
+                for (const char* workspace : {"learn", "faults", "analyze"})
+                    QTest::addRow("%s-%s-%dx%d", workspace, name, size.width(), size.height()) << theme << size << QString::fromLatin1(workspace);
+            }
         }
     }
     void everythingHasItsPlace()
@@ -175,6 +178,8 @@ private Q_SLOTS:
         options.seed = 7;
         window.startLab(options, {1.0, true, raft::Time(2'000'000)});
         QTRY_VERIFY(window.session().state().leader() != nullptr);
+        QFETCH(QString, workspace);
+        QVERIFY(window.actions().trigger(QStringLiteral("view.workspace.") + workspace));
         QTest::qWait(300); // panels say what is new ten times a second, and may want another height then
         QCOMPARE(window.size(), size);
 

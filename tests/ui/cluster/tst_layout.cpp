@@ -64,6 +64,14 @@ void partition(ClusterState& state, std::vector<std::vector<NodeId>> groups)
     state.faults.push_back({1, fault::Partition{"free", std::move(groups)}, Time(), 1});
 }
 
+// Where links are drawn, a wall opens for those that work. A cut link in such a gap has a bar of its own.
+bool isBarred(const Picture& picture, const NodeId& a, const NodeId& b)
+{
+    return std::any_of(picture.links.begin(), picture.links.end(), [&](const LinkShape& link) {
+        return link.from == a && link.to == b && link.cut && link.walled == wallOn(link, picture.walls).has_value();
+    });
+}
+
 bool crosses(const Picture& picture, const NodeId& a, const NodeId& b)
 {
     LinkShape line;
@@ -216,7 +224,7 @@ private Q_SLOTS:
                     for (const NodeState& a : state.nodes) {
                         for (const NodeState& b : state.nodes) {
                             if (a.id != b.id && state.isCut(a.id, b.id))
-                                QVERIFY(crosses(picture, a.id, b.id));
+                                QVERIFY(nodes > 9 ? crosses(picture, a.id, b.id) : isBarred(picture, a.id, b.id));
                         }
                     }
                 }

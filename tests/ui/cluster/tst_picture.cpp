@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/history.h"
 #include "tests/support/synthetictrace.h"
+#include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/lineparting.h"
 #include "ui/cluster/picture.h"
 #include "ui/cluster/walls.h"
@@ -227,6 +228,83 @@ private Q_SLOTS:
         }
         QVERIFY(right.counter.left() >= right.label.left() - 0.5);
         QVERIFY(withLogs(3).nodes[1].counter.isEmpty());
+    }
+
+    void noWallCrossesALinkThatWorks()
+    {
+        for (unsigned code = 0; code < 1024; ++code) { // each of five nodes is in neither group, in one, or in both
+            ClusterState state = cluster(5);
+            std::vector<std::vector<NodeId>> groups(2);
+            for (unsigned bit = 0; bit < 10; ++bit) {
+                if ((code >> bit & 1U) != 0)
+                    groups[bit / 5].push_back(state.nodes[bit % 5].id);
+            }
+            state.faults.push_back({1, fault::Partition{"free", groups}, Time(), 1});
+            for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid, Arrangement::Datacentres}) {
+                Look look = lookAt({900, 540});
+                look.layout.arrangement = arrangement;
+                const Picture picture = build(state, look);
+                QCOMPARE(picture.links.size(), 20U);
+                for (const LinkShape& link : picture.links) {
+                    QCOMPARE(link.cut, state.isCut(link.from, link.to));
+                    QVERIFY2(link.cut || !wallOn(link, picture.walls), qPrintable(QString::number(code)));
+                }
+            }
+        }
+    }
+
+    void aLinkIsDrawnBlockedWhateverBlocksIt()
+    {
+        const std::vector<NodeId> s1{NodeId("S1")}, s2{NodeId("S2")};
+        const auto drawn = [](const Fault& fault) {
+            ClusterState state = cluster(2);
+            state.faults.push_back({1, fault, Time(), 1});
+            QByteArray looks;
+            for (const LinkShape& link : build(state, lookAt({720, 540})).links)
+                looks += link.cut ? "cut " : link.held ? "held " : link.impaired ? "impaired " : "intact ";
+            return looks.trimmed();
+        };
+        QCOMPARE(drawn(fault::Loss{s1, s2, 1'000'000}), "cut intact");
+        QCOMPARE(drawn(fault::Corrupt{{}, s1, 1'000'000}), "intact cut");
+        QCOMPARE(drawn(fault::Burst{{}, {}, 1'000'000, 0, 1'000'000}), "cut cut");
+        QCOMPARE(drawn(fault::Loss{s1, s2, 500'000}), "impaired intact");
+        QCOMPARE(drawn(fault::Loss{{}, {}, 10'000}), "intact intact");
+        fault::PacketRule rule;
+        rule.from = s1;
+        QCOMPARE(drawn(rule), "cut intact");
+        rule.deed = PacketDeed::Hold;
+        QCOMPARE(drawn(rule), "held intact");
+        rule.types = {"append_entries"};
+        QCOMPARE(drawn(rule), "impaired intact");
+        rule.since = Time(1);
+        QCOMPARE(drawn(rule), "intact intact");
+    }
+
+    void onlyARuleThatRaftNeedsIsWorthAWarning()
+    {
+        ClusterState state = cluster(3);
+        Look look = lookAt({720, 540});
+        look.badges = true;
+        QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("Rules: Production")});
+        state.rulesOff = {"preVote", "checkQuorum", "leaderStickiness"};
+        QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("Rules: Figure 2")});
+        state.rulesOff.insert(state.rulesOff.end(), {"noOpAtTermStart", "fastBacktracking"});
+        QVERIFY(build(state, look).rulesOff.empty());
+        state.nodes[1].ownRules[Rule::DurableVote] = false;
+        const Picture picture = build(state, look);
+        QCOMPARE(picture.rulesOff, std::vector<std::string>{"durableVote"});
+        QVERIFY(picture.badges.last().contains(u"S2") && picture.nodes[1].hasOwnSettings && !picture.nodes[0].hasOwnSettings);
+    }
+
+    void preVotesAreNotCalledVotes()
+    {
+        ClusterState state = cluster(5);
+        state.nodes[0].up = state.nodes[1].up = true;
+        state.nodes[0].role = Role::PreCandidate;
+        state.nodes[1].role = Role::Candidate;
+        const Picture picture = build(state, lookAt({720, 540}));
+        QCOMPARE(ClusterPainter::status(picture.nodes[0]), QStringLiteral("1 of 3 pre-votes"));
+        QCOMPARE(ClusterPainter::status(picture.nodes[1]), QStringLiteral("1 of 3 votes"));
     }
 
     void wallsPartTheGroupsAndNobodyElse()

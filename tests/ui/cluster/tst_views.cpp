@@ -388,6 +388,31 @@ private Q_SLOTS:
         QVERIFY(view.movedAt() > 0 && !view.canMoveAgain());
     }
 
+    void aPartitionLineStartsAnywhereButOnANode()
+    {
+        ThemeManager themes;
+        ActionRegistry actions(themes);
+        Session session;
+        session.open(cluster, trace);
+        ClusterView view(session, themes, actions);
+        view.resize(900, 540);
+        view.grab();
+        const picture::Picture shown = view.shownPicture();
+        std::vector<QPointF> starts{shown.links.front().middle()};
+        for (const picture::NodeShape& node : shown.nodes)
+            starts.insert(starts.end(), {node.label.center() - QPointF(50, 0), node.label.center() + QPointF(50, 0), node.logRect.center()});
+        for (const QPointF start : starts) {
+            cluster->commands.clear();
+            QTest::mousePress(&view, Qt::LeftButton, {}, start.toPoint());
+            QMouseEvent move(QEvent::MouseMove, shown.middle, view.mapToGlobal(shown.middle), Qt::NoButton, Qt::LeftButton, Qt::NoModifier);
+            QCoreApplication::sendEvent(&view, &move); // a quick stroke arrives as one move
+            QTest::mouseRelease(&view, Qt::LeftButton, {}, shown.middle.toPoint());
+            QCOMPARE(cluster->commands.size(), 1U);
+            const auto* given = cluster->last<command::Inflict>();
+            QVERIFY(given && std::holds_alternative<raft::trace::fault::Partition>(given->fault));
+        }
+    }
+
     void aLineThatPartsNothingSaysSo()
     {
         ThemeManager themes;

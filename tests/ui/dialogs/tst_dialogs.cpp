@@ -152,9 +152,8 @@ private Q_SLOTS:
             if (box->count() == 3 && box->currentIndex() == 2)
                 sets = box;
         }
-        QVERIFY(sets); // "One by one: 1 off"
-        sets->setCurrentIndex(1);
-        Q_EMIT sets->activated(1);
+        QVERIFY(sets); // "Custom"
+        Q_EMIT sets->activated(sets->findText(QStringLiteral("Figure 2")));
         QVERIFY(dialog.options().rules == raft::RuleBook::paper());
         QCOMPARE(sets->count(), 2);
 

@@ -8,6 +8,7 @@
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QTreeView>
@@ -25,7 +26,7 @@ private Q_SLOTS:
         state.rulesOff = {"oneVoteATerm"};
         state.rulesOn = {"saveCommitIndex"};
         ui::RulesModel model;
-        model.show(ui::RulesModel::rulesOf(state));
+        model.show(state.rules());
         QVERIFY(!model.rules().isOn(Rule::OneVoteATerm));
         QVERIFY(model.rules().isOn(Rule::SaveCommitIndex));
         QVERIFY(model.rules().isOn(Rule::PreVote));
@@ -34,6 +35,9 @@ private Q_SLOTS:
         QCOMPARE(filter.rowCount(), static_cast<int>(allRules().size()));
         filter.setOffOnly(true);
         QCOMPARE(filter.rowCount(), 2);
+        model.show(RuleBook::paper(), {{Rule::PreVote, {NodeId("S2")}}});
+        QCOMPARE(filter.rowCount(), 1);
+        QVERIFY(filter.index(0, 0).data().toString().endsWith(u"(on for S2)"));
         filter.setOffOnly(false);
         filter.setText(QStringLiteral("vote TERM oneVote"));
         QCOMPARE(filter.rowCount(), 1);
@@ -56,6 +60,10 @@ private Q_SLOTS:
         QVERIFY(given->rule == Rule::DurableVote);
         QVERIFY(!given->on);
         QCOMPARE(row.data(Qt::CheckStateRole).toInt(), static_cast<int>(Qt::Checked));
+        QVERIFY(given->node.isEmpty());
+        QTest::keyClick(panel.findChild<QComboBox*>(), Qt::Key_Down);
+        list->model()->setData(row, Qt::Unchecked, Qt::CheckStateRole);
+        QVERIFY(cluster->last<command::SetRule>()->node == NodeId("S1"));
     }
 
     void theLessonOfARuleIsALink()

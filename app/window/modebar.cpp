@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/modebar.h"
+
+#include "ui/actions/actionregistry.h"
+#include "ui/rules/rulesetbox.h"
+#include "ui/rules/rulesets.h"
+#include "ui/session/session.h"
+#include "ui/theme/kind.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QMenuBar>
+#include <QToolButton>
+
+namespace app {
+
+ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& menus)
+    : QWidget(&menus)
+    , m_menus(menus)
+    , m_caption(new QLabel(tr("Rules"), this))
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 10, 0);
+    row->setSpacing(4);
+    for (const QString& id : actions.ids().filter(QStringLiteral("view.workspace."))) {
+        auto* button = new QToolButton(this);
+        button->setDefaultAction(actions.action(id));
+        button->setToolButtonStyle(Qt::ToolButtonTextOnly);
+        ui::setKind(button, "chip");
+        row->addWidget(button);
+    }
+    auto* rules = new ui::RuleSetBox(this);
+    rules->setStyleSheet(QStringLiteral("QComboBox { padding-top: 1px; padding-bottom: 1px; }"));
+    ui::setKind(m_caption, "muted");
+    row->addSpacing(16);
+    row->addWidget(m_caption);
+    row->addWidget(rules);
+
+    const auto refresh = [this, &session, rules] {
+        const bool areKnown = session.isOpen() && session.header().mode != raft::trace::Mode::Imported;
+        m_caption->setVisible(areKnown);
+        rules->setVisible(areKnown);
+        rules->setEnabled(session.hasCluster());
+        rules->setRuleSet(ui::rulesets::inUse(session.state()));
+    };
+    connect(&session, &ui::Session::opened, this, refresh);
+    connect(&session, &ui::Session::refreshed, this, refresh);
+    connect(rules, &ui::RuleSetBox::chosen, this,
+            [&actions](raft::RuleSet set) { actions.trigger(actionFor(set)); });
+    refresh();
+    menus.setCornerWidget(this);
+    menus.installEventFilter(this);
+}
+
+QString ModeBar::actionFor(raft::RuleSet set)
+{
+    return QStringLiteral("cluster.rules.") + QString::fromUtf8(raft::toString(set));
+}
+
+void ModeBar::fit()
+{
+    constexpr int padding = 26; // of a menu's title
+    int needed = sizeHint().width();
+    for (const QAction* menu : m_menus.actions())
+        needed += m_menus.fontMetrics().size(Qt::TextShowMnemonic, menu->text()).width() + padding;
+    setVisible(needed <= m_menus.width());
+    if (!isHidden() && width() != sizeHint().width())
+        m_menus.setCornerWidget(this); // The menu bar does not notice a new size by itself.
+}
+
+bool ModeBar::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        m_caption->setText(tr("Rules"));
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        fit();
+    return QWidget::eventFilter(watched, event);
+}
+
+} // namespace app
+
+#include "moc_modebar.cpp"

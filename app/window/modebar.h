@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QWidget> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "raftcore/consensus/ruleset.h"
+
+class QLabel;
+class QMenuBar;
+
+namespace ui {
+class ActionRegistry;
+class Session;
+} // namespace ui
+
+namespace app {
+
+// The choice of workspace and rule set, at the end of the menu bar. It hides when the menus need the room.
+class ModeBar : public QWidget {
+    Q_OBJECT
+
+public:
+    ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& menus);
+
+    static QString actionFor(raft::RuleSet set);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void fit();
+
+    QMenuBar& m_menus;
+    QLabel* m_caption;
+};
+
+} // namespace app

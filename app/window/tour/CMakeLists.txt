@@ -1,0 +1,4 @@
+# SPDX-License-Identifier: MIT
+raftarium_library(app_window_tour
+  SOURCES tour.cpp tour.h tourbar.cpp tourbar.h
+  LINK ui_actions ui_cluster ui_narration ui_rules ui_session ui_theme Qt6::Widgets)

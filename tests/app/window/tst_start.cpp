@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "app/window/mainwindow.h"
+#include "app/window/startoptions.h"
+#include "app/window/tour/tourbar.h"
+#include "ui/rules/rulesetbox.h"
+
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QToolButton>
+
+namespace {
+
+constexpr int patience = 30'000;
+
+// The window as main() starts it.
+struct Program {
+    explicit Program(const QString& arguments)
+    {
+        window.restoreLayout();
+        window.show();
+        window.start(
+            *app::parseStartOptions(QProcess::splitCommand(QStringLiteral("raftarium ") + arguments)));
+    }
+
+    bool run(const char* action) { return window.actions().trigger(QString::fromLatin1(action)); }
+
+    QByteArray ruleSet()
+    {
+        const auto set = raft::ruleSetOf(window.session().state().rules());
+        return set && window.session().isOpen() ? QByteArray::fromStdString(std::string(raft::toString(*set)))
+                                                : QByteArray();
+    }
+
+    [[nodiscard]] QByteArray panels() const
+    {
+        QByteArrayList names;
+        for (const QDockWidget* dock : window.findChildren<QDockWidget*>()) {
+            if (!dock->isHidden())
+                names << dock->objectName().toUtf8();
+        }
+        std::sort(names.begin(), names.end());
+        return names.join(' ');
+    }
+
+    ui::ThemeManager themes;
+    app::Languages languages;
+    app::MainWindow window{themes, languages};
+};
+
+const QString pausedLab = QStringLiteral("--lab --paused");
+
+} // namespace
+
+class StartTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QCoreApplication::setOrganizationName(QStringLiteral("Raftarium tests"));
+        QGuiApplication::setQuitOnLastWindowClosed(false);
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder.path());
+    }
+    void init() { QSettings().clear(); }
+
+    void newClustersUseFigure2UnlessASeedIsGiven()
+    {
+        QCOMPARE(Program(QString()).ruleSet(), "figure-2");
+        QCOMPARE(Program(QStringLiteral("--lab --seed 7")).ruleSet(), "production");
+        QCOMPARE(Program(QStringLiteral("--seed 7 --rules Figure-2")).ruleSet(), "figure-2");
+        QCOMPARE(Program(QStringLiteral("--rules production")).ruleSet(), "production");
+        QCOMPARE(Program(pausedLab).ruleSet(), "figure-2");
+        QVERIFY(!app::parseStartOptions({QStringLiteral("raftarium"), QStringLiteral("--rules=paxos")}));
+    }
+
+    void theChosenRuleSetAppliesAndIsRemembered()
+    {
+        Program first(pausedLab);
+        QVERIFY(!first.window.windowTitle().contains(u"off"));
+        auto* box = first.window.findChild<ui::RuleSetBox*>();
+        QTest::keyClick(box, Qt::Key_Down);
+        QTRY_COMPARE_WITH_TIMEOUT(first.ruleSet(), "production", patience);
+        QTRY_COMPARE(box->currentText(), QStringLiteral("Production"));
+        QCOMPARE(Program(pausedLab).ruleSet(), "production");
+    }
+
+    void aSavedClusterKeepsItsRulesUnlessOthersAreGiven()
+    {
+        const QString data =
+            QStringLiteral("--nodes 1 --data \"%1\" ").arg(m_folder.filePath(QStringLiteral("cluster")));
+        for (const auto& [option, expected] : {std::pair("--rules production", "production"),
+                                               {"", "production"},
+                                               {"--rules figure-2", "figure-2"},
+                                               {"--seed 7", "figure-2"}}) {
+            Program program(data + QLatin1String(option));
+            QTRY_COMPARE_WITH_TIMEOUT(program.ruleSet(), expected, patience);
+        }
+    }
+
+    void theFirstClusterWaitsUntilTheUserActs()
+    {
+        Program first{QString()};
+        QVERIFY(!first.window.session().isRunning());
+        QTRY_VERIFY_WITH_TIMEOUT(first.window.session().state().nodes.back().up, patience);
+        QVERIFY(first.run("cluster.append"));
+        QTRY_VERIFY_WITH_TIMEOUT(first.window.session().isRunning(), patience);
+        first.window.findChild<app::TourBar*>()->findChild<QToolButton*>()->click();
+
+        Program second{QString()};
+        QTRY_VERIFY_WITH_TIMEOUT(second.window.session().isRunning(), patience);
+        QVERIFY(!second.window.findChild<app::TourBar*>()->isVisible());
+        QVERIFY(second.run("help.tour"));
+        QTRY_VERIFY(second.window.findChild<app::TourBar*>()->isVisible());
+    }
+
+    void eachWorkspaceKeepsItsLayout()
+    {
+        Program first(pausedLab);
+        QCOMPARE(first.panels(), "legend logs time");
+        QVERIFY(first.run("view.why"));
+        QVERIFY(first.run("view.workspace.faults"));
+        QCOMPARE(first.panels(), "clients events faults logs members rules time tuning why");
+        QVERIFY(first.run("view.workspace.analyze"));
+        first.window.close();
+
+        Program second(pausedLab);
+        QCOMPARE(second.panels(), "charts clients events inspector logs spacetime state time why");
+        QVERIFY(second.run("view.workspace.learn"));
+        QCOMPARE(second.panels(), "legend logs time why");
+        QVERIFY(second.run("view.resetLayout"));
+        QCOMPARE(second.panels(), "legend logs time");
+    }
+
+    void aLayoutWithoutAWorkspaceStillOpens()
+    {
+        QMainWindow earlier;
+        for (const char* name : {"charts", "packets"}) {
+            auto* dock = new QDockWidget(&earlier);
+            dock->setObjectName(QString::fromLatin1(name));
+            earlier.addDockWidget(Qt::LeftDockWidgetArea, dock);
+        }
+        earlier.show();
+        QSettings().setValue(QStringLiteral("window/state"), earlier.saveState(5));
+        Program program(pausedLab);
+        QCOMPARE(program.panels(), "charts packets");
+        QVERIFY(program.run("view.workspace.learn"));
+        QCOMPARE(program.panels(), "legend logs time");
+        QVERIFY(program.run("view.workspace.faults"));
+        QCOMPARE(program.panels(), "charts packets");
+    }
+
+private:
+    QTemporaryDir m_folder;
+};
+
+QTEST_MAIN(StartTest)
+#include "tst_start.moc"

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: MIT
+#include "ui/cluster/legend.h"
+
+#include "ui/cluster/clusterpainter.h"
+#include "ui/theme/kind.h"
+#include "ui/theme/thememanager.h"
+
+#include <QEvent>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPainter>
+
+#include <functional>
+
+namespace ui {
+
+namespace {
+
+using picture::ClusterPainter;
+using DrawSample = std::function<void(QPainter&, const Theme&)>; // around (0, 0), at scale 1
+
+class Sample : public QWidget {
+public:
+    Sample(const Theme& theme, DrawSample draw, double rowHeight) : m_theme(theme), m_draw(std::move(draw))
+    {
+        setFixedSize((QSizeF(30, rowHeight) * theme.scale()).toSize());
+    }
+
+protected:
+    void paintEvent(QPaintEvent* /*event*/) override
+    {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.translate(QRectF(rect()).center());
+        painter.scale(m_theme.scale(), m_theme.scale());
+        m_draw(painter, Theme(m_theme.kind()));
+    }
+
+private:
+    Theme m_theme;
+    DrawSample m_draw;
+};
+
+DrawSample nodeSample(raft::Role role, bool up = true)
+{
+    return [role, up](QPainter& painter, const Theme& theme) {
+        picture::NodeShape node;
+        node.center = {0, 2};
+        node.radius = 10.5;
+        node.term = raft::Term(1);
+        node.role = role;
+        node.up = up;
+        if (up && role != raft::Role::Leader)
+            node.timerLeft = 0.4;
+        ClusterPainter(theme).drawSymbol(painter, node);
+    };
+}
+
+DrawSample messageSample(raft::MessageKind kind)
+{
+    return [kind](QPainter& painter, const Theme& theme) {
+        picture::drawPacket(painter, theme, kind, raft::Term(1), 0, kind == raft::MessageKind::Heartbeat);
+    };
+}
+
+DrawSample entrySample(bool durable, bool committed)
+{
+    return [durable, committed](QPainter& painter, const Theme& theme) {
+        ClusterPainter(theme).drawCell(painter,
+                                       {{}, raft::Term(1), committed, durable, {-7, -7, 14, 14}, {}});
+    };
+}
+
+void drawNextIndexSample(QPainter& painter, const Theme& theme)
+{
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme.color(ColorRole::TextMuted));
+    painter.drawPolygon(QPolygonF{{QPointF(-4, 3), QPointF(4, 3), QPointF(0, -3)}});
+}
+
+void drawCutSample(QPainter& painter, const Theme& theme)
+{
+    picture::LinkShape link;
+    link.start = {-12, 0};
+    link.end = {12, 0};
+    link.cut = true;
+    ClusterPainter(theme).drawLink(painter, link, theme.color(ColorRole::Fault), 1.2);
+}
+
+void drawWallSample(QPainter& painter, const Theme& theme)
+{
+    ClusterPainter(theme).drawWall(painter, {QPolygonF{{QPointF(-9.5, 0), QPointF(9.5, 0)}}, 0});
+}
+
+} // namespace
+
+Legend::Legend(ThemeManager& themes, QWidget* parent) : QWidget(parent), m_themes(themes)
+{
+    connect(&m_themes, &ThemeManager::changed, this, &Legend::fill);
+    fill();
+}
+
+void Legend::fill()
+{
+    delete layout();
+    qDeleteAll(findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
+    const Theme& theme = m_themes.theme();
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(12, 2, 8, 4);
+    grid->setHorizontalSpacing(6);
+    grid->setVerticalSpacing(0);
+    grid->setColumnStretch(1, 1);
+    grid->setColumnStretch(3, 1);
+    const auto label = [](const QString& words) {
+        auto* made = new QLabel(words);
+        made->setWordWrap(true);
+        return made;
+    };
+    const auto addGroup = [&](double rowHeight, const std::vector<std::pair<DrawSample, QString>>& symbols) {
+        int cell = grid->rowCount() * 4;
+        for (const auto& [draw, name] : symbols) {
+            grid->addWidget(new Sample(theme, draw, rowHeight), cell / 4, cell % 4);
+            grid->addWidget(label(name), cell / 4, cell % 4 + 1);
+            cell += 2;
+        }
+        grid->setRowMinimumHeight(grid->rowCount(), theme.pixels(SizeRole::Gap));
+    };
+
+    QLabel* note = label(tr("Numbers and colors show the term. A node's outer ring is its election timer."));
+    setKind(note, "muted");
+    grid->addWidget(note, 0, 0, 1, 4);
+    using raft::MessageKind;
+    using raft::Role;
+    addGroup(32,
+             {{nodeSample(Role::Follower), tr("Follower")},
+              {nodeSample(Role::Candidate), tr("Candidate")},
+              {nodeSample(Role::Leader), tr("Leader")},
+              {nodeSample(Role::Follower, false), tr("Down")}});
+    addGroup(22,
+             {{entrySample(true, true), tr("Committed entry")},
+              {entrySample(true, false), tr("Uncommitted")},
+              {entrySample(false, false), tr("Not yet on disk")},
+              {drawNextIndexSample, tr("nextIndex")}});
+    addGroup(22,
+             {{messageSample(MessageKind::RequestVote), tr("RequestVote")},
+              {messageSample(MessageKind::VoteAccepted), tr("Vote granted")},
+              {messageSample(MessageKind::AppendEntries), tr("AppendEntries")},
+              {messageSample(MessageKind::EntriesAccepted), tr("Entries accepted")},
+              {messageSample(MessageKind::Heartbeat), tr("Heartbeat")},
+              {messageSample(MessageKind::Forward), tr("Client request")},
+              {drawCutSample, tr("Cut link")},
+              {drawWallSample, tr("Partition")}});
+    grid->setRowStretch(grid->rowCount() - 1, 1);
+}
+
+void Legend::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        fill();
+    QWidget::changeEvent(event);
+}
+
+} // namespace ui
+
+#include "moc_legend.cpp"

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: MIT
+#include "ui/rules/rulesets.h"
+
+#include "ui/narration/rules.h"
+#include "ui/narration/text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ui::rulesets {
+
+using raft::Rule;
+using raft::RuleSet;
+using raft::trace::NodeState;
+
+namespace {
+
+struct SetsTr {
+    Q_DECLARE_TR_FUNCTIONS(ui::rulesets)
+};
+
+std::vector<Rule> differences(const raft::RuleBook& book, RuleSet set)
+{
+    const raft::RuleBook named = raft::rulesOf(set);
+    std::vector<Rule> found;
+    for (const raft::RuleInfo& info : raft::allRules()) {
+        if (book.isOn(info.rule) != named.isOn(info.rule))
+            found.push_back(info.rule);
+    }
+    return found;
+}
+
+QString switched(Rule rule, bool on)
+{
+    return (on ? SetsTr::tr("%1 on", "a rule") : SetsTr::tr("%1 off", "a rule")).arg(rules::title(rule));
+}
+
+} // namespace
+
+QString title(RuleSet set)
+{
+    return set == RuleSet::Figure2 ? SetsTr::tr("Figure 2") : SetsTr::tr("Production");
+}
+
+QString description(RuleSet set)
+{
+    return set == RuleSet::Figure2
+        ? SetsTr::tr("Elections as in Figure 2 of the paper: no PreVote, CheckQuorum or leader stickiness.")
+        : SetsTr::tr("Adds PreVote, CheckQuorum and leader stickiness, as many production systems do.");
+}
+
+std::optional<RuleSet> inUse(const raft::trace::ClusterState& state)
+{
+    const auto differs = [](const NodeState& node) { return !node.ownRules.empty(); };
+    return std::any_of(state.nodes.begin(), state.nodes.end(), differs) ? std::nullopt
+                                                                        : raft::ruleSetOf(state.rules());
+}
+
+RuleSet nearest(const raft::RuleBook& book)
+{
+    const bool isFigure2 =
+        differences(book, RuleSet::Figure2).size() < differences(book, RuleSet::Production).size();
+    return isFigure2 ? RuleSet::Figure2 : RuleSet::Production;
+}
+
+bool isNeeded(Rule rule)
+{
+    // Without the no-op entry, older entries merely wait for the next request to commit them.
+    if (rule == Rule::NoOpAtTermStart || !raft::RuleBook::paper().isOn(rule))
+        return false;
+    const auto& all = raft::allRules();
+    return std::any_of(all.begin(), all.end(), [rule](const raft::RuleInfo& info) {
+        return info.rule == rule && info.harm != raft::Harm::Disturbance;
+    });
+}
+
+std::vector<std::string> neededRulesOff(const raft::trace::ClusterState& state)
+{
+    raft::RuleBook everywhere = state.rules();
+    for (const NodeState& node : state.nodes) {
+        for (const auto& [rule, on] : node.ownRules)
+            everywhere.set(rule, on && everywhere.isOn(rule));
+    }
+    std::vector<std::string> names;
+    for (const Rule rule : everywhere.off()) {
+        if (isNeeded(rule))
+            names.emplace_back(raft::toString(rule));
+    }
+    return names;
+}
+
+QString ownSettings(const NodeState& node)
+{
+    QStringList parts;
+    for (const auto& [rule, on] : node.ownRules)
+        parts << switched(rule, on);
+    if (node.ownTuning)
+        parts << SetsTr::tr("own timers");
+    return parts.join(QStringLiteral(", "));
+}
+
+QStringList badges(const raft::trace::ClusterState& state)
+{
+    const raft::RuleBook book = state.rules();
+    const RuleSet set = nearest(book);
+    QStringList parts{SetsTr::tr("Rules: %1").arg(title(set))};
+    for (const Rule rule : differences(book, set)) {
+        if (!isNeeded(rule))
+            parts << switched(rule, book.isOn(rule));
+    }
+    QStringList lines{parts.join(QStringLiteral(", "))};
+
+    std::vector<raft::NodeId> nodes;
+    QStringList settings;
+    for (const NodeState& node : state.nodes) {
+        if (const QString own = ownSettings(node); !own.isEmpty()) {
+            nodes.push_back(node.id);
+            settings << own;
+        }
+    }
+    settings.removeDuplicates();
+    if (!nodes.empty()) {
+        const QString what = settings.size() == 1 ? settings.first() : SetsTr::tr("own rules or timers");
+        lines
+            << SetsTr::tr("* %1: %2", "footnote: nodes, their settings").arg(text::nodesInShort(nodes), what);
+    }
+    return lines;
+}
+
+} // namespace ui::rulesets
