@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::uint64_t firstSpacing = 2048; // events between keyframes of a short trace
 constexpr std::size_t maxKeyframes = 512;
-constexpr std::size_t maxBytes = 96U << 20U;
+constexpr std::size_t maxKeyframeBytes = 96U << 20U;
 constexpr std::size_t maxNearby = 16; // finer keyframes around the last seek
 
 // About what a keyframe costs beyond what it shares with its neighbours.
@@ -122,7 +122,7 @@ void History::Impl::keep()
     const std::size_t cost = costOf(current);
     m_keyframes.emplace(current.n, Keyframe{current, cost});
     m_bytes += cost;
-    while ((m_keyframes.size() > maxKeyframes || m_bytes > maxBytes) && m_keyframes.size() > 1)
+    while ((m_keyframes.size() > maxKeyframes || m_bytes > maxKeyframeBytes) && m_keyframes.size() > 1)
         thin();
 }
 

@@ -216,8 +216,8 @@ private Q_SLOTS:
         const auto row = [](const char* option, const char* value, const char* reason) {
             QTest::addRow("%s %s", option, value) << QStringList{QLatin1String(option), QString::fromUtf8(value)} << QString::fromUtf8(reason);
         };
-        row("--add", "S6", "no duration");
-        row("--add", "@", "no duration");
+        row("--add", "S6", "not a duration");
+        row("--add", "@", "not a duration");
         row("--add", "a b@1s", "not a node name");
         row("--members", "S1,S2", "does not say when");
         row("--members", "S1,S2@soon", "invalid time");
@@ -227,11 +227,11 @@ private Q_SLOTS:
         row("--members", "@1s", "not a node name");
         row("--members", "S1,S2@1s,joint", "cannot be set here");
         row("--transfer", "S3@later", "invalid time");
-        row("--abort-transfer-at", "S3@1s", "no duration");
+        row("--abort-transfer-at", "S3@1s", "not a duration");
         row("--snapshot", "S1", "does not say when");
         row("--tune", "speed=3@1s", "sets no timer or limit");
         row("--tune", "heartbeat@1s", "sets no timer or limit");
-        row("--tune", "heartbeat=5@1s", "no duration");
+        row("--tune", "heartbeat=5@1s", "not a duration");
         row("--tune", "@1s", "nothing is set");
         row("--client", "bob,retries=many", "not a whole number");
         row("--client", "bob,session=maybe", "expected on, off, or how many");
@@ -249,14 +249,14 @@ private Q_SLOTS:
         row("--rule-off", "noRule", "there is no rule");
         row("--rule-off", "saveCommitIndex", "off already");
         row("--snapshot-entries", "-1", "not a whole number");
-        row("--snapshot-bytes", "64MB", "no size");
+        row("--snapshot-bytes", "64MB", "not a size");
         row("--max-inflight", "0", "not a whole number");
         row("--max-uncommitted", "0", "nothing through");
         row("--partition", "S1|@1s", "not a node name");
         row("--hold", "S1-S2@1s", "not a link");
         row("--cut", "S1->S2->S3@1s", "not a link");
-        row("--append", "fast", "no rate");
-        row("--loss", "120%", "no share");
+        row("--append", "fast", "not a rate");
+        row("--loss", "120%", "not a probability");
         row("--link-delay", "20ms,shape=odd", "not a delay distribution");
         row("--burst", "2%,lost=3%", "cannot be set here");
         row("--rate-limit", "0.5/s", "not a whole number of packets");

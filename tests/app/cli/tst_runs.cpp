@@ -24,12 +24,12 @@ private Q_SLOTS:
         const Run live = run(QStringList{QStringLiteral("live")} + asked);
         QVERIFY2(live.code == 0, qPrintable(live.error + live.output.right(4'000)));
         // Who leads is chance, and whether there is something new to take a snapshot of.
-        const QRegularExpression vain(QStringLiteral("raftarium-cli: S\\d (follows nobody|has applied nothing new): .*\n"));
+        const QRegularExpression vain(QStringLiteral("raftarium-cli: S\\d has (no leader to forget|applied no new entries).*\n"));
         QCOMPARE(QString(live.error).remove(vain), QString());
         for (const char* told : {"*** Rules of Raft are off", "fastBacktracking (§5.3)", "“bob” to open a session", "(lease)",
-                                 "(local, may be stale)", "(ReadIndex)", "(through the log)", "is there as a new server",
-                                 "enters joint consensus", "steps down for the election of", "takes a snapshot", "heartbeat every 20 ms",
-                                 "as a single-server change", "is told to forget who leads", "switch off the rule",
+                                 "(local, may be stale)", "(ReadIndex)", "(through the log)", "is added as a new node",
+                                 "enters joint consensus", "steps down so that", "takes a snapshot", "heartbeat every 20 ms",
+                                 "make a single-server change", "is told to forget its leader", "turn off the rule",
                                  "nearly over", "every property held"})
             QVERIFY2(live.output.contains(QString::fromUtf8(told)), told);
 
@@ -51,6 +51,29 @@ private Q_SLOTS:
         for (const char* mode : {"log", "read-index", "lease", "local"})
             QVERIFY2(reads.value(QLatin1String(mode)).toInt() == 1, mode);
         QVERIFY(run({QStringLiteral("trace"), QStringLiteral("stats"), file}).output.contains(QLatin1String("Sessions")));
+    }
+
+    void repeatsAreFoldedUnlessVerbose()
+    {
+        const QStringList lab{"lab", "--nodes", "3", "--seed", "1", "--for", "5s", "--isolate", "S2@1s"};
+        const QString folded = run(lab).output;
+        QCOMPARE(folded.count(QLatin1String("lost: PreVote")), 4); // for each link, the first loss and a count
+        QVERIFY(folded.contains(QLatin1String("more like this")));
+        QVERIFY(run(lab + QStringList{"--verbose"}).output.count(QLatin1String("lost: PreVote")) > 100);
+        QVERIFY(run(lab + QStringList{"--json"}).output.count(QLatin1String("\"kind\":\"lost\"")) > 100);
+    }
+
+    void anOutageWithSelectorsRunsReplaysAndIsSaved()
+    {
+        const QString file = m_directory.filePath(QStringLiteral("outage.raftlog")), saved = m_directory.filePath(QStringLiteral("outage.json"));
+        const QStringList lab{"lab", "--for", "3s", "--rules", "figure-2", "--quiet"};
+        const Run first = run(lab + QStringList{"--cut", "S3->s1,for=200ms,every=1s@1s", "--rule", "PreVote=on,node=s2@1s", "--isolate", "leader@2s",
+                                                "--disk-stall", "Leader@2s", "--partition", "random-2|others,for=10ms@500ms", "--trace", file,
+                                                "--save-schedule", saved});
+        QVERIFY2(first.code == 0 && first.error.isEmpty(), qPrintable(first.error));
+        QCOMPARE(run({"trace", "replay", file}).code, 0);
+        const QString hash = QRegularExpression(QStringLiteral("Event hash \\w+")).match(first.output).captured();
+        QVERIFY(!hash.isEmpty() && run(lab + QStringList{"--schedule", saved}).output.contains(hash));
     }
 
     void helpListsEveryOptionAndEndsWell()

@@ -121,7 +121,7 @@ private Q_SLOTS:
         }
         const auto givenUp = LiveCluster::create(options, {}, [](double) { return false; });
         QVERIFY(!givenUp);
-        QVERIFY2(givenUp.error().message.find("cancelled") != std::string::npos, givenUp.error().message.c_str());
+        QVERIFY2(givenUp.error().message.find("canceled") != std::string::npos, givenUp.error().message.c_str());
 
         std::vector<double> shares;
         const auto again = LiveCluster::create(options, {}, [&shares](double share) {

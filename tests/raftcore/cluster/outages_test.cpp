@@ -3,6 +3,8 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/rebuild.h"
+#include "raftcore/scenario/keptrun.h"
+#include "raftcore/scenario/runner.h"
 #include "tests/raftcore/cluster/labscene.h"
 
 using namespace raft;
@@ -114,6 +116,27 @@ private Q_SLOTS:
         QVERIFY(between.node(s1)->up && between.leader() && between.leader()->id != s1);
         QVERIFY(!run.stateAt(3s).node(between.leader()->id)->up);
         run.verifyReproducible();
+    }
+
+    void aSavedScenarioRepeatsAndStopsItsFaults()
+    {
+        Outage run;
+        QVERIFY(run.give("{'do':'pause-node','node':'follower-1','for':'20ms','every':'100ms'}"));
+        QVERIFY(run.give("{'do':'cut-link','from':'leader','to':'S3','for':'20ms','every':'300ms'}"));
+        QVERIFY(run.give("{'do':'rule','rule':'preVote','on':false,'node':'follower-2'}"));
+        const trace::ActiveFault paused = run.stateAt(250ms).repeating.at(1);
+        QVERIFY(run.lab.give(command::Heal{paused.repeat.value_or(trace::Repeat{}).id}));
+        run.lab.runUntil(600ms);
+        const auto kept = scenario::keepRun(*run.lab.trace());
+        QVERIFY(kept && kept->leftOut.empty());
+        const auto read = scenario::fromJson(scenario::toJson(kept->scenario), "outage");
+        QVERIFY2(read, read ? "" : read.error().message.c_str());
+        const auto played = scenario::run(*read, std::string(scenario::standard));
+        QVERIFY(played);
+        const trace::ClusterState state = stateOf(*played->trace);
+        QCOMPARE(state.repeating.size(), 1U);
+        QVERIFY(state.repeating[0].fault == trace::Fault(fault::Cut{{s1}, {s3}}));
+        QVERIFY(!state.rulesOf(s3).isOn(Rule::PreVote) && state.rulesOff.empty());
     }
 
     void aWipedNodeRestartsAfterItsOutage()
