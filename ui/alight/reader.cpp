@@ -186,7 +186,7 @@ void Reader::role(Node& node, const raft::RoleChanged& change, Acted& acted)
     node.firstOwn = {};
     if (change.from == Role::Leader)
         node.isTimerFirst = true;
-    if (change.to == Role::Leader && is<why::Unknown>(change.why)) // an imported run
+    if (change.to == Role::Leader && !is<why::ElectionWon>(change.why)) // an imported run gives no reason
         acted.push_back(Line::Win);
 }
 

@@ -82,11 +82,12 @@ public:
     Info operator()(const why::ElectionWon& w) const
     {
         if (w.votes < w.needed)
-            return {say(QT_TR_NOOP("it wins without a majority (%1, normally needs %2) because other voters "
-                                   "lost their disks"),
-                        w.votes, w.needed)};
-        return {say(QT_TR_NOOP("it has enough votes (%1, needs %2)"), w.votes, w.needed), cite::paper("5.2"),
-                Rule::StrictMajority, Line::Win};
+            return {
+                say(QT_TR_NOOP("it wins without a majority (got %1, normally needs %2) because other voters "
+                               "lost their disks"),
+                    w.votes, w.needed)};
+        return {say(QT_TR_NOOP("it has enough votes (got %1, needed %2)"), w.votes, w.needed),
+                cite::paper("5.2"), Rule::StrictMajority, Line::Win};
     }
     Info operator()(const why::ElectionLost& w) const
     {
@@ -173,13 +174,13 @@ public:
     Info operator()(const why::PreVoteWon& w) const
     {
         if (w.votes < w.needed)
-            return {say(QT_TR_NOOP("it proceeds without a majority of pre-votes (%1, normally needs %2) "
+            return {say(QT_TR_NOOP("it proceeds without a majority of pre-votes (got %1, normally needs %2) "
                                    "because other voters lost their disks"),
                         w.votes, w.needed),
                     {},
                     {},
                     lineIf(in<TermChanged>() != nullptr, Line::RaiseTerm)};
-        return {say(QT_TR_NOOP("it has enough pre-votes (%1, needs %2)"), w.votes, w.needed),
+        return {say(QT_TR_NOOP("it has enough pre-votes (got %1, needed %2)"), w.votes, w.needed),
                 cite::dissertation("9.6"), Rule::PreVote,
                 lineIf(in<TermChanged>() != nullptr, Line::RaiseTerm),
                 say(QT_TR_NOOP("Only now does the node increment its term and request real votes. A node "
@@ -205,11 +206,12 @@ public:
     }
     Info operator()(const why::QuorumLost& w) const
     {
-        return {say(QT_TR_NOOP("it heard from too few voters in the last %1 (%2 including itself, needs %3)"),
-                    w.window, w.heard, w.needed),
-                cite::dissertation("6.2"), Rule::CheckQuorum, Line::QuorumLost,
-                say(QT_TR_NOOP("Without a majority, a leader cannot commit. It steps down so that its "
-                               "clients look for another leader instead of waiting."))};
+        return {
+            say(QT_TR_NOOP("it heard from too few voters in the last %1 (%2 including itself, needed %3)"),
+                w.window, w.heard, w.needed),
+            cite::dissertation("6.2"), Rule::CheckQuorum, Line::QuorumLost,
+            say(QT_TR_NOOP("Without a majority, a leader cannot commit. It steps down so that its "
+                           "clients look for another leader instead of waiting."))};
     }
 
     // Replication and snapshots
@@ -242,7 +244,8 @@ public:
     Info operator()(const why::QuorumReached& w) const
     {
         return {
-            say(QT_TR_NOOP("entry %1 is stored on %2 (%3, needs %4)"), w.index, w.nodes, w.have, w.needed),
+            say(QT_TR_NOOP("entry %1 is stored on %2 (replicas: %3, needed: %4)"), w.index, w.nodes, w.have,
+                w.needed),
             cite::paper("5.4.2"), Rule::CommitOwnTermOnly, Line::CommitOwn,
             say(QT_TR_NOOP(
                 "An entry from the leader's current term is committed once a majority stores it, and so are "

@@ -261,8 +261,8 @@ QString Teller::counting(const CommitAdvanced& e)
         return words;
     const QString nodes = text::nodesInShort(quorum->nodes), have = text::of(quorum->have), needed = text::of(quorum->needed);
     if (!counted->isOlder())
-        return tr("entry %4 is from the current term and is stored on %1 (%2, needs %3)").arg(nodes, have, needed, text::of(counted->index));
-    return tr("entry %4 is stored on %1 (%2, needs %3). It is from term %5, not the current term %6, but the rule “%7” is off")
+        return tr("entry %4 is from the current term and is stored on %1 (replicas: %2, needed: %3)").arg(nodes, have, needed, text::of(counted->index));
+    return tr("entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off")
         .arg(nodes, have, needed, text::of(counted->index), text::of(counted->term), text::of(counted->own), rules::title(Rule::CommitOwnTermOnly));
 }
 

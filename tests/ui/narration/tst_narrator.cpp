@@ -321,6 +321,7 @@ private Q_SLOTS:
     void onlyTheFirstRoundOfARepeatingFaultIsYours()
     {
         cluster::Lab lab{cluster::LabOptions()};
+        lab.runUntil(Time(1'000));
         cluster::command::Inflict flap{fault::Down{NodeId("S2")}};
         flap.lasts = Duration(100'000);
         flap.every = Duration(300'000);
