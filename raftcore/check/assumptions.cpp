@@ -66,8 +66,13 @@ void Assumptions::on(const trace::AdminGiven& given, std::uint64_t event, Time n
         m_hurried = Breaking{{0, event}, true, now};
     else if (given.what == "force-recovery" && m_breaking.size() < mostBreaking)
         m_breaking.push_back(Breaking{{0, event}});
-    else if (given.tuning && given.what != "node-timeouts")
+    else if (given.tuning && given.what == "node-timeouts")
+        m_unequalTimers = Breaking{{0, event}, true};
+    else if (given.tuning) {
         m_leastTimeout = std::min(m_leastTimeout, given.tuning->electionTimeoutMin);
+        if (m_unequalTimers && !m_unequalTimers->healedAt)
+            m_unequalTimers->healedAt = now;
+    }
 }
 
 void Assumptions::on(const NodeId& node, const RandomDrawn& drawn)
@@ -108,6 +113,8 @@ std::optional<Assumptions::Broken> Assumptions::excuse(Property property, std::s
         return found->broken;
     if (m_hurried && excuses(*m_hurried))
         return m_hurried->broken;
+    if (m_unequalTimers && excuses(*m_unequalTimers))
+        return m_unequalTimers->broken;
     return std::nullopt;
 }
 

@@ -44,6 +44,7 @@ private:
 
     std::vector<Breaking> m_breaking; // bounded
     std::optional<Breaking> m_hurried; // by the newest election timer that a person made run out too soon
+    std::optional<Breaking> m_unequalTimers; // a lease assumes that all nodes have the leader's election timeout
     std::set<NodeId> m_hasty;          // whose election timeout is shorter than any should be: a person has set it
     std::map<trace::FaultId, std::uint64_t> m_rates; // of the clocks that drift now, in parts per million
     Duration m_leastTimeout{};

@@ -124,6 +124,10 @@ void Raft::receive(Step& step, const Receive& input)
         return preVote(step, from, *request);
     if (const auto* answer = std::get_if<VoteAccepted>(&message); answer != nullptr && answer->pre)
         return preVoteAnswered(step, from, message, true);
+    // A recovering node has lost its term along with its disk, so its abstention is not stale.
+    if (const auto* denial = std::get_if<VoteRejected>(&message);
+        denial != nullptr && denial->pre && denial->rejoining != 0 && term < m_currentTerm)
+        return preVoteAnswered(step, from, message, false);
     if (term > m_currentTerm) {
         if (!takeHigherTerm(step, from, message))
             return;

@@ -29,7 +29,7 @@ std::vector<Shown> signsOf(const Found& found, Index committed)
     }
     if (found.code == "further-election" && !found.nodes.empty())
         return {{"{\"event\": \"role\", " + quoted("node", found.nodes.front().view()) + ", \"term\": " + std::to_string(found.term.value()) + "}",
-                 "an election though nothing happened"}};
+                 "an election without a cause"}};
     return {{"{\"committed\": " + std::to_string(committed.value()) + "}", "nothing more was committed"}};
 }
 

@@ -12,13 +12,13 @@ namespace raft::soak {
 const std::vector<Experiment>& experiments()
 {
     static const std::vector<Experiment> all{
-        {"elections", "how long a cluster is without a leader, by the range of its election timeouts (the paper's Figure 16)",
+        {"elections", "time without a leader for different election timeout ranges (the paper's Figure 16)",
          "range", "downtime_ms", 1'000, &electionRanges, &electionDowntime},
-        {"latency", "how long a commit takes, by the share of packets that get lost", "loss_percent", "latency_ms", 200,
+        {"latency", "commit latency for different packet loss rates", "loss_percent", "latency_ms", 200,
          &lossShares, &commitLatency},
-        {"throughput", "entries committed a second with 64 requests outstanding, by the number of voters", "voters",
+        {"throughput", "commits per second for different cluster sizes, with 64 requests outstanding", "voters",
          "entries_per_second", 10, &voterCounts, &committedPerSecond},
-        {"flapping", "time without a leader in a minute while one node comes and goes, with pre-vote and without", "pre_vote",
+        {"flapping", "time without a leader per minute while one node flaps, with and without PreVote", "pre_vote",
          "downtime_ms", 50, &preVoteSettings, &downtimeWhileFlapping},
     };
     return all;

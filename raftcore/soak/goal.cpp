@@ -240,7 +240,7 @@ Result<Goal> parseGoal(const std::string& text)
     std::string all;
     for (const std::string& example : goalExamples())
         all += "\n  " + example;
-    return Error{"“" + text + "” is nothing that can be looked for. Such as:" + all};
+    return Error{"“" + text + "” is not a search goal. Examples:" + all};
 }
 
 std::vector<std::string> goalExamples()

@@ -107,7 +107,7 @@ QString found(const TraceBuilder& t, trace::Property property = trace::Property:
     return lines.join(u'\n');
 }
 
-trace::Fault wipe(const char* node) { return trace::fault::Wipe{NodeId(node)}; }
+trace::Fault rollBack(const char* node) { return trace::fault::RollBack{NodeId(node), 1}; }
 
 void becomeLeaderWithoutVotes(TraceBuilder& t, const char* node)
 {
@@ -291,7 +291,7 @@ void MonitorClientsTest::evenAfterMoreOperationsThanAreKept()
 void MonitorClientsTest::afterAFaultOutsideTheModelAnAssumptionWasBroken()
 {
     TraceBuilder t = led();
-    const auto fault = t.add("", trace::FaultBegan{7, wipe("S2")});
+    const auto fault = t.add("", trace::FaultBegan{7, rollBack("S2")});
     t.add("", trace::FaultHealed{7});
     t.term("S3", 1);
     becomeLeaderWithoutVotes(t, "S3");
@@ -308,9 +308,10 @@ void MonitorClientsTest::withoutOneItIsABug()
 {
     TraceBuilder t = led();
     t.add("", trace::FaultBegan{7, trace::fault::Down{NodeId("S2")}});
+    t.add("", trace::FaultBegan{6, trace::fault::Wipe{NodeId("S2")}});
     t.term("S3", 1);
     becomeLeaderWithoutVotes(t, "S3");
-    t.add("", trace::FaultBegan{8, wipe("S2")}); // too late to excuse what was found
+    t.add("", trace::FaultBegan{8, rollBack("S2")}); // too late to excuse what was found
     const std::vector<trace::Violated> violations = judged(t);
     QVERIFY(!violations.empty());
     for (const trace::Violated& violated : violations)
@@ -320,7 +321,7 @@ void MonitorClientsTest::withoutOneItIsABug()
 void MonitorClientsTest::theBooksAreNeverExcused()
 {
     TraceBuilder t = led();
-    t.add("", trace::FaultBegan{7, wipe("S2")});
+    t.add("", trace::FaultBegan{7, rollBack("S2")});
     const PacketId id = t.send("S1", "S2", AppendEntries{});
     t.deliver(id);
     t.deliver(id);
@@ -465,8 +466,8 @@ void MonitorClientsTest::theFaultThatStruckTheNodesIsNamed()
 {
     check::Assumptions assumptions;
     assumptions.on(trace::FaultBegan{1, trace::fault::LyingDisk{NodeId("S2"), Duration(1'000)}}, 10);
-    assumptions.on(trace::FaultBegan{2, wipe("S1")}, 20);
-    assumptions.on(trace::FaultBegan{3, wipe("S3")}, 30);
+    assumptions.on(trace::FaultBegan{2, rollBack("S1")}, 20);
+    assumptions.on(trace::FaultBegan{3, rollBack("S3")}, 30);
     const auto blamed = [&](const std::vector<NodeId>& nodes) {
         return assumptions.excuse(trace::Property::CommitDurable, "chosen-truncated", Time(), nodes).value_or(check::Assumptions::Broken()).fault;
     };
@@ -477,7 +478,7 @@ void MonitorClientsTest::theFaultThatStruckTheNodesIsNamed()
 void MonitorClientsTest::theVerdictTellsBugsFromBrokenAssumptions()
 {
     TraceBuilder t = led();
-    t.add("", trace::FaultBegan{7, wipe("S2")});
+    t.add("", trace::FaultBegan{7, rollBack("S2")});
     t.term("S3", 1);
     becomeLeaderWithoutVotes(t, "S3");
     check::Verdict verdict = verdictOf(t);

@@ -106,6 +106,7 @@ private Q_SLOTS:
     void aRefusedTrySaysNothingOfTheOthers();
     void readsOfAllModesSayWhatTheyAre();
     void restartedNodesKnowEverything();
+    void lostFilesStopTheClusterUntilRecoveryIsForced();
     void requestsWithoutAMajorityAreRejectedInTime();
     void unusableOptionsAreErrorsInWords();
     void exampleOfTheManualRunsAndIsTheManuals();
@@ -258,6 +259,30 @@ void RaftNodeTest::readsOfAllModesSayWhatTheyAre()
         const auto command = each.send(client::Read{"del x", ReadMode::ReadIndex}).get();
         QVERIFY(std::holds_alternative<why::BadRequest>(std::get<Rejected>(command).reason));
     }
+}
+
+void RaftNodeTest::lostFilesStopTheClusterUntilRecoveryIsForced()
+{
+    const auto ports = freePorts(3);
+    const auto replacement = [&](std::size_t number) {
+        NodeOptions options = optionsOf(number, ports);
+        options.lostFile = true;
+        return node(options);
+    };
+    Texts survivor = node(optionsOf(1, ports));
+    {
+        const Texts two = node(optionsOf(2, ports));
+        QVERIFY(std::holds_alternative<Accepted<std::string>>(survivor.send(Append{{"set x 1"}, {}, {}}).get()));
+    }
+    const Texts two = replacement(2), three = replacement(3);
+    const auto read = [&] {
+        const auto reply = survivor.send(Append{{"get x"}, {}, {}}).get();
+        const auto* accepted = std::get_if<Accepted<std::string>>(&reply);
+        return accepted != nullptr ? accepted->result : "rejected";
+    };
+    QCOMPARE(read(), std::string("rejected"));
+    survivor.channel().forceRecovery();
+    QTRY_COMPARE(read(), std::string("1"));
 }
 
 void RaftNodeTest::restartedNodesKnowEverything()

@@ -1,3 +1,4 @@
 # SPDX-License-Identifier: MIT
 raftarium_test(soak_test SOURCES soak_test.cpp LINK raftcore_soak TIMEOUT 480)
 raftarium_test(experiments_test SOURCES experiments_test.cpp LINK raftcore_soak)
+raftarium_test(lostdisks_test SOURCES lostdisks_test.cpp LINK raftcore_soak TIMEOUT 480)

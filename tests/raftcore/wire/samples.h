@@ -289,7 +289,7 @@ public:
         case 1:
             return VoteAccepted{term, coin()};
         case 2:
-            return VoteRejected{term, coin() ? node() : NodeId(), coin()};
+            return VoteRejected{term, coin() ? node() : NodeId(), coin(), coin() ? term.value() : 0, coin()};
         case 8:
             return installSnapshot(term, src);
         case 9:
