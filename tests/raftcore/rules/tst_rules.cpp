@@ -27,14 +27,8 @@ const RuleInfo& infoOf(Rule rule)
 // The end of the scenario's row in docs/rules.md: the schedule, what came of it without the rule and with it, the lesson.
 std::string rowOf(const Scenario& scenario)
 {
-    const std::string off = std::to_string(scenario.off);
-    const std::string measure(scenario.measure);
-    const std::string property(scenario.property);
-    const bool isMeasured = !measure.empty();
-    const std::string title = std::string(scenario.title) + (isMeasured && property.empty() ? ": " + measure : "");
-    const std::string without = property.empty() ? off : "breaks " + property + (isMeasured ? ": " + off + " " + measure : "");
-    const std::string with = isMeasured ? std::to_string(scenario.on) : "nothing is broken";
-    return " | " + title + " | " + without + " | " + with + " | " + std::to_string(infoOf(scenario.rule).lesson) + " |";
+    const std::string result = scenario.property.empty() ? std::to_string(scenario.off) + "→" + std::to_string(scenario.on) : std::string(scenario.property);
+    return " | " + result + " | " + std::to_string(infoOf(scenario.rule).lesson) + " |";
 }
 
 } // namespace
