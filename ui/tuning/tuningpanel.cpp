@@ -129,7 +129,8 @@ void TuningPanel::showWhatHolds()
 void TuningPanel::showWarning(const RaftTuning& tuning)
 {
     const QString wrong = timing::obstacle(tuning);
-    m_form->warn(wrong.isEmpty() ? timing::warning(tuning, timing::slowestAnswer(m_session.state(), m_session.header())) : wrong);
+    const bool hasPreVote = m_session.state().rulesOf(target()).isOn(raft::Rule::PreVote);
+    m_form->warn(wrong.isEmpty() ? timing::warning(tuning, timing::slowestAnswer(m_session.state(), m_session.header()), hasPreVote) : wrong);
 }
 
 void TuningPanel::retranslate()

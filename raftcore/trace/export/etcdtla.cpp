@@ -169,6 +169,13 @@ Result<> EtcdTlaExporter::end()
     return closeStep();
 }
 
+std::string EtcdTlaExporter::warning() const
+{
+    if (!m_hasLostDisk)
+        return {};
+    return files::ErrorText::tr("TLC may reject this run. A node that lost its disk denies votes that etcd's specification expects it to grant.");
+}
+
 bool EtcdTlaExporter::beginsStep(const Event& event) const
 {
     return std::visit(Overloaded{

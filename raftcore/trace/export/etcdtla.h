@@ -20,6 +20,7 @@ public:
     Result<> begin(const Header& header, const ExportRange& range, std::ostream& out) override;
     Result<> take(const Event& event) override;
     Result<> end() override;
+    std::string warning() const override;
 
 private:
     using Message = etcd::Message;
@@ -99,6 +100,7 @@ private:
     std::deque<std::pair<PacketId, Packet>> m_delivered; // the last ones
     etcd::Answers m_answers;
     bool m_savesCommit = false;
+    bool m_hasLostDisk = false;
     std::vector<Event> m_step; // of one node
     std::uint64_t m_n = 0;     // of the event that is handled
 };

@@ -169,6 +169,7 @@ void EtcdTlaExporter::voted(Node& node, const NodeId& self, const VoteDecided& e
 
 void EtcdTlaExporter::roleChanged(Node& node, const Input& input, const RoleChanged& event)
 {
+    m_hasLostDisk = m_hasLostDisk || std::holds_alternative<why::DiskReplaced>(event.why);
     if (event.to == raft::Role::Candidate)
         return; // its own vote says so
     if (event.to == raft::Role::Leader) {

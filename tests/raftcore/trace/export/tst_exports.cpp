@@ -55,7 +55,7 @@ std::string reasonOf(const TraceBuilder& built)
 {
     std::ostringstream out;
     const auto done = trace::exportRun(EventsSource(built), *exportFormat("etcd-tla")->make(), {}, out);
-    return done ? std::string() : done.error().message;
+    return done ? *done : done.error().message;
 }
 
 } // namespace
@@ -146,6 +146,11 @@ private Q_SLOTS:
         members.startAll();
         members.add("S1", ConfigurationTaken{Index(4), Configuration::ofVoters({NodeId("S1"), NodeId("S2")})});
         QVERIFY2(reasonOf(members).find("members change") != std::string::npos, reasonOf(members).c_str());
+
+        TraceBuilder wiped({"S1", "S2", "S3"}); // Its disk was still empty, so the restart alone shows no loss.
+        wiped.startAll();
+        wiped.add("S1", RoleChanged{Role::Follower, Role::Learner, Term(), why::DiskReplaced{}});
+        QVERIFY2(reasonOf(wiped).find("lost its disk") != std::string::npos, reasonOf(wiped).c_str());
 
         TraceBuilder learner({"S1", "S2", "S3"});
         learner.header.configuration.learners = {NodeId("S4")};
