@@ -7,7 +7,10 @@ raftarium_library(ui_actions
     commandpalette.cpp
     focuspolicy.cpp
     fuzzymatch.cpp
+    palettecommand.cpp
     palettedelegate.cpp
     palettemodel.cpp
+    palettequery.cpp
+    palettesearch.cpp
     shortcutoverview.cpp
   LINK ui_theme Qt6::Widgets)

@@ -67,9 +67,11 @@ void ActionRegistry::fillMenu(QMenu* menu, const QString& category)
             menu->addSeparator();
         menu->addAction(item->action);
     }
+    const QList<QAction*> entries = menu->actions();
+    const bool endsWithQuit = entries.size() > 1 && entries.last()->objectName().endsWith(QLatin1String(".quit"));
     for (const auto& child : m_categories) {
-        if (parentCategory(child->id) == category)
-            menu->addMenu(createMenu(child->id, menu));
+        if (parentCategory(child->id) == category) // Quit and its separator stay last
+            menu->insertMenu(endsWithQuit ? entries[entries.size() - 2] : nullptr, createMenu(child->id, menu));
     }
 }
 

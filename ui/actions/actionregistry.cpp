@@ -203,7 +203,7 @@ std::optional<ShortcutConflict> ActionRegistry::conflict(const QKeySequence& sho
             if (collide(shortcut, other))
                 return ShortcutConflict{
                     item->spec.id, shortcut,
-                    tr("“%1” already belongs to “%2”.")
+                    tr("“%1” is already assigned to “%2”.")
                         .arg(other.toString(QKeySequence::NativeText), title(item->spec.id))};
         }
     }

@@ -84,6 +84,7 @@ void CommandPalette::open(const QString& query)
 {
     if (!isVisible())
         m_before = QApplication::focusWidget();
+    m_model->reload();
     m_field->setText(query);
     m_field->selectAll();
     search(query);
@@ -111,7 +112,7 @@ bool CommandPalette::owns(const QWidget* widget)
 void CommandPalette::search(const QString& query)
 {
     m_model->setQuery(query);
-    if (m_model->rowCount() > 0)
+    if (m_model->rowCount() > 0 && !m_model->row(0).isGuess)
         m_list->setCurrentIndex(m_model->index(0, 0));
     explain();
     place();
@@ -122,7 +123,7 @@ void CommandPalette::move(int rows)
     const int count = m_model->rowCount();
     if (count == 0)
         return;
-    const int now = m_list->currentIndex().row();
+    const int now = std::max(m_list->currentIndex().row(), rows < 0 ? 0 : -1);
     // One step beyond an end comes round; a page stops there.
     const int next =
         std::abs(rows) == 1 ? (now + rows + count) % count : std::clamp(now + rows, 0, count - 1);
@@ -134,33 +135,42 @@ void CommandPalette::run(int row)
     if (row < 0 || row >= m_model->rowCount())
         return;
     const PaletteRow chosen = m_model->row(row);
-    const bool named = chosen.target.value.isValid();
-    const auto why = named ? m_registry.reason(chosen.id, chosen.target.value) : m_registry.reason(chosen.id);
-    if (why) { // stays open: the line below says why
+    if (!chosen.reason.isEmpty()) { // stays open: the line below says why
+        search(m_field->text());
+        for (int each = m_model->rowCount() - 1; each >= 0; --each) {
+            if (m_model->row(each).id == chosen.id)
+                m_list->setCurrentIndex(m_model->index(each, 0));
+        }
+        return;
+    }
+    if (!chosen.run) {
+        m_model->continueWith(chosen);
+        m_field->setText(chosen.completion + QLatin1Char(' ') + chosen.proposal);
+        m_field->cursorBackward(true, static_cast<int>(chosen.proposal.size()));
         search(m_field->text());
         return;
     }
     m_model->noteUse(chosen.id);
     close(); // first, so that dialogs of the action get the focus
-    named ? m_registry.trigger(chosen.id, chosen.target.value) : m_registry.trigger(chosen.id);
+    chosen.run();
 }
 
 void CommandPalette::explain()
 {
     const QModelIndex current = m_list->currentIndex();
-    if (m_model->rowCount() == 0) {
-        m_hint->setText(tr("No action is called that. Try fewer letters."));
+    if (!current.isValid()) {
+        m_hint->setText(m_model->rowCount() == 0 ? tr("No matching action. Try another word.")
+                                                 : tr("No exact match. Press Down to select a suggestion."));
+        m_field->setAccessibleDescription(m_hint->text());
         return;
     }
-    if (!current.isValid())
-        return;
     const PaletteRow& row = m_model->row(current.row());
-    const QString about = m_registry.description(row.id);
-    if (!row.reason.isEmpty())
-        m_hint->setText(tr("Not possible now: %1").arg(row.reason));
-    else
-        m_hint->setText(about.isEmpty() ? row.title : about);
+    QString about = row.description.isEmpty() ? row.title : row.description;
+    if (!row.run)
+        about += QLatin1Char('\n') + (row.proposal.isEmpty() ? tr("Press Return to choose a node.") : tr("Press Return to enter a value."));
+    m_hint->setText(row.reason.isEmpty() ? about : tr("Unavailable: %1").arg(row.reason));
     m_field->setAccessibleDescription(current.data(Qt::AccessibleTextRole).toString());
+    place();
 }
 
 void CommandPalette::place()
@@ -203,9 +213,9 @@ void CommandPalette::dress()
 void CommandPalette::retranslate()
 {
     setAccessibleName(tr("Find an action"));
-    m_field->setAccessibleName(tr("Name of the action"));
-    m_field->setPlaceholderText(tr("What do you want to do?"));
-    m_list->setAccessibleName(tr("Actions found"));
+    m_field->setAccessibleName(tr("Action and arguments"));
+    m_field->setPlaceholderText(tr("Type an action, such as “kill s2” or “delay 100ms”"));
+    m_list->setAccessibleName(tr("Matching actions"));
 }
 
 bool CommandPalette::eventFilter(QObject* watched, QEvent* event)

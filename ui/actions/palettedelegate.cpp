@@ -55,11 +55,11 @@ void PaletteDelegate::paint(QPainter* painter, const QStyleOptionViewItem& optio
     QRectF icon(0, 0, side, side);
     icon.moveCenter(
         QPointF(leftToRight ? inner.left() + side / 2 : inner.right() - side / 2, inner.center().y()));
-    if (row.checkable && row.checked)
+    if (row.checked)
         paintIcon(*painter, icon, QStringLiteral("check"), theme.color(ColorRole::Accent));
-    else
-        row.icon.paint(painter, icon.toRect(), Qt::AlignCenter,
-                       row.reason.isEmpty() ? QIcon::Normal : QIcon::Disabled);
+    else if (!row.icon.isEmpty())
+        paintIcon(*painter, icon, row.icon,
+                  theme.color(!row.reason.isEmpty() ? ColorRole::TextDisabled : row.harmful ? ColorRole::Fault : ColorRole::TextMuted));
     leftToRight ? inner.setLeft(icon.right() + gap * 1.25) : inner.setRight(icon.left() - gap * 1.25);
 
     const double titleWidth = QFontMetricsF(theme.font(FontRole::BodyStrong)).horizontalAdvance(row.title);

@@ -3,21 +3,56 @@
 
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/fuzzymatch.h"
+#include "ui/actions/palettesearch.h"
 
-#include <QAction>
-
-#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
 
 namespace ui {
 
 namespace {
 
-// A title is what people look for; its menu, its sentence and its id help those who do not know the title.
-constexpr int categoryCost = 40;
-constexpr int otherCost = 120;
-constexpr int forbiddenCost = 24;
-constexpr int namedCost = 8; ///< "Kill node" before "Kill S1", unless the query says S1
 constexpr int largestRecent = 5;
+
+bool lacksNode(const PaletteMatch& match)
+{
+    const qsizetype sides = match.arguments.sides.size();
+    return (match.command->nodes == PaletteCommand::Nodes::Required && sides == 0)
+        || (match.command->nodes == PaletteCommand::Nodes::TwoSides && sides < 2);
+}
+
+// "Network delay: S1 → S2, 200ms, for 2s"
+QString titleWithArguments(const PaletteCommand& command, const PaletteArguments& given, const QString& offered)
+{
+    const QString comma = QStringLiteral(", ");
+    QStringList sides;
+    for (const QStringList& side : given.sides)
+        sides << side.join(comma);
+    const char* between = command.nodes == PaletteCommand::Nodes::Groups ? " | " : given.oneWay ? " → " : " ↔ ";
+    QStringList details{offered.isEmpty() ? sides.join(QString::fromUtf8(between)) : QString(),
+                        given.values.join(QStringLiteral("–")), given.text};
+    if (!given.lasts.isEmpty())
+        details << PaletteModel::tr("for %1", "how long a fault lasts").arg(given.lasts);
+    if (!given.every.isEmpty())
+        details << PaletteModel::tr("every %1", "how often a fault repeats").arg(given.every);
+    details.removeAll(QString());
+    QString title = offered.isEmpty() ? command.title : offered;
+    return details.isEmpty() ? title : PaletteModel::tr("%1: %2", "action, arguments").arg(title.remove(u'…'), details.join(comma));
+}
+
+QList<int> matchedPositions(const QString& query, const PaletteRow& row)
+{
+    if (row.isGuess)
+        return fuzzyMatch(query, row.title).value_or(FuzzyMatch()).positions;
+    QList<int> positions;
+    for (const QString& word : query.split(QLatin1Char(' '))) {
+        const qsizetype start = word.size() > 1 ? row.title.indexOf(word, 0, Qt::CaseInsensitive) : -1;
+        for (qsizetype at = 0; start >= 0 && at < word.size(); ++at)
+            positions << static_cast<int>(start + at);
+    }
+    return positions;
+}
 
 } // namespace
 
@@ -26,73 +61,128 @@ PaletteModel::PaletteModel(ActionRegistry& registry, QObject* parent)
     , m_registry(registry)
 { }
 
-PaletteRow PaletteModel::rowOf(const QString& id, const ActionTarget& target) const
+PaletteModel::~PaletteModel() = default;
+
+void PaletteModel::setExtension(std::function<void(PaletteCatalog&)> extend)
 {
-    const ActionSpec& spec = *m_registry.spec(id);
+    m_extend = std::move(extend);
+    reload();
+}
+
+void PaletteModel::reload()
+{
+    m_search.reset();
+    m_continued = {};
+}
+
+void PaletteModel::continueWith(const PaletteRow& chosen)
+{
+    m_continued = chosen;
+}
+
+PaletteRow PaletteModel::rowOf(const PaletteMatch& match, const QString& typed) const
+{
+    const PaletteCommand& command = *match.command;
+    PaletteArguments given = match.arguments;
+    const bool usesDefaults = given.values.isEmpty() && given.on.value_or(true) && !lacksNode(match);
+    if (usesDefaults)
+        given.values = command.defaults;
+    PaletteOffer offer;
+    if (!given.emptySelector.isEmpty())
+        offer.reason = tr("No node matches “%1” right now.").arg(given.emptySelector);
+    else if (!lacksNode(match))
+        offer = command.offer(given);
+
     PaletteRow row;
-    row.id = id;
-    row.target = target;
-    row.title = m_registry.title(id, target).remove(QLatin1Char('&'));
-    row.category = m_registry.categoryTitle(spec.category);
-    const auto why = target.value.isValid() ? m_registry.reason(id, target.value) : m_registry.reason(id);
-    row.reason = why.value_or(QString());
-    row.icon = m_registry.action(id)->icon();
-    row.checkable = static_cast<bool>(spec.checked);
-    row.checked = spec.checked && spec.checked();
-    if (!target.value.isValid())
-        row.shortcut = m_registry.shortcutText(id);
+    if (usesDefaults && command.asksForValue)
+        row.proposal = std::exchange(given.values, {}).join(QLatin1Char('-'));
+    row.id = command.id;
+    row.title = titleWithArguments(command, given, offer.title);
+    row.description = command.description;
+    row.category = command.category;
+    row.shortcut = command.shortcut;
+    row.reason = offer.reason;
+    row.icon = command.icon;
+    row.harmful = command.harmful;
+    row.checked = command.checked;
+    row.isGuess = match.fit == PaletteMatch::Fit::Guess;
+    row.completion = typed;
+    if (row.proposal.isEmpty() && !lacksNode(match))
+        row.run = offer.run;
+    else if (!row.title.endsWith(u'…'))
+        row.title += u'…';
     return row;
 }
 
-bool PaletteModel::rank(PaletteRow& row) const
+// The command's own row, followed by one row for each node that could complete it. A node is only filled in if the
+// user has selected it or there is no other choice.
+QList<PaletteRow> PaletteModel::rowsOf(const PaletteMatch& match, const QStringList& nodes) const
 {
-    if (m_query.isEmpty()) {
-        const auto recent = m_recent.indexOf(row.id);
-        row.score = recent >= 0 && !row.target.value.isValid() ? static_cast<int>(largestRecent - recent) : 0;
-        return true;
+    const QStringList named = match.arguments.nodes();
+    const bool isTyped = !m_query.isEmpty() && match.fit != PaletteMatch::Fit::Guess;
+    const QString typed = isTyped ? m_query : (QStringList{match.command->title} + named + match.arguments.values).join(u' ').remove(u'…');
+    QList<PaletteRow> rows{rowOf(match, typed)};
+    if (!lacksNode(match))
+        return rows;
+    const auto rowWith = [&](const QString& node) {
+        PaletteMatch completed = match;
+        completed.arguments.sides << QStringList{node};
+        return rowOf(completed, typed + QLatin1Char(' ') + node);
+    };
+    const auto selected = match.command->nodes == PaletteCommand::Nodes::Required ? m_registry.currentTarget() : std::nullopt;
+    QStringList reasons;
+    for (const QString& node : nodes) {
+        if (named.contains(node) || (selected && selected->label == node))
+            continue;
+        PaletteRow choice = rowWith(node);
+        choice.shortcut.clear();
+        if (choice.reason.isEmpty())
+            rows << choice;
+        else if (!reasons.contains(choice.reason))
+            reasons << choice.reason;
     }
-    const int cost =
-        (row.reason.isEmpty() ? 0 : forbiddenCost) + (row.target.value.isValid() ? namedCost : 0);
-    if (const auto match = fuzzyMatch(m_query, row.title)) {
-        row.score = match->score - cost;
-        row.positions = match->positions;
-        return true;
+    if (selected && m_continued.id.isEmpty()) {
+        if (const PaletteRow own = rowWith(selected->label); own.reason.isEmpty() || rows.size() == 1) {
+            rows.first() = own;
+            return rows;
+        }
     }
-    if (const auto match = fuzzyMatch(m_query, row.category + QLatin1Char(' ') + row.title)) {
-        row.score = match->score - cost - categoryCost;
-        return true;
-    }
-    // Scattered letters are found in any sentence; there only whole words count.
-    const QString others = m_registry.description(row.id) + QLatin1Char(' ') + row.id;
-    const QStringList words = m_query.split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    row.score = -otherCost - cost;
-    return std::all_of(words.begin(), words.end(), [&](const QString& word) {
-        return word.size() > 1 && others.contains(word, Qt::CaseInsensitive);
-    });
+    if (rows.size() == 1)
+        rows.first().reason = reasons.size() == 1 ? reasons.first() : tr("This does not apply to any node right now.");
+    else if (rows.size() == 2 || m_continued.id == match.command->id)
+        rows.removeFirst();
+    return rows;
 }
 
 void PaletteModel::setQuery(const QString& query)
 {
-    beginResetModel();
-    m_query = query.simplified();
-    m_rows.clear();
-    const auto offer = [this](PaletteRow row) {
-        if (rank(row))
-            m_rows.append(std::move(row));
-    };
-    const QList<ActionTarget> targets = m_query.isEmpty() ? QList<ActionTarget>() : m_registry.targets();
-    for (const QString& id : m_registry.ids()) {
-        const ActionSpec& spec = *m_registry.spec(id);
-        if (!spec.inPalette)
-            continue;
-        offer(rowOf(id, {}));
-        if (spec.titleFor) {
-            for (const ActionTarget& target : targets)
-                offer(rowOf(id, target));
-        }
+    if (!m_search) {
+        PaletteCatalog catalog = PaletteCatalog::of(m_registry);
+        if (m_extend)
+            m_extend(catalog);
+        m_search = std::make_unique<PaletteSearch>(std::move(catalog));
     }
-    std::stable_sort(m_rows.begin(), m_rows.end(),
-                     [](const PaletteRow& a, const PaletteRow& b) { return a.score > b.score; });
+    m_query = query.trimmed();
+    if (!m_query.startsWith(m_continued.completion))
+        m_continued = {};
+    QStringList nodes;
+    for (const ActionTarget& target : m_registry.targets())
+        nodes << target.label;
+
+    std::multimap<std::tuple<PaletteMatch::Fit, bool, qsizetype>, QList<PaletteRow>, std::greater<>> ranked;
+    for (const PaletteMatch& match : m_search->find(m_query, nodes)) {
+        if (!m_continued.id.isEmpty() && m_continued.id != match.command->id)
+            continue;
+        const QList<PaletteRow> rows = rowsOf(match, nodes);
+        const qsizetype recent = m_query.isEmpty() ? m_recent.indexOf(match.command->id) : -1;
+        ranked.emplace(std::tuple(match.fit, rows.first().reason.isEmpty(), recent < 0 ? match.score : largestRecent - recent), rows);
+    }
+    beginResetModel();
+    m_rows.clear();
+    for (const auto& [rank, rows] : ranked) // Only the best command lists its nodes.
+        m_rows += m_rows.isEmpty() && !m_query.isEmpty() ? rows : rows.first(1);
+    for (PaletteRow& each : m_rows)
+        each.positions = matchedPositions(m_query, each);
     endResetModel();
 }
 
@@ -116,17 +206,15 @@ QVariant PaletteModel::data(const QModelIndex& index, int role) const
     const PaletteRow& entry = m_rows.at(index.row());
     if (role == Qt::DisplayRole)
         return entry.title;
-    if (role == Qt::DecorationRole)
-        return entry.icon;
     if (role == Qt::AccessibleTextRole) {
         if (!entry.reason.isEmpty())
-            return tr("%1, in %2, not possible now: %3").arg(entry.title, entry.category, entry.reason);
+            return tr("%1, in %2, unavailable: %3").arg(entry.title, entry.category, entry.reason);
         if (!entry.shortcut.isEmpty())
             return tr("%1, in %2, shortcut %3").arg(entry.title, entry.category, entry.shortcut);
         return tr("%1, in %2").arg(entry.title, entry.category);
     }
     if (role == Qt::ToolTipRole)
-        return entry.reason.isEmpty() ? m_registry.description(entry.id) : entry.reason;
+        return entry.reason.isEmpty() ? entry.description : entry.reason;
     return {};
 }
 

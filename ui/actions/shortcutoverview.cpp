@@ -152,7 +152,7 @@ void ShortcutOverview::showChosen()
     const bool any = !id.isEmpty();
     const auto keys = m_registry.shortcuts(id);
     m_name->setText(any ? m_registry.title(id).remove(QLatin1Char('&'))
-                        : tr("Choose an action to change its shortcut."));
+                        : tr("Select an action to change its shortcut."));
     m_editor->setKeySequence(keys.isEmpty() ? QKeySequence() : keys.first());
     m_editor->setEnabled(any);
     m_assign->setEnabled(any);
@@ -187,7 +187,7 @@ void ShortcutOverview::reset()
 void ShortcutOverview::retranslate()
 {
     m_filter->setPlaceholderText(tr("Filter"));
-    m_filter->setAccessibleName(tr("Filter the actions"));
+    m_filter->setAccessibleName(tr("Filter actions"));
     m_tree->setHeaderLabels({tr("Action"), tr("Shortcut")});
     m_tree->setAccessibleName(tr("Actions and their shortcuts"));
     m_editor->setAccessibleName(tr("New shortcut"));

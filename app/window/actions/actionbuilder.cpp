@@ -38,7 +38,12 @@ ActionBuilder& ActionBuilder::description(std::function<QString()> description)
 
 ActionBuilder& ActionBuilder::titleFor(const char* title)
 {
-    m_spec.titleFor = [title](const QString& label) { return Tr::tr(title).arg(label); };
+    return titleFor([title](const QString& label) { return Tr::tr(title).arg(label); });
+}
+
+ActionBuilder& ActionBuilder::titleFor(std::function<QString(const QString& label)> title)
+{
+    m_spec.titleFor = std::move(title);
     m_spec.needsTarget = true;
     return *this;
 }
@@ -124,9 +129,9 @@ Forbidden needsCluster(const ui::Session& session)
         if (session.hasCluster())
             return std::nullopt;
         if (session.header().mode == raft::trace::Mode::Imported)
-            return Tr::tr("This is the log of another program: it can only be looked at.");
-        return session.isOpen() ? Tr::tr("This is a recording: nothing in it can be changed. Fork it, and the nodes go on in the Lab.")
-                                : Tr::tr("There is no cluster here yet.");
+            return Tr::tr("This log was imported from another program and is read-only.");
+        return session.isOpen() ? Tr::tr("A recording is read-only. Fork it to continue the run in the Lab.")
+                                : Tr::tr("There is no cluster yet.");
     };
 }
 

@@ -24,6 +24,7 @@ public:
     ActionBuilder& title(std::function<QString()> title);
     ActionBuilder& description(std::function<QString()> description);
     ActionBuilder& titleFor(const char* title); // "Kill %1": the action is done to a target
+    ActionBuilder& titleFor(std::function<QString(const QString& label)> title);
     ActionBuilder& keys(QList<QKeySequence> keys);
     ActionBuilder& iconNow(std::function<QString()> icon);
     ActionBuilder& unless(Forbidden forbidden);
@@ -57,7 +58,7 @@ private:
 
 raft::NodeId nodeOf(const QVariant& target); // what an action on a node is done to
 
-// "This is a recording: …" where there is no cluster to act on.
+// "A recording is read-only. …" where there is no cluster to act on.
 Forbidden needsCluster(const ui::Session& session);
 
 } // namespace app

@@ -20,6 +20,7 @@ namespace app {
 struct WindowDeeds {
     std::function<void()> newCluster, scenarios, experiments, openRecording, saveCluster, toggleRecording, quit;
     std::function<void()> exportPicture, exportFilm, exportTranscript, saveScenario;
+    std::function<void(const QString& format)> exportAs;
     std::function<void()> nextCaption, previousCaption, endScenario;
     std::function<void()> append, appendStream, partition;
     std::function<void(const raft::NodeId&)> appendAt, inspect, pinTimeout, whyNode;

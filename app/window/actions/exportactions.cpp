@@ -4,6 +4,7 @@
 
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/tr.h"
+#include "raftcore/export/formats.h"
 #include "ui/session/session.h"
 
 namespace app {
@@ -12,26 +13,42 @@ void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, co
 {
     const QString menu = QStringLiteral("cluster");
     const Forbidden needsRun = [&session]() -> std::optional<QString> {
-        return session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no run yet: start a cluster, or open a recording."));
+        return session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no run yet. Start a cluster or open a recording."));
     };
     ActionBuilder(registry, menu, "cluster.exportPicture", "camera")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Export picture…"), QT_TRANSLATE_NOOP("app::actions", "The cluster, the space-time diagram, the logs or the charts as PNG, SVG or PDF, for slides and print."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Export picture…"), QT_TRANSLATE_NOOP("app::actions", "Saves the cluster, space-time diagram, logs or charts as PNG, SVG or PDF."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)})
         .unless(needsRun)
         .separated()
         .does(deeds.exportPicture);
     ActionBuilder(registry, menu, "cluster.exportFilm", "player-play")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Export film…"), QT_TRANSLATE_NOOP("app::actions", "The run as a GIF, MP4 or WebM, drawn frame by frame, so that it is smooth on a slow machine too."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Export video…"), QT_TRANSLATE_NOOP("app::actions", "Saves the run as a GIF, MP4 or WebM video."))
         .unless(needsRun)
         .does(deeds.exportFilm);
     ActionBuilder(registry, menu, "cluster.exportTranscript", "file-export")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Export transcript…"), QT_TRANSLATE_NOOP("app::actions", "The run in sentences with their times, as text or Markdown."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Export transcript…"), QT_TRANSLATE_NOOP("app::actions", "Saves a timestamped description of the run as text or Markdown."))
         .unless(needsRun)
         .does(deeds.exportTranscript);
     ActionBuilder(registry, menu, "cluster.saveScenario", "book")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Save what I did as a scenario…"), QT_TRANSLATE_NOOP("app::actions", "Your commands and when you gave them, as a scenario that plays them again."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Save as scenario…"), QT_TRANSLATE_NOOP("app::actions", "Saves your commands and their timing as a scenario that you can replay."))
         .unless(needsRun)
         .does(deeds.saveScenario);
+
+    const QHash<QString, const char*> titles{
+        {QStringLiteral("etcd-tla"), QT_TRANSLATE_NOOP("app::actions", "Export etcd TLA+ trace…")},
+        {QStringLiteral("history"), QT_TRANSLATE_NOOP("app::actions", "Export client history…")},
+        {QStringLiteral("shiviz"), QT_TRANSLATE_NOOP("app::actions", "Export ShiViz log…")},
+        {QStringLiteral("chrome-trace"), QT_TRANSLATE_NOOP("app::actions", "Export Perfetto trace…")},
+        {QStringLiteral("mermaid"), QT_TRANSLATE_NOOP("app::actions", "Export Mermaid diagram…")},
+        {QStringLiteral("plantuml"), QT_TRANSLATE_NOOP("app::actions", "Export PlantUML diagram…")},
+        {QStringLiteral("dslogs"), QT_TRANSLATE_NOOP("app::actions", "Export for dslogs…")},
+        {QStringLiteral("csv"), QT_TRANSLATE_NOOP("app::actions", "Export CSV…")},
+        {QStringLiteral("pcapng"), QT_TRANSLATE_NOOP("app::actions", "Export Wireshark capture…")}};
+    const ActionMenu tools(registry, "cluster/export", QT_TRANSLATE_NOOP("app::actions", "Export for other tools"));
+    for (const raft::trace::ExportFormat& format : raft::exportFormats()) {
+        const QString name = QString::fromStdString(std::string(format.name));
+        tools.action(QStringLiteral("export.") + name, "file-export").words(titles.value(name)).unless(needsRun).does([run = deeds.exportAs, name] { run(name); });
+    }
 }
 
 } // namespace app

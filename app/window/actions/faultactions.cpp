@@ -20,7 +20,7 @@ void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, con
 {
     const ActionMenu menu(registry, "faults", QT_TRANSLATE_NOOP("app::actions", "&Faults"));
     menu.action("faults.partition", "arrows-split")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Partition…"), QT_TRANSLATE_NOOP("app::actions", "Parts the nodes into groups that cannot hear each other."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Partition…"), QT_TRANSLATE_NOOP("app::actions", "Splits the nodes into groups that cannot reach each other."))
         .keys({QKeySequence(Qt::Key_P)})
         .harmful()
         .unless(needsCluster(session))
@@ -43,7 +43,7 @@ void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, con
             });
     }
     menu.action("faults.healAll", "bandage")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Heal all"), QT_TRANSLATE_NOOP("app::actions", "Mends every link, starts and resumes every node that belongs to the cluster."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Heal all"), QT_TRANSLATE_NOOP("app::actions", "Ends all faults, and restarts or resumes every member of the cluster."))
         .keys({QKeySequence(Qt::Key_H)})
         .separated()
         .unless([&session, recording = needsCluster(session)]() -> std::optional<QString> {
@@ -51,8 +51,8 @@ void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, con
                 return no;
             const raft::trace::ClusterState& state = session.state();
             const bool isAnyHeld = std::any_of(state.inFlight.begin(), state.inFlight.end(), [](const auto& each) { return ui::isHeld(each.second); });
-            const bool isNothingWrong = !isAnyHeld && ui::wrongNow(state).empty() && ui::faults::failuresIn(state).empty();
-            return isNothingWrong ? std::optional(Tr::tr("Nothing is wrong.")) : std::nullopt;
+            const bool isNothingWrong = !isAnyHeld && state.repeating.empty() && ui::wrongNow(state).empty() && ui::faults::failuresIn(state).empty();
+            return isNothingWrong ? std::optional(Tr::tr("There are no active faults.")) : std::nullopt;
         })
         .does([&session] { session.submit(command::HealAll{}); });
 }

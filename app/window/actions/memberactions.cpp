@@ -8,6 +8,10 @@
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 
+#include <QApplication>
+#include <QMessageBox>
+#include <QPushButton>
+
 // Who is a member, who leads, and snapshots.
 namespace app {
 
@@ -24,7 +28,7 @@ using Obstacle = std::function<std::optional<QString>(const ClusterState& state,
 
 std::optional<QString> noLeader(const ClusterState& state)
 {
-    return state.leader() ? std::nullopt : std::optional(Tr::tr("There is no leader."));
+    return state.leader() ? std::nullopt : std::optional(Tr::tr("There is no leader right now."));
 }
 
 // The members as they are, with this node in another place.
@@ -47,14 +51,14 @@ std::optional<QString> cannotBe(Group group, const ClusterState& state, const ra
         return no;
     const raft::Configuration* now = state.members();
     if (!node || !now)
-        return Tr::tr("Choose a node first.");
+        return Tr::tr("Select a node first.");
     const bool isVoter = now->isVoter(node->id), isMember = now->isMember(node->id);
     if (group == Group::Voters && isVoter)
-        return Tr::tr("%1 is a voter already.").arg(ui::text::of(node->id));
+        return Tr::tr("%1 is already a voter.").arg(ui::text::of(node->id));
     if (group == Group::Learners && isMember && !isVoter)
-        return Tr::tr("%1 is a learner already.").arg(ui::text::of(node->id));
+        return Tr::tr("%1 is already a learner.").arg(ui::text::of(node->id));
     if (group == Group::Outside && !isMember)
-        return Tr::tr("%1 is no member.").arg(ui::text::of(node->id));
+        return Tr::tr("%1 is not a member of the cluster.").arg(ui::text::of(node->id));
     return ui::members::obstacleToSingle(withOneIn(group, node->id, *now), state);
 }
 
@@ -62,6 +66,18 @@ bool transferIsUnderWay(const ClusterState& state)
 {
     const raft::trace::NodeState* leader = state.leader();
     return leader && leader->transfer && leader->transfer->isUnderWay();
+}
+
+bool confirmsForcedRecovery()
+{
+    QMessageBox box(QMessageBox::Warning, Tr::tr("Force recovery"), Tr::tr("Force recovery and accept the loss of data?"), QMessageBox::Cancel,
+                    QApplication::activeWindow());
+    box.setInformativeText(Tr::tr("The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently.")
+                           + QStringLiteral("\n\n") + Tr::tr("Before you continue, restart and reconnect every node that still has its disk."));
+    const QPushButton* force = box.addButton(Tr::tr("Force recovery"), QMessageBox::DestructiveRole);
+    box.setDefaultButton(QMessageBox::Cancel);
+    box.exec();
+    return box.clickedButton() == force;
 }
 
 class Declared {
@@ -76,6 +92,7 @@ public:
         spec.category = QString::fromLatin1(category);
         spec.icon = QString::fromLatin1(icon);
         spec.title = [title] { return Tr::tr(title); };
+        spec.englishTitle = QString::fromUtf8(title);
         spec.description = [description] { return Tr::tr(description); };
         spec.separatorBefore = separator;
         if (!key.isEmpty())
@@ -104,59 +121,67 @@ void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
     Declared declared(registry, session);
     const auto whenUp = [](const ClusterState&, const raft::trace::NodeState* node) -> std::optional<QString> {
         if (!node)
-            return Tr::tr("Choose a node first.");
+            return Tr::tr("Select a node first.");
         return node->up ? std::nullopt : std::optional(Tr::tr("%1 is down.").arg(ui::text::of(node->id)));
     };
-    declared.add("node.transfer", "node", "crown", QT_TRANSLATE_NOOP("app::actions", "Make leader"), QT_TRANSLATE_NOOP("app::actions", "Make %1 the leader"),
-                 QT_TRANSLATE_NOOP("app::actions", "The leader brings it up to date and tells it to start an election at once."),
+    declared.add("node.transfer", "node", "crown", QT_TRANSLATE_NOOP("app::actions", "Transfer leadership"), QT_TRANSLATE_NOOP("app::actions", "Transfer leadership to %1"),
+                 QT_TRANSLATE_NOOP("app::actions", "The leader brings the node up to date, then tells it to start an election."),
                  [whenUp](const ClusterState& state, const raft::trace::NodeState* node) -> std::optional<QString> {
                      if (const auto no = whenUp(state, node))
                          return no;
                      if (const auto no = noLeader(state))
                          return no;
                      if (state.leader()->id == node->id)
-                         return Tr::tr("%1 leads already.").arg(ui::text::of(node->id));
-                     return state.members()->isVoter(node->id) ? std::nullopt : std::optional(Tr::tr("%1 has no vote.").arg(ui::text::of(node->id)));
+                         return Tr::tr("%1 is already the leader.").arg(ui::text::of(node->id));
+                     return state.members()->isVoter(node->id) ? std::nullopt : std::optional(Tr::tr("%1 is not a voter.").arg(ui::text::of(node->id)));
                  },
                  [&session](const NodeId& node) { session.submit(command::Transfer{node}); }, true, QKeySequence(Qt::CTRL | Qt::Key_L));
-    declared.add("node.makeVoter", "node", "users", QT_TRANSLATE_NOOP("app::actions", "Make a voter"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a voter"),
-                 QT_TRANSLATE_NOOP("app::actions", "Adds it to the voters, or promotes it from learner, as a single-server change."),
+    declared.add("node.makeVoter", "node", "users", QT_TRANSLATE_NOOP("app::actions", "Make voter"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a voter"),
+                 QT_TRANSLATE_NOOP("app::actions", "Adds the node to the voters with a single-server change."),
                  [](const ClusterState& state, const raft::trace::NodeState* node) { return cannotBe(Group::Voters, state, node); },
                  [&session](const NodeId& node) { changeOne(session, node, Group::Voters); });
-    declared.add("node.makeLearner", "node", "book", QT_TRANSLATE_NOOP("app::actions", "Make a learner"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a learner"),
-                 QT_TRANSLATE_NOOP("app::actions", "It receives the log and has no vote."),
+    declared.add("node.makeLearner", "node", "book", QT_TRANSLATE_NOOP("app::actions", "Make learner"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a learner"),
+                 QT_TRANSLATE_NOOP("app::actions", "A learner receives the log but does not vote."),
                  [](const ClusterState& state, const raft::trace::NodeState* node) { return cannotBe(Group::Learners, state, node); },
                  [&session](const NodeId& node) { changeOne(session, node, Group::Learners); });
-    declared.add("node.remove", "node", "door-exit", QT_TRANSLATE_NOOP("app::actions", "Remove from the cluster"), QT_TRANSLATE_NOOP("app::actions", "Remove %1 from the cluster"),
-                 QT_TRANSLATE_NOOP("app::actions", "A single-server change: it goes on running and is no member any more."),
+    declared.add("node.remove", "node", "door-exit", QT_TRANSLATE_NOOP("app::actions", "Remove from cluster"), QT_TRANSLATE_NOOP("app::actions", "Remove %1 from the cluster"),
+                 QT_TRANSLATE_NOOP("app::actions", "Removes the node from the configuration with a single-server change. The node keeps running."),
                  [](const ClusterState& state, const raft::trace::NodeState* node) { return cannotBe(Group::Outside, state, node); },
                  [&session](const NodeId& node) { changeOne(session, node, Group::Outside); });
-    declared.add("node.snapshot", "node", "camera", QT_TRANSLATE_NOOP("app::actions", "Take a snapshot"), QT_TRANSLATE_NOOP("app::actions", "Take a snapshot at %1"),
-                 QT_TRANSLATE_NOOP("app::actions", "Its state is saved in place of the log up to what is applied."), whenUp,
+    declared.add("node.snapshot", "node", "camera", QT_TRANSLATE_NOOP("app::actions", "Take a snapshot"), QT_TRANSLATE_NOOP("app::actions", "Take a snapshot on %1"),
+                 QT_TRANSLATE_NOOP("app::actions", "Saves the node's state machine and compacts its log."), whenUp,
                  [&session](const NodeId& node) { session.submit(command::TakeSnapshot{node}); }, true);
-    declared.add("node.forgetLeader", "node", "ghost", QT_TRANSLATE_NOOP("app::actions", "Forget the leader"), QT_TRANSLATE_NOOP("app::actions", "Let %1 forget the leader"),
-                 QT_TRANSLATE_NOOP("app::actions", "It may vote for others at once, without waiting for its timer."), whenUp,
+    declared.add("node.forgetLeader", "node", "ghost", QT_TRANSLATE_NOOP("app::actions", "Forget the leader"), QT_TRANSLATE_NOOP("app::actions", "Make %1 forget the leader"),
+                 QT_TRANSLATE_NOOP("app::actions", "The node can then vote for a candidate without waiting for an election timeout."), whenUp,
                  [&session](const NodeId& node) { session.submit(command::ForgetLeader{node}); });
     const auto always = [](const ClusterState&, const raft::trace::NodeState*) -> std::optional<QString> { return std::nullopt; };
-    declared.add("members.addNode", "cluster", "plus", QT_TRANSLATE_NOOP("app::actions", "Add a server"), nullptr,
-                 QT_TRANSLATE_NOOP("app::actions", "Starts an empty server on its own socket and disk; it is no member yet."), always,
+    declared.add("members.addNode", "cluster", "plus", QT_TRANSLATE_NOOP("app::actions", "Add node"), nullptr,
+                 QT_TRANSLATE_NOOP("app::actions", "Starts a new node with an empty log. Make it a voter or learner to add it to the configuration."), always,
                  [&session](const NodeId&) { session.submit(command::AddNode{}); }, true);
-    declared.add("members.abortChange", "cluster", "x", QT_TRANSLATE_NOOP("app::actions", "Give up the change of members"), nullptr,
-                 QT_TRANSLATE_NOOP("app::actions", "As long as its entry is not in the log."),
+    declared.add("members.abortChange", "cluster", "x", QT_TRANSLATE_NOOP("app::actions", "Cancel membership change"), nullptr,
+                 QT_TRANSLATE_NOOP("app::actions", "You can cancel a change until the leader appends the new configuration."),
                  [](const ClusterState& state, const raft::trace::NodeState*) -> std::optional<QString> {
                      if (ui::members::canBeGivenUp(state))
                          return std::nullopt;
                      const raft::trace::NodeState* leader = state.leader();
-                     return leader && leader->change && leader->change->isUnderWay() ? Tr::tr("Its entry is in the log already: it ends with it, or with another leader.")
-                                                                                     : Tr::tr("No change of members is under way.");
+                     return leader && leader->change && leader->change->isUnderWay() ? Tr::tr("The leader has already appended the new configuration.")
+                                                                                     : Tr::tr("No membership change is in progress.");
                  },
                  [&session](const NodeId&) { session.submit(command::AbortChange{}); });
-    declared.add("members.abortTransfer", "cluster", "x", QT_TRANSLATE_NOOP("app::actions", "Keep the leader after all"), nullptr,
-                 QT_TRANSLATE_NOOP("app::actions", "Gives up handing leadership over."),
+    declared.add("members.abortTransfer", "cluster", "x", QT_TRANSLATE_NOOP("app::actions", "Cancel leadership transfer"), nullptr,
+                 QT_TRANSLATE_NOOP("app::actions", "The current leader remains the leader."),
                  [](const ClusterState& state, const raft::trace::NodeState*) -> std::optional<QString> {
-                     return transferIsUnderWay(state) ? std::nullopt : std::optional(Tr::tr("Leadership is not being handed over."));
+                     return transferIsUnderWay(state) ? std::nullopt : std::optional(Tr::tr("No leadership transfer is in progress."));
                  },
                  [&session](const NodeId&) { session.submit(command::AbortTransfer{}); });
+    ActionBuilder(registry, QStringLiteral("cluster"), "cluster.forceRecovery", "alert-triangle")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Force recovery…"), QT_TRANSLATE_NOOP("app::actions", "Elects a leader after too many disks were lost. Committed entries may be lost."))
+        .harmful()
+        .unless(needsCluster(session))
+        .does([&session] {
+            if (confirmsForcedRecovery())
+                session.submit(command::ForceRecovery{});
+        });
 }
 
 } // namespace app

@@ -40,26 +40,26 @@ std::vector<StepWords> stepWords()
 {
     using ui::Waypoint;
     return {
-        {Waypoint::Message, "run.stepMessage", "run.backMessage", QT_TRANSLATE_NOOP("app::actions", "To the next message"),
-         QT_TRANSLATE_NOOP("app::actions", "Until a message reaches a node."), QT_TRANSLATE_NOOP("app::actions", "Back to the message before"),
+        {Waypoint::Message, "run.stepMessage", "run.backMessage", QT_TRANSLATE_NOOP("app::actions", "Next message"),
+         QT_TRANSLATE_NOOP("app::actions", "Runs until a message reaches a node."), QT_TRANSLATE_NOOP("app::actions", "Previous message"),
          {QKeySequence(Qt::Key_M)}, {QKeySequence(Qt::SHIFT | Qt::Key_M)}, "message"},
-        {Waypoint::Term, "run.stepTerm", "run.backTerm", QT_TRANSLATE_NOOP("app::actions", "To the next term"),
-         QT_TRANSLATE_NOOP("app::actions", "Until a node comes to a term in which nobody has been."), QT_TRANSLATE_NOOP("app::actions", "Back to the beginning of a term"),
+        {Waypoint::Term, "run.stepTerm", "run.backTerm", QT_TRANSLATE_NOOP("app::actions", "Next term"),
+         QT_TRANSLATE_NOOP("app::actions", "Runs until a new term begins."), QT_TRANSLATE_NOOP("app::actions", "Previous term"),
          {QKeySequence(Qt::Key_N)}, {QKeySequence(Qt::SHIFT | Qt::Key_N)}, "history"},
-        {Waypoint::Election, "run.stepElection", "run.backElection", QT_TRANSLATE_NOOP("app::actions", "To the next election"),
-         QT_TRANSLATE_NOOP("app::actions", "Until a node becomes a candidate."), QT_TRANSLATE_NOOP("app::actions", "Back to the election before"),
+        {Waypoint::Election, "run.stepElection", "run.backElection", QT_TRANSLATE_NOOP("app::actions", "Next election"),
+         QT_TRANSLATE_NOOP("app::actions", "Runs until a node starts an election."), QT_TRANSLATE_NOOP("app::actions", "Previous election"),
          {QKeySequence(Qt::Key_E)}, {QKeySequence(Qt::SHIFT | Qt::Key_E)}, "flag"},
-        {Waypoint::Leader, "run.untilLeader", "run.backLeader", QT_TRANSLATE_NOOP("app::actions", "To where a leader is elected"),
-         QT_TRANSLATE_NOOP("app::actions", "Until a candidate has won."), QT_TRANSLATE_NOOP("app::actions", "Back to where a leader was elected"),
+        {Waypoint::Leader, "run.untilLeader", "run.backLeader", QT_TRANSLATE_NOOP("app::actions", "Next leader"),
+         QT_TRANSLATE_NOOP("app::actions", "Runs until a candidate wins an election."), QT_TRANSLATE_NOOP("app::actions", "Previous leader"),
          {QKeySequence(Qt::SHIFT | Qt::Key_L)}, {}, "crown"},
-        {Waypoint::Commit, "run.untilCommit", "run.backCommit", QT_TRANSLATE_NOOP("app::actions", "To the next commit"),
-         QT_TRANSLATE_NOOP("app::actions", "Until a leader commits an entry."), QT_TRANSLATE_NOOP("app::actions", "Back to the commit before"),
+        {Waypoint::Commit, "run.untilCommit", "run.backCommit", QT_TRANSLATE_NOOP("app::actions", "Next commit"),
+         QT_TRANSLATE_NOOP("app::actions", "Runs until a leader commits an entry."), QT_TRANSLATE_NOOP("app::actions", "Previous commit"),
          {QKeySequence(Qt::Key_C)}, {QKeySequence(Qt::SHIFT | Qt::Key_C)}, "circle-check"},
-        {Waypoint::Fault, "run.stepFault", "run.backFault", QT_TRANSLATE_NOOP("app::actions", "To the next fault"),
-         QT_TRANSLATE_NOOP("app::actions", "To where a fault begins or is healed."), QT_TRANSLATE_NOOP("app::actions", "Back to the fault before"),
+        {Waypoint::Fault, "run.stepFault", "run.backFault", QT_TRANSLATE_NOOP("app::actions", "Next fault"),
+         QT_TRANSLATE_NOOP("app::actions", "Goes to the next point where a fault begins or ends."), QT_TRANSLATE_NOOP("app::actions", "Previous fault"),
          {QKeySequence(Qt::Key_F)}, {QKeySequence(Qt::SHIFT | Qt::Key_F)}, "bolt"},
-        {Waypoint::Violation, "run.stepViolation", "run.backViolation", QT_TRANSLATE_NOOP("app::actions", "To the next violation"),
-         QT_TRANSLATE_NOOP("app::actions", "Until a property of Raft is broken."), QT_TRANSLATE_NOOP("app::actions", "Back to the violation before"),
+        {Waypoint::Violation, "run.stepViolation", "run.backViolation", QT_TRANSLATE_NOOP("app::actions", "Next violation"),
+         QT_TRANSLATE_NOOP("app::actions", "Runs until one of Raft's properties is violated."), QT_TRANSLATE_NOOP("app::actions", "Previous violation"),
          {QKeySequence(Qt::Key_V)}, {QKeySequence(Qt::SHIFT | Qt::Key_V)}, "shield-x"},
     };
 }
@@ -67,20 +67,20 @@ std::vector<StepWords> stepWords()
 Forbidden atBeginning(ui::Session& session)
 {
     return [&session]() -> std::optional<QString> {
-        return session.state().n > 1 ? std::nullopt : std::optional(Tr::tr("This is the beginning."));
+        return session.state().n > 1 ? std::nullopt : std::optional(Tr::tr("The playhead is at the start of the run."));
     };
 }
 
 void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Session& session, const std::function<std::optional<QString>()>& noViolation)
 {
     menu.action("run.step", "player-track-next")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Step"), QT_TRANSLATE_NOOP("app::actions", "To the next event, message, term …: what is chosen beside the button. At the newest instant the cluster goes on until then."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Step"), QT_TRANSLATE_NOOP("app::actions", "Advances by one step. The box next to the button sets the step size."))
         .keys({QKeySequence(Qt::Key_Period)})
         .separated()
         .unless([&session, noViolation] { return session.stepBy() == ui::Waypoint::Violation ? noViolation() : std::nullopt; })
         .does([&session] { session.stepForward(); });
     menu.action("run.stepBack", "player-track-prev")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Step back"), QT_TRANSLATE_NOOP("app::actions", "Looks at the instant of the last such event before; a live cluster goes on living, a Lab waits."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Step back"), QT_TRANSLATE_NOOP("app::actions", "Goes back one step. A live cluster keeps running while you look back; the Lab waits."))
         .keys({QKeySequence(Qt::Key_Comma)})
         .unless(atBeginning(session))
         .does([&session] { session.stepBack(); });
@@ -105,24 +105,25 @@ void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::
 {
     const ActionMenu menu(registry, "run", QT_TRANSLATE_NOOP("app::actions", "&Run"));
     menu.action("run.togglePlay", "player-play")
-        .title([&session] { return session.isRunning() ? Tr::tr("Pause") : Tr::tr("Run"); })
-        .description([] { return Tr::tr("Stops the cluster's time, or lets it run; in the past, plays on from there."); })
+        .title([&session] { return session.isRunning() ? Tr::tr("Pause") : Tr::tr("Play"); })
+        .description([] { return Tr::tr("Pauses the run, or plays it from the playhead."); })
         .iconNow([&session] { return session.isRunning() ? QStringLiteral("player-pause") : QStringLiteral("player-play"); })
         .keys({QKeySequence(Qt::Key_Space)})
+        .hiddenInPalette()
         .does([&session] { session.togglePlay(); });
     menu.action("run.playBackwards", "player-play-back")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Play backwards"), QT_TRANSLATE_NOOP("app::actions", "From where the playhead stands to the beginning, at the same speed."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Play backward"), QT_TRANSLATE_NOOP("app::actions", "Plays the run in reverse at the current speed."))
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_Space)})
         .unless(atBeginning(session))
         .does([&session] { session.playBackwards(); });
     declareSteps(menu, registry, session, noViolation);
     menu.action("run.toStart", "player-skip-back")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Look at the beginning"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the start of the trace."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Go to start"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the start of the run."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Home)})
         .separated()
         .does([&session] { session.seek(raft::Time{}); });
     menu.action("run.toEnd", "player-skip-forward")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Back to now"), QT_TRANSLATE_NOOP("app::actions", "Follows the cluster again."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Go to now"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the latest event and follows the run."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_End)})
         .does([&session] { session.follow(); });
     menu.action("run.slower", "chevron-left")
@@ -135,16 +136,16 @@ void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::
         .keys({QKeySequence(Qt::Key_Plus), QKeySequence(Qt::Key_Equal)})
         .does(rateBy(session, 2));
     menu.action("run.teachingSpeed", "presentation")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Teaching speed (1/25)"), QT_TRANSLATE_NOOP("app::actions", "Messages can be watched."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Teaching speed (1/25)"), QT_TRANSLATE_NOOP("app::actions", "Runs slowly enough for you to follow each message."))
         .keys({QKeySequence(Qt::Key_0)})
         .does([&session] { session.setRate(1.0 / 25); });
     menu.action("run.trueSpeed", "bolt")
-        .words(QT_TRANSLATE_NOOP("app::actions", "True speed (1×)"), QT_TRANSLATE_NOOP("app::actions", "A second of the cluster takes a second."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Real time (1×)"), QT_TRANSLATE_NOOP("app::actions", "One second in the cluster takes one real second."))
         .does([&session] { session.setRate(1.0); });
     menu.action("run.fullSpeed", "player-track-next")
-        .words(QT_TRANSLATE_NOOP("app::actions", "As fast as possible"), QT_TRANSLATE_NOOP("app::actions", "Virtual time runs as fast as the machine and this window allow."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "As fast as possible"), QT_TRANSLATE_NOOP("app::actions", "Runs as fast as your computer allows."))
         .unless([&session]() -> std::optional<QString> {
-            return session.isLab() || !session.hasCluster() ? std::nullopt : std::optional(Tr::tr("Only a Lab has a time of its own: a live cluster goes by the clock on the wall."));
+            return session.isLab() || !session.hasCluster() ? std::nullopt : std::optional(Tr::tr("This speed is only available in the Lab and for recordings."));
         })
         .does([&session] { session.setRate(unboundedRate); });
 }

@@ -21,20 +21,20 @@ Forbidden needs(std::function<bool()> condition, const char* reason)
 
 void declareBranches(const ActionMenu& menu, const TimeDeeds& deeds)
 {
-    const Forbidden alone = needs(deeds.hasBranches, QT_TRANSLATE_NOOP("app::actions", "There is one branch only: fork the run first."));
+    const Forbidden alone = needs(deeds.hasBranches, QT_TRANSLATE_NOOP("app::actions", "There is only one branch. Fork the run first."));
     menu.action("time.compare", "arrows-split")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Compare branches side by side"), QT_TRANSLATE_NOOP("app::actions", "Two pictures at the same instant, and where the two branches part."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Compare branches side by side"), QT_TRANSLATE_NOOP("app::actions", "Shows two branches at the same point in time and finds where they diverge."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_D)})
         .checkedIf(deeds.isComparing)
         .unless(alone)
         .separated()
         .does(deeds.compare);
     menu.action("time.compareRecording", "folder-open")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Compare with a recording…"), QT_TRANSLATE_NOOP("app::actions", "Another run beside this one, and the first decision in which they differ."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Compare with a recording…"), QT_TRANSLATE_NOOP("app::actions", "Shows a recording next to this run and finds the first decision that differs."))
         .unless(deeds.noFork)
         .does(deeds.compareRecording);
     menu.action("time.difference", "focus-centered")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Go to the first difference"), QT_TRANSLATE_NOOP("app::actions", "Of the two branches that are compared."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Go to first difference"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the point where the two branches diverge."))
         .unless([deeds]() -> std::optional<QString> {
             if (deeds.hasDifference())
                 return std::nullopt;
@@ -42,24 +42,24 @@ void declareBranches(const ActionMenu& menu, const TimeDeeds& deeds)
         })
         .does(deeds.goToDifference);
     menu.action("time.previousBranch", "arrow-up")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Show the branch above"))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Previous branch"))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Up)})
         .unless(alone)
         .does(deeds.previousBranch);
     menu.action("time.nextBranch", "arrow-down")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Show the branch below"))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Next branch"))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Down)})
         .unless(alone)
         .does(deeds.nextBranch);
-    menu.action("time.renameBranch", "typography").words(QT_TRANSLATE_NOOP("app::actions", "Rename this branch…")).unless(alone).does(deeds.renameBranch);
-    menu.action("time.removeBranch", "trash").words(QT_TRANSLATE_NOOP("app::actions", "Delete this branch…")).unless(alone).does(deeds.removeBranch);
+    menu.action("time.renameBranch", "typography").words(QT_TRANSLATE_NOOP("app::actions", "Rename branch…")).unless(alone).does(deeds.renameBranch);
+    menu.action("time.removeBranch", "trash").words(QT_TRANSLATE_NOOP("app::actions", "Delete branch…")).unless(alone).does(deeds.removeBranch);
 }
 
 void declareBookmarks(const ActionMenu& menu, ui::Session& session, const TimeDeeds& deeds)
 {
-    const Forbidden none = needs([&session] { return !session.bookmarks().list().empty(); }, QT_TRANSLATE_NOOP("app::actions", "There is no bookmark yet."));
+    const Forbidden none = needs([&session] { return !session.bookmarks().list().empty(); }, QT_TRANSLATE_NOOP("app::actions", "There are no bookmarks yet."));
     menu.action("time.bookmark", "pin")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Add bookmark"), QT_TRANSLATE_NOOP("app::actions", "Marks the instant that is shown, to find it again."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Add bookmark"), QT_TRANSLATE_NOOP("app::actions", "Marks the position of the playhead so that you can return to it."))
         .keys({QKeySequence(Qt::Key_B)})
         .unless(needs([&session] { return session.isOpen(); }, QT_TRANSLATE_NOOP("app::actions", "There is no run yet.")))
         .separated()
@@ -82,16 +82,16 @@ void declareBookmarks(const ActionMenu& menu, ui::Session& session, const TimeDe
 void declareEditActions(ui::ActionRegistry& registry, const TimeDeeds& deeds)
 {
     const ActionMenu menu(registry, "edit", QT_TRANSLATE_NOOP("app::actions", "&Edit"));
-    const Forbidden nothing = needs(deeds.canUndo, QT_TRANSLATE_NOOP("app::actions", "Only in the Lab, where a run can be run again, what was done to it can be undone."));
+    const Forbidden nothing = needs(deeds.canUndo, QT_TRANSLATE_NOOP("app::actions", "Commands can only be undone in the Lab."));
     menu.action("edit.undo", "arrow-back-up")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Undo"), QT_TRANSLATE_NOOP("app::actions", "Forks the run before the last thing that you did to it, or puts the nodes that you moved since back."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Undo"), QT_TRANSLATE_NOOP("app::actions", "Undoes your last command by forking the run, or moves a dragged node back."))
         .keys({QKeySequence::Undo})
         .unless(nothing)
         .does(deeds.undo);
     menu.action("edit.redo", "refresh")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Redo"), QT_TRANSLATE_NOOP("app::actions", "Back to the branch in which it was done, or moves the nodes again."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Redo"), QT_TRANSLATE_NOOP("app::actions", "Restores what you last undid."))
         .keys({QKeySequence::Redo})
-        .unless(needs(deeds.canRedo, QT_TRANSLATE_NOOP("app::actions", "Nothing was undone.")))
+        .unless(needs(deeds.canRedo, QT_TRANSLATE_NOOP("app::actions", "There is nothing to redo.")))
         .does(deeds.redo);
 }
 
@@ -99,12 +99,12 @@ void declareTimeActions(ui::ActionRegistry& registry, ui::Session& session, cons
 {
     const ActionMenu menu(registry, "time", QT_TRANSLATE_NOOP("app::actions", "&Time"));
     menu.action("time.fork", "git-fork")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Fork here"), QT_TRANSLATE_NOOP("app::actions", "The run takes another course from the instant that is shown; this one is kept as a branch."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Fork here"), QT_TRANSLATE_NOOP("app::actions", "Starts a new branch at the playhead and keeps the current one."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_B)})
         .unless(deeds.noFork)
         .does(deeds.fork);
     menu.action("time.whatIf", "help")
-        .words(QT_TRANSLATE_NOOP("app::actions", "What if…"), QT_TRANSLATE_NOOP("app::actions", "The same run again with one rule, timer or delay different, beside this one: where does it begin to matter?"))
+        .words(QT_TRANSLATE_NOOP("app::actions", "What if…"), QT_TRANSLATE_NOOP("app::actions", "Repeats the run with a different rule, timer or delay, and compares the two runs."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D)})
         .unless(deeds.noFork)
         .does(deeds.whatIf);

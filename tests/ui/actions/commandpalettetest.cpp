@@ -55,7 +55,7 @@ private Q_SLOTS:
         model.setQuery(QStringLiteral("kill"));
         const QStringList found = titles(model);
         QVERIFY(found.contains(QStringLiteral("Kill S1")));
-        QVERIFY(found.indexOf(QStringLiteral("Kill node")) < found.indexOf(QStringLiteral("Kill S1")));
+        QCOMPARE(found.first(), QStringLiteral("Kill S2")); // the selected node
         model.setQuery(QStringLiteral("kill s1"));
         QCOMPARE(model.row(0).title, QStringLiteral("Kill S1"));
     }
@@ -67,6 +67,7 @@ private Q_SLOTS:
         model.setQuery(QStringLiteral("view dark"));
         QCOMPARE(model.row(0).title, QStringLiteral("Dark theme"));
         world.language = QStringLiteral("de");
+        model.reload();
         model.setQuery(QStringLiteral("append")); // the id is English in every language
         QVERIFY(titles(model).contains(QStringLiteral("Anhängen")));
     }
@@ -99,6 +100,9 @@ private Q_SLOTS:
         QVERIFY(palette.field()->hasFocus());
         QTest::keyClicks(palette.field(), QStringLiteral("kl"));
         QVERIFY(world.log.isEmpty()); // letters are letters here
+        QTest::keyClick(palette.field(), Qt::Key_Return);
+        QVERIFY(world.log.isEmpty()); // scattered letters run only after the row is selected
+        QTest::keyClick(palette.field(), Qt::Key_Down);
         QTest::keyClick(palette.field(), Qt::Key_Return);
         QCOMPARE(world.log, QStringList{QStringLiteral("cluster.killLeader")});
         QVERIFY(!palette.isVisible());

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: MIT
+// Puts the palette's catalog together, and adds the commands that need the window: lessons, panels and appearance.
+#include "app/window/actions/actionbuilder.h"
+#include "app/window/actions/palette.h"
+#include "app/window/mainwindow.h"
+#include "app/window/scenarios/scenariocatalog.h"
+#include "app/window/tr.h"
+#include "raftcore/cluster/packets/packetrules.h"
+#include "raftcore/cluster/packets/selectors.h"
+#include "raftcore/scenario/library.h"
+#include "ui/actions/commandpalette.h"
+#include "ui/actions/palettemodel.h"
+#include "ui/faults/faultform.h"
+#include "ui/narration/rules.h"
+#include "ui/narration/text.h"
+
+#include <QDockWidget>
+#include <QScrollArea>
+#include <QSettings>
+
+namespace app {
+
+using ui::PaletteArguments;
+using ui::PaletteCatalog;
+using ui::PaletteCommand;
+
+namespace {
+
+std::function<ui::PaletteOffer(const PaletteArguments&)> running(const std::function<void()>& run)
+{
+    return [run](const PaletteArguments&) { return ui::PaletteOffer{{}, run}; };
+}
+
+raft::cluster::SelectorContext selectorContextOf(const ui::Session& session)
+{
+    const raft::trace::ClusterState& state = session.state();
+    raft::cluster::SelectorContext context{{}, {}, session.header().seed, session.playhead()};
+    for (const raft::trace::NodeState& node : state.nodes) {
+        context.nodes.push_back(node.id);
+        if (node.up && node.role == raft::Role::Follower)
+            context.followers.push_back(node.id);
+        if (node.up && (node.role == raft::Role::Candidate || node.role == raft::Role::PreCandidate))
+            context.candidates.push_back(node.id);
+    }
+    if (state.leader())
+        context.parties.leader = state.leader()->id;
+    for (const raft::trace::ActiveFault& active : state.faults) {
+        if (const auto* partition = std::get_if<raft::trace::fault::Partition>(&active.fault))
+            raft::cluster::setSides(context.parties, *partition, context.nodes);
+    }
+    return context;
+}
+
+// Selectors are resolved here, so that the palette can show which nodes it is about to act on.
+std::optional<QStringList> nodesSelectedBy(QString word, const ui::Session& session)
+{
+    if (word == u"follower" || word == u"random")
+        word += QStringLiteral("-1");
+    const raft::NodeId selector = nodeOf(word);
+    if (word == u"up" || word == u"others"
+        || !raft::cluster::isSelector(selector)) // here these two are ordinary words
+        return std::nullopt;
+    using Probe = raft::cluster::command::KillNode;
+    QStringList names;
+    if (const auto chosen = raft::cluster::withNodesChosen(Probe{selector}, selectorContextOf(session))) {
+        for (const raft::cluster::Command& each : *chosen)
+            names << ui::text::of(std::get<Probe>(each).node);
+    }
+    return names;
+}
+
+std::vector<PaletteCommand> lessonCommands(MainWindow& window)
+{
+    PaletteCatalog lessons;
+    const PaletteSection section{lessons, Tr::tr("Lessons"), "book"};
+    const QString lesson = QStringLiteral("lesson ");
+    for (const raft::scenario::Shipped& shipped : raft::scenario::shipped()) {
+        const auto scenario = raft::scenario::find(shipped.name);
+        if (!scenario)
+            continue;
+        const QString name = QString::fromStdString(shipped.name);
+        const ui::scenarios::Offer offer = offerOf(*scenario, name);
+        const QString number = QString::number(offer.number), topic = name.section(QLatin1Char('-'), 1);
+        PaletteCommand& entry = section.add(QStringLiteral("lesson.") + name,
+                                            Tr::tr("Lesson %1: %2").arg(number, offer.title), offer.about);
+        entry.phrases = {offer.title,     QString::fromStdString(scenario->title),
+                         topic,           lesson + topic,
+                         lesson + number, QStringLiteral("play|start|run ") + lesson + number};
+        for (const raft::RuleInfo& info : raft::allRules()) {
+            if (info.lesson == offer.number)
+                entry.phrases << lesson + ui::rules::title(info.rule);
+        }
+        entry.bias = -12; // an action comes before the lesson about it
+        entry.offer = running([&window, name] { window.openScenario(name, {}); });
+    }
+    return lessons.commands;
+}
+
+void addAppearance(const PaletteSection& section, ui::ThemeManager& themes, Languages& languages)
+{
+    const auto addTheme = [&](const char* id, const char* title, ui::ThemePreference preference) {
+        PaletteCommand& entry = section.add(id, title, nullptr);
+        entry.checked = themes.preference() == preference;
+        entry.offer = running([&themes, preference] {
+            themes.setPreference(preference);
+            QSettings settings;
+            ui::ThemeManager saved; // without the choices that the command line made for this run only
+            saved.load(settings);
+            saved.setPreference(preference);
+            saved.save(settings);
+        });
+    };
+    addTheme("theme.dark", QT_TRANSLATE_NOOP("app::actions", "Dark theme"), ui::ThemePreference::Dark);
+    addTheme("theme.light", QT_TRANSLATE_NOOP("app::actions", "Light theme"), ui::ThemePreference::Light);
+    addTheme("theme.contrast", QT_TRANSLATE_NOOP("app::actions", "High-contrast theme"),
+             ui::ThemePreference::HighContrast);
+    for (const auto& language : Languages::available()) {
+        const QString code = language.first;
+        if (code.isEmpty())
+            continue;
+        PaletteCommand& entry =
+            section.add(QStringLiteral("language.") + code, Tr::tr("Language: %1").arg(language.second), {});
+        entry.phrases << QLocale::languageToString(QLocale(code).language());
+        entry.offer = running([&languages, code] { languages.choose(code); });
+    }
+}
+
+// A key may toggle, but a typed "pause" must never start the run, and "logs" must never hide the logs.
+void replaceToggles(PaletteCatalog& catalog, ui::Session& session, const ui::ActionRegistry& registry)
+{
+    const auto add = [&](const char* id, const char* icon, const char* title, bool runs) {
+        PaletteCommand& entry =
+            PaletteSection{catalog, registry.categoryTitle(QStringLiteral("run")), icon}.add(id, title,
+                                                                                             nullptr);
+        entry.shortcut = registry.shortcutText(QStringLiteral("run.togglePlay"));
+        entry.offer = running([&session, runs] {
+            if (session.isRunning() != runs)
+                session.togglePlay();
+        });
+    };
+    add("run.play", "player-play", QT_TRANSLATE_NOOP("app::actions", "Play"), true);
+    add("run.pause", "player-pause", QT_TRANSLATE_NOOP("app::actions", "Pause"), false);
+    for (PaletteCommand& entry : catalog.commands) {
+        if (!entry.id.startsWith(u"view.dock."))
+            continue;
+        entry.phrases << entry.id.section(QLatin1Char('.'), -1);
+        entry.offer = [toggle = entry.offer, title = entry.title](PaletteArguments given) {
+            given.on = given.on.value_or(true);
+            ui::PaletteOffer offer = toggle(given);
+            offer.title = (*given.on ? Tr::tr("Show panel: %1") : Tr::tr("Hide panel: %1")).arg(title);
+            return offer;
+        };
+    }
+}
+
+} // namespace
+
+void MainWindow::fillPalette()
+{
+    const auto editPacketRule = [this] {
+        const auto* dock = findChild<QDockWidget*>(QStringLiteral("faults"));
+        auto* form = dock->findChild<ui::FaultForm*>();
+        showDock(dock->widget());
+        form->choose(QStringLiteral("rule"));
+        focusFirstIn(*form);
+        if (auto* area = qobject_cast<QScrollArea*>(dock->widget()))
+            QTimer::singleShot(0, form, [area, form] { area->ensureWidgetVisible(form); });
+    };
+    using LessonsByLanguage =
+        QHash<QString, std::vector<PaletteCommand>>; // reading all their files takes a moment
+    m_palette->model()->setExtension([this, editPacketRule,
+                                      lessons = LessonsByLanguage()](PaletteCatalog& catalog) mutable {
+        catalog.select = [this](const QString& word) { return nodesSelectedBy(word, m_session); };
+        replaceToggles(catalog, m_session, m_actions);
+        addFaultCommands(catalog, m_session, m_actions);
+        PaletteSection{catalog, m_actions.categoryTitle(QStringLiteral("faults")), "filter"}
+            .add("network.rule", QT_TRANSLATE_NOOP("app::actions", "Add packet rule…"),
+                 QT_TRANSLATE_NOOP(
+                     "app::actions",
+                     "Drops, delays or duplicates only certain messages, such as the next AppendEntries."))
+            .offer = running(editPacketRule);
+        addSettingCommands(catalog, m_session);
+        addAppearance({catalog, m_actions.categoryTitle(QStringLiteral("view")), "palette"}, m_themes,
+                      m_languages);
+        std::vector<PaletteCommand>& known = lessons[m_languages.preference()];
+        if (known.empty())
+            known = lessonCommands(*this);
+        catalog.commands.insert(catalog.commands.end(), known.begin(), known.end());
+        addVocabulary(catalog);
+    });
+}
+
+} // namespace app

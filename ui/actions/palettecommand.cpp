@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: MIT
+#include "ui/actions/palettecommand.h"
+
+#include "ui/actions/actionregistry.h"
+
+#include <algorithm>
+
+namespace ui {
+
+namespace {
+
+PaletteOffer offerOnce(ActionRegistry& registry, const ActionSpec& spec, std::optional<bool> on)
+{
+    return {registry.reason(spec.id).value_or(QString()), [&registry, &spec, on] {
+                if (!on || *on != spec.checked())
+                    registry.trigger(spec.id);
+            }};
+}
+
+// Skips the nodes for which the action is disabled, so that "restart all" restarts those that are down.
+PaletteOffer offerForEach(ActionRegistry& registry, const QString& id, const QStringList& nodes)
+{
+    QStringList allowed;
+    QString reason;
+    for (const QString& node : nodes) {
+        if (const auto why = registry.reason(id, node))
+            reason = *why;
+        else
+            allowed << node;
+    }
+    const QString label = (allowed.isEmpty() ? nodes : allowed).join(QStringLiteral(", "));
+    const auto run = [&registry, id, allowed] {
+        for (const QString& node : allowed)
+            registry.trigger(id, node);
+    };
+    return {allowed.isEmpty() ? reason : QString(), run, registry.title(id, {{}, label})};
+}
+
+} // namespace
+
+QStringList PaletteArguments::nodes() const
+{
+    QStringList all;
+    for (const QStringList& side : sides)
+        all += side;
+    all.removeDuplicates();
+    return all;
+}
+
+PaletteCatalog PaletteCatalog::of(ActionRegistry& registry)
+{
+    PaletteCatalog catalog;
+    QHash<QString, QString> menus;
+    for (const QString& category : registry.categories())
+        menus.insert(category, registry.categoryTitle(category));
+    for (const QString& id : registry.ids()) {
+        const ActionSpec& spec = *registry.spec(id);
+        if (!spec.inPalette)
+            continue;
+        PaletteCommand& command = catalog.commands.emplace_back();
+        command.id = id;
+        command.title = registry.title(id).remove(QLatin1Char('&'));
+        command.description = registry.description(id);
+        command.category = menus.value(spec.category);
+        command.icon = spec.shownIcon();
+        command.shortcut = registry.shortcutText(id);
+        if (!spec.englishTitle.isEmpty() && spec.englishTitle != command.title)
+            command.phrases << spec.englishTitle;
+        command.nodes = spec.titleFor ? PaletteCommand::Nodes::Required : PaletteCommand::Nodes::None;
+        command.isSwitch = static_cast<bool>(spec.checked);
+        command.checked = spec.checked && spec.checked();
+        command.harmful = spec.harmful;
+        command.offer = [&registry, &spec](const PaletteArguments& given) {
+            return spec.titleFor ? offerForEach(registry, spec.id, given.nodes())
+                                 : offerOnce(registry, spec, given.on);
+        };
+    }
+    return catalog;
+}
+
+PaletteCommand* PaletteCatalog::find(const QString& id)
+{
+    const auto found = std::find_if(commands.begin(), commands.end(),
+                                    [&id](const PaletteCommand& each) { return each.id == id; });
+    return found == commands.end() ? nullptr : &*found;
+}
+
+} // namespace ui

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: MIT
+#include "ui/actions/palettequery.h"
+
+#include <algorithm>
+
+namespace ui {
+
+namespace {
+
+constexpr int argumentScore = 20;
+constexpr int ambiguousScore = 14;  // less than the same token scores as a word
+constexpr int secondNodeScore = 10; // "disconnect s1 s2" more likely means a link than two nodes
+constexpr unsigned mostAmbiguousTokens = 4;
+
+bool isOneOf(const QString& word, const char* list)
+{
+    return QString::fromUtf8(list).split(QLatin1Char(' ')).contains(word);
+}
+
+std::optional<QString> unitNamed(const QString& word)
+{
+    static const std::vector<std::pair<const char*, const char*>> units{
+        {"us", "us µs μs microseconds"},
+        {"ms", "ms msec millis millisecond milliseconds 毫秒"},
+        {"s", "s sec secs second seconds sekunden 秒"},
+        {"min", "min minute minutes"},
+        {"h", "h hour hours"},
+        {"%", "% percent prozent"},
+        {"/s", "/s"},
+        {"x", "x ×"},
+        {"B", "b"},
+        {"KiB", "kb kib"},
+        {"MiB", "mb mib"},
+        {"GiB", "gb gib"}};
+    for (const auto& [unit, names] : units) {
+        if (isOneOf(word, names))
+            return QString::fromLatin1(unit);
+    }
+    return std::nullopt;
+}
+
+bool isTimeUnit(const QString& unit)
+{
+    return isOneOf(unit, "us ms s min h");
+}
+
+std::optional<bool> switchNamed(const QString& word)
+{
+    if (isOneOf(word, "on enable activate show open tick ein einschalten aktivieren 开启 启用"))
+        return true;
+    if (isOneOf(
+            word,
+            "off disable deactivate without no hide close untick uncheck remove clear heal fix stop end exit "
+            "aus ausschalten deaktivieren 关闭 禁用"))
+        return false;
+    return std::nullopt;
+}
+
+QString withoutAccents(const QString& text)
+{
+    QString plain = text.normalized(QString::NormalizationForm_KD).toLower();
+    plain.removeIf([](QChar each) { return each.isMark(); });
+    return plain;
+}
+
+const QString wordPattern = QStringLiteral(R"((?:(?=\p{L})\p{Han})+|(?:(?!\p{Han})[\p{L}\p{N}])+)");
+
+QStringList matchesOf(const QRegularExpression& pattern, const QString& text)
+{
+    QStringList all;
+    for (auto found = pattern.globalMatch(withoutAccents(text)); found.hasNext();)
+        all << found.next().captured();
+    return all;
+}
+
+// Node names come first in the pattern, because they may contain punctuation.
+QStringList partsOfQuery(const QString& text, QStringList nodes)
+{
+    std::sort(nodes.begin(), nodes.end(),
+              [](const QString& a, const QString& b) { return a.size() > b.size(); });
+    QString pattern;
+    for (const QString& node : nodes)
+        pattern += QRegularExpression::escape(node.toLower()) + QStringLiteral("(?![a-z0-9])|");
+    pattern += QStringLiteral(R"((?:follower|random)-\d+|(?:(?<= )-)?\d*[.,]?\d+|<->|->|/s\b|[|%×→>]|)");
+    return matchesOf(QRegularExpression(pattern + wordPattern), text);
+}
+
+} // namespace
+
+QStringList searchWords(const QString& text)
+{
+    static const QRegularExpression pattern(wordPattern);
+    return matchesOf(pattern, text);
+}
+
+PaletteQuery::PaletteQuery(const QString& text, const QStringList& nodes, const PaletteCatalog& catalog)
+{
+    const auto named = [&nodes](const QString& name) -> std::optional<QStringList> {
+        for (const QString& node : nodes) {
+            if (node.compare(name, Qt::CaseInsensitive) == 0)
+                return QStringList{node};
+        }
+        return std::nullopt;
+    };
+    static const QRegularExpression thousands(QStringLiteral(R"(^[1-9]\d*\K,(?=\d{3}$))"));
+    const QStringList parts = partsOfQuery(text, nodes);
+    for (qsizetype at = 0; at < parts.size(); ++at) {
+        Token token{parts[at]};
+        token.text.remove(thousands).replace(QLatin1Char(','), QLatin1Char('.'));
+        bool isNumber = false;
+        token.text.toDouble(&isNumber);
+        token.nodes = named(parts[at]);
+        if (token.nodes) {
+            token.isName = true;
+        } else if (!isNumber) {
+            token.on = switchNamed(token.text);
+            token.nodes = catalog.select ? catalog.select(token.text) : std::nullopt;
+        } else if (const auto unit = unitNamed(parts.value(at + 1))) {
+            token.unit = unit;
+            ++at;
+        } else {
+            token.unit = QString();
+            token.nodes = named(QLatin1Char('s') + token.text);
+            token.isName = token.nodes && isOneOf(parts.value(at - 1), "node server");
+        }
+        m_tokens.push_back(std::move(token));
+    }
+}
+
+bool PaletteQuery::isAmbiguous(const Token& token, const PaletteCommand& command)
+{
+    return (token.on && command.isSwitch)
+        || (token.nodes && !token.isName && command.nodes != PaletteCommand::Nodes::None);
+}
+
+bool PaletteQuery::takeNumber(std::size_t at, const PaletteCommand& command,
+                              PaletteArguments& arguments) const
+{
+    const QString& number = m_tokens[at].text;
+    QString unit = *m_tokens[at].unit;
+    const QString before = at > 0 ? m_tokens[at - 1].text : QString();
+    if (arguments.values.size() < command.defaults.size()
+        && !(command.isTimed && isOneOf(before, "for every"))) {
+        static const QRegularExpression digits(QStringLiteral("[0-9.]"));
+        const QString wanted = QString(command.defaults.first()).remove(digits);
+        if (unit.isEmpty() && command.defaults.size() > 1 && at + 1 < m_tokens.size()) // "1-2s"
+            unit = m_tokens[at + 1].unit.value_or(QString());
+        if (unit.isEmpty() || unit == wanted || (isTimeUnit(unit) && isTimeUnit(wanted))
+            || (unit.endsWith(QLatin1Char('B')) && wanted.endsWith(QLatin1Char('B')))) {
+            arguments.values << number + (unit.isEmpty() ? wanted : unit);
+            return true;
+        }
+    }
+    QString& timing = before == QLatin1String("every") ? arguments.every : arguments.lasts;
+    if (!command.isTimed || !isTimeUnit(unit) || !timing.isEmpty())
+        return false;
+    timing = number + unit;
+    return true;
+}
+
+// Each bit of `choices` says whether one ambiguous token is an argument.
+PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned choices) const
+{
+    using Nodes = PaletteCommand::Nodes;
+    const bool hasSides =
+        command.nodes == Nodes::Links || command.nodes == Nodes::TwoSides || command.nodes == Nodes::Groups;
+    Reading reading;
+    PaletteArguments& arguments = reading.arguments;
+    QList<QStringList> mentions;
+    QString separator;
+    for (std::size_t at = 0; at < m_tokens.size(); ++at) {
+        const Token& token = m_tokens[at];
+        bool isArgument = token.isName && command.nodes != Nodes::None;
+        if (isAmbiguous(token, command)) {
+            isArgument = (choices & 1U) != 0;
+            choices >>= 1U;
+        }
+        if (isArgument && token.nodes) {
+            if (mentions.isEmpty() || (hasSides && !separator.isEmpty()))
+                arguments.sides.emplace_back();
+            arguments.sides.last() += *token.nodes;
+            arguments.oneWay = arguments.oneWay || isOneOf(separator, "-> > → to");
+            if (token.nodes->isEmpty())
+                arguments.emptySelector = token.text;
+            reading.score += !hasSides && !mentions.isEmpty() ? secondNodeScore
+                : token.isName                                ? argumentScore
+                                                              : ambiguousScore;
+            mentions << *token.nodes;
+            separator.clear();
+        } else if (isArgument && !arguments.on) {
+            arguments.on = token.on;
+            reading.score += ambiguousScore;
+        } else if (token.unit && takeNumber(at, command, arguments)) {
+            reading.score += argumentScore;
+        } else if (!mentions.isEmpty() && isOneOf(token.text, "| <-> -> > → to from vs")) {
+            separator = token.text;
+        } else {
+            reading.words << token.text + token.unit.value_or(QString());
+        }
+    }
+    if (hasSides && mentions.size() == 2 && command.nodes != Nodes::Groups)
+        arguments.sides = mentions;
+    return reading;
+}
+
+std::vector<PaletteQuery::Reading> PaletteQuery::readingsFor(const PaletteCommand& command) const
+{
+    const auto ambiguous =
+        static_cast<unsigned>(std::count_if(m_tokens.begin(), m_tokens.end(), [&command](const Token& token) {
+            return isAmbiguous(token, command);
+        }));
+    std::vector<Reading> readings;
+    for (unsigned choices = 0; choices < 1U << std::min(ambiguous, mostAmbiguousTokens); ++choices)
+        readings.push_back(read(command, choices));
+    return readings;
+}
+
+} // namespace ui
