@@ -2,6 +2,10 @@
 #include "raftcore/scenario/clustersetup.h"
 
 #include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/cluster/packets/selectors.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/limits.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
 
@@ -9,13 +13,14 @@
 
 namespace raft::scenario {
 
+using files::ErrorText;
 using cluster::LabOptions;
 using trace::Json;
 using trace::JsonLines;
 
 namespace {
 
-constexpr std::size_t longestLog = 10'000; // of an initial disk
+constexpr std::size_t longestLog = files::limit::scenarioLogEntries; // of an initial disk
 constexpr std::size_t mostNodes = 50;
 
 struct NamedTime {
@@ -56,8 +61,8 @@ public:
     Result<Ok> read()
     {
         if (!m_object.IsObject())
-            return m_lines.error(m_object, {}, "“cluster” should be an object");
-        std::vector<std::string_view> names{"nodes", "seed", "paper", "off", "on", "disks", "maxAppendBytes"};
+            return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
+        std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes"};
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -97,7 +102,7 @@ private:
         if (json == nullptr)
             return;
         if (!json->IsUint64() || json->GetUint64() > most)
-            return fail(name, "should be an integer from 0 to " + std::to_string(most));
+            return fail(name, ErrorText::tr("should be an integer from 0 to %1").arg(most));
         out = json->GetUint64();
     }
 
@@ -110,7 +115,7 @@ private:
             return range(*json);
         const auto read = trace::durationFromJson(*json);
         if (!read)
-            return fail(name, "should be a time such as \"50ms\"");
+            return fail(name, ErrorText::tr("should be a time such as \"3s\" or \"250ms\", or a number of microseconds"));
         out = *read;
     }
 
@@ -119,22 +124,28 @@ private:
     {
         constexpr std::string_view name = "electionTimeout";
         if (!json.IsString())
-            return fail(name, "should be a range such as \"150ms-300ms\"");
+            return fail(name, ErrorText::tr("should be a range such as “150ms-300ms”"));
         const std::string_view text = trace::viewOf(json);
         const std::size_t dash = text.find('-');
         const auto least = trace::durationFromText(text.substr(0, dash));
         const auto most = dash == std::string_view::npos ? least : trace::durationFromText(text.substr(dash + 1));
         if (!least || !most)
-            return fail(name, "should be a range such as \"150ms-300ms\"");
+            return fail(name, ErrorText::tr("should be a range such as “150ms-300ms”"));
         m_out.electionTimeoutMin = *least;
         m_out.electionTimeoutMax = *most;
     }
 
     void readRules()
     {
+        if (const Json* name = trace::find(m_object, "rules")) {
+            const auto set = name->IsString() ? ruleSetFromString(trace::viewOf(*name)) : std::nullopt;
+            if (!set)
+                return fail("rules", ErrorText::tr("should be “figure-2” or “production”"));
+            m_out.rules = rulesOf(*set);
+        }
         if (const Json* paper = trace::find(m_object, "paper")) {
             if (!paper->IsBool())
-                return fail("paper", "should be true or false");
+                return fail("paper", ErrorText::tr("should be true or false"));
             if (paper->GetBool())
                 m_out.rules = RuleBook::paper();
         }
@@ -155,17 +166,19 @@ private:
         if (disks == nullptr)
             return;
         if (!disks->IsObject())
-            return fail("disks", "should be an object such as {\"S1\":{\"term\":2,\"log\":[1,1,2]}}");
+            return fail("disks", ErrorText::tr("should be an object such as %1").arg(R"({"S1":{"term":2,"log":[1,1,2]}})"));
+        std::vector<NodeId> nodes;
+        for (std::uint64_t k = 1; k <= m_out.nodes; ++k)
+            nodes.push_back(NodeId::numbered(k));
         for (const auto& member : disks->GetObject()) {
             const std::string_view name = trace::viewOf(member.name);
-            std::optional<NodeId> id;
-            for (std::uint64_t k = 1; k <= m_out.nodes; ++k) {
-                if (NodeId::numbered(k).view() == name)
-                    id = NodeId::numbered(k);
-            }
-            if (!id || !member.value.IsObject())
-                return fail(name, "should be one of the cluster's nodes, with an object behind it", disks);
-            readDisk(member.value, m_out.disks[*id]);
+            const NodeId id = cluster::exactName(NodeId::parse(name).value_or(NodeId()), nodes);
+            if (std::find(nodes.begin(), nodes.end(), id) == nodes.end() || !member.value.IsObject())
+                return fail(name, ErrorText::tr("should be a node of the cluster, with an object as its value"), disks);
+            Restored& disk = m_out.disks[id];
+            readDisk(member.value, disk);
+            if (disk.votedFor)
+                disk.votedFor = cluster::exactName(*disk.votedFor, nodes);
         }
     }
 
@@ -187,13 +200,13 @@ private:
         if (log == nullptr)
             return;
         if (!log->IsArray() || log->Size() > longestLog)
-            return fail("log", "should be a list of terms, or of {\"term\":1,\"data\":\"set x 1\"}", &object);
+            return fail("log", ErrorText::tr("should be a list of at most %1 items").arg(longestLog), &object);
         for (const Json& each : log->GetArray())
             readEntry(object, each, out);
         if (!m_error && out.log.lastTerm() > out.currentTerm)
-            fail("term", "should not be below the term of the last entry", &object);
+            fail("term", ErrorText::tr("should not be lower than the term of the last entry"), &object);
         if (!m_error && out.commitIndex > out.log.lastIndex())
-            fail("commit", "should not be beyond the log", &object);
+            fail("commit", ErrorText::tr("should not be higher than the index of the last entry"), &object);
     }
 
     void readEntry(const Json& disk, const Json& json, Restored& out)
@@ -210,7 +223,7 @@ private:
             term = Term(json.GetUint64());
         }
         if (term.isZero() || term < out.log.lastTerm())
-            return fail("log", "should hold terms from 1, none below the one before it", &disk);
+            return fail("log", ErrorText::tr("should contain terms that are at least 1 and never decrease"), &disk);
         EntryPtr entry = plainEntry(term, out.log.lastIndex().next());
         if (data) {
             Entry own = *entry;

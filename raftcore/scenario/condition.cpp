@@ -2,10 +2,13 @@
 // Whether a condition holds, and what is there instead.
 #include "raftcore/scenario/condition.h"
 
+#include "raftcore/files/errortext.h"
+
 #include <algorithm>
 
 namespace raft::scenario {
 
+using files::ErrorText;
 using trace::NodeState;
 
 namespace {
@@ -125,10 +128,11 @@ std::uint64_t amount(const Condition& condition, const Circumstances& now)
     return 0;
 }
 
+// Uses the member names of a node condition, so that authors can compare it with their file.
 std::string textOf(const NodeState& node, const Condition& wanted)
 {
-    std::string text = node.id.toString() + (node.up ? " is a " + std::string(toString(node.role)) : " is down")
-        + " in term " + std::to_string(node.currentTerm.value()) + ", commitIndex "
+    std::string text = node.id.toString() + ": " + (node.up ? std::string(toString(node.role)) : "up false")
+        + ", term " + std::to_string(node.currentTerm.value()) + ", commit "
         + std::to_string(node.commitIndex.value()) + ", applied " + std::to_string(node.lastApplied.value()) + ", log [";
     for (const std::uint64_t term : termsOf(node.log))
         text += std::to_string(term) + (text.size() > 2'000 ? "…" : " ");
@@ -136,12 +140,12 @@ std::string textOf(const NodeState& node, const Condition& wanted)
         text.pop_back();
     text += "]";
     if (node.votedFor)
-        text += ", voted for " + node.votedFor->toString();
+        text += ", votedFor " + node.votedFor->toString();
     if (node.leader && !node.leader->isEmpty())
         text += ", follows " + node.leader->toString();
     for (const auto& [key, value] : wanted.values) {
         const std::string* is = valueOf(node, key);
-        text += ", " + key + (is ? " = " + *is : " is not there");
+        text += ", " + key + (is ? " = " + *is : " = null");
     }
     return text;
 }
@@ -198,22 +202,22 @@ std::string whatIs(const Condition& condition, const Circumstances& now)
             if (!isSo(condition, *node, now))
                 add(textOf(*node, condition));
         }
-        return text.empty() ? "there is no such node" : text;
+        return text.empty() ? ErrorText::tr("no such node") : text;
     case Condition::Kind::Event:
     case Condition::Kind::Leaders:
     case Condition::Kind::SplitVotes:
     case Condition::Kind::Committed:
-    case Condition::Kind::Term: return "it is " + std::to_string(amount(condition, now));
+    case Condition::Kind::Term: return std::to_string(amount(condition, now));
     case Condition::Kind::Violation:
         for (const trace::Violated& each : now.state.violations) {
             if (text.size() < 200)
-                add(std::string(trace::toString(each.property)) + " is broken: " + each.why.code);
+                add(ErrorText::tr("a violation of %1 (%2)").arg(trace::toString(each.property), each.why.code));
         }
-        return text.empty() ? "every property holds" : text;
-    case Condition::Kind::Leaderless: return "it was " + trace::toText(now.elections.leaderless()) + " at most";
+        return text.empty() ? ErrorText::tr("no violation") : text;
+    case Condition::Kind::Leaderless: return ErrorText::tr("at most %1 without a leader").arg(trace::toText(now.elections.leaderless()));
     case Condition::Kind::Time:
-    case Condition::Kind::After: return "it is " + trace::toText(now.now);
-    case Condition::Kind::Quiet: return std::to_string(now.state.inFlight.size()) + " packets are on their way";
+    case Condition::Kind::After: return trace::toText(now.now);
+    case Condition::Kind::Quiet: return ErrorText::tr("packets in flight: %1").arg(now.state.inFlight.size());
     case Condition::Kind::All:
     case Condition::Kind::Any:
         for (const Condition& part : condition.parts) {
@@ -221,7 +225,7 @@ std::string whatIs(const Condition& condition, const Circumstances& now)
                 add(whatIs(part, now));
         }
         return text;
-    case Condition::Kind::Not: return "it is so";
+    case Condition::Kind::Not: return ErrorText::tr("the negated condition holds");
     }
     return text;
 }

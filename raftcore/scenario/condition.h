@@ -25,6 +25,7 @@ std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const trace::Clus
                                const std::vector<NodeId>& but = {});
 bool isRole(const NodeId& who);  // "leader", "candidate", "follower-1" …
 bool isGroup(const NodeId& who); // "all", "up", "followers", "others"
+bool isSide(const NodeId& who);  // "minority", "majority"
 
 // 3, or ">= 3", "> 3", "<= 3", "< 3", "!= 3"
 struct Number {

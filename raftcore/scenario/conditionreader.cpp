@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/condition.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/jsonin.h"
 
 #include <array>
@@ -8,6 +9,7 @@
 
 namespace raft::scenario {
 
+using files::ErrorText;
 using trace::Json;
 using trace::JsonLines;
 
@@ -34,16 +36,21 @@ public:
 
     Result<Condition> read()
     {
-        if (!m_object.IsObject() || m_levels == 0)
-            return m_lines.error(m_object, {}, "a condition should be an object such as {\"node\":\"S1\",\"role\":\"leader\"}");
+        if (m_levels == 0)
+            return m_lines.error(m_object, {}, ErrorText::tr("the conditions are nested too deeply"));
+        if (!m_object.IsObject())
+            return m_lines.error(m_object, {}, ErrorText::tr("a condition should be an object such as %1").arg(R"({"node":"S1","role":"leader"})"));
         const auto* const kind = std::find_if(kinds.begin(), kinds.end(), [&](const auto& each) {
             return trace::find(m_object, each.first) != nullptr;
         });
         // An event may be one of a node: then "event" says what it is.
         const bool isEvent = trace::find(m_object, "event") != nullptr;
-        if (kind == kinds.end())
-            return m_lines.error(m_object, {}, "a condition says one of: node, nodes, event, leaders, leaderless, splitVotes, committed, term, "
-                                               "violation, time, after, quiet, all, any, not");
+        if (kind == kinds.end()) {
+            std::string names;
+            for (const auto& each : kinds)
+                names.append(names.empty() ? "" : ", ").append(each.first);
+            return m_lines.error(m_object, {}, ErrorText::tr("a condition needs one of these members: %1").arg(names));
+        }
         m_out.kind = isEvent ? Kind::Event : kind->second;
         m_out.line = m_lines.lineOf(m_object);
         keepText();
@@ -95,7 +102,7 @@ private:
         case Kind::Quiet:
             only({member});
             if (!trace::find(m_object, "quiet")->IsTrue())
-                fail("quiet", "can only be true");
+                fail("quiet", ErrorText::tr("should be true"));
             return;
         case Kind::All:
         case Kind::Any: return readParts(member);
@@ -132,7 +139,7 @@ private:
         if (!in.isFine() && !m_error)
             m_error = m_lines.error(in);
         if (m_out.log && m_out.log->size() > longestTerms)
-            fail("log", "is too long");
+            fail("log", ErrorText::tr("should be a list of at most %1 items").arg(longestTerms));
         optional("term", m_out.term);
         optional("commit", m_out.commit);
         optional("applied", m_out.applied);
@@ -152,10 +159,10 @@ private:
         if (values == nullptr)
             return;
         if (!values->IsObject())
-            return fail("values", "should be an object such as {\"x\":\"3\"}");
+            return fail("values", ErrorText::tr("should be an object such as %1").arg(R"({"x":"3"})"));
         for (const auto& member : values->GetObject()) {
             if (!member.value.IsString() && !member.value.IsNull())
-                return fail("values", "should hold texts, or null for a key that is not there");
+                return fail("values", ErrorText::tr("should contain strings, or null for a key that is not set"));
             auto& value = m_out.values[std::string(trace::viewOf(member.name))];
             if (member.value.IsString())
                 value = std::string(trace::viewOf(member.value));
@@ -166,10 +173,10 @@ private:
     {
         const Json& event = *trace::find(m_object, "event");
         if (!event.IsString())
-            return fail("event", "should be a kind of event, such as \"role\"");
+            return fail("event", ErrorText::tr("should be an event kind such as “role”"));
         m_out.event = trace::viewOf(event);
         if (!isKind(m_out.event))
-            return fail("event", "names no kind of event: docs/trace-format.md lists them");
+            return fail("event", ErrorText::tr("is not a known event kind; see docs/trace-format.md"));
         m_out.number = {1, Number::Is::AtLeast};
         if (const Json* node = trace::find(m_object, "node"))
             nodeList("node", *node, m_out.nodes);
@@ -177,7 +184,7 @@ private:
             number("times", m_out.number);
         if (const Json* distinct = trace::find(m_object, "distinct")) {
             if (!distinct->IsString())
-                return fail("distinct", "should be a member of the event, such as \"index\"");
+                return fail("distinct", ErrorText::tr("should name a member of the event, such as “index”"));
             m_out.distinct = trace::viewOf(*distinct);
         }
         auto members = std::make_shared<rapidjson::Document>();
@@ -199,12 +206,12 @@ private:
         only({"violation", "times"});
         const Json& property = *trace::find(m_object, "violation");
         if (!property.IsString())
-            return fail("violation", "should name a property, or be \"any\"");
+            return fail("violation", ErrorText::tr("should be the name of a property, or “any”"));
         m_out.property = trace::viewOf(property);
         if (m_out.property == "any")
             m_out.property.clear();
         else if (!trace::propertyFromString(m_out.property))
-            return fail("violation", "names no property: docs/correctness.md lists them");
+            return fail("violation", ErrorText::tr("is not a known property; see docs/correctness.md"));
         m_out.number = {1, Number::Is::AtLeast};
         if (trace::find(m_object, "times"))
             number("times", m_out.number);
@@ -215,7 +222,7 @@ private:
         only({member});
         const auto time = trace::durationFromJson(*trace::find(m_object, member));
         if (!time)
-            return fail(member, "should be a time such as \"3s\" or \"250ms\", or a number of microseconds");
+            return fail(member, ErrorText::tr("should be a time such as \"3s\" or \"250ms\", or a number of microseconds"));
         m_out.time = *time;
     }
 
@@ -224,7 +231,7 @@ private:
         only({member});
         const Json& parts = *trace::find(m_object, member);
         if (!parts.IsArray() || parts.Empty() || parts.Size() > mostParts)
-            return fail(member, "should be a list of 1 to 64 conditions");
+            return fail(member, ErrorText::tr("should be a list of 1 to %1 conditions").arg(mostParts));
         for (const Json& each : parts.GetArray())
             part(each);
     }
@@ -246,7 +253,7 @@ private:
         else if (const auto text = json.IsString() ? numberFromText(trace::viewOf(json)) : std::nullopt)
             out = *text;
         else
-            fail(member, "should be a number, or a comparison such as \">= 3\"");
+            fail(member, ErrorText::tr("should be a number, or a comparison such as “>= 3”"));
     }
     void optional(std::string_view member, std::optional<Number>& out)
     {
@@ -261,7 +268,7 @@ private:
             return;
         const auto id = place->value.IsString() ? NodeId::parse(trace::viewOf(place->value)) : std::nullopt;
         if (!id && !place->value.IsNull())
-            return fail(member, "should be a node's name, or null for nobody");
+            return fail(member, ErrorText::tr("should be the name of a node, or null"));
         out = id.value_or(NodeId());
     }
 

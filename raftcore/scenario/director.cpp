@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/director.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/scenario/eventpattern.h"
 
 #include <algorithm>
 
 namespace raft::scenario {
+
+using files::ErrorText;
 
 Director::Director(const Scenario& scenario, std::string variant, const trace::Header& header)
     : m_scenario(scenario), m_variant(std::move(variant)), m_state(header)
@@ -17,6 +20,12 @@ Director::Director(const Scenario& scenario, std::string variant, const trace::H
             watch(*step.until);
         for (const Expectation& each : step.expect)
             watch(each.that);
+        if (const Question* question = questionOf(step, m_variant)) {
+            for (const AnswerKey& key : question->keys) {
+                if (key.check)
+                    watch(*key.check);
+            }
+        }
     }
     for (const Expectation& each : m_scenario.expect)
         watch(each.that);
@@ -82,8 +91,8 @@ bool Director::advance(raft::Time now)
     circumstances.now = now;
     if (step.until && !holds(*step.until, circumstances)) {
         if (now >= m_stepBegan + step.within) {
-            fail(step.line, "this did not happen within " + trace::toText(step.within) + ": " + step.until->json + "; "
-                     + whatIs(*step.until, circumstances));
+            fail(step.line, ErrorText::tr("%1 did not happen within %2; found: %3")
+                                .arg(step.until->json, trace::toText(step.within), whatIs(*step.until, circumstances)));
             m_isDone = true;
         }
         return false;
@@ -102,6 +111,8 @@ std::string wordsOf(const Step& step)
         words += step.ask->text + step.ask->why;
         for (const std::string& answer : step.ask->answers)
             words += answer;
+        for (const AnswerKey& key : step.ask->keys)
+            words += key.why;
     }
     return words;
 }
@@ -129,14 +140,18 @@ void Director::reach(const Step& step, raft::Time now)
         if (const auto found = resolve(who, m_state, m_names))
             giveName(m_names, m_state, name, *found);
         else
-            fail(step.line, "there is no " + who.toString() + " now");
+            fail(step.line, ErrorText::tr("no node matches “%1” at this point").arg(who.view()));
     }
     if (isTold(step, m_variant)) {
         m_moments.push_back({m_step, m_state.n, now, step.caption, step.why, namesIn(wordsOf(step))});
         for (const auto& [name, who] : m_names) // expectations have them without braces
             m_moments.back().names.emplace(name.toString(), who.toString());
+        checkAnswers(CheckAt::NextCaption, now);
+        if (const Question* question = questionOf(step, m_variant))
+            m_unchecked.push_back(question);
+        checkAnswers(CheckAt::Question, now);
     }
-    judge(step.expect, "then", now);
+    judge(step.expect, now);
     m_commands.clear();
     for (const cluster::Command& command : step.commands) {
         Result<cluster::Command> given = withNodesOf(command);
@@ -170,7 +185,7 @@ void Director::refused(const std::string& reason)
     const auto before = m_scenario.steps.rend() - static_cast<std::ptrdiff_t>(m_step);
     const auto reached = std::find_if(before, m_scenario.steps.rend(), [&](const Step& step) { return isIn(step.in, m_variant); });
     if (reached != m_scenario.steps.rend() && !reached->mayBeRefused)
-        fail(reached->line, "a command was refused: " + reason);
+        fail(reached->line, ErrorText::tr("a command was refused: %1").arg(reason));
 }
 
 raft::Time Director::wakeAt(raft::Time now) const
@@ -183,15 +198,39 @@ raft::Time Director::wakeAt(raft::Time now) const
     return wake && *wake > now ? std::min(*wake, deadline) : deadline;
 }
 
-void Director::judge(const std::vector<Expectation>& expectations, const std::string& when, raft::Time at)
+void Director::judge(const std::vector<Expectation>& expectations, raft::Time at)
 {
     for (const Expectation& each : expectations) {
         Circumstances now = circumstances(false);
         now.now = at;
         if (!isIn(each.in, m_variant) || holds(each.that, now))
             continue;
-        fail(each.that.line, "what was expected " + when + " is not so"
-                 + (each.say.empty() ? ": " : " (" + each.say + "): ") + each.that.json + "; " + whatIs(each.that, now));
+        const std::string expected = each.say.empty() ? each.that.json : each.that.json + " (" + each.say + ")";
+        const std::string actual = whatIs(each.that, now);
+        fail(each.that.line, ErrorText::tr("expected %1; found: %2").arg(expected, actual));
+        m_failures.back().actual = actual;
+    }
+}
+
+// Compares answer keys with the run. The end also settles a question that no caption followed.
+void Director::checkAnswers(CheckAt due, raft::Time at)
+{
+    Circumstances now = circumstances(false);
+    now.now = at;
+    for (const Question* question : std::exchange(m_unchecked, {})) {
+        if (question->checkAt != due && due != CheckAt::End) {
+            m_unchecked.push_back(question);
+            continue;
+        }
+        for (std::size_t i = 0; i < std::min(question->keys.size(), question->answers.size()); ++i) {
+            const std::optional<Condition>& check = question->keys[i].check;
+            const bool isRight = i == question->right;
+            if (!check || holds(*check, now) == isRight)
+                continue;
+            const std::string answer = filled(question->answers[i], namesIn(question->answers[i]));
+            fail(check->line, isRight ? ErrorText::tr("the answer “%1” is marked right, but the run contradicts it; found: %2").arg(answer, whatIs(*check, now))
+                                      : ErrorText::tr("the answer “%1” is marked wrong, but the run confirms it").arg(answer));
+        }
     }
 }
 
@@ -219,10 +258,11 @@ void Director::finish()
 {
     if (std::exchange(m_hasFinished, true))
         return;
-    judge(m_scenario.expect, "at the end", m_state.t);
+    judge(m_scenario.expect, m_state.t);
+    checkAnswers(CheckAt::End, m_state.t);
     if (m_state.violationCount > 0 && !expectsViolation()) {
         const trace::Violated& first = m_state.violations.front();
-        fail(0, std::string(trace::toString(first.property)) + " was broken (" + first.why.code + "), which nobody expected");
+        fail(0, ErrorText::tr("unexpected violation of %1 (%2)").arg(trace::toString(first.property), first.why.code));
     }
 }
 

@@ -21,6 +21,7 @@ std::string filled(std::string text, const std::map<std::string, std::string>& n
 struct Failure {
     std::size_t line = 0; // of the file; 0 = not known
     std::string message;
+    std::string actual{}; // for an unmet expectation: what was found instead
 };
 
 // Knows where in a scenario a cluster is. It is shown every event, and says which commands are to be given; how they
@@ -56,7 +57,8 @@ private:
     void enterStep();
     void reach(const Step& step, raft::Time now);
     Result<cluster::Command> withNodesOf(const cluster::Command& command);
-    void judge(const std::vector<Expectation>& expectations, const std::string& when, raft::Time at);
+    void judge(const std::vector<Expectation>& expectations, raft::Time at);
+    void checkAnswers(CheckAt due, raft::Time at);
     Circumstances circumstances(bool sinceStep) const;
     bool expectsViolation() const;
     void fail(std::size_t line, std::string message);
@@ -75,6 +77,7 @@ private:
     std::vector<cluster::Command> m_commands;
     std::vector<std::pair<trace::Fault, trace::Fault>> m_inflicted; // as it was asked for, and with the nodes that were meant
     std::vector<Moment> m_moments;
+    std::vector<const Question*> m_unchecked; // asked, but not yet compared with the run
     std::vector<Failure> m_failures;
 };
 

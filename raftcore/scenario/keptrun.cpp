@@ -42,7 +42,7 @@ Condition conditionOf(const std::string& json)
 
 std::string titleOfLab(std::uint64_t seed)
 {
-    return QCoreApplication::translate("Scenario", "What was done in the Lab, seed %1").arg(seed).toStdString();
+    return QCoreApplication::translate("Scenario", "Lab run with seed %1").arg(seed).toStdString();
 }
 
 std::string timeJson(raft::Time time) { return "{\"time\": \"" + trace::toText(time) + "\"}"; }
@@ -66,13 +66,13 @@ void expectViolations(const ClusterState& state, Scenario& out)
     for (const trace::Violated& each : state.violations)
         broken.insert(each.property);
     for (const trace::Property property : broken)
-        out.expect.push_back({conditionOf("{\"violation\": \"" + std::string(trace::toString(property)) + "\"}"), {}, Tr::tr("what was broken in the run").toStdString()});
+        out.expect.push_back({conditionOf("{\"violation\": \"" + std::string(trace::toString(property)) + "\"}"), {}, Tr::tr("the violation of the original run occurs").toStdString()});
 }
 
 Result<cluster::LabOptions> optionsOf(const trace::Header& header)
 {
     if (header.mode == trace::Mode::Imported)
-        return Error{"a run that another program recorded does not say which commands were given"};
+        return Error{Tr::tr("this run was recorded by another program, so its commands are unknown").toStdString()};
     cluster::LabOptions options;
     static_cast<RaftTuning&>(options) = header.tuning();
     options.nodes = header.nodes.size();
@@ -88,7 +88,7 @@ Result<cluster::LabOptions> optionsOf(const trace::Header& header)
             options.rules.set(*rule, false);
     }
     if (header.nodes != cluster::numberedNodes(options.nodes))
-        return Error{"the nodes of this cluster are not named S1, S2, …, as those of a scenario are"};
+        return Error{Tr::tr("a scenario needs nodes named S1, S2 and so on, but this cluster uses other names").toStdString()};
     if (const auto sound = cluster::checkLab(options); !sound)
         return sound.error();
     return options;
@@ -120,15 +120,15 @@ public:
         closeFault();
         m_kept.scenario.cluster = std::move(options);
         if (m_hadDisks)
-            m_kept.leftOut.push_back(Tr::tr("what stood on the disks at the beginning: here they are empty").toStdString());
+            m_kept.leftOut.push_back(Tr::tr("the initial contents of the disks (the scenario starts with empty disks)").toStdString());
         Step last;
         const std::string enough = "{\"committed\": \">= " + std::to_string(m_committed) + "\"}";
         last.until = conditionOf("{\"all\": [" + timeJson(end) + ", " + enough + "]}");
         last.within = end - m_before + patience;
-        last.caption = Tr::tr("As far as the run went: %n entries of clients committed.", nullptr, static_cast<int>(m_committed)).toStdString();
+        last.caption = Tr::tr("The original run ended here, with %n client entries committed.", nullptr, static_cast<int>(m_committed)).toStdString();
         m_kept.scenario.steps.push_back(std::move(last));
         if (m_state.leader() != nullptr)
-            m_kept.scenario.expect.push_back({conditionOf("{\"leaders\": \">= 1\"}"), {}, Tr::tr("somebody leads").toStdString()});
+            m_kept.scenario.expect.push_back({conditionOf("{\"leaders\": \">= 1\"}"), {}, Tr::tr("there is a leader").toStdString()});
         expectViolations(m_state, m_kept.scenario);
         return std::move(m_kept);
     }
@@ -159,7 +159,8 @@ private:
             return;
         const std::vector<NodeId> nodes = nodesIn(*read);
         const auto* inflict = std::get_if<command::Inflict>(&*read);
-        if (inflict != nullptr && std::any_of(nodes.begin(), nodes.end(), cluster::isSelector))
+        const bool beginsOneFault = inflict != nullptr && inflict->every == Duration::zero() && !trace::targetOf(inflict->fault);
+        if (beginsOneFault && std::any_of(nodes.begin(), nodes.end(), cluster::isSelector))
             m_open = {at, *inflict};
         else
             add(at, general(*read));
@@ -174,6 +175,10 @@ private:
         }
         closeFault();
         fault.kept = std::exchange(m_inflicted, std::nullopt).value_or(began.fault);
+        if (began.repeat) { // healing any round, or the repetition, must name the fault as the scenario injected it
+            fault.repeats = true;
+            fault.kept = m_faults.try_emplace(began.repeat->id, fault).first->second.kept;
+        }
         m_faults[began.id] = std::move(fault);
     }
 
@@ -182,7 +187,7 @@ private:
     {
         bool isAny = false;
         for (const auto& [id, fault] : m_faults) {
-            if (!(fault.asked == asked))
+            if (fault.repeats || !(fault.asked == asked))
                 continue;
             add(at, command::HealSame{fault.began});
             isAny = true;
@@ -203,6 +208,8 @@ private:
         const auto fault = heal != nullptr ? m_faults.find(heal->id) : m_faults.end();
         if (fault == m_faults.end())
             return given;
+        if (fault->second.repeats)
+            return command::HealSame{fault->second.kept};
         if (const auto* down = std::get_if<trace::fault::Down>(&fault->second.began))
             return command::StartNode{down->node};
         if (const auto* pause = std::get_if<trace::fault::Pause>(&fault->second.began))
@@ -242,7 +249,7 @@ private:
             && (isLeaderMeant || std::find(nodes.begin(), nodes.end(), leader->id) != nodes.end());
         if (isToLeader)
             step.as.emplace_back(leader->id, NodeId("leader"));
-        const bool needsLeader = isToLeader || isLeaderMeant;
+        const bool needsLeader = isToLeader || isLeaderMeant || (leader != nullptr && std::any_of(nodes.begin(), nodes.end(), isRole));
         step.until = conditionOf(needsLeader ? "{\"all\": [" + timeJson(at) + ", {\"leaders\": \">= 1\"}]}" : timeJson(at));
         step.within = at - m_before + patience;
         step.caption = told(m_words, at, inBraces(given));
@@ -261,6 +268,7 @@ private:
     std::uint64_t m_committed = 0; // entries of clients
     struct Fault { // as it was asked for, as it began, and as the scenario begins it
         trace::Fault asked, began, kept;
+        bool repeats = false;
     };
     std::map<trace::FaultId, Fault> m_faults; // that act
     std::optional<trace::Fault> m_inflicted;  // by the scenario; it is about to begin
@@ -313,7 +321,7 @@ Result<KeptRun> keepLab(const cluster::LabOptions& options, const std::vector<cl
     last.within = end - before + patience;
     kept.scenario.steps.push_back(std::move(last));
     kept.scenario.title = titleOfLab(options.seed);
-    kept.scenario.about = Tr::tr("A run with %n nodes and what was done to it, each command at its exact place.", nullptr, static_cast<int>(options.nodes)).toStdString();
+    kept.scenario.about = Tr::tr("Repeats a run with %n nodes exactly.", nullptr, static_cast<int>(options.nodes)).toStdString();
     kept.scenario.expect.push_back({conditionOf("{\"committed\": " + std::to_string(state.highestCommit.value()) + "}"), {}, {}});
     if (const trace::NodeState* leader = state.leader())
         kept.scenario.expect.push_back({conditionOf("{\"node\": \"" + leader->id.toString() + "\", \"role\": \"leader\", \"term\": "
@@ -334,8 +342,8 @@ Result<KeptRun> keepRun(const trace::TraceStore& run, const Words& words)
     });
     KeptRun kept = keeper.finish(std::move(*options), endOf(run));
     const bool isLive = run.header().mode == trace::Mode::Live || run.header().origin;
-    kept.scenario.title = isLive ? Tr::tr("What was done in a live cluster").toStdString() : titleOfLab(run.header().seed);
-    kept.scenario.about = Tr::tr("A run with %n nodes and what was done to it, each command at its time; a command to the leader goes to whoever leads then.", nullptr,
+    kept.scenario.title = isLive ? Tr::tr("Run of a live cluster").toStdString() : titleOfLab(run.header().seed);
+    kept.scenario.about = Tr::tr("Repeats the commands of a run with %n nodes at their original times. Commands for the leader go to the current leader.", nullptr,
                                  static_cast<int>(run.header().nodes.size())).toStdString();
     return kept;
 }

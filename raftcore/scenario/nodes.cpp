@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: MIT
 // Who is meant by "leader", "others" and the names that a scenario gave.
-#include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/cluster/commands/nodefields.h"
+#include "raftcore/cluster/packets/packetrules.h"
+#include "raftcore/cluster/packets/selectors.h"
+#include "raftcore/files/errortext.h"
 #include "raftcore/scenario/director.h"
 
 #include <algorithm>
 
 namespace raft::scenario {
 
+using files::ErrorText;
 using trace::ClusterState;
 using trace::NodeState;
 
@@ -54,28 +58,34 @@ std::optional<std::uint64_t> numberBehind(std::string_view text, std::string_vie
     return text.empty() || text.size() > 2 || number == 0 ? std::nullopt : std::optional(number);
 }
 
-// All fields of a command or fault that hold nodes.
-template <class Visit>
-struct NodeFields {
-    Visit& visit;
+// Corrects the letter case of a node, a selector or a name that a step defined.
+NodeId exactSpelling(const NodeId& who, const ClusterState& state, const Names& names)
+{
+    if (names.contains(who) || state.node(who) != nullptr || isRole(who) || isGroup(who))
+        return who;
+    std::vector<NodeId> known;
+    for (const NodeState& node : state.nodes)
+        known.push_back(node.id);
+    for (const auto& each : names) {
+        if (state.node(each.first) == nullptr)
+            known.push_back(each.first);
+    }
+    return cluster::exactName(who, known);
+}
 
-    void operator()(NodeId& id) const { visit.one(id); }
-    void operator()(std::vector<NodeId>& ids) const { visit.several(ids); }
-    void operator()(std::vector<std::vector<NodeId>>& groups) const { visit.groups(groups); }
-    void operator()(trace::Fault& fault) const
-    {
-        std::visit([this](auto& of) { all(of); }, fault);
+// The minority or the majority of the latest active partition.
+std::vector<NodeId> nodesOnSide(const NodeId& side, const ClusterState& state)
+{
+    std::vector<NodeId> nodes;
+    for (const NodeState& node : state.nodes)
+        nodes.push_back(node.id);
+    Parties parties;
+    for (const trace::ActiveFault& active : state.faults) {
+        if (const auto* partition = std::get_if<trace::fault::Partition>(&active.fault))
+            cluster::setSides(parties, *partition, nodes);
     }
-    template <class T>
-    void operator()(T&) const
-    {
-    }
-    template <class T>
-    void all(T& object) const
-    {
-        trace::visitFields(object, [this](std::string_view, auto& value) { (*this)(value); });
-    }
-};
+    return side.view() == "minority" ? parties.minority : parties.majority;
+}
 
 struct Collect {
     std::vector<NodeId> found;
@@ -97,10 +107,16 @@ struct Replace {
     const Names& names;
     std::vector<NodeId> named; // by the command, without groups
     std::optional<NodeId> missing;
+    bool leavesAllSelectors = false;
 
+    bool isLeftToCluster(const NodeId& id) const
+    {
+        return !names.contains(id) && cluster::isSelector(id) && (leavesAllSelectors || (!isRole(id) && !isGroup(id)));
+    }
     void one(NodeId& id)
     {
-        if (id.isEmpty())
+        id = exactSpelling(id, state, names);
+        if (id.isEmpty() || isLeftToCluster(id))
             return;
         if (const auto found = resolve(id, state, names))
             id = *found;
@@ -109,14 +125,18 @@ struct Replace {
     }
     void several(std::vector<NodeId>& ids)
     {
-        for (const NodeId& id : ids) {
-            if (!isGroup(id) && !resolve(id, state, names))
-                missing = id;
+        for (NodeId id : std::exchange(ids, {})) {
+            one(id);
+            for (const NodeId& node : isGroup(id) && !leavesAllSelectors ? resolveAll({id}, state, names, named) : std::vector{id}) {
+                if (std::find(ids.begin(), ids.end(), node) == ids.end())
+                    ids.push_back(node);
+            }
         }
-        ids = resolveAll(ids, state, names, named);
     }
     void groups(std::vector<std::vector<NodeId>>& groups)
     {
+        // Where the cluster picks one side of a partition, only the cluster knows who the "others" are.
+        leavesAllSelectors = leavesAllSelectors || std::any_of(named.begin(), named.end(), cluster::isSelector);
         for (auto& group : groups)
             several(group);
     }
@@ -136,10 +156,16 @@ bool isGroup(const NodeId& who)
     return text == "all" || text == "up" || text == "followers" || text == "others";
 }
 
+bool isSide(const NodeId& who)
+{
+    return who.view() == "minority" || who.view() == "majority";
+}
+
 std::optional<NodeId> resolve(const NodeId& who, const ClusterState& state, const Names& names)
 {
-    const std::string_view text = who.view();
-    if (const auto named = names.find(who); named != names.end())
+    const NodeId id = exactSpelling(who, state, names);
+    const std::string_view text = id.view();
+    if (const auto named = names.find(id); named != names.end())
         return named->second;
     if (text == "leader")
         return leaderOf(state);
@@ -147,7 +173,7 @@ std::optional<NodeId> resolve(const NodeId& who, const ClusterState& state, cons
         return nth(state, 1, isCandidate);
     if (const auto number = numberBehind(text, "follower-"))
         return nth(state, *number, isFollower);
-    return who;
+    return id;
 }
 
 std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const ClusterState& state, const Names& names,
@@ -158,7 +184,13 @@ std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const ClusterStat
         if (std::find(all.begin(), all.end(), id) == all.end())
             all.push_back(id);
     };
-    for (const NodeId& each : who) {
+    for (const NodeId& written : who) {
+        const NodeId each = exactSpelling(written, state, names);
+        if (isSide(each) && !names.contains(each)) {
+            for (const NodeId& node : nodesOnSide(each, state))
+                add(node);
+            continue;
+        }
         if (!isGroup(each)) {
             if (const auto found = resolve(each, state, names))
                 add(*found);
@@ -179,20 +211,24 @@ std::vector<NodeId> nodesIn(const cluster::Command& command)
 {
     Collect collect;
     cluster::Command copy = command;
-    std::visit([&](auto& of) { NodeFields<Collect>{collect}.all(of); }, copy);
+    cluster::visitNodes(copy, collect);
     return collect.found;
 }
 
 Result<cluster::Command> withNodes(cluster::Command command, const ClusterState& state, const Names& names)
 {
-    Replace replace{state, names, {}, {}};
+    if (const auto* add = std::get_if<cluster::command::AddNode>(&command); add != nullptr && !names.contains(add->node))
+        return command; // a new node keeps its spelling
+    const auto* inflict = std::get_if<cluster::command::Inflict>(&command);
+    const bool repeats = inflict != nullptr && inflict->every > Duration::zero(); // each round selects its nodes again
+    Replace replace{state, names, {}, {}, repeats};
     for (const NodeId& id : nodesIn(command)) {
-        if (const auto found = isGroup(id) ? std::nullopt : resolve(id, state, names))
+        if (const auto found = isGroup(exactSpelling(id, state, names)) ? std::nullopt : resolve(id, state, names))
             replace.named.push_back(*found);
     }
-    std::visit([&](auto& of) { NodeFields<Replace>{replace}.all(of); }, command);
+    cluster::visitNodes(command, replace);
     if (replace.missing)
-        return Error{"there is no " + replace.missing->toString() + " now"};
+        return Error{ErrorText::tr("no node matches “%1” at this point").arg(replace.missing->view())};
     return command;
 }
 

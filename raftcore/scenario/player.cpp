@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/player.h"
 
+#include "raftcore/files/errortext.h"
+
 #include <algorithm>
 
 namespace raft::scenario {
+
+using files::ErrorText;
 
 ScenarioPlayer::ScenarioPlayer(Scenario scenario, std::string variant)
     : m_scenario(std::move(scenario)), m_variant(std::move(variant))
@@ -37,7 +41,7 @@ Result<std::unique_ptr<ScenarioPlayer>> ScenarioPlayer::forLive(Scenario scenari
     if (options == nullptr)
         return noSuchVariant(scenario, variant);
     if (scenario.needsLab())
-        return Error{"this scenario needs the Lab: it begins with what disks hold, or does things at exact places of a run"};
+        return Error{ErrorText::tr("this scenario needs the Lab, because it uses “disks”, “schedule”, “maxAppendBytes” or “requestTimeout”")};
     auto player = std::unique_ptr<ScenarioPlayer>(new ScenarioPlayer(std::move(scenario), std::move(variant)));
     player->m_options = *player->m_scenario.clusterOf(player->m_variant);
     return player;

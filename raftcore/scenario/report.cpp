@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/runner.h"
 
+#include "raftcore/files/terminaltext.h"
 #include "raftcore/trace/jsontext.h"
 
 #include <rapidjson/prettywriter.h>
@@ -83,6 +84,7 @@ void write(Writer& writer, const Report& report)
     number(writer, "events", report.events);
     text(writer, "hash", trace::toHex16(report.hash));
     list(writer, "moments", report.moments);
+    text(writer, "moral", report.moral);
     list(writer, "failures", report.failures);
     list(writer, "violations", report.violations);
     writer.EndObject();
@@ -91,7 +93,7 @@ void write(Writer& writer, const Report& report)
 std::string escaped(std::string_view text)
 {
     std::string out;
-    for (const char c : text) {
+    for (const char c : files::printable(text)) {
         switch (c) {
         case '&': out += "&amp;"; break;
         case '<': out += "&lt;"; break;

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/runner.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/trace/file.h"
 
 #include <algorithm>
 
 namespace raft::scenario {
+
+using files::ErrorText;
 
 namespace {
 
@@ -98,6 +101,7 @@ Report reportOf(const Scenario& scenario, const std::string& variant, const Dire
     report.variant = variant;
     report.lesson = scenario.lesson;
     report.moments = director.moments();
+    report.moral = scenario.moral;
     report.failures = director.failures();
     report.violations = director.state().violations;
     report.end = director.state().t;
@@ -111,7 +115,7 @@ Error noSuchVariant(const Scenario& scenario, const std::string& variant)
     std::string known(standard);
     for (const Variant& each : scenario.variants)
         known += ", " + each.name;
-    return Error{"the scenario has no variant “" + variant + "”, but these: " + known};
+    return Error{ErrorText::tr("the scenario has no variant “%1”; its variants are: %2").arg(variant, known)};
 }
 
 Result<Run> run(const Scenario& scenario, const std::string& variant, const Progress& progress)
@@ -128,11 +132,11 @@ Result<Run> run(const Scenario& scenario, const std::string& variant, const Prog
     LabRun played(scenario, variant, *run.lab, progress);
     const Director& director = played.play();
     if (played.wasCancelled())
-        return Error{"it was cancelled"};
+        return Error{ErrorText::tr("the run was canceled")};
     run.report = reportOf(scenario, variant, director, *run.lab->trace());
     run.report.end = run.lab->now();
     if (played.tookTooLong())
-        run.report.failures.push_back({0, "it came to no end within " + std::to_string(mostEvents) + " events"});
+        run.report.failures.push_back({0, ErrorText::tr("the scenario did not end within %1 events").arg(mostEvents)});
     run.options = *options;
     run.options.schedule = run.lab->schedule();
     for (cluster::Planned& planned : run.options.schedule)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/files/limits.h"
 #include "raftcore/scenario/condition.h"
 
 #include <array>
@@ -94,7 +95,7 @@ Result<Ok> save(const std::string& path, const Scenario& scenario);
 Scenario fromRun(const cluster::LabOptions& options, const std::vector<cluster::Planned>& schedule, std::string caption,
                  raft::Time end, const std::vector<trace::Property>& broken = {});
 
-constexpr std::size_t mostSteps = 1'000;
-constexpr std::size_t longestText = 4'000;
+constexpr std::size_t mostSteps = files::limit::scenarioSteps;
+constexpr std::size_t longestText = files::limit::scenarioTextBytes;
 
 } // namespace raft::scenario

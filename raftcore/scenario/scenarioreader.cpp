@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/scenario/director.h"
 
@@ -8,20 +10,20 @@
 #include "raftcore/trace/json.h"
 
 #include <algorithm>
-#include <fstream>
 #include <set>
-#include <sstream>
 
 namespace raft::scenario {
 
+using files::ErrorText;
 using trace::Json;
 using trace::JsonLines;
 
 namespace {
 
-constexpr std::size_t mostVariants = 16;
-constexpr std::size_t mostAnswers = 8;
-constexpr std::size_t mostCommands = 256; // of one step
+constexpr std::size_t mostVariants = files::limit::scenarioVariants;
+constexpr std::size_t mostAnswers = files::limit::scenarioAnswers;
+constexpr std::size_t mostCitations = 32;
+constexpr std::size_t mostCommands = files::limit::scenarioCommands; // of one step
 constexpr Duration longestWait{3'600'000'000};
 
 class ScenarioReader {
@@ -33,13 +35,15 @@ public:
         const Json& root = m_lines.root();
         m_out.source = std::move(source);
         if (!root.IsObject() || trace::find(root, "scenario") == nullptr)
-            return Error{"this is no scenario: it should be an object that begins with {\"scenario\":1"};
+            return Error{ErrorText::tr("this is not a scenario: expected a JSON object with the member “scenario”")};
         const Json& version = *trace::find(root, "scenario");
         if (!version.IsUint64() || version.GetUint64() != 1)
-            return m_lines.error(root, "scenario", "should be 1, the version of the format that this program reads");
-        only(root, {"scenario", "title", "about", "lesson", "cluster", "variants", "steps", "expect", "schedule"});
+            return m_lines.error(root, "scenario", ErrorText::tr("should be 1, the only format version that this program reads"));
+        only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "variants", "steps", "expect", "schedule"});
         text(root, "title", m_out.title, true);
         text(root, "about", m_out.about);
+        text(root, "moral", m_out.moral);
+        list(root, "citations", mostCitations, [&](const Json& item) { textItem(root, "citations", item, m_out.citations.emplace_back()); });
         number(root, "lesson", m_out.lesson, 999);
         m_out.cluster.firstElectionAfter = {};
         readCluster(root);
@@ -47,7 +51,9 @@ public:
         meetNodes();
         list(root, "steps", mostSteps, [this](const Json& json) { readStep(json); });
         if (m_out.steps.empty())
-            fail(root, "steps", "should be a list of one step at least");
+            fail(root, "steps", ErrorText::tr("should be a list of at least one step"));
+        for (const auto& [json, condition] : m_checks)
+            checkNodes(*json, condition);
         readExpectations(root, m_out.expect);
         if (m_error)
             return *m_error;
@@ -68,7 +74,7 @@ private:
     void only(const Json& object, const std::vector<std::string_view>& names)
     {
         if (!object.IsObject())
-            return fail(object, {}, "an object was expected");
+            return fail(object, {}, ErrorText::tr("expected an object"));
         if (const auto clean = m_lines.only(object, names); !clean)
             take(clean.error());
     }
@@ -76,10 +82,16 @@ private:
     {
         const Json* json = trace::find(object, name);
         if (json == nullptr)
-            return isNeeded ? fail(object, name, "is missing") : void();
+            return isNeeded ? fail(object, name, ErrorText::tr("is missing")) : void();
         if (!json->IsString() || json->GetStringLength() > longestText)
-            return fail(object, name, "should be a text of at most 4000 bytes");
+            return fail(object, name, ErrorText::tr("should be a string of at most %1 bytes").arg(longestText));
         out = trace::viewOf(*json);
+    }
+    void textItem(const Json& object, std::string_view name, const Json& item, std::string& out)
+    {
+        if (!item.IsString() || item.GetStringLength() > longestText)
+            return fail(object, name, ErrorText::tr("should contain strings of at most %1 bytes").arg(longestText));
+        out = trace::viewOf(item);
     }
     void number(const Json& object, std::string_view name, std::uint64_t& out, std::uint64_t most)
     {
@@ -87,7 +99,7 @@ private:
         if (json == nullptr)
             return;
         if (!json->IsUint64() || json->GetUint64() > most)
-            return fail(object, name, "should be an integer from 0 to " + std::to_string(most));
+            return fail(object, name, ErrorText::tr("should be an integer from 0 to %1").arg(most));
         out = json->GetUint64();
     }
     template <class Each>
@@ -97,7 +109,7 @@ private:
         if (json == nullptr || m_error)
             return;
         if (!json->IsArray() || json->Size() > most)
-            return fail(object, name, "should be a list of at most " + std::to_string(most));
+            return fail(object, name, ErrorText::tr("should be a list of at most %1 items").arg(most));
         for (const Json& item : json->GetArray()) {
             if (m_error)
                 return;
@@ -131,7 +143,7 @@ private:
         text(json, "about", variant.about);
         const std::vector<std::string> names = m_out.variantNames();
         if (std::find(names.begin(), names.end(), variant.name) != names.end())
-            fail(json, "name", "is taken by another variant");
+            fail(json, "name", ErrorText::tr("is already used by another variant"));
         variant.cluster = m_out.cluster;
         if (const Json* cluster = trace::find(json, "cluster"); cluster && !m_error) {
             if (const auto done = scenario::readCluster(m_lines, *cluster, variant.cluster); !done)
@@ -147,7 +159,7 @@ private:
             const std::string name = item.IsString() ? std::string(trace::viewOf(item)) : std::string();
             const std::vector<std::string> names = m_out.variantNames();
             if (std::find(names.begin(), names.end(), name) == names.end())
-                return fail(object, "in", "should hold names of variants, or \"standard\"");
+                return fail(object, "in", ErrorText::tr("should contain names of variants, or “standard”"));
             out.push_back(name);
         });
     }
@@ -170,10 +182,15 @@ private:
     }
 
     // Names that no node, role or earlier step has.
-    void checkNode(const Json& object, const NodeId& id)
+    void checkNode(const Json& object, const NodeId& written)
     {
-        if (!id.isEmpty() && !isRole(id) && !isGroup(id) && !m_names.contains(id) && !m_nodes.contains(id))
-            fail(object, {}, trace::quoted(id.view()) + " is no node, no role, and no name that an earlier step gave");
+        std::vector<NodeId> known(m_nodes.begin(), m_nodes.end());
+        std::copy_if(m_names.begin(), m_names.end(), std::back_inserter(known), [this](const NodeId& name) { return !m_nodes.contains(name); });
+        const NodeId id = cluster::exactName(written, known);
+        if (id.isEmpty() || isRole(id) || isGroup(id) || isSide(id) || m_names.contains(id) || m_nodes.contains(id))
+            return;
+        fail(object, {}, cluster::isSelector(id) ? ErrorText::tr("“%1” can be used only in commands").arg(written.view())
+                                                 : ErrorText::tr("“%1” is not a node, a selector or a name defined by an earlier step").arg(written.view()));
     }
     void checkNodes(const Json& object, const Condition& condition)
     {
@@ -192,7 +209,7 @@ private:
         list(object, "expect", mostSteps, [&](const Json& json) {
             Expectation expectation;
             if (!json.IsObject())
-                return fail(object, "expect", "should hold conditions");
+                return fail(object, "expect", ErrorText::tr("should contain conditions"));
             readIn(json, expectation.in);
             text(json, "say", expectation.say);
             Result<Condition> that = conditionFromJson(m_lines, json, {"in", "say"});
@@ -224,36 +241,42 @@ private:
             if (!command)
                 return take(command.error());
             meetAdded(*command);
-            const bool isFault = std::holds_alternative<cluster::command::Inflict>(*command) || std::holds_alternative<cluster::command::HealSame>(*command);
             for (const NodeId& id : nodesIn(*command)) {
-                if (!isFault || !cluster::isSelector(id))
+                if (!cluster::isSelector(id))
                     checkNode(item, id);
             }
             step.commands.push_back(std::move(*command));
         });
         if (const Json* may = trace::find(json, "mayBeRefused")) {
             if (!may->IsBool())
-                fail(json, "mayBeRefused", "should be true or false");
+                fail(json, "mayBeRefused", ErrorText::tr("should be true or false"));
             step.mayBeRefused = may->IsTrue();
         }
         m_out.steps.push_back(std::move(step));
     }
 
+    void readCondition(const Json& object, std::string_view name, std::optional<Condition>& out)
+    {
+        const Json* json = trace::find(object, name);
+        if (json == nullptr)
+            return;
+        Result<Condition> condition = conditionFromJson(m_lines, *json);
+        if (!condition)
+            return take(condition.error());
+        out = std::move(*condition);
+    }
+
     void readUntil(const Json& json, Step& step)
     {
-        if (const Json* until = trace::find(json, "until")) {
-            Result<Condition> condition = conditionFromJson(m_lines, *until);
-            if (!condition)
-                return take(condition.error());
-            checkNodes(*until, *condition);
-            step.until = std::move(*condition);
-        }
+        readCondition(json, "until", step.until);
+        if (step.until)
+            checkNodes(*trace::find(json, "until"), *step.until);
         const Json* within = trace::find(json, "within");
         if (within == nullptr)
             return;
         const auto time = trace::durationFromJson(*within);
         if (!time || *time > longestWait)
-            return fail(json, "within", "should be a time such as \"3s\", an hour at most");
+            return fail(json, "within", ErrorText::tr("should be a time of at most one hour, such as “3s”"));
         step.within = *time;
     }
 
@@ -263,12 +286,12 @@ private:
         if (as == nullptr)
             return;
         if (!as->IsObject())
-            return fail(json, "as", "should be an object such as {\"old\":\"leader\"}");
+            return fail(json, "as", ErrorText::tr("should be an object such as %1").arg(R"({"old":"leader"})"));
         for (const auto& member : as->GetObject()) {
             const auto name = NodeId::parse(trace::viewOf(member.name));
             const auto who = member.value.IsString() ? NodeId::parse(trace::viewOf(member.value)) : std::nullopt;
             if (!name || !who || isRole(*name) || isGroup(*name))
-                return fail(json, "as", "should give short names, without blanks, to nodes or roles");
+                return fail(json, "as", ErrorText::tr("should map new names (at most 15 characters, no spaces) to nodes or selectors"));
             checkNode(json, *who);
             m_names.insert(*name);
             step.as.emplace_back(*name, *who);
@@ -277,28 +300,49 @@ private:
 
     void readQuestion(const Json& json, Question& out)
     {
-        only(json, {"in", "text", "answers", "right", "why"});
+        only(json, {"in", "text", "answers", "right", "why", "checkAt"});
         if (m_error)
             return;
         readIn(json, out.in);
         text(json, "text", out.text, true);
         text(json, "why", out.why);
         list(json, "answers", mostAnswers, [&](const Json& item) {
-            if (!item.IsString() || item.GetStringLength() > longestText)
-                return fail(json, "answers", "should hold texts");
-            out.answers.emplace_back(trace::viewOf(item));
+            AnswerKey& key = out.keys.emplace_back();
+            if (item.IsObject())
+                readAnswer(item, out.answers.emplace_back(), key);
+            else
+                textItem(json, "answers", item, out.answers.emplace_back());
         });
+        std::string when = "end";
+        text(json, "checkAt", when);
+        const auto* const known = std::find(checkAtNames.begin(), checkAtNames.end(), when);
+        if (known == checkAtNames.end())
+            return fail(json, "checkAt", ErrorText::tr("should be “question”, “next-caption” or “end”"));
+        out.checkAt = static_cast<CheckAt>(known - checkAtNames.begin());
         std::uint64_t right = 0;
         number(json, "right", right, mostAnswers);
         out.right = static_cast<std::size_t>(right);
-        if (out.answers.size() < 2 || out.right >= out.answers.size())
-            fail(json, "right", "should say which of two answers or more is right, counted from 0");
+        if (out.answers.size() < 2)
+            fail(json, "answers", ErrorText::tr("should contain at least two answers"));
+        if (out.right >= out.answers.size())
+            fail(json, "right", ErrorText::tr("should be the position of an answer, counted from 0"));
+    }
+
+    void readAnswer(const Json& json, std::string& answer, AnswerKey& key)
+    {
+        only(json, {"text", "why", "check"});
+        text(json, "text", answer, true);
+        text(json, "why", key.why);
+        readCondition(json, "check", key.check);
+        if (key.check)
+            m_checks.emplace_back(trace::find(json, "check"), *key.check);
     }
 
     const JsonLines& m_lines;
     Scenario m_out;
     std::set<NodeId> m_names; // that steps gave
     std::set<NodeId> m_nodes; // that are there, or were added
+    std::vector<std::pair<const Json*, Condition>> m_checks; // of answers, which may name the nodes of later steps
     std::optional<Error> m_error;
 };
 
@@ -356,12 +400,10 @@ Result<Scenario> fromJson(std::string_view text, std::string source)
 
 Result<Scenario> load(const std::string& path)
 {
-    std::ifstream file(path, std::ios::binary);
-    if (!file)
-        return Error{path + ": it cannot be read"};
-    std::ostringstream text;
-    text << file.rdbuf();
-    Result<Scenario> scenario = fromJson(text.view(), path);
+    const Result<std::string> text = files::readText(path, files::limit::scenarioBytes);
+    if (!text)
+        return text.error();
+    Result<Scenario> scenario = fromJson(*text, path);
     if (scenario)
         scenario->path = path;
     return scenario;

@@ -2,12 +2,11 @@
 #include "raftcore/scenario/scenario.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/files/output.h"
 #include "raftcore/scenario/clustersetup.h"
 
 #include <rapidjson/stringbuffer.h>
 #include <rapidjson/writer.h>
-
-#include <fstream>
 
 namespace raft::scenario {
 
@@ -71,17 +70,31 @@ std::vector<std::string> written(const std::vector<Expectation>& expectations)
     return items;
 }
 
+std::string written(const std::string& answer, const AnswerKey& key)
+{
+    if (key.why.empty() && !key.check)
+        return quotedJson(answer);
+    Object json;
+    json.raw("text", quotedJson(answer));
+    json.text("why", key.why);
+    if (key.check)
+        json.raw("check", key.check->json);
+    return json.json();
+}
+
 std::string written(const Question& question)
 {
     Object json;
     json.in(question.in);
     json.text("text", question.text);
     std::vector<std::string> answers;
-    for (const std::string& answer : question.answers)
-        answers.push_back(quotedJson(answer));
+    for (std::size_t i = 0; i < question.answers.size(); ++i)
+        answers.push_back(written(question.answers[i], i < question.keys.size() ? question.keys[i] : AnswerKey()));
     json.list("answers", answers);
     json.raw("right", std::to_string(question.right));
     json.text("why", question.why);
+    if (question.checkAt != CheckAt::End)
+        json.text("checkAt", checkAtNames.at(static_cast<std::size_t>(question.checkAt)));
     return json.json();
 }
 
@@ -151,6 +164,12 @@ std::string toJson(const Scenario& scenario)
     add("title", quotedJson(scenario.title));
     if (!scenario.about.empty())
         add("about", quotedJson(scenario.about));
+    if (!scenario.moral.empty())
+        add("moral", quotedJson(scenario.moral));
+    std::vector<std::string> citations;
+    for (const std::string& citation : scenario.citations)
+        citations.push_back(quotedJson(citation));
+    lines("citations", citations);
     if (scenario.lesson != 0)
         add("lesson", std::to_string(scenario.lesson));
     add("cluster", toJson(scenario.cluster));
@@ -164,10 +183,7 @@ std::string toJson(const Scenario& scenario)
 
 Result<Ok> save(const std::string& path, const Scenario& scenario)
 {
-    std::ofstream file(path, std::ios::binary | std::ios::trunc);
-    file << toJson(scenario);
-    file.close();
-    return file ? Result<Ok>(Ok{}) : Result<Ok>(Error{path + ": it cannot be written"});
+    return files::writeFile(path, toJson(scenario));
 }
 
 Scenario fromRun(const cluster::LabOptions& options, const std::vector<cluster::Planned>& schedule, std::string caption,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/texts.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/trace/json.h"
 
@@ -13,6 +14,7 @@
 
 namespace raft::scenario {
 
+using files::ErrorText;
 using trace::Json;
 using trace::JsonLines;
 
@@ -47,11 +49,11 @@ std::string beginOf(std::string_view text)
 std::optional<std::string> mistakeIn(std::string_view english, const Json& text, const std::set<std::string>& known)
 {
     if (!known.contains(std::string(english)))
-        return "the scenario does not say " + beginOf(english);
+        return ErrorText::tr("the scenario does not contain the text %1").arg(beginOf(english));
     if (!text.IsString() || text.GetStringLength() == 0 || text.GetStringLength() > longestText)
-        return "what " + beginOf(english) + " is in that language should be a text of at most 4000 bytes";
+        return ErrorText::tr("the translation of %1 should be a string of 1 to %2 bytes").arg(beginOf(english), longestText);
     if (namesIn(english) != namesIn(trace::viewOf(text)))
-        return "the translation of " + beginOf(english) + " should have the same names in braces";
+        return ErrorText::tr("the translation of %1 should use the same names in braces").arg(beginOf(english));
     return std::nullopt;
 }
 
@@ -94,10 +96,13 @@ std::vector<std::string> textsIn(const Scenario& scenario)
             add(step.ask->text);
             std::for_each(step.ask->answers.begin(), step.ask->answers.end(), add);
             add(step.ask->why);
+            for (const AnswerKey& key : step.ask->keys)
+                add(key.why);
         }
         addAll(step.expect);
     }
     addAll(scenario.expect);
+    add(scenario.moral);
     return texts;
 }
 
@@ -113,14 +118,14 @@ Result<Texts> textsFromJson(std::string_view json, const Scenario& scenario, con
     const Json& root = lines->root();
     const Json* number = root.IsObject() ? trace::find(root, "translation") : nullptr;
     if (number == nullptr)
-        return Error{before + "this is no translation of a scenario: it should be an object that begins with {\"translation\":1"};
+        return Error{before + ErrorText::tr("this is not a scenario translation: expected a JSON object with the member “translation”")};
     if (!number->IsInt() || number->GetInt() != version)
-        return fail(root, "translation", "should be 1, the version of the format that this program reads");
+        return fail(root, "translation", ErrorText::tr("should be 1, the only format version that this program reads"));
     if (const auto clean = lines->only(root, {"translation", "texts"}); !clean)
         return Error{before + clean.error().message};
     const Json* texts = trace::find(root, "texts");
     if (texts == nullptr || !texts->IsObject())
-        return fail(root, "texts", "should be an object of texts, each under its English words");
+        return fail(root, "texts", ErrorText::tr("should be an object that maps English texts to their translations"));
     const std::vector<std::string> all = textsIn(scenario);
     const std::set<std::string> known(all.begin(), all.end());
     Texts read;
@@ -128,9 +133,9 @@ Result<Texts> textsFromJson(std::string_view json, const Scenario& scenario, con
         const std::string_view english = trace::viewOf(member.name);
         std::optional<std::string> mistake = mistakeIn(english, member.value, known);
         if (!mistake && !read.m_texts.emplace(english, trace::viewOf(member.value)).second)
-            mistake = beginOf(english) + " stands there twice";
+            mistake = ErrorText::tr("%1 is translated twice").arg(beginOf(english));
         if (mistake) // the line of the member, and not its name, which is a whole sentence
-            return Error{before + "line " + std::to_string(lines->lineOf(*texts, english)) + ": " + *mistake};
+            return Error{before + ErrorText::tr("line %1: %2").arg(lines->lineOf(*texts, english), *mistake)};
     }
     return read;
 }

@@ -116,16 +116,16 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("message");
-        QTest::newRow("unknown command") << "[\n{\"at\":\"1s\",\"do\":\"explode\"}]" << "line 2: “do” names no command: “explode”";
-        QTest::newRow("no time") << "[{\"do\":\"kill-leader\"}]" << "line 1: “at” is missing: it says when the command is given";
+        QTest::newRow("unknown command") << "[\n{\"at\":\"1s\",\"do\":\"explode\"}]" << "line 2: “do” names an unknown command: “explode”";
+        QTest::newRow("no time") << "[{\"do\":\"kill-leader\"}]" << "line 1: “at” is missing: every command needs a time";
         QTest::newRow("bad time") << "[{\"at\":\"soon\",\"do\":\"kill-leader\"}]"
                                   << "line 1: “at” should be a time such as \"3s\" or \"250ms\", or a number of microseconds";
         QTest::newRow("no node") << "[\n\n{\"at\":1,\n\"do\":\"kill\"}]" << "line 3: “node” is missing";
         QTest::newRow("unknown member") << "[{\"at\":1,\"do\":\"kill\",\n\"node\":\"S1\",\n\"now\":1}]"
-                                        << "line 3: “now” is not known here; there are: at, step, byHand, do, node";
-        QTest::newRow("unknown fault") << "[{\"at\":1,\"do\":\"inflict\",\n\"fault\":{\n\"what\":\"rain\"}}]" << "line 3: the fault “rain” is not known";
-        QTest::newRow("not JSON") << "[\n{\"at\":1" << "line 2: it is not JSON: Missing a comma or '}' after an object member.";
-        QTest::newRow("no list") << "{}" << "a schedule is a list of commands";
+                                        << "line 3: “now” is not known here; expected one of: at, step, byHand, do, node, for, lastsUs, every, everyUs, times";
+        QTest::newRow("unknown fault") << "[{\"at\":1,\"do\":\"inflict\",\n\"fault\":{\n\"what\":\"rain\"}}]" << "line 3: “rain” is not known";
+        QTest::newRow("not JSON") << "[\n{\"at\":1" << "line 2: this is not JSON: expected a comma or “}”";
+        QTest::newRow("no list") << "{}" << "a schedule should be a list of commands";
     }
     void aMistakeInAScheduleIsToldWithItsLine()
     {
@@ -140,16 +140,16 @@ private Q_SLOTS:
     {
         QCOMPARE(errorOf(small), std::string());
         QCOMPARE(errorOf(with(small, "\"old\"}]", "\"oldest\"}]")),
-                 std::string("line 6: “oldest” is no node, no role, and no name that an earlier step gave"));
+                 std::string("line 6: “oldest” is not a node, a selector or a name defined by an earlier step"));
         const std::string stranger = with(small, "{\"node\": \"old\", \"up\"", "{\"node\": \"S4\", \"up\"");
-        QCOMPARE(errorOf(stranger), std::string("line 9: “S4” is no node, no role, and no name that an earlier step gave"));
+        QCOMPARE(errorOf(stranger), std::string("line 9: “S4” is not a node, a selector or a name defined by an earlier step"));
         QCOMPARE(errorOf(with(stranger, "\"node\": \"old\"}]", "\"node\": \"old\"}, {\"do\": \"add\"}]")), std::string());
         QVERIFY(errorOf(with(small, "\"to\": \"leader\"}, \"cap", "\"too\": 1}, \"cpa")).starts_with("line 7: “cpation” is not known here"));
         QVERIFY(errorOf(with(small, "\"role\": \"leader\"", "\"role\": \"king\"")).starts_with("line 6: “role” has the unknown value"));
-        QVERIFY(errorOf(with(small, "\"event\": \"role\"", "\"event\": \"rolle\"")).starts_with("line 7: “event” names no kind"));
+        QVERIFY(errorOf(with(small, "\"event\": \"role\"", "\"event\": \"rolle\"")).starts_with("line 7: “event” is not a known event kind"));
         QVERIFY(errorOf(with(small, "\"nodes\": 3", "\"nodes\": 300")).starts_with("line 4: “nodes” should be an integer from 0 to 50"));
         QVERIFY(errorOf(with(small, "\"title\"", "\"titel\"")).starts_with("line 3: “titel” is not known here"));
-        QVERIFY(errorOf("{}").starts_with("this is no scenario"));
+        QVERIFY(errorOf("{}").starts_with("this is not a scenario"));
         QVERIFY(!errorOf(std::string(100'000, '[')).empty());
     }
 
@@ -185,7 +185,7 @@ private Q_SLOTS:
         const auto played = run(*read);
         QVERIFY(played && !played->report.passed());
         QCOMPARE(played->report.failures.front().line, std::size_t{9});
-        QVERIFY(QString::fromStdString(toJUnit({played->report})).contains(QStringLiteral("<failure message=\"line 9: what was expected at the end")));
+        QVERIFY(QString::fromStdString(toJUnit({played->report})).contains(QStringLiteral("<failure message=\"line 9: expected {&quot;event")));
     }
 
     void aStepThatDoesNotComeFailsInItsTime()
@@ -270,7 +270,7 @@ private Q_SLOTS:
         QVERIFY2(again->report.passed(), again->report.failures.empty() ? "" : again->report.failures.front().message.c_str());
         const auto loose = keepRun(*lab.trace());
         QVERIFY(loose);
-        QCOMPARE(loose->scenario.steps.back().caption, std::string("As far as the run went: 9 entries of clients committed."));
+        QCOMPARE(loose->scenario.steps.back().caption, std::string("The original run ended here, with 9 client entries committed."));
     }
 
     void whatATraceTellsWasDoneIsDoneAgainToWhoeverLeadsThen()

@@ -27,6 +27,19 @@ private:
         }
     }
 
+    static std::vector<Question> allQuestions()
+    {
+        std::vector<Question> questions;
+        for (const Shipped& each : shipped()) {
+            const auto lesson = scenario::find(each.name);
+            for (const Step& step : lesson->steps) {
+                if (step.ask)
+                    questions.push_back(*step.ask);
+            }
+        }
+        return questions;
+    }
+
     static std::vector<trace::Event> eventsOf(const trace::TraceStore& store)
     {
         std::vector<trace::Event> events;
@@ -36,6 +49,15 @@ private:
             return true;
         });
         return events;
+    }
+
+    static bool hasCutLinks(const trace::TraceStore& store, std::uint64_t n)
+    {
+        trace::ClusterState state(store.header());
+        store.forEach(1, n, [&state](const trace::Event& event) { return state.apply(event), true; });
+        return std::any_of(state.faults.begin(), state.faults.end(), [](const trace::ActiveFault& each) {
+            return std::holds_alternative<trace::fault::Cut>(each.fault) || std::holds_alternative<trace::fault::Partition>(each.fault);
+        });
     }
 
 private Q_SLOTS:
@@ -53,7 +75,15 @@ private Q_SLOTS:
             failures += "line " + std::to_string(failure.line) + ": " + failure.message + "\n";
         QVERIFY2(first->report.passed(), failures.c_str());
         QVERIFY(!first->report.moments.empty());
+        std::uint64_t previous = 0;
         for (const Moment& moment : first->report.moments) {
+            // The window shows one caption for each event.
+            QVERIFY2(std::exchange(previous, moment.n) < moment.n, moment.caption.c_str());
+            QVERIFY2(QString::fromStdString(moment.caption).count(QStringLiteral(". ")) <= 1, moment.caption.c_str()); // two sentences
+            // A caption comes before the commands of its step, so it cannot describe a fault that they inject.
+            static const QRegularExpression cutOff(QStringLiteral("is isolated|(is|are) (now )?cut|A partition|cannot reach"));
+            if (QString::fromStdString(moment.caption).contains(cutOff))
+                QVERIFY2(hasCutLinks(*first->lab->trace(), moment.n), moment.caption.c_str());
             for (const auto& [placeholder, who] : moment.names)
                 QVERIFY2(who != "nobody", (placeholder + " in: " + moment.caption).c_str());
             if (const Question* asked = questionOf(read->steps[moment.step], variant.toStdString()))
@@ -85,6 +115,34 @@ private Q_SLOTS:
         const auto second = run(*again, variant.toStdString());
         QVERIFY(first && second);
         QCOMPARE(second->report.hash, first->report.hash);
+    }
+
+    void everyAnswerIsExplainedAndEveryKeyIsChecked()
+    {
+        std::set<std::string> asked;
+        for (const Question& question : allQuestions()) {
+            QVERIFY2(asked.insert(question.text).second, question.text.c_str());
+            QVERIFY2(question.keys.at(question.right).check, question.text.c_str());
+            std::set<std::string> explanations{""};
+            for (const AnswerKey& key : question.keys)
+                QVERIFY2(explanations.insert(key.why).second, question.text.c_str());
+        }
+        QVERIFY(asked.size() >= shipped().size());
+    }
+
+    void neitherPositionNorLengthRevealsTheAnswer()
+    {
+        const std::vector<Question> questions = allQuestions();
+        std::map<std::string, std::size_t> scores; // of ways to guess
+        for (const Question& question : questions) {
+            const auto [shortest, longest] = std::minmax_element(question.answers.begin(), question.answers.end(),
+                                                                 [](const std::string& a, const std::string& b) { return a.size() < b.size(); });
+            ++scores["position " + std::to_string(question.right)];
+            scores["shortest"] += *shortest == question.answers[question.right] ? 1U : 0U;
+            scores["longest"] += *longest == question.answers[question.right] ? 1U : 0U;
+        }
+        for (const auto& [guess, score] : scores)
+            QVERIFY2(2 * score <= questions.size(), guess.c_str());
     }
 
     void theLessonsThatArePromisedAreThere()
@@ -146,6 +204,12 @@ private Q_SLOTS:
         };
         QCOMPARE(asked(standard), 1);
         QCOMPARE(asked("truncate-always"), 0);
+        Scenario askedEverywhere = *scenario;
+        for (Step& step : askedEverywhere.steps) {
+            if (step.ask)
+                step.ask->in.clear();
+        }
+        QVERIFY(!run(askedEverywhere, "truncate-always")->report.passed());
     }
 };
 

@@ -80,19 +80,19 @@ private Q_SLOTS:
         const auto row = [](const char* name, const std::string& texts, const char* error) {
             QTest::newRow(name) << QString::fromStdString(texts) << QString::fromUtf8(error);
         };
-        row("no JSON", "{\"translation\": 1,\n oops}", "de/small.json: line 2: it is not JSON: Missing a name for object member.");
-        row("something else", R"(["translation"])", "de/small.json: this is no translation of a scenario: it should be an object that begins with {\"translation\":1");
-        row("a scenario", story, "de/small.json: this is no translation of a scenario: it should be an object that begins with {\"translation\":1");
-        row("a later version", "{\"translation\": 2}", "de/small.json: line 1: “translation” should be 1, the version of the format that this program reads");
-        row("no texts", "{\"translation\": 1}", "de/small.json: line 1: “texts” should be an object of texts, each under its English words");
-        row("an unknown member", "{\"translation\": 1,\n \"language\": \"de\", \"texts\": {}}", "de/small.json: line 2: “language” is not known here; there are: translation, texts");
-        row("a text that changed", translation("\"Nobody\": \"Niemand\",\n \"Everybody\": \"Alle\""), "de/small.json: line 4: the scenario does not say “Everybody”");
-        row("an empty text", translation(R"("All": "")"), "de/small.json: line 3: what “All” is in that language should be a text of at most 4000 bytes");
-        row("no text", translation(R"("All": 7)"), "de/small.json: line 3: what “All” is in that language should be a text of at most 4000 bytes");
-        row("another node", translation(R"("{old} leads": "{leader} führt")"), "de/small.json: line 3: the translation of “{old} leads” should have the same names in braces");
-        row("twice", translation("\"All\": \"Alle\", \"All\": \"Jeder\""), "de/small.json: line 3: “All” stands there twice");
+        row("no JSON", "{\"translation\": 1,\n oops}", "de/small.json: line 2: this is not JSON: expected a name in double quotes");
+        row("something else", R"(["translation"])", "de/small.json: this is not a scenario translation: expected a JSON object with the member “translation”");
+        row("a scenario", story, "de/small.json: this is not a scenario translation: expected a JSON object with the member “translation”");
+        row("a later version", "{\"translation\": 2}", "de/small.json: line 1: “translation” should be 1, the only format version that this program reads");
+        row("no texts", "{\"translation\": 1}", "de/small.json: line 1: “texts” should be an object that maps English texts to their translations");
+        row("an unknown member", "{\"translation\": 1,\n \"language\": \"de\", \"texts\": {}}", "de/small.json: line 2: “language” is not known here; expected one of: translation, texts");
+        row("a text that changed", translation("\"Nobody\": \"Niemand\",\n \"Everybody\": \"Alle\""), "de/small.json: line 4: the scenario does not contain the text “Everybody”");
+        row("an empty text", translation(R"("All": "")"), "de/small.json: line 3: the translation of “All” should be a string of 1 to 4000 bytes");
+        row("no text", translation(R"("All": 7)"), "de/small.json: line 3: the translation of “All” should be a string of 1 to 4000 bytes");
+        row("another node", translation(R"("{old} leads": "{leader} führt")"), "de/small.json: line 3: the translation of “{old} leads” should use the same names in braces");
+        row("twice", translation("\"All\": \"Alle\", \"All\": \"Jeder\""), "de/small.json: line 3: “All” is translated twice");
         row("too long", translation("\"All\": \"" + std::string(longestText + 1, 'x') + "\""),
-            "de/small.json: line 3: what “All” is in that language should be a text of at most 4000 bytes");
+            "de/small.json: line 3: the translation of “All” should be a string of 1 to 4000 bytes");
     }
     void aMistakeIsToldWithItsLine()
     {
@@ -120,7 +120,7 @@ private Q_SLOTS:
         QCOMPARE(all({"zh_CN", "de"}), std::string("全部"));
         QCOMPARE(all({"it"}), std::string("All"));
         QCOMPARE(all({}), std::string("All"));
-        QCOMPARE(all({"fr", "de"}), std::string("fr/mine.json: line 1: it is not JSON: Missing a name for object member."));
+        QCOMPARE(all({"fr", "de"}), std::string("fr/mine.json: line 1: this is not JSON: expected a name in double quotes"));
         QCOMPARE(languagesBeside(*mine), (std::vector<std::string>{"de", "fr", "zh_CN"}));
         QCOMPARE(load(path.toStdString())->path, path.toStdString());
         QVERIFY(languagesBeside(small()).empty()); // it was read from no file
