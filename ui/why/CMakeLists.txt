@@ -4,6 +4,12 @@ raftarium_library(ui_why
     answer.h
     campaign.cpp
     campaign.h
+    causes.cpp
+    causes.h
+    conditions.cpp
+    conditions.h
+    diagnosis.cpp
+    diagnosis.h
     entries.cpp
     entries.h
     events.cpp
@@ -13,8 +19,12 @@ raftarium_library(ui_why
     leader.cpp
     leader.h
     nodes.cpp
+    noleader.cpp
+    noleader.h
     questions.cpp
     questions.h
+    recovery.cpp
+    recovery.h
     replication.cpp
     replication.h
     span.cpp

@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/types.h"
+#include "ui/narration/citation.h"
 #include "ui/session/selection.h"
 
 #include <QString>
@@ -58,17 +59,18 @@ struct Reason {
     enum class Weight : std::uint8_t { Plain, Blocks, Helps }; // what stands in the way, and what is achieved already
 
     QString sentence;        // whole, with the numbers
-    QString section;         // of the paper, "§5.2"; may be empty
+    raft::Citation citation; // may be empty
     std::uint64_t event = 0; // that shows it; 0 = it is the state at the playhead
     Subject subject;         // what to look at; may be nothing
     std::optional<raft::Rule> rule;
     Weight weight = Weight::Plain;
     friend bool operator==(const Reason&, const Reason&) = default;
+    QString toText() const; // with its citation
 };
 
 struct Answer {
     Question question;
-    QString verdict; // one sentence
+    QString verdict; // what is the case, then its cause
     std::vector<Reason> reasons;
     QString help;    // what a person can do about it; may be empty
     QString limit;   // what was not looked at; empty when everything was

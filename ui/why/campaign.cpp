@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/campaign.h"
 
+#include "ui/narration/reasons.h"
 #include "ui/narration/text.h"
 
 #include <algorithm>
@@ -21,12 +22,6 @@ bool isOwnVote(const trace::Event& event)
     return vote && vote->granted && vote->candidate == event.node;
 }
 
-// §5.4.1: the later last term wins, then the longer log.
-bool isUpToDate(const NodeState& candidate, const NodeState& voter)
-{
-    return std::pair(candidate.log.lastTerm(), candidate.log.lastIndex()) >= std::pair(voter.log.lastTerm(), voter.log.lastIndex());
-}
-
 bool isRequestOf(const Message& message, const Campaign& campaign)
 {
     const auto* request = std::get_if<RequestVote>(&message);
@@ -43,7 +38,7 @@ bool isGrantOf(const Message& message, const Campaign& campaign)
 // that was sent is durable, too.
 bool isOwnVoteDurable(const Evidence& evidence, const Campaign& campaign, const std::map<NodeId, Talk>& talks)
 {
-    if (campaign.pre || !isOn(evidence.state, Rule::DurableVote))
+    if (campaign.pre || !isOn(evidence.state, Rule::DurableVote, campaign.candidate))
         return true;
     const NodeState* me = evidence.state.node(campaign.candidate);
     if (me && me->disk.durable.term == campaign.term && me->disk.durable.votedFor == campaign.candidate)
@@ -51,9 +46,9 @@ bool isOwnVoteDurable(const Evidence& evidence, const Campaign& campaign, const 
     return std::any_of(talks.begin(), talks.end(), [](const auto& talk) { return talk.second.request.sent != 0; });
 }
 
-QString electionName(const Campaign& campaign)
+Citation citationOf(const Campaign& campaign)
 {
-    return campaign.pre ? Tr::tr("the pre-vote for term %1").arg(text::of(campaign.term)) : Tr::tr("term %1").arg(text::of(campaign.term));
+    return campaign.pre ? cite::dissertation("9.6") : cite::paper("5.2");
 }
 
 std::size_t votesOf(const std::vector<Ballot>& ballots, const Half& half)
@@ -74,25 +69,25 @@ Reason silence(const Evidence& evidence, const Campaign& campaign, const Ballot&
     if (goesOn && node && !isRunning(node))
         return notRunning(evidence, *node);
     if (request.fate == Trip::Fate::Lost)
-        return {Tr::tr("%1 was not reached: the request of %2 was lost at %3, %4.").arg(who, candidate, text::clock(request.endedAt), Narrator::cause(request.cause)),
+        return {Tr::tr("The request from %2 to %1 was lost at %3: %4.").arg(who, candidate, text::clock(request.endedAt), Narrator::cause(request.cause)),
                 {}, request.ended, LinkRef{campaign.candidate, voter}, {}, Weight::Blocks};
     if (goesOn) {
         if (const ActiveFault* block = blockOf(evidence.state, campaign.candidate, voter))
             return blockReason(*block, campaign.candidate, voter);
     }
     if (!goesOn)
-        return {request.fate == Trip::Fate::NotSent ? Tr::tr("%1 was not asked by %2 before the campaign ended.").arg(who, candidate)
-                                                    : Tr::tr("%1 had not decided on the request of %2 when the campaign ended.").arg(who, candidate),
+        return {request.fate == Trip::Fate::NotSent ? Tr::tr("%2 never sent a request to %1.").arg(who, candidate)
+                                                    : Tr::tr("%1 did not handle the request from %2 before voting ended.").arg(who, candidate),
                 {}, request.sent, NodeRef{voter}, {}, Weight::Plain};
     if (request.fate == Trip::Fate::Flying) {
         const auto flying = evidence.state.inFlight.find(request.packet);
         const bool isHeld = flying != evidence.state.inFlight.end() && flying->second.where == PacketPlace::Gate;
-        return {isHeld ? Tr::tr("%1 has not been reached: the request of %2 is held.").arg(who, candidate)
-                       : Tr::tr("%1 has not been reached yet: the request of %2 is on its way.").arg(who, candidate),
+        return {isHeld ? Tr::tr("The request from %2 to %1 is being held.").arg(who, candidate)
+                       : Tr::tr("The request from %2 has not reached %1 yet.").arg(who, candidate),
                 {}, request.sent, PacketRef{request.packet}, {}, isHeld ? Weight::Blocks : Weight::Plain};
     }
     if (request.fate == Trip::Fate::Delivered)
-        return {Tr::tr("%1 got the request of %2 at %3; no answer has been decided on.").arg(who, candidate, text::clock(request.endedAt)), {}, request.ended, NodeRef{voter}, {}, Weight::Plain};
+        return {Tr::tr("%1 received the request from %2 at %3 and has not replied yet.").arg(who, candidate, text::clock(request.endedAt)), {}, request.ended, NodeRef{voter}, {}, Weight::Plain};
     return {Tr::tr("%1 has not asked %2 yet.").arg(candidate, who), {}, 0, NodeRef{voter}, {}, Weight::Plain};
 }
 
@@ -100,38 +95,27 @@ Reason granted(const Evidence& evidence, const Campaign& campaign, const Ballot&
 {
     const QString who = text::of(ballot.voter);
     const auto vote = evidence.as<VoteDecided>(ballot.decided);
-    const QString section = vote ? Narrator::section(vote->why) : QString();
+    const Citation section = vote ? ui::reasons::of(EventBody(*vote)).citation : Citation();
     const QString why = vote ? Narrator::why(vote->why) : QString();
     if (ballot.standing == Standing::Granted)
-        return {vote ? Tr::tr("%1 granted its vote: %2.").arg(who, why) : Tr::tr("%1 granted its vote.").arg(who), section, vote ? ballot.decided : ballot.talk.gotAt,
+        return {vote ? Tr::tr("%1 granted the request: %2.").arg(who, why) : Tr::tr("%1 granted the request.").arg(who), section, vote ? ballot.decided : ballot.talk.gotAt,
                 NodeRef{ballot.voter}, {}, Weight::Helps};
     const Trip& reply = ballot.talk.reply;
     if (ballot.standing == Standing::GrantedLost)
-        return {Tr::tr("%1 granted its vote, but the answer was lost on %1 → %2 at %3: %4.")
+        return {Tr::tr("%1 granted the request, but its reply was lost on %1 → %2 at %3: %4.")
                     .arg(who, text::of(campaign.candidate), text::clock(reply.endedAt), Narrator::cause(reply.cause)),
                 section, reply.ended, LinkRef{ballot.voter, campaign.candidate}, {}, Weight::Blocks};
     if (campaign.ended != 0)
-        return {Tr::tr("%1 granted its vote; its answer had not arrived when the campaign ended.").arg(who), section, ballot.decided, NodeRef{ballot.voter}, {}, Weight::Plain};
+        return {Tr::tr("%1 granted the request, but voting ended before its reply arrived.").arg(who), section, ballot.decided, NodeRef{ballot.voter}, {}, Weight::Plain};
     if (reply.fate == Trip::Fate::Flying)
-        return {Tr::tr("%1 granted its vote; the answer is on its way.").arg(who), section, reply.sent, PacketRef{reply.packet}, {}, Weight::Plain};
+        return {Tr::tr("%1 granted the request, and its reply has not arrived yet.").arg(who), section, reply.sent, PacketRef{reply.packet}, {}, Weight::Plain};
     const NodeState* node = evidence.state.node(ballot.voter);
     if (node && !isRunning(node))
         return notRunning(evidence, *node);
     if (const ActiveFault* stall = stallOf(evidence.state, ballot.voter))
         return stalledDisk(*stall, ballot.voter);
-    return {Tr::tr("%1 granted its vote, and waits for its disk before it answers.").arg(who), Narrator::dissertation(QStringLiteral("3.8")), ballot.decided,
+    return {Tr::tr("%1 granted its vote and must make it durable before it replies.").arg(who), cite::dissertation("3.8"), ballot.decided,
             NodeRef{ballot.voter}, Rule::DurableVote, Weight::Plain};
-}
-
-std::optional<Rule> ruleOf(const Why& why)
-{
-    if (std::holds_alternative<raft::why::LeaderAlive>(why) || std::holds_alternative<raft::why::Started>(why))
-        return Rule::LeaderStickiness;
-    if (std::holds_alternative<raft::why::TermNotAhead>(why))
-        return Rule::PreVote;
-    if (std::holds_alternative<raft::why::LogBehind>(why))
-        return Rule::ElectionRestriction;
-    return std::holds_alternative<raft::why::AlreadyVoted>(why) ? std::optional(Rule::OneVoteATerm) : std::nullopt;
 }
 
 Reason refused(const Evidence& evidence, const Ballot& ballot)
@@ -139,10 +123,11 @@ Reason refused(const Evidence& evidence, const Ballot& ballot)
     const QString who = text::of(ballot.voter);
     const auto vote = evidence.as<VoteDecided>(ballot.decided);
     if (const auto ignored = evidence.as<MessageIgnored>(ballot.decided))
-        return {Tr::tr("%1 ignored the request: %2.").arg(who, Narrator::why(ignored->why)), Narrator::section(ignored->why), ballot.decided, NodeRef{ballot.voter}, {}, Weight::Blocks};
+        return {Tr::tr("%1 ignored the request: %2.").arg(who, Narrator::why(ignored->why)), ui::reasons::of(ignored->why).citation, ballot.decided, NodeRef{ballot.voter}, {}, Weight::Blocks};
     if (!vote)
-        return {Tr::tr("%1 refused.").arg(who), {}, 0, NodeRef{ballot.voter}, {}, Weight::Blocks};
-    return {Tr::tr("%1 refused: %2.").arg(who, Narrator::why(vote->why)), Narrator::section(vote->why), ballot.decided, NodeRef{ballot.voter}, ruleOf(vote->why), Weight::Blocks};
+        return {Tr::tr("%1 denied the request.").arg(who), {}, 0, NodeRef{ballot.voter}, {}, Weight::Blocks};
+    const auto info = ui::reasons::of(EventBody(*vote));
+    return {Tr::tr("%1 denied the request: %2.").arg(who, Narrator::why(vote->why)), info.citation, ballot.decided, NodeRef{ballot.voter}, info.rule, Weight::Blocks};
 }
 
 // Nothing of an older term enters a leader's log.
@@ -171,21 +156,21 @@ Reason furtherOnes(const Campaign& campaign, Standing standing, const std::vecto
 {
     const int count = static_cast<int>(voters.size());
     const QString who = nodesInRows(voters);
-    Reason reason{{}, QStringLiteral("§5.2"), 0, NodeRef{campaign.candidate}, {}, Weight::Plain};
+    Reason reason{{}, citationOf(campaign), 0, NodeRef{campaign.candidate}, {}, Weight::Plain};
     switch (standing) {
     case Standing::Own:
     case Standing::OwnNotDurable: break; // one at most
     case Standing::Granted:
-        reason.sentence = Tr::tr("%n more voters granted their votes: %1.", nullptr, count).arg(who);
+        reason.sentence = Tr::tr("%n more voters granted the request: %1.", nullptr, count).arg(who);
         reason.weight = Weight::Helps;
         break;
     case Standing::GrantedInFlight:
-    case Standing::GrantedLost: reason.sentence = Tr::tr("%n more voters granted their votes, but no answer of theirs is there: %1.", nullptr, count).arg(who); break;
+    case Standing::GrantedLost: reason.sentence = Tr::tr("%n more voters granted the request, but their replies were not received: %1.", nullptr, count).arg(who); break;
     case Standing::Refused:
-        reason.sentence = Tr::tr("%n more voters refused: %1.", nullptr, count).arg(who);
+        reason.sentence = Tr::tr("%n more voters denied the request: %1.", nullptr, count).arg(who);
         reason.weight = Weight::Blocks;
         break;
-    case Standing::NotHeard: reason.sentence = Tr::tr("Of %n more voters no decision is known: %1.", nullptr, count).arg(who); break;
+    case Standing::NotHeard: reason.sentence = Tr::tr("%n more voters did not reply: %1.", nullptr, count).arg(who); break;
     }
     return reason;
 }
@@ -248,13 +233,13 @@ std::vector<Ballot> ballotsOf(const Evidence& evidence, const Campaign& campaign
 void tellBallots(const Evidence& evidence, const Campaign& campaign, std::vector<Reason>& reasons)
 {
     const std::vector<Ballot> ballots = ballotsOf(evidence, campaign);
-    const std::vector<Half> halves = halvesOf(campaign.configuration, evidence.state);
+    const std::vector<Half> halves = halvesOf(campaign.configuration, evidence.state, campaign.candidate);
     if (halves.size() > 1) {
         for (const Half& half : halves) {
-            const QString words = half.which == Half::Which::Old ? Tr::tr("Of the old voters %1 it has %2 of the %3 votes that it needs.")
-                                                                 : Tr::tr("Of the new voters %1 it has %2 of the %3 votes that it needs.");
+            const QString words = half.which == Half::Which::Old ? Tr::tr("Old configuration (%1): %2 granted, %3 needed.")
+                                                                 : Tr::tr("New configuration (%1): %2 granted, %3 needed.");
             const std::size_t have = votesOf(ballots, half);
-            reasons.push_back({words.arg(text::nodes(half.voters), text::of(have), text::of(half.needed)), QStringLiteral("§6"), 0, NodeRef{campaign.candidate}, Rule::JointConsensus,
+            reasons.push_back({words.arg(text::nodes(half.voters), text::of(have), text::of(half.needed)), cite::paper("6"), 0, NodeRef{campaign.candidate}, Rule::JointConsensus,
                                have >= half.needed ? Weight::Helps : Weight::Blocks});
         }
     }
@@ -267,10 +252,10 @@ void tellBallots(const Evidence& evidence, const Campaign& campaign, std::vector
             continue;
         switch (ballot.standing) {
         case Standing::Own:
-            reasons.push_back({Tr::tr("%1 votes for itself.").arg(candidate), QStringLiteral("§5.2"), campaign.began, NodeRef{campaign.candidate}, {}, Weight::Helps});
+            reasons.push_back({(campaign.pre ? Tr::tr("%1 counted its own pre-vote.") : Tr::tr("%1 voted for itself.")).arg(candidate), citationOf(campaign), campaign.began, NodeRef{campaign.candidate}, {}, Weight::Helps});
             break;
         case Standing::OwnNotDurable:
-            reasons.push_back({Tr::tr("The vote of %1 for itself is not on its disk yet; until then it asks nobody.").arg(candidate), Narrator::dissertation(QStringLiteral("3.8")),
+            reasons.push_back({Tr::tr("%1 requests votes only after its own vote is durable.").arg(candidate), cite::dissertation("3.8"),
                                campaign.began, NodeRef{campaign.candidate}, Rule::DurableVote, Weight::Blocks});
             if (const ActiveFault* stall = stallOf(evidence.state, campaign.candidate); stall && campaign.ended == 0)
                 reasons.push_back(stalledDisk(*stall, campaign.candidate));
@@ -288,20 +273,26 @@ void tellBallots(const Evidence& evidence, const Campaign& campaign, std::vector
     }
     const std::vector<NodeId>& learners = campaign.configuration.learners;
     if (!learners.empty())
-        reasons.push_back({Tr::tr("Learners are not asked and never count: %1.").arg(text::nodes(learners)), Narrator::dissertation(QStringLiteral("4.2.1")), 0, {}, {}, Weight::Plain});
+        reasons.push_back({Tr::tr("Learners do not vote: %1.").arg(text::nodes(learners)), cite::paper("6"), 0, {}, {}, Weight::Plain});
 }
 
 QString campaignWords(const Evidence& evidence, const Campaign& campaign)
 {
     const std::vector<Ballot> ballots = ballotsOf(evidence, campaign);
-    const std::vector<Half> halves = halvesOf(campaign.configuration, evidence.state);
-    const QString who = text::of(campaign.candidate), what = electionName(campaign);
+    const std::vector<Half> halves = halvesOf(campaign.configuration, evidence.state, campaign.candidate);
+    const QString who = text::of(campaign.candidate), term = text::of(campaign.term);
     if (halves.size() != 1)
-        return Tr::tr("%1 campaigns in %2 and needs a majority of the old voters and one of the new ones.", "who, term 8").arg(who, what);
-    const QString have = text::of(votesOf(ballots, halves.front()));
-    const int needed = static_cast<int>(halves.front().needed);
-    return campaign.ended == 0 ? Tr::tr("%1 campaigns in %2 and has %3 of the %n votes that it needs.", "who, term 8", needed).arg(who, what, have)
-                               : Tr::tr("%1 campaigned in %2 and got %3 of the %n votes that it needed.", "who, term 8", needed).arg(who, what, have);
+        return (campaign.pre ? Tr::tr("For term %2, %1 needs a majority of pre-votes in both the old and the new configuration.")
+                             : Tr::tr("To win term %2, %1 needs a majority in both the old and the new configuration.")).arg(who, term);
+    const bool isOpen = campaign.ended == 0;
+    const QString words = campaign.pre ? (isOpen ? Tr::tr("%1 is requesting pre-votes for term %2 and has %3 of the %4 it needs.") : Tr::tr("%1 requested pre-votes for term %2 and got %3 of the %4 it needed."))
+                                       : (isOpen ? Tr::tr("%1 is requesting votes for term %2 and has %3 of the %4 it needs.") : Tr::tr("%1 requested votes for term %2 and got %3 of the %4 it needed."));
+    return words.arg(who, term, text::of(votesOf(ballots, halves.front())), text::of(halves.front().needed));
+}
+
+Reason campaignReason(const Evidence& evidence, const Campaign& campaign)
+{
+    return {campaignWords(evidence, campaign), citationOf(campaign), campaign.began, NodeRef{campaign.candidate}, {}, Weight::Plain};
 }
 
 std::optional<Reason> endOf(const Evidence& evidence, const Campaign& campaign)
@@ -312,108 +303,20 @@ std::optional<Reason> endOf(const Evidence& evidence, const Campaign& campaign)
     const QString who = text::of(campaign.candidate), when = text::clock(event->t);
     Reason reason{{}, {}, campaign.ended, NodeRef{campaign.candidate}, {}, Weight::Plain};
     if (const auto* role = std::get_if<RoleChanged>(&event->body)) {
-        reason.sentence = Tr::tr("%1 gave the campaign up at %2: %3.").arg(who, when, Narrator::why(role->why));
-        reason.section = Narrator::section(role->why);
+        reason.sentence = Tr::tr("%1 stopped collecting votes at %2: %3.").arg(who, when, Narrator::why(role->why));
+        reason.citation = ui::reasons::of(role->why).citation;
     } else if (const auto* term = std::get_if<TermChanged>(&event->body)) {
         if (std::holds_alternative<raft::why::HigherTerm>(term->why))
-            reason.sentence = Tr::tr("%1 gave the campaign up at %2: %3.").arg(who, when, Narrator::why(term->why));
+            reason.sentence = Tr::tr("%1 stopped collecting votes at %2: %3.").arg(who, when, Narrator::why(term->why));
         else
-            reason.sentence = Tr::tr("The campaign of %1 went on in another term at %2: %3.").arg(who, when, evidence.whyOf(campaign.ended, term->why));
-        reason.section = Narrator::section(term->why);
+            reason.sentence = Tr::tr("%1 started a new election at %2: %3.").arg(who, when, evidence.whyOf(campaign.ended, term->why));
+        reason.citation = ui::reasons::of(term->why).citation;
     } else if (const auto* stopped = std::get_if<Stopped>(&event->body)) {
-        reason.sentence = Tr::tr("The campaign of %1 ended at %2: %3.").arg(who, when, Narrator::why(stopped->why));
+        reason.sentence = Tr::tr("%1 went down at %2: %3.").arg(who, when, Narrator::why(stopped->why));
     } else {
-        reason.sentence = Tr::tr("The campaign of %1 began anew at %2.").arg(who, when);
+        reason.sentence = Tr::tr("%1 tried again at %2.").arg(who, when);
     }
     return reason;
-}
-
-// ------------------------------------------------------------ what would be possible
-
-void tellNotRunning(const Evidence& evidence, const std::vector<NodeId>& nodes, std::vector<Reason>& reasons)
-{
-    constexpr std::size_t many = 7;
-    std::vector<NodeId> down, paused;
-    for (const NodeId& id : nodes) {
-        const NodeState& node = *evidence.state.node(id);
-        (node.up ? paused : down).push_back(id);
-        if (nodes.size() < many)
-            reasons.push_back(notRunning(evidence, node));
-    }
-    if (nodes.size() < many)
-        return;
-    if (!down.empty())
-        reasons.push_back({Tr::tr("%n voters are down: %1.", nullptr, static_cast<int>(down.size())).arg(nodesInRows(down)), {}, 0, NodeRef{down.front()}, {}, Weight::Blocks});
-    if (!paused.empty())
-        reasons.push_back({Tr::tr("%n voters are paused: %1.", nullptr, static_cast<int>(paused.size())).arg(nodesInRows(paused)), {}, 0, NodeRef{paused.front()}, {}, Weight::Blocks});
-}
-
-namespace {
-
-// A fault that keeps a candidate from voters, wholly or one way.
-Reason apart(const ClusterState& state, const ActiveFault& block, const NodeId& candidate, const std::vector<NodeId>& voters)
-{
-    const NodeId& first = voters.front();
-    Reason reason = blockOf(state, candidate, first) == &block ? blockReason(block, candidate, first) : blockReason(block, first, candidate);
-    if (voters.size() > 1) {
-        const QString words = std::holds_alternative<fault::Partition>(block.fault) ? Tr::tr("A partition keeps %1 apart from %2 since %3.")
-                                                                                    : Tr::tr("Not all messages between %1 and %2 come through since %3.");
-        reason.sentence = words.arg(text::of(candidate), nodesInRows(voters), text::clock(block.since));
-    }
-    return reason;
-}
-
-} // namespace
-
-std::vector<Reason> obstacles(const Evidence& evidence, const NodeState& candidate)
-{
-    const ClusterState& state = evidence.state;
-    std::vector<Reason> reasons;
-    std::vector<NodeId> stopped;
-    std::map<const ActiveFault*, std::vector<NodeId>> blocked;
-    for (const NodeId& voter : votersOf(candidate.configuration)) {
-        const NodeState* node = state.node(voter);
-        if (!node)
-            continue;
-        const ActiveFault* there = blockOf(state, candidate.id, voter);
-        if (!isRunning(node))
-            stopped.push_back(voter);
-        else if (hasLostDisk(node))
-            reasons.push_back(lostDisk(voter));
-        else if (const ActiveFault* stall = stallOf(state, voter))
-            reasons.push_back(stalledDisk(*stall, voter));
-        else if (voter == candidate.id)
-            continue;
-        else if (const ActiveFault* block = there ? there : blockOf(state, voter, candidate.id))
-            blocked[block].push_back(voter);
-        else if (isOn(state, Rule::ElectionRestriction) && !isUpToDate(candidate, *node))
-            reasons.push_back({Tr::tr("%1 would refuse %2: its own log ends at %3, that of %2 at %4 (index·term).")
-                                   .arg(text::of(voter), text::of(candidate.id), place(node->log.lastIndex(), node->log.lastTerm()), place(candidate.log.lastIndex(), candidate.log.lastTerm())),
-                               QStringLiteral("§5.4.1"), 0, NodeRef{voter}, Rule::ElectionRestriction, Weight::Blocks});
-    }
-    for (const auto& [block, voters] : blocked)
-        reasons.push_back(apart(state, *block, candidate.id, voters));
-    tellNotRunning(evidence, stopped, reasons);
-    return reasons;
-}
-
-Chance chanceOf(const ClusterState& state, const NodeState& candidate)
-{
-    Chance chance;
-    chance.candidate = candidate.id;
-    const std::vector<Half> halves = halvesOf(candidate.configuration, state);
-    if (!isRunning(&candidate) || hasLostDisk(&candidate) || stallOf(state, candidate.id))
-        return chance;
-    const bool restricts = isOn(state, Rule::ElectionRestriction);
-    for (const NodeId& id : votersOf(candidate.configuration)) {
-        const NodeState* voter = state.node(id);
-        const bool votes = id == candidate.id
-            || (isRunning(voter) && !hasLostDisk(voter) && !stallOf(state, id) && !blockOf(state, candidate.id, id) && !blockOf(state, id, candidate.id) && (!restricts || isUpToDate(candidate, *voter)));
-        if (votes)
-            chance.voters.push_back(id);
-    }
-    chance.wins = isQuorum(halves, [&](const NodeId& id) { return std::find(chance.voters.begin(), chance.voters.end(), id) != chance.voters.end(); });
-    return chance;
 }
 
 } // namespace ui::why

@@ -30,21 +30,10 @@ std::vector<Ballot> ballotsOf(const Evidence& evidence, const Campaign& campaign
 
 // Who blocks whom: one reason a voter, and in a joint configuration one for each half.
 void tellBallots(const Evidence& evidence, const Campaign& campaign, std::vector<Reason>& reasons);
-// "S3 campaigns for term 8 and has 2 of the 3 votes that it needs."
+// "S3 is requesting votes for term 8 and has 2 of the 3 it needs."
 QString campaignWords(const Evidence& evidence, const Campaign& campaign);
+Reason campaignReason(const Evidence& evidence, const Campaign& campaign);
 // How a campaign, or a leadership, ended; nothing when that was not found.
 std::optional<Reason> endOf(const Evidence& evidence, const Campaign& campaign);
-
-// What the links, the logs and the nodes that run would allow, whatever has happened so far.
-struct Chance {
-    raft::NodeId candidate;
-    std::vector<raft::NodeId> voters; // that could vote for it, itself included
-    bool wins = false;
-};
-Chance chanceOf(const raft::trace::ClusterState& state, const raft::trace::NodeState& candidate);
-// Why voters cannot vote for that candidate; those behind one fault of the links stand together.
-std::vector<Reason> obstacles(const Evidence& evidence, const raft::trace::NodeState& candidate);
-// Of nodes that are down or paused: one by one, and of many only who they are.
-void tellNotRunning(const Evidence& evidence, const std::vector<raft::NodeId>& nodes, std::vector<Reason>& reasons);
 
 } // namespace ui::why

@@ -16,6 +16,10 @@ void answerBehind(const Evidence& evidence, const raft::NodeId& node, Answer& an
 
 // What took away the entry that stood at this index last; 0 = nothing did. `appended`: when that entry had come.
 std::uint64_t truncationOf(const Evidence& evidence, const EntryRef& entry, std::uint64_t* appended = nullptr);
+// How far a node's log is committed. After a restart, that can be well beyond its own commit index.
+raft::Index committedIn(const raft::trace::ClusterState& state, const raft::trace::NodeState& node);
+// The first entry that a leader has yet to commit, or else the first that it does not know to be committed.
+raft::Index awaitedBy(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
 // Whom a node takes for the leader: itself, whom it follows, or else the leader of the highest term.
 const raft::trace::NodeState* leaderFor(const raft::trace::ClusterState& state, const raft::NodeId& node);
 

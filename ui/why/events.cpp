@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/events.h"
 
-#include "raftcore/cluster/packets/packetrules.h"
+#include "ui/narration/reasons.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 #include "ui/why/campaign.h"
+#include "ui/why/causes.h"
 #include "ui/why/entries.h"
 #include "ui/why/leader.h"
+#include "ui/why/noleader.h"
 #include "ui/why/replication.h"
 
 #include <algorithm>
-#include <array>
 
 namespace ui::why {
 
@@ -29,70 +30,6 @@ QString told(const Story& story)
     return sentence;
 }
 
-// The typed reason that an event carries, where it carries one.
-std::optional<Why> whyOf(const EventBody& body)
-{
-    return std::visit(Overloaded{
-                          [](const Stopped& e) { return std::optional<Why>(e.why); },
-                          [](const TermChanged& e) { return std::optional<Why>(e.why); },
-                          [](const RoleChanged& e) { return std::optional<Why>(e.why); },
-                          [](const VoteDecided& e) { return std::optional<Why>(e.why); },
-                          [](const LogTruncated& e) { return std::optional<Why>(e.why); },
-                          [](const CommitAdvanced& e) { return std::optional<Why>(e.why); },
-                          [](const MessageIgnored& e) { return std::optional<Why>(e.why); },
-                          [](const Responded& e) { return e.why; },
-                          [](const SnapshotNoted& e) { return std::optional<Why>(e.why); },
-                          [](const TransferChanged& e) { return std::optional<Why>(e.why); },
-                          [](const MembersChanging& e) { return std::optional<Why>(e.why); },
-                          [](const auto&) { return std::optional<Why>(); },
-                      },
-                      body);
-}
-
-// §5.1: old requests are refused whatever the rules; that old answers count for nothing is one of them.
-bool isOldAnswer(const EventBody& body)
-{
-    constexpr std::array requests{MessageKind::AppendEntries, MessageKind::Heartbeat, MessageKind::InstallSnapshot, MessageKind::TimeoutNow};
-    const auto* ignored = std::get_if<MessageIgnored>(&body); // a request for a vote is decided on
-    return ignored && std::find(requests.begin(), requests.end(), ignored->message) == requests.end();
-}
-
-// The rule of Raft that acted, where one did.
-std::optional<Rule> ruleBehind(const EventBody& body, const Why& why)
-{
-    return std::visit(Overloaded{
-                          [](const raft::why::HigherTerm&) { return std::optional(Rule::StepDownOnHigherTerm); },
-                          [](const raft::why::ElectionTimeout&) { return std::optional(Rule::RandomTimeouts); },
-                          [](const raft::why::ElectionWon&) { return std::optional(Rule::StrictMajority); },
-                          [](const raft::why::LogUpToDate&) { return std::optional(Rule::ElectionRestriction); },
-                          [](const raft::why::LogBehind&) { return std::optional(Rule::ElectionRestriction); },
-                          [](const raft::why::AlreadyVoted&) { return std::optional(Rule::OneVoteATerm); },
-                          [](const raft::why::VoteRepeated&) { return std::optional(Rule::OneVoteATerm); },
-                          [&](const raft::why::StaleTerm&) { return isOldAnswer(body) ? std::optional(Rule::IgnoreStaleReplies) : std::nullopt; },
-                          [](const raft::why::Conflict&) { return std::optional(Rule::TruncateOnConflictOnly); },
-                          [](const raft::why::LogTooShort&) { return std::optional(Rule::LogMatchingCheck); },
-                          [](const raft::why::TermMismatch&) { return std::optional(Rule::LogMatchingCheck); },
-                          [](const raft::why::QuorumReached&) { return std::optional(Rule::CommitOwnTermOnly); },
-                          [](const raft::why::LeaderCommit&) { return std::optional(Rule::CommitWithinMatch); },
-                          [](const raft::why::AlreadyCounted&) { return std::optional(Rule::CountVotersOnce); },
-                          [](const raft::why::LeaderAlive&) { return std::optional(Rule::LeaderStickiness); },
-                          [](const raft::why::TermNotAhead&) { return std::optional(Rule::PreVote); },
-                          [](const raft::why::PreVoteWon&) { return std::optional(Rule::PreVote); },
-                          [](const raft::why::QuorumLost&) { return std::optional(Rule::CheckQuorum); },
-                          [](const raft::why::ChangePending&) { return std::optional(Rule::OneChangeAtATime); },
-                          [](const raft::why::NoCommitInTerm&) { return std::optional(Rule::OwnTermBeforeChange); },
-                          [](const raft::why::CaughtUp& w) { return std::optional(w.rounds == 0 ? Rule::CatchUpBeforeTransfer : Rule::CatchUpFirst); },
-                          [](const raft::why::RestOnItsWay&) { return std::optional(Rule::CatchUpBeforeTransfer); },
-                          [](const raft::why::CatchUpFailed&) { return std::optional(Rule::CatchUpFirst); },
-                          [](const raft::why::NotMember&) { return std::optional(Rule::RemovedLeaderStepsDown); },
-                          [](const raft::why::NotCaughtUp&) { return std::optional(Rule::CatchUpBeforeTransfer); },
-                          [](const raft::why::LeaseExpired&) { return std::optional(Rule::LeaseWithinTimeout); },
-                          [](const raft::why::SessionUnknown&) { return std::optional(Rule::Sessions); },
-                          [](const auto&) { return std::optional<Rule>(); },
-                      },
-                      why);
-}
-
 // What led to it, step by step: the input that made a node act, and the sending of that input.
 void tellCauses(const Evidence& evidence, const trace::Event& event, std::vector<Reason>& reasons)
 {
@@ -102,20 +39,20 @@ void tellCauses(const Evidence& evidence, const trace::Event& event, std::vector
     if (!input)
         return;
     const Story story = narrator.tell(*input);
-    reasons.push_back({Tr::tr("What came before: %1 %2.", "who, what happened").arg(story.subject, story.sentence), story.section, cause, EventRef{cause}, {}, Weight::Plain});
+    reasons.push_back({Tr::tr("Trigger: %1 %2.", "who, what happened").arg(story.subject, story.sentence), story.citation, cause, EventRef{cause}, {}, Weight::Plain});
     const auto* arrived = std::get_if<PacketDelivered>(&input->body);
     const auto packet = arrived ? evidence.packet(arrived->id) : std::nullopt;
     if (!packet || !packet->msg)
         return;
-    reasons.push_back({Tr::tr("%1 had sent it at %2: %3.").arg(text::of(packet->from), text::clock(packet->sentAt), Narrator::message(*packet->msg)), {}, packet->trip.sent, PacketRef{arrived->id}, {}, Weight::Plain});
+    reasons.push_back({Tr::tr("%1 sent it at %2: %3.").arg(text::of(packet->from), text::clock(packet->sentAt), Narrator::message(*packet->msg)), {}, packet->trip.sent, PacketRef{arrived->id}, {}, Weight::Plain});
 }
 
-void tellRule(const Evidence& evidence, Rule rule, const Why& why, std::vector<Reason>& reasons)
+void tellRule(const Evidence& evidence, const NodeId& node, Rule rule, std::vector<Reason>& reasons)
 {
-    if (isOn(evidence.state, rule))
-        reasons.push_back({Tr::tr("The rule “%1”: %2").arg(rules::title(rule), rules::what(rule)), Narrator::section(why).isEmpty() ? rules::section(rule) : Narrator::section(why), 0, {}, rule, Weight::Plain});
+    if (isOn(evidence.state, rule, node))
+        reasons.push_back({Tr::tr("Rule “%1”: %2").arg(rules::title(rule), rules::what(rule)), rules::citations(rule).front(), 0, {}, rule, Weight::Plain});
     else
-        reasons.push_back(ruleOff(rule));
+        reasons.push_back(ruleOff(evidence.state, rule, node));
 }
 
 // A vote that went to somebody else: when, and why.
@@ -127,14 +64,14 @@ void tellVote(const Evidence& evidence, const trace::Event& event, const VoteDec
             return one.node == event.node && given && given->granted && !given->pre && given->term == vote.term && given->candidate == already->votedFor;
         }, event.n - 1);
         if (n != 0)
-            reasons.push_back({Tr::tr("%1 gave its vote in term %2 to %3 at %4.").arg(text::of(event.node), text::of(vote.term), text::of(already->votedFor), text::clock(evidence.timeOf(n))), QStringLiteral("§5.2"), n, NodeRef{already->votedFor}, {}, Weight::Plain});
+            reasons.push_back({Tr::tr("%1 voted for %3 in term %2 at %4.").arg(text::of(event.node), text::of(vote.term), text::of(already->votedFor), text::clock(evidence.timeOf(n))), cite::paper("5.2"), n, NodeRef{already->votedFor}, {}, Weight::Plain});
     } else if (const auto* alive = std::get_if<raft::why::LeaderAlive>(&vote.why); alive && !alive->leader.isEmpty()) {
         const std::uint64_t n = evidence.last({}, [&](const trace::Event& one) {
             const auto* arrived = std::get_if<PacketDelivered>(&one.body);
             return arrived && one.node == event.node && arrived->from == alive->leader;
         }, event.n - 1);
         if (n != 0)
-            reasons.push_back({Tr::tr("It had last heard from %1 at %2.").arg(text::of(alive->leader), text::clock(evidence.timeOf(n))), Narrator::dissertation(QStringLiteral("4.2.3")), n, NodeRef{alive->leader}, {}, Weight::Plain});
+            reasons.push_back({Tr::tr("It last heard from %1 at %2.").arg(text::of(alive->leader), text::clock(evidence.timeOf(n))), cite::dissertation("4.2.3"), n, NodeRef{alive->leader}, {}, Weight::Plain});
     }
 }
 
@@ -143,56 +80,41 @@ void tellViolation(const Evidence& evidence, const Violated& violated, std::vect
 {
     bool isRuleOff = false;
     for (const RuleInfo& info : allRules()) {
-        if (info.harm != Harm::Safety || !info.onByDefault || isOn(evidence.state, info.rule))
+        const ClusterState& state = evidence.state;
+        if (info.harm != Harm::Safety || std::find(state.rulesEverOff.begin(), state.rulesEverOff.end(), info.name) == state.rulesEverOff.end())
             continue;
-        reasons.push_back(ruleOff(info.rule));
+        const auto off = std::find_if(state.nodes.begin(), state.nodes.end(), [&](const NodeState& node) { return !isOn(state, info.rule, node.id); });
+        reasons.push_back(off != state.nodes.end() ? ruleOff(state, info.rule, off->id)
+                                                   : Reason{Tr::tr("The rule “%1” was off earlier in this run.").arg(rules::title(info.rule)), {}, 0, {}, info.rule, Weight::Blocks});
         isRuleOff = true;
     }
     for (const std::uint64_t cause : violated.events) {
         if (const auto one = evidence.event(cause)) {
             const Story story = evidence.narrator().tell(*one);
-            reasons.push_back({told(story), story.section, cause, EventRef{cause}, {}, Weight::Blocks});
+            reasons.push_back({told(story), story.citation, cause, EventRef{cause}, {}, Weight::Blocks});
         }
     }
-    const QString section = Narrator::section(violated.property), index = text::of(violated.index), term = text::of(violated.term);
+    const Citation section = ui::reasons::citationOf(violated.property);
+    const QString index = text::of(violated.index), term = text::of(violated.term);
     if (!violated.index.isZero() && !violated.term.isZero())
-        reasons.push_back({Tr::tr("It was found at index %1, in term %2.").arg(index, term), section, 0, {}, {}, Weight::Plain});
+        reasons.push_back({Tr::tr("The violation is at index %1, in term %2.").arg(index, term), section, 0, {}, {}, Weight::Plain});
     else if (!violated.term.isZero())
-        reasons.push_back({Tr::tr("It was found in term %1.").arg(term), section, 0, {}, {}, Weight::Plain});
+        reasons.push_back({Tr::tr("The violation is in term %1.").arg(term), section, 0, {}, {}, Weight::Plain});
     if (violated.assumption)
-        reasons.push_back({Tr::tr("It is no bug: a fault outside of Raft's model took away what the property rests on."), section, 0, {}, {}, Weight::Plain});
+        reasons.push_back({Tr::tr("This is not a bug: a fault or command broke one of the assumptions that this property depends on."), {}, 0, {}, {}, Weight::Plain});
     else if (!isRuleOff && violated.property != Property::Liveness)
-        reasons.push_back({Tr::tr("Every rule that safety rests on is switched on: the mistake is in the program that ran."), section, 0, {}, {}, Weight::Plain});
+        reasons.push_back({Tr::tr("No safety rule was ever off in this run, so this points to a bug in the implementation."), {}, 0, {}, {}, Weight::Plain});
 }
 
-bool names(const std::vector<NodeId>& nodes, const NodeId& node)
+// Whether a fault loses packets of this link with this cause.
+bool explainsLoss(const ClusterState& state, const Fault& fault, const LinkRef& link, LossCause cause)
 {
-    return nodes.empty() || std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
-
-// Loses packets of this link by chance.
-bool thins(const Fault& fault, const NodeId& from, const NodeId& to)
-{
-    const auto acts = [&](const auto* of) { return of && names(of->from, from) && names(of->to, to); };
-    return acts(std::get_if<fault::Loss>(&fault)) || acts(std::get_if<fault::Burst>(&fault));
-}
-
-// Whether a rule for packets is for this link now, whatever the message.
-bool isFor(const ClusterState& state, const fault::PacketRule& rule, const LinkRef& link)
-{
-    std::vector<NodeId> nodes;
-    for (const NodeState& node : state.nodes)
-        nodes.push_back(node.id);
-    Parties parties;
-    if (const NodeState* leader = state.leader())
-        parties.leader = leader->id;
-    for (const ActiveFault& fault : state.faults) {
-        if (const auto* partition = std::get_if<fault::Partition>(&fault.fault))
-            cluster::setSides(parties, *partition, nodes);
-    }
-    PacketRule ofNetwork = cluster::toNetwork(0, rule);
-    ofNetwork.kinds = 0;
-    return fits(ofNetwork, state.t, link.from, link.to, MessageKind::Heartbeat, parties);
+    if (const auto* rule = std::get_if<fault::PacketRule>(&fault))
+        return ((rule->deed == PacketDeed::Drop && cause == LossCause::Rule) || (rule->deed == PacketDeed::Corrupt && cause == LossCause::Corrupt)) && disturbs(state, fault, link);
+    const bool isKind = cause == LossCause::Corrupt   ? std::holds_alternative<fault::Corrupt>(fault)
+                      : cause == LossCause::QueueFull ? std::holds_alternative<fault::Rate>(fault)
+                                                      : cause == LossCause::Loss && (std::holds_alternative<fault::Loss>(fault) || std::holds_alternative<fault::Burst>(fault));
+    return isKind && covers(fault, link.from, link.to);
 }
 
 // What loses, damages, holds or delays messages of a link that is not cut.
@@ -200,18 +122,7 @@ std::vector<Reason> disturbances(const ClusterState& state, const LinkRef& link)
 {
     std::vector<Reason> reasons;
     for (const ActiveFault& active : state.faults) {
-        const bool acts = std::visit(Overloaded{
-                                         [](const fault::Duplicate&) { return false; },
-                                         [&](const fault::PacketRule& rule) { return rule.deed != PacketDeed::Duplicate && isFor(state, rule, link); },
-                                         [&](const auto& fault) {
-                                             if constexpr (requires { fault.from; fault.to; })
-                                                 return names(fault.from, link.from) && names(fault.to, link.to);
-                                             else
-                                                 return false;
-                                         },
-                                     },
-                                     active.fault);
-        if (acts)
+        if (disturbs(state, active.fault, link))
             reasons.push_back(faultReason(active));
     }
     return reasons;
@@ -222,7 +133,7 @@ Reason lossReason(const Evidence& evidence, const NodeId& from, const NodeId& to
 {
     const bool isCut = cause == LossCause::Cut || cause == LossCause::CutInFlight;
     const Reason unknown{Tr::tr("Cause: %1.").arg(Narrator::cause(cause)), {}, n, LinkRef{from, to}, {}, Weight::Blocks};
-    if (!isCut && cause != LossCause::Loss)
+    if (!isCut && cause != LossCause::Loss && cause != LossCause::Rule && cause != LossCause::Corrupt && cause != LossCause::QueueFull)
         return unknown;
     const Time at = evidence.timeOf(n);
     for (const ActiveFault& fault : evidence.state.faults) {
@@ -232,7 +143,7 @@ Reason lossReason(const Evidence& evidence, const NodeId& from, const NodeId& to
     for (std::uint64_t upTo = n; upTo > 0; --upTo) {
         upTo = evidence.last({}, [&](const trace::Event& event) {
             const auto* fault = std::get_if<FaultBegan>(&event.body);
-            return fault && (isCut ? cuts(fault->fault, from, to) : thins(fault->fault, from, to));
+            return fault && (isCut ? cuts(fault->fault, from, to) : explainsLoss(evidence.state, fault->fault, {from, to}, cause));
         }, upTo);
         const auto event = evidence.event(upTo);
         if (!event)
@@ -278,39 +189,37 @@ void tellReply(const Evidence& evidence, const PacketStory& packet, std::vector<
     const auto sent = evidence.as<PacketSent>(n);
     if (!sent) {
         const NodeState* node = evidence.state.node(asked);
-        reasons.push_back({Tr::tr("%1 has sent no answer to it up to this instant.").arg(text::of(asked)), {}, 0, NodeRef{asked}, {}, Weight::Blocks});
+        reasons.push_back({Tr::tr("%1 has not replied yet.").arg(text::of(asked)), {}, 0, NodeRef{asked}, {}, Weight::Blocks});
         if (node && !isRunning(node))
             reasons.push_back(notRunning(evidence, *node));
         else if (node && !node->disk.pending.empty())
-            reasons.push_back({Tr::tr("Its disk still works on a write, and an answer that promises something waits for it."), Narrator::dissertation(QStringLiteral("3.8")), 0, NodeRef{asked}, {}, Weight::Plain});
+            reasons.push_back({Tr::tr("It has a disk write in progress, and votes and entries must be durable before it replies."), cite::dissertation("3.8"), 0, NodeRef{asked}, {}, Weight::Plain});
         return;
     }
     const auto reply = evidence.packet(sent->id);
-    reasons.push_back({Tr::tr("%1 answered at %2: %3.").arg(text::of(asked), text::clock(evidence.timeOf(n)), Narrator::message(sent->msg)), {}, n, PacketRef{sent->id}, {}, Weight::Plain});
+    reasons.push_back({Tr::tr("%1 replied at %2: %3.").arg(text::of(asked), text::clock(evidence.timeOf(n)), Narrator::message(sent->msg)), {}, n, PacketRef{sent->id}, {}, Weight::Plain});
     if (reply && reply->trip.fate == Trip::Fate::Lost) {
-        reasons.push_back({Tr::tr("The answer was lost on %1 → %2 at %3: %4.").arg(text::of(asked), text::of(asker), text::clock(reply->trip.endedAt), Narrator::cause(reply->trip.cause)), {}, reply->trip.ended, LinkRef{asked, asker}, {}, Weight::Blocks});
+        reasons.push_back({Tr::tr("The reply was lost on %1 → %2 at %3: %4.").arg(text::of(asked), text::of(asker), text::clock(reply->trip.endedAt), Narrator::cause(reply->trip.cause)), {}, reply->trip.ended, LinkRef{asked, asker}, {}, Weight::Blocks});
         reasons.push_back(lossReason(evidence, asked, asker, reply->trip.cause, reply->trip.ended));
     }
 }
 
-bool isTold(const Answer& answer, const Reason& reason)
+// A request that has no entry waits for the leader, and a read also for a majority to confirm that leader.
+void tellWaitForLeader(const Evidence& evidence, const NodeState* node, const NodeState* leader, std::uint64_t asked, Answer& answer)
 {
-    return std::find(answer.reasons.begin(), answer.reasons.end(), reason) != answer.reasons.end();
-}
-
-// What needs no entry waits for the leader, who must know that it still leads before it answers a read.
-void tellWaitingRead(const Evidence& evidence, const Requested& request, const NodeState* leader, std::vector<Reason>& reasons)
-{
-    if (request.mode == ReadMode::Local)
-        return;
-    std::vector<NodeId> reached;
-    if (!leader)
-        reasons.push_back({Tr::tr("There is no leader that could take it."), QStringLiteral("§5.2"), 0, {}, {}, Weight::Blocks});
-    else if (request.op == ClientOp::Read && !reachesQuorum(evidence.state, *leader, &reached)) {
-        const auto heard = hearsOnly(evidence.state, *leader);
-        const QString words = heard ? Tr::tr("%1 leads term %2 but hears only %3: that is no majority that could confirm it.") : Tr::tr("%1 leads term %2 but reaches only %3: that is no majority that could confirm it.");
-        reasons.push_back({words.arg(text::of(leader->id), text::of(leader->currentTerm), text::nodes(heard.value_or(reached))), QStringLiteral("§8"), 0, NodeRef{leader->id}, Rule::ConfirmReads, Weight::Blocks});
+    if (!leader) {
+        addSentence(answer.verdict, Tr::tr("There is no leader to handle the request."));
+        return tellNoLeader(evidence, answer);
     }
+    const Goal majority = majorityGoal(evidence, *leader, {});
+    const Goal goal = [&](const Conditions& conditions) {
+        Estimate estimate = majority(conditions);
+        if (node && node != leader)
+            estimate.takes = std::max(estimate.takes, conditions.roundTrip(*node, *leader, MessageKind::Forward, MessageKind::ForwardResult));
+        return estimate;
+    };
+    tellDiagnosis(evidence, diagnose(evidence, goal, {asked, evidence.state.n}), answer);
+    tellMinority(evidence, *leader, answer.reasons);
 }
 
 } // namespace
@@ -319,7 +228,7 @@ void answerEvent(const Evidence& evidence, std::uint64_t n, Answer& answer)
 {
     const auto event = evidence.event(n);
     if (!event) {
-        answer.verdict = Tr::tr("This event lies beyond the instant that is shown.");
+        answer.verdict = Tr::tr("This event comes after the playhead.");
         return;
     }
     const Story story = evidence.narrator().tell(*event);
@@ -330,19 +239,22 @@ void answerEvent(const Evidence& evidence, std::uint64_t n, Answer& answer)
     }
     if (const auto* violated = std::get_if<Violated>(&event->body)) {
         tellViolation(evidence, *violated, answer.reasons);
+        if (Answer blocked; violated->property == Property::Liveness && evidence.state.members() && tellBlockedElection(evidence, blocked))
+            continueWith(answer, blocked);
         return;
     }
-    const auto why = whyOf(event->body);
-    if (const auto rule = why ? ruleBehind(event->body, *why) : std::nullopt)
-        tellRule(evidence, *rule, *why, answer.reasons);
-    else if (!story.section.isEmpty())
-        answer.reasons.push_back({Tr::tr("The paper tells of it."), story.section, 0, {}, {}, Weight::Plain});
+    if (const auto info = ui::reasons::of(event->body); info.rule)
+        tellRule(evidence, event->node, *info.rule, answer.reasons);
+    else if (!info.background.isEmpty())
+        answer.reasons.push_back({info.background, info.citation, 0, {}, {}, Weight::Plain});
+    else if (!story.citation.isEmpty())
+        answer.reasons.push_back({Tr::tr("This step is part of the Raft protocol."), story.citation, 0, {}, {}, Weight::Plain});
     if (const auto* vote = std::get_if<VoteDecided>(&event->body))
         tellVote(evidence, *event, *vote, answer.reasons);
     if (const auto* role = std::get_if<RoleChanged>(&event->body)) {
         const bool campaigned = role->from == Role::Candidate || role->from == Role::PreCandidate;
         if (const auto campaign = campaigned ? lastCampaign(evidence, event->node, n) : std::nullopt; campaign && (role->to == Role::Leader || role->to == Role::Follower)) {
-            answer.reasons.push_back({campaignWords(evidence, *campaign), QStringLiteral("§5.2"), campaign->began, NodeRef{event->node}, {}, Weight::Plain});
+            answer.reasons.push_back(campaignReason(evidence, *campaign));
             tellBallots(evidence, *campaign, answer.reasons);
         }
     }
@@ -353,7 +265,7 @@ void answerPacket(const Evidence& evidence, PacketId id, Answer& answer)
 {
     const auto packet = evidence.packet(id);
     if (!packet || !packet->msg) {
-        answer.verdict = Tr::tr("Nothing is known of this packet.");
+        answer.verdict = Tr::tr("There is no record of this packet.");
         return;
     }
     QString what = Narrator::messageName(kindOf(*packet->msg));
@@ -365,7 +277,7 @@ void answerPacket(const Evidence& evidence, PacketId id, Answer& answer)
     case Trip::Fate::Lost:
         answer.verdict = Tr::tr("%1 from %2 was lost on its way to %3 at %4: %5.").arg(what, from, to, text::clock(trip.endedAt), Narrator::cause(trip.cause));
         answer.reasons.push_back(lossReason(evidence, packet->from, packet->to, trip.cause, trip.ended));
-        answer.reasons.push_back({Tr::tr("Raft asks nothing of the network: what is lost is sent again, and nothing false comes of it."), QStringLiteral("§5.1"), 0, {}, {}, Weight::Plain});
+        answer.reasons.push_back({Tr::tr("Raft tolerates lost messages: nodes retry requests that get no reply."), cite::paper("5.1"), 0, {}, {}, Weight::Plain});
         break;
     case Trip::Fate::Delivered:
         answer.verdict = Tr::tr("%1 from %2 reached %3 at %4.").arg(what, from, to, text::clock(trip.endedAt));
@@ -374,31 +286,33 @@ void answerPacket(const Evidence& evidence, PacketId id, Answer& answer)
             over = over || event.node != packet->to || std::holds_alternative<PacketDelivered>(event.body) || std::holds_alternative<TimerFired>(event.body);
             if (over || evidence.narrator().weightOf(event) == ui::Weight::Detail)
                 return;
-            const auto why = whyOf(event.body);
-            answer.reasons.push_back({told(evidence.narrator().tell(event)), why ? Narrator::section(*why) : QString(), event.n, EventRef{event.n}, why ? ruleBehind(event.body, *why) : std::nullopt, Weight::Plain});
+            const auto info = ui::reasons::of(event.body);
+            answer.reasons.push_back({told(evidence.narrator().tell(event)), info.citation, event.n, EventRef{event.n}, info.rule, Weight::Plain});
         });
         tellReply(evidence, *packet, answer.reasons);
         break;
     case Trip::Fate::Flying: {
         const auto flying = evidence.state.inFlight.find(id);
         if (flying == evidence.state.inFlight.end()) {
-            answer.verdict = Tr::tr("%1 from %2 to %3 was sent at %4; its end was not found.").arg(what, from, to, text::clock(packet->sentAt));
+            answer.verdict = Tr::tr("%1 from %2 to %3 was sent at %4. No record of its delivery or loss was found.").arg(what, from, to, text::clock(packet->sentAt));
             break;
         }
         const PacketState& now = flying->second;
         if (now.where == PacketPlace::Gate)
-            answer.verdict = Tr::tr("%1 from %2 to %3 is held at the gate of its link.").arg(what, from, to);
+            answer.verdict = Tr::tr("%1 from %2 to %3 is being held on the link.").arg(what, from, to);
         else if (now.where == PacketPlace::Inbox)
-            answer.verdict = (isRunning(evidence.state.node(packet->to)) ? Tr::tr("%1 from %2 waits in the inbox of %3, which still handles what came before.") : Tr::tr("%1 from %2 waits in the inbox of %3, which is paused.")).arg(what, from, to);
+            answer.verdict = (isRunning(evidence.state.node(packet->to)) ? Tr::tr("%1 from %2 is queued at %3, which is still busy with earlier work.") : Tr::tr("%1 from %2 is queued at %3, which is paused.")).arg(what, from, to);
         else if (now.due)
-            answer.verdict = Tr::tr("%1 from %2 arrives at %3 in %4.").arg(what, from, to, text::duration(std::max(Duration::zero(), *now.due - evidence.playhead)));
+            answer.verdict = Tr::tr("%1 from %2 will reach %3 in %4.").arg(what, from, to, text::duration(std::max(Duration::zero(), *now.due - evidence.playhead)));
         else
             answer.verdict = Tr::tr("%1 from %2 is on its way to %3.").arg(what, from, to);
         if (const ActiveFault* block = blockOf(evidence.state, packet->from, packet->to))
             answer.reasons.push_back(blockReason(*block, packet->from, packet->to));
+        else if (now.due.value_or(Time::max()) - now.sentAt > evidence.store.header().delay + evidence.store.header().jitter)
+            answer.reasons = disturbances(evidence.state, {packet->from, packet->to});
         if (const NodeState* node = evidence.state.node(packet->to); node && !isRunning(node))
             answer.reasons.push_back(notRunning(evidence, *node));
-        if (const ActiveFault* slow = faultOf(evidence.state, packet->to, [](const Fault& fault) { return std::holds_alternative<fault::SlowNode>(fault); }); slow && now.where == PacketPlace::Inbox)
+        if (const ActiveFault* slow = faultOf<fault::SlowNode>(evidence.state, packet->to); slow && now.where == PacketPlace::Inbox)
             answer.reasons.push_back(faultReason(*slow));
         break;
     }
@@ -416,25 +330,24 @@ void answerLink(const Evidence& evidence, const LinkRef& link, Answer& answer)
         QString words = blockWords(*block, link.from, link.to);
         words[0] = words[0].toUpper();
         answer.verdict = Tr::tr("%1.", "a clause as a sentence").arg(words);
-        if (const auto began = evidence.event(block->event))
-            answer.reasons.push_back({told(evidence.narrator().tell(*began)), {}, block->event, FaultRef{block->id}, {}, Weight::Blocks});
-        answer.help = std::holds_alternative<fault::Hold>(block->fault) ? Tr::tr("Release this direction: its menu in the picture.") : Tr::tr("Mend this direction: its menu in the picture.");
+        answer.reasons.push_back(faultReason(*block));
+        answer.help = Tr::tr("Heal this fault in the Faults panel.");
     } else {
         answer.reasons = disturbances(evidence.state, link);
-        const QString words = answer.reasons.empty() ? Tr::tr("Nothing keeps messages from getting from %1 to %2.") : Tr::tr("The link %1 → %2 is not cut, but disturbed: not every message comes through whole and in time.");
+        const QString words = answer.reasons.empty() ? Tr::tr("The link %1 → %2 is working normally.") : Tr::tr("The link %1 → %2 is up, but a fault drops or delays its messages.");
         answer.verdict = words.arg(text::of(link.from), text::of(link.to));
     }
     const std::vector<Reason> others = disturbances(evidence.state, {link.to, link.from});
     if (back)
         answer.reasons.push_back(blockReason(*back, link.to, link.from));
     else if (others.empty())
-        answer.reasons.push_back({Tr::tr("The other direction, %1 → %2, is open: each direction has its own faults.").arg(text::of(link.to), text::of(link.from)), {}, 0, LinkRef{link.to, link.from}, {}, Weight::Helps});
+        answer.reasons.push_back({Tr::tr("The opposite direction, %1 → %2, is working.").arg(text::of(link.to), text::of(link.from)), {}, 0, LinkRef{link.to, link.from}, {}, Weight::Helps});
     else // one that acts both ways is told already
-        std::copy_if(others.begin(), others.end(), std::back_inserter(answer.reasons), [&](const Reason& reason) { return !isTold(answer, reason); });
+        std::for_each(others.begin(), others.end(), [&](const Reason& reason) { addOnce(answer.reasons, reason); });
     for (auto ended = evidence.state.ended.rbegin(); ended != evidence.state.ended.rend(); ++ended) {
         if (!ended->lost || ended->packet.from != link.from || ended->packet.to != link.to)
             continue;
-        answer.reasons.push_back({Tr::tr("The last packet that was lost here died at %1: %2.").arg(text::clock(ended->endedAt), Narrator::cause(*ended->lost)), {}, ended->event, PacketRef{ended->packet.id}, {}, Weight::Plain});
+        answer.reasons.push_back({Tr::tr("This link last lost a packet at %1: %2.").arg(text::clock(ended->endedAt), Narrator::cause(*ended->lost)), {}, ended->event, PacketRef{ended->packet.id}, {}, Weight::Plain});
         break;
     }
 }
@@ -453,20 +366,20 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
     if (const auto response = evidence.event(answered)) {
         answer.verdict = told(evidence.narrator().tell(*response));
         const auto& body = std::get<Responded>(response->body);
-        const bool isOnce = !request->session.isZero() && isOn(evidence.state, Rule::Sessions);
-        answer.reasons.push_back({body.outcome == Outcome::Refused   ? Tr::tr("Refused means: it was certainly not done, and may be asked again.")
-                                  : body.outcome == Outcome::Unknown && isOnce ? Tr::tr("Unknown means: it may have been done, or may still be; sent again with the same serial it takes effect once, since its session remembers it.")
-                                  : body.outcome == Outcome::Unknown ? Tr::tr("Unknown means: it may have been done, or may still be; asking again could do it twice.")
-                                                                     : Tr::tr("It was answered after %1.").arg(text::duration(response->t - event->t)),
-                                  QStringLiteral("§8"), answered, EventRef{answered}, {}, Weight::Plain});
+        const bool isOnce = !request->session.isZero() && isOn(evidence.state, Rule::Sessions, event->node);
+        answer.reasons.push_back({body.outcome == Outcome::Refused   ? Tr::tr("A rejected request has no effect, so it is safe to retry.")
+                                  : body.outcome == Outcome::Unknown && isOnce ? Tr::tr("The request may have taken effect, or may still do so. A retry with the same serial number is safe, because the session filters out duplicates.")
+                                  : body.outcome == Outcome::Unknown ? Tr::tr("The request may have taken effect, or may still do so. A retry could apply it twice.")
+                                                                     : Tr::tr("The reply took %1.").arg(text::duration(response->t - event->t)),
+                                  body.outcome == Outcome::Unknown ? cite::paper("8") : Citation(), answered, EventRef{answered}, {}, Weight::Plain});
         return;
     }
     const NodeState* node = evidence.state.node(event->node);
     const ReadMode mode = request->mode.value_or(ReadMode::Log);
     const bool isRange = request->op == ClientOp::Range, isThroughLog = !isRange && mode == ReadMode::Log;
-    const QString words = isThroughLog ? Tr::tr("The request of %1 at %2 waits for %3 now: it is answered when its entry is committed and applied.")
-                          : isRange || mode == ReadMode::Local ? Tr::tr("The request of %1 at %2 waits for %3 now.")
-                                                               : Tr::tr("The question of %1 at %2 waits for %3 now: it is answered when the leader knows that it still leads.");
+    const QString words = isThroughLog ? Tr::tr("The request from %1 has been waiting at %2 for %3. It gets a reply once its entry is committed and applied.")
+                          : isRange || mode == ReadMode::Local ? Tr::tr("The request from %1 has been waiting at %2 for %3.")
+                                                               : Tr::tr("The read from %1 has been waiting at %2 for %3. It gets a reply once the leader has confirmed its leadership.");
     answer.verdict = words.arg(text::plain(request->client, 40), text::of(event->node), text::duration(evidence.playhead - event->t));
     if (node && !isRunning(node))
         answer.reasons.push_back(notRunning(evidence, *node));
@@ -474,8 +387,10 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
     const bool needsLeader = !isRange && mode != ReadMode::Local;
     if (needsLeader && leader && leader->id != event->node && !isRunning(leader))
         answer.reasons.push_back(notRunning(evidence, *leader));
+    if (!needsLeader)
+        return;
     if (!isThroughLog)
-        return tellWaitingRead(evidence, *request, leader, answer.reasons);
+        return tellWaitForLeader(evidence, node, leader, n, answer);
     // The entry that came of it, in the log of whoever leads.
     const std::uint64_t appended = evidence.first(n + 1, evidence.state.n, [&](const trace::Event& later) {
         const auto* entry = std::get_if<EntryAppended>(&later.body);
@@ -483,20 +398,16 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
     });
     const auto entry = evidence.event(appended);
     if (!entry) {
-        answer.reasons.push_back({Tr::tr("No entry has been made of it in any log."), QStringLiteral("§8"), n, NodeRef{event->node}, {}, Weight::Blocks});
-        if (!leader)
-            answer.reasons.push_back({Tr::tr("There is no leader that could take it."), QStringLiteral("§5.2"), 0, {}, {}, Weight::Blocks});
-        return;
+        answer.reasons.push_back({Tr::tr("It has not been appended to any log."), {}, n, NodeRef{event->node}, {}, Weight::Blocks});
+        return tellWaitForLeader(evidence, node, leader, n, answer);
     }
     const EntryRef ref{entry->node, std::get<EntryAppended>(entry->body).index};
-    answer.reasons.push_back({Tr::tr("It became entry %1 in the log of %2 at %3.").arg(text::of(ref.index), text::of(ref.node), text::clock(entry->t)), QStringLiteral("§5.3"), appended, ref, {}, Weight::Plain});
+    answer.reasons.push_back({Tr::tr("%2 appended it as entry %1 at %3.").arg(text::of(ref.index), text::of(ref.node), text::clock(entry->t)), cite::paper("5.3"), appended, ref, {}, Weight::Plain});
     const NodeState* holder = evidence.state.node(ref.node);
     if (holder && holder->log.contains(ref.index) && holder->commitIndex < ref.index) {
         Answer inner;
         answerNotCommitted(evidence, ref, inner);
-        answer.reasons.push_back({inner.verdict, QStringLiteral("§5.3"), 0, ref, {}, Weight::Blocks});
-        std::copy_if(inner.reasons.begin(), inner.reasons.end(), std::back_inserter(answer.reasons), [&](const Reason& reason) { return !isTold(answer, reason); });
-        answer.help = inner.help;
+        continueWith(answer, inner);
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/evidence.h"
 
+#include "ui/narration/citationtext.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 
@@ -118,9 +119,7 @@ std::map<NodeId, Talk> Evidence::talks(const NodeId& asker, std::uint64_t from, 
         NodeId peer;
         bool isReply = false;
     };
-    // What was said last is what matters, and it is asked twice a second while the cluster runs.
-    constexpr std::uint64_t lately = 20'000;
-    const std::uint64_t low = std::max(from, to > lately ? to - lately : 1);
+    const std::uint64_t low = std::max(from, to > recentEvents ? to - recentEvents : 1);
     std::map<NodeId, Talk> talks;
     std::map<PacketId, Leg> legs;
     const auto end = [&](PacketId id, const trace::Event& event, std::optional<LossCause> lost) {
@@ -247,23 +246,36 @@ std::uint64_t Evidence::causeOf(const trace::Event& event) const
 QString Evidence::whyOf(std::uint64_t n, const Why& why) const
 {
     const auto event = std::holds_alternative<raft::why::ElectionTimeout>(why) ? this->event(n) : std::nullopt;
-    return event && as<AdminGiven>(causeOf(*event)) ? Narrator::tr("its election timer was fired by hand") : Narrator::why(why);
+    return event && as<AdminGiven>(causeOf(*event)) ? Tr::tr("its election timer was fired manually") : Narrator::why(why);
 }
 
 QString Evidence::limit() const
 {
-    return m_wasCut ? Tr::tr("Only the last %1 events before this instant were searched; what is older is not told here.").arg(text::of(m_reach)) : QString();
+    return m_wasCut ? Tr::tr("This answer covers only the last %1 events before the playhead.").arg(text::of(m_reach)) : QString();
 }
 
 // ------------------------------------------------------------ rules and majorities
 
-bool isOn(const ClusterState& state, Rule rule)
+bool isOn(const ClusterState& state, Rule rule, const NodeId& node)
 {
-    const std::string name(toString(rule));
+    if (const NodeState* own = state.node(node); own && own->ownRules.contains(rule))
+        return own->ownRules.at(rule);
+    static const RuleBook defaults;
+    const std::string_view name = toString(rule);
     const auto holds = [&name](const std::vector<std::string>& list) { return std::find(list.begin(), list.end(), name) != list.end(); };
     if (holds(state.rulesOff))
         return false;
-    return holds(state.rulesOn) || RuleBook().isOn(rule);
+    return holds(state.rulesOn) || defaults.isOn(rule);
+}
+
+bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
+{
+    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
+
+bool isCampaigning(const NodeState& node)
+{
+    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
 }
 
 bool isRunning(const NodeState* node)
@@ -271,9 +283,9 @@ bool isRunning(const NodeState* node)
     return node && node->up && !node->paused;
 }
 
-std::vector<Half> halvesOf(const Configuration& configuration, const ClusterState& state)
+std::vector<Half> halvesOf(const Configuration& configuration, const ClusterState& state, const NodeId& counter)
 {
-    const bool strict = isOn(state, Rule::StrictMajority);
+    const bool strict = isOn(state, Rule::StrictMajority, counter);
     const auto needed = [strict](std::size_t voters) { return strict ? majorityOf(voters) : std::max<std::size_t>(voters / 2, 1); };
     if (!configuration.isJoint())
         return {{Half::Which::Only, configuration.voters, needed(configuration.voters.size())}};
@@ -301,12 +313,21 @@ bool isQuorum(const std::vector<Half>& halves, const Counts& counts)
 
 // ------------------------------------------------------------ what stands in the way
 
+bool covers(const Fault& fault, const NodeId& from, const NodeId& to)
+{
+    return std::visit([&](const auto& kind) {
+        if constexpr (requires { kind.from; kind.to; })
+            return (kind.from.empty() || isAmong(kind.from, from)) && (kind.to.empty() || isAmong(kind.to, to));
+        else
+            return cuts(fault, from, to);
+    }, fault);
+}
+
 const ActiveFault* blockOf(const ClusterState& state, const NodeId& from, const NodeId& to)
 {
-    const auto names = [](const std::vector<NodeId>& list, const NodeId& id) { return list.empty() || std::find(list.begin(), list.end(), id) != list.end(); };
     for (const ActiveFault& fault : state.faults) {
         const auto* loss = std::get_if<fault::Loss>(&fault.fault);
-        const bool losesAll = loss && loss->ppm >= 1'000'000 && names(loss->from, from) && names(loss->to, to);
+        const bool losesAll = loss && loss->ppm >= 1'000'000 && covers(fault.fault, from, to);
         if (cuts(fault.fault, from, to) || holds(fault.fault, from, to) || losesAll)
             return &fault;
     }
@@ -317,12 +338,12 @@ QString blockWords(const ActiveFault& block, const NodeId& from, const NodeId& t
 {
     const QString since = text::clock(block.since);
     if (std::holds_alternative<fault::Hold>(block.fault))
-        return Tr::tr("the link %1 → %2 is held since %3").arg(text::of(from), text::of(to), since);
+        return Tr::tr("the link %1 → %2 has been held since %3").arg(text::of(from), text::of(to), since);
     if (std::holds_alternative<fault::Loss>(block.fault))
-        return Tr::tr("the link %1 → %2 loses every packet since %3").arg(text::of(from), text::of(to), since);
+        return Tr::tr("the link %1 → %2 has dropped every packet since %3").arg(text::of(from), text::of(to), since);
     if (std::holds_alternative<fault::Partition>(block.fault))
-        return Tr::tr("a partition keeps %1 and %2 apart since %3").arg(text::of(from), text::of(to), since);
-    return Tr::tr("the link %1 → %2 is cut since %3").arg(text::of(from), text::of(to), since);
+        return Tr::tr("a partition has separated %1 from %2 since %3").arg(text::of(from), text::of(to), since);
+    return Tr::tr("the link %1 → %2 has been cut since %3").arg(text::of(from), text::of(to), since);
 }
 
 Reason blockReason(const ActiveFault& block, const NodeId& from, const NodeId& to)
@@ -332,18 +353,9 @@ Reason blockReason(const ActiveFault& block, const NodeId& from, const NodeId& t
     return {Tr::tr("%1.", "a clause as a sentence").arg(words), {}, block.event, LinkRef{from, to}, {}, Reason::Weight::Blocks};
 }
 
-const ActiveFault* faultOf(const ClusterState& state, const NodeId& node, const std::function<bool(const Fault&)>& is)
-{
-    for (const ActiveFault& fault : state.faults) {
-        if (is(fault.fault) && targetOf(fault.fault) == node)
-            return &fault;
-    }
-    return nullptr;
-}
-
 QString place(Index index, Term term)
 {
-    return index.isZero() ? Tr::tr("nothing", "an empty log ends at") : QStringLiteral("%1·%2").arg(text::of(index), text::of(term));
+    return index.isZero() ? Tr::tr("index 0 (empty)", "a log ends at") : Tr::tr("index %1 (term %2)", "a log ends at").arg(text::of(index), text::of(term));
 }
 
 namespace {
@@ -387,8 +399,8 @@ Reason notUp(const Evidence& evidence, const NodeId& id)
     const auto stopped = evidence.as<Stopped>(n), again = evidence.as<Stopped>(last);
     const QString who = text::of(id), since = text::clock(evidence.timeOf(n));
     const QString words = !stopped || !again ? Tr::tr("%1 is down.").arg(who)
-                        : n == last          ? Tr::tr("%1 is down since %2: %3.").arg(who, since, Narrator::why(stopped->why))
-                                             : Tr::tr("%1 is down since %2: %3. It could not start at %4: %5.", "who, when, why, when, why")
+                        : n == last          ? Tr::tr("%1 has been down since %2: %3.").arg(who, since, Narrator::why(stopped->why))
+                                             : Tr::tr("%1 has been down since %2: %3. A restart failed at %4: %5.", "who, when, why, when, why")
                                                    .arg(who, since, Narrator::why(stopped->why), text::clock(evidence.timeOf(last)), Narrator::why(again->why));
     return {words, {}, n, NodeRef{id}, {}, Reason::Weight::Blocks};
 }
@@ -401,8 +413,8 @@ Reason notRunning(const Evidence& evidence, const NodeState& node)
     if (!node.up)
         return notUp(evidence, id);
     const std::uint64_t n = evidence.last("paused " + id.toString(), [id](const trace::Event& event) { return event.node == id && std::holds_alternative<Paused>(event.body); });
-    const QString words = n == 0 ? Tr::tr("%1 is paused: messages wait in its inbox.").arg(text::of(id))
-                                 : Tr::tr("%1 is paused since %2: messages wait in its inbox.").arg(text::of(id), text::clock(evidence.timeOf(n)));
+    const QString words = n == 0 ? Tr::tr("%1 is paused, so its incoming messages are queued.").arg(text::of(id))
+                                 : Tr::tr("%1 has been paused since %2, so its incoming messages are queued.").arg(text::of(id), text::clock(evidence.timeOf(n)));
     return {words, {}, n, NodeRef{id}, {}, Reason::Weight::Blocks};
 }
 
@@ -414,30 +426,63 @@ bool hasLostDisk(const NodeState* node)
 
 Reason lostDisk(const NodeId& node)
 {
-    return {Tr::tr("%1 lost its disk: neither its vote nor its copy counts until it has caught up.").arg(text::of(node)), {}, 0, NodeRef{node}, {}, Reason::Weight::Blocks};
+    return {Tr::tr("%1 lost its disk and does not count toward a majority until it has recovered.").arg(text::of(node)), {}, 0, NodeRef{node}, {}, Reason::Weight::Blocks};
 }
 
 const ActiveFault* stallOf(const ClusterState& state, const NodeId& node)
 {
-    return isOn(state, Rule::DurableVote) ? faultOf(state, node, [](const Fault& fault) { return std::holds_alternative<fault::StallDisk>(fault); }) : nullptr;
+    return isOn(state, Rule::DurableVote, node) ? faultOf<fault::StallDisk>(state, node) : nullptr;
 }
 
 Reason stalledDisk(const ActiveFault& stall, const NodeId& node)
 {
-    return {Tr::tr("%1 can give no vote: its disk is stalled since %2.").arg(text::of(node), text::clock(stall.since)), Narrator::dissertation(QStringLiteral("3.8")), stall.event, NodeRef{node}, Rule::DurableVote,
+    return {Tr::tr("%1 cannot vote: its disk has been stalled since %2.").arg(text::of(node), text::clock(stall.since)), cite::dissertation("3.8"), stall.event, NodeRef{node}, Rule::DurableVote,
             Reason::Weight::Blocks};
 }
 
-Reason ruleOff(Rule rule)
+Reason ruleOff(const ClusterState& state, Rule rule, const NodeId& node)
 {
-    return {Tr::tr("The rule “%1” is off: %2").arg(rules::title(rule), rules::without(rule)), rules::section(rule), 0, {}, rule, Reason::Weight::Blocks};
+    const QString words = isOn(state, rule, {}) && !isOn(state, rule, node) ? Tr::tr("The rule “%1” is off on %2. %3").arg(rules::title(rule), text::of(node), rules::without(rule))
+                                                                            : Tr::tr("The rule “%1” is off. %2").arg(rules::title(rule), rules::without(rule));
+    return {words, rules::citations(rule).front(), 0, {}, rule, Reason::Weight::Blocks};
+}
+
+Reason eventReason(const Evidence& evidence, const trace::Event& event)
+{
+    const Story story = evidence.narrator().tell(event);
+    return {Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence), story.citation, event.n, EventRef{event.n}, {}, Reason::Weight::Plain};
+}
+
+void addOnce(std::vector<Reason>& reasons, const Reason& reason)
+{
+    if (std::find(reasons.begin(), reasons.end(), reason) == reasons.end())
+        reasons.push_back(reason);
+}
+
+void addSentence(QString& text, const QString& sentence)
+{
+    if (!text.contains(sentence) && !sentence.isEmpty())
+        text = text.isEmpty() ? sentence : Tr::tr("%1 %2", "two sentences").arg(text, sentence);
+}
+
+void continueWith(Answer& answer, const Answer& next)
+{
+    addSentence(answer.verdict, next.verdict);
+    for (const Reason& reason : next.reasons)
+        addOnce(answer.reasons, reason);
+    addSentence(answer.help, next.help);
+}
+
+QString Reason::toText() const
+{
+    return citation.isEmpty() ? sentence : Tr::tr("%1 (%2)", "a reason and its citation").arg(sentence, text::citation(citation));
 }
 
 QString Answer::toText() const
 {
     QStringList lines{question.words, verdict};
     for (const Reason& reason : reasons)
-        lines << (reason.section.isEmpty() ? reason.sentence : Tr::tr("%1 (%2)", "a reason and its section of the paper").arg(reason.sentence, reason.section));
+        lines << reason.toText();
     if (!help.isEmpty())
         lines << help;
     if (!limit.isEmpty())

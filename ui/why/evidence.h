@@ -14,6 +14,8 @@ namespace ui::why {
 
 // How far back an answer looks for what led to something.
 inline constexpr std::uint64_t reach = 200'000;
+// The same for searches that are not remembered, and so run twice a second while the cluster runs.
+inline constexpr std::uint64_t recentEvents = 20'000;
 
 // What searches of a trace have found, so that the next one about the same thing looks at new events only. Belongs to
 // one trace: clear it when another is shown.
@@ -108,7 +110,9 @@ struct Tr {
     Q_DECLARE_TR_FUNCTIONS(ui::why)
 };
 
-bool isOn(const raft::trace::ClusterState& state, raft::Rule rule);
+bool isOn(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // an empty node: the cluster
+bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node);
+bool isCampaigning(const raft::trace::NodeState& node);
 bool isRunning(const raft::trace::NodeState* node); // up, and not paused
 
 // The voters that decide: two halves while a configuration is joint, else one.
@@ -118,21 +122,31 @@ struct Half {
     std::vector<raft::NodeId> voters;
     std::size_t needed = 0;
 };
-std::vector<Half> halvesOf(const raft::Configuration& configuration, const raft::trace::ClusterState& state);
+std::vector<Half> halvesOf(const raft::Configuration& configuration, const raft::trace::ClusterState& state, const raft::NodeId& counter = {});
 std::vector<raft::NodeId> votersOf(const raft::Configuration& configuration); // of both halves, each once
 using Counts = std::function<bool(const raft::NodeId&)>;
 std::size_t countOf(const Half& half, const Counts& counts);
 bool isQuorum(const std::vector<Half>& halves, const Counts& counts);
 
+// Whether a network fault applies to a link.
+bool covers(const raft::trace::Fault& fault, const raft::NodeId& from, const raft::NodeId& to);
 // What keeps messages from coming through from one node to the other; null when nothing does.
 const raft::trace::ActiveFault* blockOf(const raft::trace::ClusterState& state, const raft::NodeId& from, const raft::NodeId& to);
 QString blockWords(const raft::trace::ActiveFault& block, const raft::NodeId& from, const raft::NodeId& to);
 Reason blockReason(const raft::trace::ActiveFault& block, const raft::NodeId& from, const raft::NodeId& to);
-const raft::trace::ActiveFault* faultOf(const raft::trace::ClusterState& state, const raft::NodeId& node, const std::function<bool(const raft::trace::Fault&)>& is);
+template <class Kind>
+const raft::trace::ActiveFault* faultOf(const raft::trace::ClusterState& state, const raft::NodeId& node)
+{
+    for (const raft::trace::ActiveFault& active : state.faults) {
+        if (const auto* fault = std::get_if<Kind>(&active.fault); fault && fault->node == node)
+            return &active;
+    }
+    return nullptr;
+}
 
-QString place(raft::Index index, raft::Term term); // "7·3": index and term
+QString place(raft::Index index, raft::Term term); // "index 7 (term 3)"
 QString nodesInRows(const std::vector<raft::NodeId>& list); // "S1, S3"; of many in a row the ends only, "S1–S25"
-// "S4 is down since 12.4 s: it was killed"; "S4 is paused …"
+// "S4 has been down since 12.4 s: it was killed"; "S4 is paused …"
 Reason notRunning(const Evidence& evidence, const raft::trace::NodeState& node);
 // It came up with an empty disk, and counts for no majority until it has caught up.
 bool hasLostDisk(const raft::trace::NodeState* node);
@@ -140,6 +154,12 @@ Reason lostDisk(const raft::NodeId& node);
 // A vote waits for the disk: one that stalls gives none.
 const raft::trace::ActiveFault* stallOf(const raft::trace::ClusterState& state, const raft::NodeId& node);
 Reason stalledDisk(const raft::trace::ActiveFault& stall, const raft::NodeId& node);
-Reason ruleOff(raft::Rule rule); // that it is, and what follows
+Reason ruleOff(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // that it is, and what follows
+Reason eventReason(const Evidence& evidence, const raft::trace::Event& event); // its time and its sentence
+
+void addOnce(std::vector<Reason>& reasons, const Reason& reason);
+void addSentence(QString& text, const QString& sentence);
+// Continues an answer with the answer to the next "why?".
+void continueWith(Answer& answer, const Answer& next);
 
 } // namespace ui::why

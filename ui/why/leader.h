@@ -6,11 +6,16 @@
 namespace ui::why {
 
 // Answers about elections and leaders. Each fills an answer whose question is set.
-void answerNoLeader(const Evidence& evidence, Answer& answer);
 void answerNoLeaderHere(const Evidence& evidence, const raft::NodeId& node, Answer& answer);
 void answerLeads(const Evidence& evidence, const raft::NodeId& node, Answer& answer);
-// How the last leader came to its end, or that there was none.
-void tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons);
+// The most recent event that made a node leader, up to event `upTo` (0 = now).
+std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo = 0);
+// How the last leader came to its end, or that there was none. Returns the event of that end, or 0.
+std::uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons);
+// The faults, timers or rules that unseated the leader of event `elected`, if any did.
+void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer);
+// Whom a leader without a majority still reaches, and whether it will step down.
+void tellMinority(const Evidence& evidence, const raft::trace::NodeState& leader, std::vector<Reason>& reasons);
 // A node follows a leader that runs, leads its term, and can be heard.
 bool hearsLeader(const raft::trace::ClusterState& state, const raft::trace::NodeState& node);
 // A leader whose links let a majority hear it, and be heard by it.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
+#include "ui/narration/reasons.h"
 #include "ui/narration/text.h"
 #include "ui/why/events.h"
+#include "ui/why/recovery.h"
 
 namespace ui::why {
 
@@ -43,14 +45,19 @@ void answerDown(const Evidence& evidence, const NodeId& id, Answer& answer)
         }
     }
     if (node.failure()) {
-        answer.reasons.push_back({Tr::tr("What a node promises must be on its disk first. One that cannot use its disk stops, rather than promise what it may forget."), {}, 0, NodeRef{id}, {}, Weight::Plain});
-        answer.help = Tr::tr("Mend the disk, then start %1 again.").arg(text::of(id));
+        answer.reasons.push_back({Tr::tr("A node must make its votes and entries durable before it replies. If its disk fails, it stops."), {}, 0, NodeRef{id}, {}, Weight::Plain});
+        answer.help = Tr::tr("Repair the disk, then restart %1.").arg(text::of(id));
+        return;
+    }
+    if (isRecovering(evidence, node)) {
+        answer.reasons.push_back(lostDisk(id));
+        answer.help = Tr::tr("Restart %1.").arg(text::of(id));
         return;
     }
     const WriteStarted& disk = node.disk.durable;
-    answer.reasons.push_back({Tr::tr("Its disk holds term %1, its vote and a log that ends at %2 (index·term). Its role, its commit index and its state machine were in memory, and are gone.")
-                                  .arg(text::of(disk.term), place(disk.lastIndex, disk.lastTerm)), QStringLiteral("§5.1"), 0, NodeRef{id}, {}, Weight::Plain});
-    answer.help = Tr::tr("Start %1: it comes back as a follower with what its disk holds.").arg(text::of(id));
+    answer.reasons.push_back({Tr::tr("Its disk holds term %1, any vote it cast in that term, and a log that ends at %2. Everything that was only in memory is lost.")
+                                  .arg(text::of(disk.term), place(disk.lastIndex, disk.lastTerm)), cite::dissertation("3.8"), 0, NodeRef{id}, {}, Weight::Plain});
+    answer.help = Tr::tr("Restart %1. It reloads its state from disk.").arg(text::of(id));
 }
 
 void answerPaused(const Evidence& evidence, const NodeId& id, Answer& answer)
@@ -58,9 +65,9 @@ void answerPaused(const Evidence& evidence, const NodeId& id, Answer& answer)
     const NodeState& node = *evidence.state.node(id);
     const Reason paused = notRunning(evidence, node);
     answer.verdict = paused.sentence;
-    answer.reasons.push_back({Tr::tr("No code of it runs: its timers do not act, and it answers nobody until it goes on. For the others it looks like a node that is down."), {}, paused.event, NodeRef{id}, {}, Weight::Plain});
+    answer.reasons.push_back({Tr::tr("A paused node handles no messages and no timers. The other nodes cannot tell it from a node that is down."), {}, paused.event, NodeRef{id}, {}, Weight::Plain});
     if (node.role == Role::Leader)
-        answer.reasons.push_back({Tr::tr("It led term %1 when it was paused. When it goes on it still believes so, until it sees a higher term.").arg(text::of(node.currentTerm)), QStringLiteral("§5.1"), 0, NodeRef{id}, Rule::StepDownOnHigherTerm, Weight::Plain});
+        answer.reasons.push_back({Tr::tr("It was the leader of term %1 when it was paused. After it resumes, it acts as leader until it learns otherwise.").arg(text::of(node.currentTerm)), cite::paper("5.1"), 0, NodeRef{id}, Rule::StepDownOnHigherTerm, Weight::Plain});
     answer.help = Tr::tr("Resume %1.", "paused nodes").arg(text::of(id));
 }
 
@@ -76,21 +83,21 @@ void answerTerm(const Evidence& evidence, const NodeId& id, Answer& answer)
         if (!changed) {
             const NodeState* node = evidence.state.node(at);
             if (hops == 0 && node && node->disk.durable.term == term)
-                answer.reasons.push_back({Tr::tr("It was in that term already where the search ends, or came up with it from its disk."), QStringLiteral("§5.1"), 0, NodeRef{at}, {}, Weight::Plain});
+                answer.reasons.push_back({Tr::tr("It loaded this term from its disk, or entered it before the events that were searched."), {}, 0, NodeRef{at}, {}, Weight::Plain});
             return;
         }
         const QString when = text::clock(evidence.timeOf(n));
         if (hops == 0)
-            answer.verdict = Tr::tr("%1 is in term %2 since %3: %4.").arg(text::of(id), text::of(term), when, evidence.whyOf(n, changed->why));
+            answer.verdict = Tr::tr("%1 entered term %2 at %3: %4.").arg(text::of(id), text::of(term), when, evidence.whyOf(n, changed->why));
         else
-            answer.reasons.push_back({Tr::tr("%1 had come to term %2 at %3: %4.").arg(text::of(at), text::of(term), when, evidence.whyOf(n, changed->why)), Narrator::section(changed->why), n, NodeRef{at}, {}, Weight::Plain});
+            answer.reasons.push_back({Tr::tr("%1 entered term %2 at %3: %4.").arg(text::of(at), text::of(term), when, evidence.whyOf(n, changed->why)), ui::reasons::of(changed->why).citation, n, NodeRef{at}, {}, Weight::Plain});
         const auto* higher = std::get_if<raft::why::HigherTerm>(&changed->why);
         if (hops == 0) {
-            answer.reasons.push_back({higher ? Tr::tr("Whoever sees a higher term takes it over: this is how nodes learn that they are behind.") : Tr::tr("A node that campaigns begins a new term."),
-                                      higher ? QStringLiteral("§5.1") : QStringLiteral("§5.2"), n, NodeRef{id}, higher ? std::optional(Rule::StepDownOnHigherTerm) : std::nullopt, Weight::Plain});
+            answer.reasons.push_back({higher ? Tr::tr("A node that sees a higher term adopts it.") : Tr::tr("A node increments its term when it starts an election."),
+                                      higher ? cite::paper("5.1") : cite::paper("5.2"), n, NodeRef{id}, higher ? std::optional(Rule::StepDownOnHigherTerm) : std::nullopt, Weight::Plain});
             if (const std::uint64_t cause = evidence.causeOf(*evidence.event(n)); cause != 0) {
                 const Story story = evidence.narrator().tell(*evidence.event(cause));
-                answer.reasons.push_back({Tr::tr("What came before: %1 %2.", "who, what happened").arg(story.subject, story.sentence), story.section, cause, EventRef{cause}, {}, Weight::Plain});
+                answer.reasons.push_back({Tr::tr("Trigger: %1 %2.", "who, what happened").arg(story.subject, story.sentence), story.citation, cause, EventRef{cause}, {}, Weight::Plain});
             }
         }
         if (!higher || higher->from.isEmpty() || higher->from == at)
@@ -104,23 +111,28 @@ void answerNoVote(const Evidence& evidence, const NodeId& id, Answer& answer)
     const Configuration* members = evidence.state.members();
     const Index index = evidence.state.membersIndex();
     const QString who = text::of(id);
+    if (hasLostDisk(evidence.state.node(id))) {
+        answer.verdict = Tr::tr("%1 lost its disk, so it has forgotten its votes and entries. It votes again once a leader has brought its log up to date and readmitted it.").arg(who);
+        tellLostDisks(evidence, answer);
+        return;
+    }
     if (members && members->isMember(id)) {
-        answer.verdict = Tr::tr("%1 is a learner: it gets every entry, but neither its vote nor its copy counts.").arg(who);
-        answer.reasons.push_back({Tr::tr("A new server catches up as a learner first, so that it cannot keep entries from being committed."), Narrator::dissertation(QStringLiteral("4.2.1")), 0, NodeRef{id}, Rule::CatchUpFirst, Weight::Plain});
-        answer.help = Tr::tr("Make it a voter: its menu, or the panel Members.");
+        answer.verdict = Tr::tr("%1 is a learner: it receives the log but does not count toward a majority.").arg(who);
+        answer.reasons.push_back({Tr::tr("A new node first catches up as a learner, so that it does not hold up commits."), cite::paper("6"), 0, NodeRef{id}, Rule::CatchUpFirst, Weight::Plain});
+        answer.help = Tr::tr("Make it a voter from its context menu or the Members panel.");
     } else if (const NodeState& node = *evidence.state.node(id); node.up && node.role == Role::Leader) {
-        answer.verdict = Tr::tr("%1 is no longer a member of the cluster. It still leads, but its own copy counts for no majority.").arg(who);
-        answer.reasons.push_back(isOn(evidence.state, Rule::RemovedLeaderStepsDown)
-                                     ? Reason{Tr::tr("It steps down as soon as the configuration without it is committed."), Narrator::dissertation(QStringLiteral("4.2.2")), 0, NodeRef{id}, Rule::RemovedLeaderStepsDown, Weight::Plain}
-                                     : ruleOff(Rule::RemovedLeaderStepsDown));
-        answer.help = Tr::tr("Add it as a voter or a learner: its menu, or the panel Members.");
+        answer.verdict = Tr::tr("%1 is no longer a member of the cluster. It is still the leader, but it does not count itself toward a majority.").arg(who);
+        answer.reasons.push_back(isOn(evidence.state, Rule::RemovedLeaderStepsDown, id)
+                                     ? Reason{Tr::tr("It steps down once the new configuration is committed."), cite::paper("6"), 0, NodeRef{id}, Rule::RemovedLeaderStepsDown, Weight::Plain}
+                                     : ruleOff(evidence.state, Rule::RemovedLeaderStepsDown, id));
+        answer.help = Tr::tr("Add it as a voter or learner from its context menu or the Members panel.");
     } else {
-        answer.verdict = Tr::tr("%1 is no member of the cluster: nobody asks it and nobody sends it anything.").arg(who);
-        answer.help = Tr::tr("Add it as a voter or a learner: its menu, or the panel Members.");
+        answer.verdict = Tr::tr("%1 is not a member of the cluster, so its vote does not count.").arg(who);
+        answer.help = Tr::tr("Add it as a voter or learner from its context menu or the Members panel.");
     }
     if (members)
-        answer.reasons.push_back({index.isZero() ? Tr::tr("The configuration of the beginning says so: %1.").arg(Narrator::members(*members)) : Tr::tr("The configuration at index %1 says so: %2.").arg(text::of(index), Narrator::members(*members)),
-                                  QStringLiteral("§6"), 0, {}, {}, Weight::Plain});
+        answer.reasons.push_back({index.isZero() ? Tr::tr("Initial configuration: %1.").arg(Narrator::members(*members)) : Tr::tr("Configuration at index %1: %2.").arg(text::of(index), Narrator::members(*members)),
+                                  cite::paper("6"), 0, {}, {}, Weight::Plain});
 }
 
 } // namespace ui::why

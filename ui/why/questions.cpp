@@ -6,6 +6,7 @@
 #include "ui/why/entries.h"
 #include "ui/why/events.h"
 #include "ui/why/leader.h"
+#include "ui/why/noleader.h"
 
 #include <algorithm>
 
@@ -19,6 +20,17 @@ namespace {
 Question make(Ask ask, Subject about, QString words)
 {
     return {ask, std::move(about), {}, std::move(words)};
+}
+
+QString commitWords(const ClusterState& state, const NodeState& node, Index index)
+{
+    return index <= committedIn(state, node) ? Tr::tr("Why doesn't %1 know that entry %2 is committed?").arg(text::of(node.id), text::of(index))
+                                             : Tr::tr("Why is entry %1 not committed yet?").arg(text::of(index));
+}
+
+Question aboutCommit(const ClusterState& state, const NodeState& leader)
+{
+    return make(Ask::CommitsNothing, NodeRef{leader.id}, commitWords(state, leader, awaitedBy(state, leader)));
 }
 
 // The last violation, if it was lately: a run that went on for long has other questions.
@@ -39,7 +51,7 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
     if (state.nodes.empty())
         return;
     if (const auto violation = lateViolation(state, store))
-        list.push_back(make(Ask::Event, EventRef{*violation}, Tr::tr("Why is a property of Raft broken?")));
+        list.push_back(make(Ask::Event, EventRef{*violation}, Tr::tr("Why was a property violated?")));
     const NodeState* leader = leaderInForce(state);
     if (!leader) {
         list.push_back(make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
@@ -47,8 +59,8 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
     }
     const NodeRef ref{leader->id};
     if (leader->log.lastIndex() > leader->commitIndex)
-        list.push_back(make(Ask::CommitsNothing, ref, Tr::tr("Why is entry %1 not committed yet?").arg(text::of(leader->commitIndex.next()))));
-    list.push_back(make(Ask::Leads, ref, Tr::tr("Why does %1 lead?").arg(text::of(leader->id))));
+        list.push_back(aboutCommit(state, *leader));
+    list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
 }
 
 void askOfNode(const NodeState& node, const ClusterState& state, std::vector<Question>& list)
@@ -62,16 +74,16 @@ void askOfNode(const NodeState& node, const ClusterState& state, std::vector<Que
     else if (node.paused)
         list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
     else if (!hearsLeader(state, node))
-        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why does %1 hear no leader?").arg(who)) : make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
+        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
     if (node.up && node.role == Role::Leader) {
         if (node.log.lastIndex() > node.commitIndex)
-            list.push_back(make(Ask::CommitsNothing, ref, Tr::tr("Why is entry %1 not committed yet?").arg(text::of(node.commitIndex.next()))));
-        list.push_back(make(Ask::Leads, ref, Tr::tr("Why does %1 lead?").arg(who)));
+            list.push_back(aboutCommit(state, node));
+        list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(who)));
     } else if (leader && leader->id != node.id && (node.log.lastIndex() < leader->log.lastIndex() || node.commitIndex < leader->commitIndex)) {
-        list.push_back(make(Ask::Behind, ref, Tr::tr("Why does %1 lag behind %2?").arg(who, text::of(leader->id))));
+        list.push_back(make(Ask::Behind, ref, Tr::tr("Why is %1 behind %2?").arg(who, text::of(leader->id))));
     }
-    if (members && !members->isVoter(node.id))
-        list.push_back(make(Ask::NoVote, ref, Tr::tr("Why does %1 not vote?").arg(who)));
+    if ((members && !members->isVoter(node.id)) || hasLostDisk(&node))
+        list.push_back(make(Ask::NoVote, ref, Tr::tr("Why can't %1 vote?").arg(who)));
     if (node.up && !node.currentTerm.isZero())
         list.push_back(make(Ask::Term, ref, Tr::tr("Why is %1 in term %2?").arg(who, text::of(node.currentTerm))));
 }
@@ -83,12 +95,12 @@ void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Ques
         return;
     const QString entry = text::of(ref.index), who = text::of(ref.node);
     if (ref.index <= node->log.baseIndex()) {
-        list.push_back(make(Ask::Compacted, ref, Tr::tr("Why is entry %1 no longer in the log of %2?").arg(entry, who)));
+        list.push_back(make(Ask::Compacted, ref, Tr::tr("Why is entry %1 no longer in %2's log?").arg(entry, who)));
     } else if (!node->log.contains(ref.index)) {
-        list.push_back(make(Ask::Missing, ref, Tr::tr("Why does %1 not hold entry %2?").arg(who, entry)));
-        list.push_back(make(Ask::Removed, ref, Tr::tr("Was entry %1 removed from %2, and why?").arg(entry, who)));
+        list.push_back(make(Ask::Missing, ref, Tr::tr("Why is %1 missing entry %2?").arg(who, entry)));
+        list.push_back(make(Ask::Removed, ref, Tr::tr("Was entry %1 removed from %2's log?").arg(entry, who)));
     } else if (ref.index > node->commitIndex) {
-        list.push_back(make(Ask::NotCommitted, ref, Tr::tr("Why is entry %1 not committed?").arg(entry)));
+        list.push_back(make(Ask::NotCommitted, ref, commitWords(state, *node, ref.index)));
     } else {
         list.push_back(make(Ask::Committed, ref, Tr::tr("Why is entry %1 committed?").arg(entry)));
         if (ref.index > node->lastApplied)
@@ -101,15 +113,17 @@ QString wordsOf(const trace::Event& event)
     return std::visit(Overloaded{
                           [&](const VoteDecided& e) {
                               if (e.candidate == event.node)
-                                  return Tr::tr("Why does %1 campaign?").arg(text::of(event.node));
-                              return e.granted ? Tr::tr("Why did %1 vote for %2?").arg(text::of(event.node), text::of(e.candidate)) : Tr::tr("Why did %1 refuse %2 its vote?").arg(text::of(event.node), text::of(e.candidate));
+                                  return (e.pre ? Tr::tr("Why did %1 request pre-votes?") : Tr::tr("Why did %1 start an election?")).arg(text::of(event.node));
+                              if (e.pre)
+                                  return (e.granted ? Tr::tr("Why did %1 grant %2 a pre-vote?") : Tr::tr("Why did %1 deny %2 a pre-vote?")).arg(text::of(event.node), text::of(e.candidate));
+                              return e.granted ? Tr::tr("Why did %1 vote for %2?").arg(text::of(event.node), text::of(e.candidate)) : Tr::tr("Why did %1 deny %2 its vote?").arg(text::of(event.node), text::of(e.candidate));
                           },
                           [&](const PacketLost&) { return Tr::tr("Why was this packet lost?"); },
-                          [&](const TermChanged& e) { return Tr::tr("Why did %1 come to term %2?").arg(text::of(event.node), text::of(e.to)); },
-                          [&](const RoleChanged& e) { return Tr::tr("Why did %1 become %2?", "node, role").arg(text::of(event.node), Narrator::role(e.to)); },
-                          [&](const CommitAdvanced& e) { return Tr::tr("Why did %1 commit up to %2?").arg(text::of(event.node), text::of(e.to)); },
-                          [&](const LogTruncated& e) { return Tr::tr("Why did %1 remove its entries from %2 on?").arg(text::of(event.node), text::of(e.from)); },
-                          [&](const MessageIgnored& e) { return Tr::tr("Why did %1 refuse the message of %2?").arg(text::of(event.node), text::of(e.from)); },
+                          [&](const TermChanged& e) { return Tr::tr("Why did %1 enter term %2?").arg(text::of(event.node), text::of(e.to)); },
+                          [&](const RoleChanged& e) { return Tr::tr("Why did %1's role change to %2?", "node, role").arg(text::of(event.node), Narrator::role(e.to)); },
+                          [&](const CommitAdvanced& e) { return Tr::tr("Why did %1 commit up to index %2?").arg(text::of(event.node), text::of(e.to)); },
+                          [&](const LogTruncated& e) { return Tr::tr("Why did %1 truncate its log from index %2?").arg(text::of(event.node), text::of(e.from)); },
+                          [&](const MessageIgnored& e) { return Tr::tr("Why didn't %1 accept the message from %2?").arg(text::of(event.node), text::of(e.from)); },
                           [&](const Stopped&) { return Tr::tr("Why did %1 stop?").arg(text::of(event.node)); },
                           [&](const Violated&) { return Tr::tr("How could this happen?"); },
                           [&](const auto&) { return Tr::tr("Why did this happen?"); },
@@ -123,7 +137,7 @@ void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore
     if (ref.n == 0 || ref.n > state.n || !store.read(ref.n, event))
         return;
     if (std::holds_alternative<Requested>(event.body))
-        list.push_back(make(Ask::Request, ref, Tr::tr("What became of this request?")));
+        list.push_back(make(Ask::Request, ref, Tr::tr("What happened to this request?")));
     list.push_back(make(Ask::Event, ref, wordsOf(event)));
     const auto packet = std::visit(Overloaded{
                                        [](const PacketSent& e) { return std::optional(e.id); },
@@ -133,9 +147,9 @@ void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore
                                    },
                                    event.body);
     if (packet)
-        list.push_back(make(Ask::Packet, PacketRef{*packet}, Tr::tr("What became of this packet?")));
+        list.push_back(make(Ask::Packet, PacketRef{*packet}, Tr::tr("What happened to this packet?")));
     if (const auto* cut = std::get_if<LogTruncated>(&event.body))
-        list.push_back(make(Ask::Removed, EntryRef{event.node, cut->from}, Tr::tr("Was entry %1 removed from %2, and why?").arg(text::of(cut->from), text::of(event.node))));
+        list.push_back(make(Ask::Removed, EntryRef{event.node, cut->from}, Tr::tr("Was entry %1 removed from %2's log?").arg(text::of(cut->from), text::of(event.node))));
     if (!event.node.isEmpty()) {
         if (const NodeState* node = state.node(event.node))
             askOfNode(*node, state, list);
@@ -163,10 +177,10 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
                        askOfEntry(ref, state, list);
                        ofNode(ref.node);
                    },
-                   [&](const PacketRef& ref) { list.push_back(make(Ask::Packet, ref, Tr::tr("What became of this packet?"))); },
+                   [&](const PacketRef& ref) { list.push_back(make(Ask::Packet, ref, Tr::tr("What happened to this packet?"))); },
                    [&](const LinkRef& ref) {
-                       list.push_back(make(Ask::Link, ref, blockOf(state, ref.from, ref.to) ? Tr::tr("Why does nothing come through from %1 to %2?").arg(text::of(ref.from), text::of(ref.to))
-                                                                                            : Tr::tr("Does anything come through from %1 to %2?").arg(text::of(ref.from), text::of(ref.to))));
+                       list.push_back(make(Ask::Link, ref, blockOf(state, ref.from, ref.to) ? Tr::tr("Why can't %1 reach %2?").arg(text::of(ref.from), text::of(ref.to))
+                                                                                            : Tr::tr("Can %1 reach %2?").arg(text::of(ref.from), text::of(ref.to))));
                    },
                    [&](const EventRef& ref) { askOfEvent(ref, state, store, list); },
                    [&](const FaultRef& ref) {
@@ -205,14 +219,14 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     const auto* link = std::get_if<LinkRef>(&question.about);
     const NodeState* state = node ? evidence.state.node(node->node) : entry ? evidence.state.node(entry->node) : nullptr;
     if ((node || entry) && !state) {
-        answer.verdict = Tr::tr("There is no such node at this instant.");
+        answer.verdict = Tr::tr("This node does not exist at the playhead.");
         return answer;
     }
     switch (question.ask) {
     case Ask::NoLeader: leaderInForce(evidence.state) ? answerLeads(evidence, leaderInForce(evidence.state)->id, answer) : answerNoLeader(evidence, answer); break;
     case Ask::NoLeaderHere: if (node) answerNoLeaderHere(evidence, node->node, answer); break;
     case Ask::Leads: if (node) answerLeads(evidence, node->node, answer); break;
-    case Ask::CommitsNothing: if (node) answerNotCommitted(evidence, {node->node, state->commitIndex.next()}, answer); break;
+    case Ask::CommitsNothing: if (node) answerNotCommitted(evidence, {node->node, awaitedBy(evidence.state, *state)}, answer); break;
     case Ask::Down: if (node) answerDown(evidence, node->node, answer); break;
     case Ask::Paused: if (node) answerPaused(evidence, node->node, answer); break;
     case Ask::Behind: if (node) answerBehind(evidence, node->node, answer); break;
@@ -239,14 +253,14 @@ std::optional<Question> pressing(const Subject& subject, const ClusterState& sta
     if (const auto* ref = std::get_if<NodeRef>(&subject)) {
         const NodeState* node = state.node(ref->node);
         if (node && isRunning(node) && leaderInForce(state) && !hearsLeader(state, *node))
-            return make(Ask::NoLeaderHere, *ref, Tr::tr("Why does %1 hear no leader?").arg(text::of(node->id)));
+            return make(Ask::NoLeaderHere, *ref, Tr::tr("Why is %1 not hearing from the leader?").arg(text::of(node->id)));
     }
     const NodeState* leader = leaderInForce(state);
     if (!leader && state.n > 0 && !state.nodes.empty())
         return make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?"));
     // One that leads a minority goes on in vain.
     if (leader && leader->log.lastIndex() > leader->commitIndex && !reachesQuorum(state, *leader))
-        return make(Ask::CommitsNothing, NodeRef{leader->id}, Tr::tr("Why is entry %1 not committed yet?").arg(text::of(leader->commitIndex.next())));
+        return aboutCommit(state, *leader);
     return std::nullopt;
 }
 

@@ -28,15 +28,14 @@ bool acknowledges(const Message& message, Term term, Index index)
 
 Reason diskWaits(const Evidence& evidence, const NodeState& node, Index index)
 {
-    const ActiveFault* slow = faultOf(evidence.state, node.id, [](const Fault& fault) { return std::holds_alternative<fault::SlowDisk>(fault) || std::holds_alternative<fault::StallDisk>(fault); });
     const QString who = text::of(node.id), entry = text::of(index), durable = text::of(node.durableIndex);
-    if (slow && std::holds_alternative<fault::StallDisk>(slow->fault))
-        return {Tr::tr("%1 has written entry %2, but its disk is stalled since %3: durable is its log up to %4.").arg(who, entry, text::clock(slow->since), durable), Narrator::dissertation(QStringLiteral("3.8")),
+    if (const ActiveFault* slow = faultOf<fault::StallDisk>(evidence.state, node.id))
+        return {Tr::tr("%1 has appended entry %2, but its disk has been stalled since %3. Its log is durable up to index %4.").arg(who, entry, text::clock(slow->since), durable), cite::dissertation("3.8"),
                 slow->event, NodeRef{node.id}, Rule::DurableEntries, Weight::Blocks};
-    if (slow)
-        return {Tr::tr("%1 has written entry %2, but its disk is slow since %3: durable is its log up to %4.").arg(who, entry, text::clock(slow->since), durable), Narrator::dissertation(QStringLiteral("3.8")), slow->event,
+    if (const ActiveFault* slow = faultOf<fault::SlowDisk>(evidence.state, node.id))
+        return {Tr::tr("%1 has appended entry %2, but each disk write takes %3. Its log is durable up to index %4.").arg(who, entry, text::duration(std::get<fault::SlowDisk>(slow->fault).latency), durable), cite::dissertation("3.8"), slow->event,
                 NodeRef{node.id}, Rule::DurableEntries, Weight::Blocks};
-    return {Tr::tr("%1 has written entry %2, and its disk has not confirmed it yet: durable is its log up to %3.").arg(who, entry, durable), Narrator::dissertation(QStringLiteral("3.8")), 0, NodeRef{node.id},
+    return {Tr::tr("%1 has appended entry %2 and is waiting for its disk. Its log is durable up to index %3.").arg(who, entry, durable), cite::dissertation("3.8"), 0, NodeRef{node.id},
             Rule::DurableEntries, Weight::Blocks};
 }
 
@@ -49,11 +48,11 @@ QString halt(const ClusterState& state, PacketId id)
     const PacketState& packet = found->second;
     const NodeState* to = state.node(packet.to);
     if (packet.where == PacketPlace::Inbox)
-        return to && to->paused ? Tr::tr("the message waits in the inbox of %1, which is paused").arg(text::of(packet.to))
-                                : Tr::tr("the message waits in the inbox of %1, which still handles what came before").arg(text::of(packet.to));
+        return to && to->paused ? Tr::tr("the message is queued at %1, which is paused").arg(text::of(packet.to))
+                                : Tr::tr("the message is queued at %1, which is still busy with earlier work").arg(text::of(packet.to));
     if (const ActiveFault* block = blockOf(state, packet.from, packet.to); block && std::holds_alternative<fault::Hold>(block->fault))
         return blockWords(*block, packet.from, packet.to);
-    return packet.where == PacketPlace::Gate ? Tr::tr("the message is held at the gate of its link") : QString();
+    return packet.where == PacketPlace::Gate ? Tr::tr("the message is being held on the link") : QString();
 }
 
 // It holds the entry, durably; its word of it has not come.
@@ -62,15 +61,15 @@ Reason answerWaits(const Evidence& evidence, const NodeState& leader, const Node
     const QString who = text::of(peer.id), entry = text::of(index), to = text::of(leader.id);
     const Trip& reply = talk.reply;
     if (reply.fate == Trip::Fate::Lost)
-        return {Tr::tr("%1 holds entry %2, but its answer was lost on %1 → %3 at %4: %5.").arg(who, entry, to, text::clock(reply.endedAt), Narrator::cause(reply.cause)), QStringLiteral("§5.3"), reply.ended,
+        return {Tr::tr("%1 has entry %2, but its reply was lost on %1 → %3 at %4: %5.").arg(who, entry, to, text::clock(reply.endedAt), Narrator::cause(reply.cause)), cite::paper("5.3"), reply.ended,
                 LinkRef{peer.id, leader.id}, {}, Weight::Blocks};
     if (const QString stands = halt(evidence.state, reply.packet); !stands.isEmpty())
-        return {Tr::tr("%1 holds entry %2, but cannot say so: %3.").arg(who, entry, stands), QStringLiteral("§5.3"), reply.sent, PacketRef{reply.packet}, {}, Weight::Blocks};
+        return {Tr::tr("%1 has entry %2, but its reply cannot get through: %3.").arg(who, entry, stands), cite::paper("5.3"), reply.sent, PacketRef{reply.packet}, {}, Weight::Blocks};
     if (reply.fate == Trip::Fate::Flying)
-        return {Tr::tr("%1 holds entry %2; its answer is on its way to %3.").arg(who, entry, to), QStringLiteral("§5.3"), reply.sent, PacketRef{reply.packet}, {}, Weight::Plain};
+        return {Tr::tr("%1 has entry %2, and its reply is on its way to %3.").arg(who, entry, to), cite::paper("5.3"), reply.sent, PacketRef{reply.packet}, {}, Weight::Plain};
     if (const ActiveFault* block = blockOf(evidence.state, peer.id, leader.id))
-        return {Tr::tr("%1 holds entry %2, but cannot say so: %3.").arg(who, entry, blockWords(*block, peer.id, leader.id)), QStringLiteral("§5.3"), block->event, LinkRef{peer.id, leader.id}, {}, Weight::Blocks};
-    return {Tr::tr("%1 holds entry %2, and %3 does not know it yet.").arg(who, entry, to), QStringLiteral("§5.3"), 0, NodeRef{peer.id}, {}, Weight::Plain};
+        return {Tr::tr("%1 has entry %2, but its reply cannot get through: %3.").arg(who, entry, blockWords(*block, peer.id, leader.id)), cite::paper("5.3"), block->event, LinkRef{peer.id, leader.id}, {}, Weight::Blocks};
+    return {Tr::tr("%1 has entry %2, but %3 does not know that yet.").arg(who, entry, to), cite::paper("5.3"), 0, NodeRef{peer.id}, {}, Weight::Plain};
 }
 
 // It holds an entry there that is not the leader's.
@@ -81,13 +80,13 @@ Reason holdsAnother(const Evidence& evidence, const NodeState& leader, const Nod
     const ActiveFault* block = there ? there : blockOf(evidence.state, peer.id, leader.id);
     if (block) {
         const LinkRef link = there ? LinkRef{leader.id, peer.id} : LinkRef{peer.id, leader.id};
-        return {Tr::tr("%1 holds another entry %2, of term %3, and that of %4 cannot take its place: %5.").arg(who, entry, term, from, blockWords(*block, link.from, link.to)), QStringLiteral("§5.3"), block->event, link, {},
+        return {Tr::tr("%1 has a conflicting entry %2 from term %3, and %4 cannot overwrite it: %5.").arg(who, entry, term, from, blockWords(*block, link.from, link.to)), cite::paper("5.3"), block->event, link, {},
                 Weight::Blocks};
     }
     if (peer.currentTerm > leader.currentTerm)
-        return {Tr::tr("%1 leads term %2, but %3 is in term %4 already and listens to no leader of an older one.").arg(from, text::of(leader.currentTerm), who, text::of(peer.currentTerm)), QStringLiteral("§5.1"), 0,
+        return {Tr::tr("%1 is the leader of term %2, but %3 is already in term %4 and rejects messages from earlier terms.").arg(from, text::of(leader.currentTerm), who, text::of(peer.currentTerm)), cite::paper("5.1"), 0,
                 NodeRef{peer.id}, {}, Weight::Blocks};
-    return {Tr::tr("%1 holds another entry %2, of term %3: that of %4 will take its place.").arg(who, entry, term, from), QStringLiteral("§5.3"), 0, EntryRef{peer.id, index}, {}, Weight::Plain};
+    return {Tr::tr("%1 has a conflicting entry %2 from term %3, which %4 will overwrite.").arg(who, entry, term, from), cite::paper("5.3"), 0, EntryRef{peer.id, index}, {}, Weight::Plain};
 }
 
 } // namespace
@@ -104,26 +103,26 @@ Reason entryWaits(const Evidence& evidence, const NodeState& leader, const NodeS
     if (peer.log.contains(index))
         return holdsAnother(evidence, leader, peer, index);
     if (const ActiveFault* block = blockOf(evidence.state, leader.id, peer.id))
-        return {Tr::tr("%1 does not hold entry %2: %3.").arg(who, entry, blockWords(*block, leader.id, peer.id)), QStringLiteral("§5.3"), block->event, LinkRef{leader.id, peer.id}, {}, Weight::Blocks};
+        return {Tr::tr("%1 does not have entry %2: %3.").arg(who, entry, blockWords(*block, leader.id, peer.id)), cite::paper("5.3"), block->event, LinkRef{leader.id, peer.id}, {}, Weight::Blocks};
     const Trip& request = talk.request;
     if (request.fate == Trip::Fate::Lost)
-        return {Tr::tr("%1 does not hold entry %2: the message with it was lost on %3 → %1 at %4: %5.").arg(who, entry, from, text::clock(request.endedAt), Narrator::cause(request.cause)), QStringLiteral("§5.3"),
+        return {Tr::tr("The message carrying entry %2 was lost on %3 → %1 at %4: %5.").arg(who, entry, from, text::clock(request.endedAt), Narrator::cause(request.cause)), cite::paper("5.3"),
                 request.ended, LinkRef{leader.id, peer.id}, {}, Weight::Blocks};
     if (const QString stands = halt(evidence.state, request.packet); !stands.isEmpty())
-        return {Tr::tr("%1 does not hold entry %2: %3.").arg(who, entry, stands), QStringLiteral("§5.3"), request.sent, PacketRef{request.packet}, {}, Weight::Blocks};
+        return {Tr::tr("%1 does not have entry %2: %3.").arg(who, entry, stands), cite::paper("5.3"), request.sent, PacketRef{request.packet}, {}, Weight::Blocks};
     if (request.fate == Trip::Fate::Flying)
-        return {Tr::tr("Entry %1 is on its way to %2.").arg(entry, who), QStringLiteral("§5.3"), request.sent, PacketRef{request.packet}, {}, Weight::Plain};
+        return {Tr::tr("Entry %1 is on its way to %2.").arg(entry, who), cite::paper("5.3"), request.sent, PacketRef{request.packet}, {}, Weight::Plain};
     const ProgressView* progress = progressOf(leader, peer.id);
     if (progress && progress->state == ProgressState::Snapshot)
-        return {progress->chunks ? Tr::tr("%1 gets a snapshot first: %2 of %3 have arrived.").arg(who, text::bytes(progress->chunks->offset), text::bytes(progress->chunks->total))
-                                 : Tr::tr("%1 gets a snapshot first.").arg(who),
-                QStringLiteral("§7"), 0, NodeRef{peer.id}, {}, Weight::Blocks};
+        return {progress->chunks ? Tr::tr("%1 needs a snapshot first and has received %2 of %3.").arg(who, text::bytes(progress->chunks->offset), text::bytes(progress->chunks->total))
+                                 : Tr::tr("%1 needs a snapshot first.").arg(who),
+                cite::paper("7"), 0, NodeRef{peer.id}, {}, Weight::Blocks};
     if (const ActiveFault* block = blockOf(evidence.state, peer.id, leader.id))
-        return {Tr::tr("%1 does not hold entry %2, and its answers do not come through: %3.").arg(who, entry, blockWords(*block, peer.id, leader.id)), QStringLiteral("§5.3"), block->event, LinkRef{peer.id, leader.id}, {},
+        return {Tr::tr("%1 does not have entry %2, and its replies cannot get through: %3.").arg(who, entry, blockWords(*block, peer.id, leader.id)), cite::paper("5.3"), block->event, LinkRef{peer.id, leader.id}, {},
                 Weight::Blocks};
     if (progress && progress->next < index)
-        return {Tr::tr("%1 holds the log up to %2 only; %3 sends it entry %4 next.").arg(who, text::of(peer.log.lastIndex()), from, text::of(progress->next)), QStringLiteral("§5.3"), 0, NodeRef{peer.id}, {}, Weight::Plain};
-    return {Tr::tr("%1 does not hold entry %2 yet: its log ends at %3.").arg(who, entry, place(peer.log.lastIndex(), peer.log.lastTerm())), QStringLiteral("§5.3"), 0, NodeRef{peer.id}, {}, Weight::Plain};
+        return {Tr::tr("%1's log ends at index %2. %3 will send it entry %4 next.").arg(who, text::of(peer.log.lastIndex()), from, text::of(progress->next)), cite::paper("5.3"), 0, NodeRef{peer.id}, {}, Weight::Plain};
+    return {Tr::tr("%1 does not have entry %2 yet: its log ends at %3.").arg(who, entry, place(peer.log.lastIndex(), peer.log.lastTerm())), cite::paper("5.3"), 0, NodeRef{peer.id}, {}, Weight::Plain};
 }
 
 Reason missing(const Evidence& evidence, const NodeState& leader, const NodeId& voter, Index index, const Talk& talk)
@@ -132,7 +131,7 @@ Reason missing(const Evidence& evidence, const NodeState& leader, const NodeId& 
     if (voter == leader.id)
         return diskWaits(evidence, leader, index);
     if (!peer)
-        return {Tr::tr("%1 has never been seen.").arg(text::of(voter)), {}, 0, {}, {}, Weight::Blocks};
+        return {Tr::tr("%1 has never been started.").arg(text::of(voter)), {}, 0, {}, {}, Weight::Blocks};
     if (!isRunning(peer))
         return notRunning(evidence, *peer);
     if (hasLostDisk(peer))
@@ -140,26 +139,30 @@ Reason missing(const Evidence& evidence, const NodeState& leader, const NodeId& 
     const auto term = peer->log.termAt(index);
     if (!term || term != leader.log.termAt(index))
         return entryWaits(evidence, leader, *peer, index, talk);
-    if (isOn(evidence.state, Rule::DurableEntries) && peer->durableIndex < index)
+    if (isOn(evidence.state, Rule::DurableEntries, voter) && peer->durableIndex < index)
         return diskWaits(evidence, *peer, index);
     return answerWaits(evidence, leader, *peer, index, talk);
 }
 
-std::map<NodeId, Talk> talksAbout(const Evidence& evidence, const NodeState& leader, Index index)
+std::uint64_t replicatingSince(const Evidence& evidence, const NodeState& leader, Index index)
 {
     const NodeId id = leader.id;
     const std::uint64_t appended = evidence.last("append " + id.toString() + ' ' + std::to_string(index.value()), [&](const trace::Event& event) {
         const auto* entry = std::get_if<EntryAppended>(&event.body);
         return event.node == id && entry && entry->index == index;
     });
-    const std::uint64_t from = std::max(appended, evidence.firstAt(leader.roleSince));
+    return std::max(appended, evidence.firstAt(leader.roleSince));
+}
+
+std::map<NodeId, Talk> talksAbout(const Evidence& evidence, const NodeState& leader, Index index)
+{
     return evidence.talks(
-        id, from, evidence.state.n, [&](const Message& m) { return carries(m, leader.currentTerm, index); }, [&](const Message& m) { return acknowledges(m, leader.currentTerm, index); });
+        leader.id, replicatingSince(evidence, leader, index), evidence.state.n, [&](const Message& m) { return carries(m, leader.currentTerm, index); }, [&](const Message& m) { return acknowledges(m, leader.currentTerm, index); });
 }
 
 std::optional<std::vector<NodeId>> hearsOnly(const ClusterState& state, const NodeState& leader)
 {
-    const std::vector<Half> halves = halvesOf(leader.configuration, state);
+    const std::vector<Half> halves = halvesOf(leader.configuration, state, leader.id);
     const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)) && !hasLostDisk(state.node(id)); };
     const auto isTold = [&](const NodeId& id) { return id == leader.id || (runs(id) && !blockOf(state, leader.id, id)); };
     const auto isHeard = [&](const NodeId& id) { return id == leader.id || (runs(id) && !blockOf(state, id, leader.id)); };
@@ -170,11 +173,18 @@ std::optional<std::vector<NodeId>> hearsOnly(const ClusterState& state, const No
     return heard;
 }
 
-Reason faultReason(const ActiveFault& fault)
+Index matchOf(const ClusterState& state, const NodeState& leader, const NodeId& voter)
 {
-    QString words = Tr::tr("%1 since %2.", "a fault, time").arg(Narrator::fault(fault.fault), text::clock(fault.since));
-    words[0] = words[0].toUpper();
-    return {words, {}, fault.event, FaultRef{fault.id}, {}, Weight::Blocks};
+    if (voter == leader.id)
+        return isOn(state, Rule::OwnDiskCounts, leader.id) ? leader.durableIndex : leader.log.lastIndex();
+    const ProgressView* progress = hasLostDisk(state.node(voter)) ? nullptr : progressOf(leader, voter);
+    return progress ? progress->match : Index();
+}
+
+Duration usualReplicationTime(const Evidence& evidence)
+{
+    const Header& header = evidence.store.header();
+    return 3 * (header.delay + header.jitter + header.diskLatency) + evidence.state.tuning.heartbeatInterval / 2;
 }
 
 } // namespace ui::why

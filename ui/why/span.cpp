@@ -160,40 +160,38 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
         answer.verdict = Tr::tr("Nothing happened from %1 to %2.").arg(begin, end);
         return;
     }
-    answer.verdict = Tr::tr("From %1 to %2 (%3). Entries committed: %4; packets sent: %5, lost or taken: %6.", "time, time, duration")
+    answer.verdict = Tr::tr("From %1 to %2 (%3). Entries committed: %4; packets sent: %5; packets lost: %6.", "time, time, duration")
                          .arg(begin, end, took, text::of(all.committed), text::of(all.sent), text::of(all.lost.count));
-    const auto add = [&](const Tally& tally, const QString& sentence, const QString& section, Weight weight) {
+    const auto add = [&](const Tally& tally, const QString& sentence, Citation citation, Weight weight) {
         if (tally.count > 0)
-            answer.reasons.push_back({sentence, section, tally.first, EventRef{tally.first}, {}, weight});
+            answer.reasons.push_back({sentence, citation, tally.first, EventRef{tally.first}, {}, weight});
     };
     const auto count = [](const Tally& tally) { return text::of(tally.count); };
-    add(all.violations, Tr::tr("Violations of safety: %1.").arg(count(all.violations)), {}, Weight::Blocks);
-    add(all.excused, Tr::tr("Assumptions that were broken: %1.").arg(count(all.excused)), {}, Weight::Blocks);
-    add(all.faults, Tr::tr("Faults that began: %1.").arg(count(all.faults)), {}, Weight::Blocks);
-    add(all.healed, Tr::tr("Faults that were healed: %1.").arg(count(all.healed)), {}, Weight::Helps);
-    add(all.stops, Tr::tr("Nodes that stopped: %1.").arg(count(all.stops)), {}, Weight::Blocks);
-    add(all.starts, Tr::tr("Nodes that came up: %1.").arg(count(all.starts)), {}, Weight::Helps);
-    add(all.campaigns, Tr::tr("Elections that were begun: %1.").arg(count(all.campaigns)), QStringLiteral("§5.2"), Weight::Plain);
-    add(all.unseated, Tr::tr("Leaders that stepped down: %1.").arg(count(all.unseated)), QStringLiteral("§5.1"), Weight::Blocks);
-    add(all.leaders, Tr::tr("Leaders that were elected: %1.").arg(count(all.leaders)), QStringLiteral("§5.2"), Weight::Helps);
-    add(all.terms, Tr::tr("The highest term that was begun: %1.").arg(text::of(all.to)), QStringLiteral("§5.1"), Weight::Plain);
+    add(all.violations, Tr::tr("Violations: %1.").arg(count(all.violations)), {}, Weight::Blocks);
+    add(all.excused, Tr::tr("Violations caused by faults outside Raft's model: %1.").arg(count(all.excused)), {}, Weight::Blocks);
+    add(all.faults, Tr::tr("Faults injected: %1.").arg(count(all.faults)), {}, Weight::Blocks);
+    add(all.healed, Tr::tr("Faults healed: %1.").arg(count(all.healed)), {}, Weight::Helps);
+    add(all.stops, Tr::tr("Nodes stopped: %1.").arg(count(all.stops)), {}, Weight::Blocks);
+    add(all.starts, Tr::tr("Nodes started: %1.").arg(count(all.starts)), {}, Weight::Helps);
+    add(all.campaigns, Tr::tr("Elections started: %1.").arg(count(all.campaigns)), cite::paper("5.2"), Weight::Plain);
+    add(all.unseated, Tr::tr("Leaders that stepped down: %1.").arg(count(all.unseated)), {}, Weight::Blocks);
+    add(all.leaders, Tr::tr("Leaders elected: %1.").arg(count(all.leaders)), cite::paper("5.2"), Weight::Helps);
+    add(all.terms, Tr::tr("Highest new term: %1.").arg(text::of(all.to)), cite::paper("5.1"), Weight::Plain);
     if (all.firstCommit != 0)
-        answer.reasons.push_back({Tr::tr("Entries that became committed: %1.").arg(text::of(all.committed)), QStringLiteral("§5.3"), all.firstCommit, EventRef{all.firstCommit}, {}, Weight::Helps});
+        answer.reasons.push_back({Tr::tr("Entries committed: %1.").arg(text::of(all.committed)), cite::paper("5.3"), all.firstCommit, EventRef{all.firstCommit}, {}, Weight::Helps});
     for (const auto& [cause, tally] : all.causes)
-        add(tally, Tr::tr("Packets lost because %1: %2.", "cause, count").arg(Narrator::cause(cause), count(tally)), {}, Weight::Blocks);
-    add(all.refusals, Tr::tr("Requests refused because the logs did not match: %1.").arg(count(all.refusals)), QStringLiteral("§5.3"), Weight::Blocks);
-    add(all.truncations, Tr::tr("Times that entries were removed from a log: %1.").arg(count(all.truncations)), QStringLiteral("§5.3"), Weight::Plain);
-    add(all.unknown, Tr::tr("Requests with an unknown outcome: %1.").arg(count(all.unknown)), QStringLiteral("§8"), Weight::Blocks);
+        add(tally, Tr::tr("Packets lost (%1): %2.", "cause, count").arg(Narrator::cause(cause), count(tally)), {}, Weight::Blocks);
+    add(all.refusals, Tr::tr("Failed consistency checks: %1.").arg(count(all.refusals)), cite::paper("5.3"), Weight::Blocks);
+    add(all.truncations, Tr::tr("Log truncations: %1.").arg(count(all.truncations)), cite::paper("5.3"), Weight::Plain);
+    add(all.unknown, Tr::tr("Requests with an unknown outcome: %1.").arg(count(all.unknown)), cite::paper("8"), Weight::Blocks);
     if (all.slowest != 0)
-        answer.reasons.push_back({Tr::tr("The slowest answer to a client took %1.").arg(text::duration(all.slowestTook)), QStringLiteral("§8"), all.slowest, EventRef{all.slowest}, {}, Weight::Plain});
+        answer.reasons.push_back({Tr::tr("The slowest reply to a client took %1.").arg(text::duration(all.slowestTook)), cite::paper("8"), all.slowest, EventRef{all.slowest}, {}, Weight::Plain});
     std::set<std::uint64_t> headlines;
     for (const auto& [rank, n] : ranked)
         headlines.insert(n);
     for (const std::uint64_t n : headlines) {
-        if (const auto event = evidence.event(n)) {
-            const Story story = evidence.narrator().tell(*event);
-            answer.reasons.push_back({Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event->t), story.subject, story.sentence), story.section, n, EventRef{n}, {}, Weight::Plain});
-        }
+        if (const auto event = evidence.event(n))
+            answer.reasons.push_back(eventReason(evidence, *event));
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whyview.h"
 
+#include "ui/narration/citationtext.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
@@ -158,23 +159,22 @@ void WhyView::lay()
     m_links.clear();
     double y = gap(10);
     if (m_answer.question.words.isEmpty()) {
-        y = add(Kind::Limit, y, tr("Start a cluster, or open a recording: then you can ask why."));
+        y = add(Kind::Limit, y, tr("Start a cluster or open a recording to ask why something happened."));
     } else {
         if (m_kept)
-            y = add(Kind::Back, y, tr("‹ Back to %1, where this was answered", "an instant").arg(text::clock(m_kept->at)), 0, true) + gap(4);
+            y = add(Kind::Back, y, tr("‹ Back to %1", "an instant").arg(text::clock(m_kept->at)), 0, true) + gap(4);
         y = add(Kind::Title, y, m_answer.question.words) + gap(5);
         y = add(Kind::Verdict, y, m_answer.verdict) + gap(8);
         for (std::size_t i = 0; i < m_answer.reasons.size(); ++i) {
             const why::Reason& reason = m_answer.reasons[i];
             const bool leads = reason.event != 0 || !std::holds_alternative<std::monostate>(reason.subject);
-            const bool hasOwnLine = reason.rule.has_value() || reason.section.isEmpty();
-            y = add(Kind::Reason, y, hasOwnLine ? reason.sentence : tr("%1 (%2)", "a reason and its section of the paper").arg(reason.sentence, reason.section), i, leads);
+            y = add(Kind::Reason, y, reason.rule ? reason.sentence : reason.toText(), i, leads);
             if (reason.rule)
-                y = add(Kind::Rule, y, reason.section.isEmpty() ? tr("Rule: %1", "a link").arg(rules::title(*reason.rule)) : tr("%1 · Rule: %2", "section of the paper, a link").arg(reason.section, rules::title(*reason.rule)), i, true);
+                y = add(Kind::Rule, y, reason.citation.isEmpty() ? tr("Rule: %1", "a link").arg(rules::title(*reason.rule)) : tr("%1 · Rule: %2", "section of the paper, a link").arg(text::citation(reason.citation), rules::title(*reason.rule)), i, true);
             y += gap(3);
         }
         if (!m_answer.help.isEmpty())
-            y = add(Kind::Help, y + gap(4), tr("What would help: %1").arg(m_answer.help)) + gap(4);
+            y = add(Kind::Help, y + gap(4), tr("What to do: %1").arg(m_answer.help)) + gap(4);
         if (!m_answer.limit.isEmpty())
             y = add(Kind::Limit, y + gap(4), m_answer.limit) + gap(4);
         bool first = true;
@@ -182,7 +182,7 @@ void WhyView::lay()
             if (m_questions[i].isSame(m_answer.question))
                 continue;
             if (std::exchange(first, false))
-                y = add(Kind::Heading, y + gap(8), tr("ASK ALSO")) + gap(3);
+                y = add(Kind::Heading, y + gap(8), tr("MORE QUESTIONS")) + gap(3);
             y = add(Kind::Question, y, m_questions[i].words, i, true);
         }
     }
@@ -274,11 +274,7 @@ QString WhyView::itemName(int item) const
 {
     if (item < 0 || item >= itemCount())
         return {};
-    const Row& row = m_rows[m_links[static_cast<std::size_t>(item)]];
-    if (row.kind != Kind::Reason)
-        return row.text;
-    const why::Reason& reason = m_answer.reasons[row.of];
-    return reason.section.isEmpty() || reason.rule ? reason.sentence : tr("%1 (%2)", "a reason and its section of the paper").arg(reason.sentence, reason.section);
+    return m_rows[m_links[static_cast<std::size_t>(item)]].text;
 }
 
 QRect WhyView::itemRect(int item) const

@@ -109,7 +109,7 @@ private Q_SLOTS:
         t.add("S3", Stopped{raft::why::DiskFailed{"The file is damaged."}});
         const Told told = Run(storeOf(t)).ask(Ask::Down, NodeRef{NodeId("S3")});
         SAYS(told, "The file is damaged");
-        SAYS(told, "Mend the disk, then start S3 again.");
+        SAYS(told, "Repair the disk, then restart S3.");
         SAYS_NOT(told, "holds term");
         SAYS_NOT(told, "..");
     }
@@ -127,7 +127,7 @@ private Q_SLOTS:
         t.add("", FaultHealed{1});
         t.add("S3", Stopped{raft::why::DiskFailed{"the file is damaged"}});
         const Told told = Run(storeOf(t)).ask(Ask::Down, NodeRef{NodeId("S3")});
-        QCOMPARE(told.verdict, QStringLiteral("S3 is down since %1: it was killed. It could not start at %2: its disk failed: the file is damaged.").arg(since, ui::text::clock(t.now())));
+        QCOMPARE(told.verdict, QStringLiteral("S3 has been down since %1: it was killed. A restart failed at %2: its disk failed: the file is damaged.").arg(since, ui::text::clock(t.now())));
         QCOMPARE(told.reasons.front().event, killed);
         SAYS(told, "You kill S3.");
     }
@@ -143,7 +143,7 @@ private Q_SLOTS:
         QVERIFY(!leader.isEmpty());
         const Told answer = now.ask(Ask::Leads, NodeRef{leader});
         SAYS(answer, "votes and needed 3");
-        SAYS(answer, "votes for itself");
+        SAYS(answer, "voted for itself");
         SAYS(answer, "no word from a leader");
         SAYS_NOT(answer, "reaches only");
         QCOMPARE(now.questions({}).front().ask, Ask::Leads);
@@ -159,7 +159,7 @@ private Q_SLOTS:
         const Run now(run.trace());
         QVERIFY(!now.state.leader());
         const Told answer = now.ask(Ask::NoLeader);
-        QVERIFY2(answer.verdict.contains(QStringLiteral("3 of 5 votes, and only 2")), qPrintable(answer.verdict));
+        QVERIFY2(answer.verdict.contains(QStringLiteral("2 of 5, and an election needs 3")), qPrintable(answer.verdict));
         for (const NodeId& id : {NodeId("S1"), NodeId("S2"), NodeId("S4")})
             QVERIFY2(blocks(answer, id), qPrintable(answer.toText()));
         QVERIFY(!blocks(answer, NodeId("S3")));
@@ -178,8 +178,8 @@ private Q_SLOTS:
         const Run now(run.trace());
         QVERIFY(!now.state.leader()); // check-quorum made it step down
         const Told answer = now.ask(Ask::NoLeader);
-        QVERIFY2(answer.verdict.contains(QStringLiteral("3 of 5 votes are needed, and no voter can get more than 2")), qPrintable(answer.verdict));
-        SAYS(answer, "A partition keeps");
+        QVERIFY2(answer.verdict.contains(QStringLiteral("it takes 3 of 5 votes, and the most any node can get is 2")), qPrintable(answer.verdict));
+        SAYS(answer, "Fault injected at 4.000 s: partition");
         SAYS(answer, "a majority needs 3"); // why the last leader stepped down
         QVERIFY(ui::why::pressing({}, now.state).has_value());
     }
@@ -196,8 +196,8 @@ private Q_SLOTS:
         const Run early(run.trace());
         QCOMPARE(early.state.leader()->id, old);
         const Told waits = early.ask(Ask::CommitsNothing, NodeRef{old});
-        QVERIFY2(waits.verdict.contains(QStringLiteral("on 2 of 5 voters and needs 3: 1 more of")), qPrintable(waits.verdict));
-        SAYS(waits, "but reaches only");
+        QVERIFY2(waits.verdict.contains(QStringLiteral("by 2 of 5 voters and needs 3")), qPrintable(waits.verdict));
+        SAYS(waits, "reaches only");
         for (const NodeId& id : rest(5, {old, mate}))
             QVERIFY2(blocks(waits, id), qPrintable(waits.toText()));
         QVERIFY(!blocks(waits, mate));
@@ -208,13 +208,13 @@ private Q_SLOTS:
         const NodeId fresh = now.state.leader()->id;
         QVERIFY(fresh != old);
         const Told leads = now.ask(Ask::Leads, NodeRef{old});
-        SAYS(leads, "no majority of its voters");
-        SAYS(leads, "was elected in term");
-        SAYS(leads, "The rule “Leaders check their majority” is off");
+        SAYS(leads, "too few for a majority");
+        SAYS(leads, "has since been elected in term");
+        SAYS(leads, "The rule “CheckQuorum” is off");
         const Told entry = now.ask(Ask::NotCommitted, EntryRef{old, stale.log.lastIndex()});
-        QVERIFY2(entry.verdict.contains(QStringLiteral("will be replaced: another one, of term")), qPrintable(entry.verdict));
+        QVERIFY2(entry.verdict.contains(QStringLiteral("will be overwritten: an entry from term")), qPrintable(entry.verdict));
         QVERIFY2(entry.help.isEmpty(), qPrintable(entry.help)); // to mend the links destroys it
-        SAYS(now.ask(Ask::Behind, NodeRef{mate}), "holds another entry");
+        SAYS(now.ask(Ask::Behind, NodeRef{mate}), "has a conflicting entry");
 
         // Healed, the new leader's entries take their place.
         QVERIFY(run.give(command::HealAll{}));
@@ -234,7 +234,7 @@ private Q_SLOTS:
         QVERIFY(cut != 0);
         const ClusterState after = History(later.store).stateAfter(cut);
         const Told removed = ui::why::answerTo({Ask::Removed, EntryRef{old, from}, {}, {}}, Evidence(after, after.t, *later.store));
-        SAYS(removed, "removed its entries from");
+        SAYS(removed, "truncated its log from");
         SAYS(removed, "set x 1");
         QCOMPARE(removed.reasons.front().event, cut);
         QVERIFY(node.log.contains(from)); // long after that another entry stands there
@@ -254,12 +254,12 @@ private Q_SLOTS:
         QCOMPARE(now.state.leader()->id, leader);
         QCOMPARE(now.questions(NodeRef{lost}).front().ask, Ask::NoLeaderHere);
         const Told answer = now.ask(Ask::NoLeaderHere, NodeRef{lost});
-        SAYS(answer, "does not hear it: the link");
-        SAYS(answer, "has 1 of the 3 votes that it needs");
-        SAYS(answer, "The rule “Ask before an election” is off");
+        SAYS(answer, "but no heartbeat can reach");
+        SAYS(answer, "has 1 of the 3 it needs");
+        SAYS(answer, "The rule “PreVote” is off");
         QCOMPARE(ui::why::pressing(NodeRef{lost}, now.state)->ask, Ask::NoLeaderHere);
-        SAYS(now.ask(Ask::Term, NodeRef{lost}), "A node that campaigns begins a new term");
-        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, lost}), "is cut since 4.000 s");
+        SAYS(now.ask(Ask::Term, NodeRef{lost}), "increments its term when it starts an election");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, lost}), "has been cut since 4.000 s");
     }
 
     void aBallotSaysWhoRefusedAndWhoWasNotReached()
@@ -279,15 +279,15 @@ private Q_SLOTS:
         t.send("S3", "S5", t.requestOf("S3"));
         const Run now(storeOf(t));
         const Told answer = now.ask(Ask::NoLeader);
-        QVERIFY2(answer.verdict.contains(QStringLiteral("S3 campaigns in term 1 and has 2 of the 3 votes that it needs")), qPrintable(answer.verdict));
-        SAYS(answer, "S1 refused: its own log ends at index 1 of term 1");
-        SAYS(answer, "S4 was not reached: the request of S3 was lost");
-        SAYS(answer, "S5 has not been reached yet");
+        QVERIFY2(answer.verdict.contains(QStringLiteral("S3 is requesting votes for term 1 and has 2 of the 3 it needs")), qPrintable(answer.verdict));
+        SAYS(answer, "S1 denied the request: its own log ends at index 1 of term 1");
+        SAYS(answer, "The request from S3 to S4 was lost");
+        SAYS(answer, "has not reached S5 yet");
         const auto has = [&](std::uint64_t n) { return std::any_of(answer.reasons.begin(), answer.reasons.end(), [n](const auto& reason) { return reason.event == n; }); };
         QVERIFY(has(refusal));
         QVERIFY(has(lost));
         const Told event = now.ask(Ask::Event, EventRef{refusal});
-        SAYS(event, "Votes only for logs that are up to date");
+        SAYS(event, "Election restriction");
         SAYS(event, "§5.4.1");
     }
 
@@ -297,17 +297,17 @@ private Q_SLOTS:
         t.startAll();
         t.campaign("S1");
         QVERIFY(!Run(storeOf(t)).state.leader());
-        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "is not on its disk yet; until then it asks nobody");
+        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "requests votes only after its own vote is durable");
         t.persist("S1");
         t.ask("S1", "S2");
         t.vote("S2", "S1");
         t.write("S2");
-        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "S2 granted its vote, and waits for its disk");
+        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "S2 granted its vote and must make it durable");
         t.durable("S2");
         t.lose(t.send("S2", "S1", VoteAccepted{Term(1), false}));
         const Told answer = Run(storeOf(t)).ask(Ask::NoLeader);
-        SAYS(answer, "S2 granted its vote, but the answer was lost on S2 → S1");
-        SAYS(answer, "has 1 of the 2 votes");
+        SAYS(answer, "S2 granted the request, but its reply was lost on S2 → S1");
+        SAYS(answer, "has 1 of the 2 it needs");
     }
 
     void stickinessAndPreVotesSayWhomTheyProtect()
@@ -323,10 +323,10 @@ private Q_SLOTS:
         const Told event = now.ask(Ask::Event, EventRef{refusal});
         SAYS(event, "it heard the leader S1 only 20 ms ago");
         SAYS(event, "dissertation §4.2.3");
-        SAYS(event, "Keep a living leader");
+        SAYS(event, "Leader stickiness");
         const Told here = now.ask(Ask::NoLeaderHere, NodeRef{NodeId("S3")});
-        SAYS(here, "S3 campaigns in the pre-vote for term 2 and has 1 of the 2 votes");
-        SAYS(here, "S2 refused: it heard the leader S1 only 20 ms ago");
+        SAYS(here, "S3 is requesting pre-votes for term 2 and has 1 of the 2 it needs");
+        SAYS(here, "S2 denied the request: it heard the leader S1 only 20 ms ago");
     }
 
     void aLeaderThatDoesNotHoldTheOthersIsNotSaidTo()
@@ -336,23 +336,23 @@ private Q_SLOTS:
             each->runUntil(Time(4'000'000));
         const NodeId leader = leaderOf(run);
         const std::vector<NodeId> others = rest(5, {leader});
-        SAYS(Run(run.trace()).ask(Ask::Leads, NodeRef{leader}), "its heartbeats keep the others");
+        SAYS(Run(run.trace()).ask(Ask::Leads, NodeRef{leader}), "its heartbeats keep the other nodes");
         QVERIFY(cut.give(command::Inflict{fault::Partition{"free", {{others[0]}, rest(5, {others[0]})}}}));
         cut.runUntil(Time(5'000'000));
         const Told minority = Run(cut.trace()).ask(Ask::Leads, NodeRef{leader});
-        SAYS(minority, "without its heartbeats, and may start an election: ");
-        SAYS_NOT(minority, "keep the others");
+        SAYS(minority, "may start an election unless a heartbeat arrives");
+        SAYS_NOT(minority, "keep the other nodes");
         QVERIFY(oneWay.give(command::Inflict{fault::Cut{others, {leader}}}));
         oneWay.runUntil(Time(4'050'000));
-        SAYS(Run(oneWay.trace()).ask(Ask::Leads, NodeRef{leader}), "It hears only S");
+        SAYS(Run(oneWay.trace()).ask(Ask::Leads, NodeRef{leader}), "hears from no other voter");
         QVERIFY(run.give(command::PauseNode{leader}));
         run.runUntil(Time(4'010'000));
         SAYS(Run(run.trace()).ask(Ask::Leads, NodeRef{leader}), "may elect another leader");
         run.runUntil(Time(6'000'000));
         const Told paused = Run(run.trace()).ask(Ask::Leads, NodeRef{leader});
-        SAYS(paused, "was elected in term");
-        SAYS(paused, "is paused since");
-        SAYS_NOT(paused, "keep the others");
+        SAYS(paused, "has since been elected in term");
+        SAYS(paused, "has been paused since");
+        SAYS_NOT(paused, "keep the other nodes");
     }
 
     void aTimerThatWasFiredByHandIsNamed()
@@ -371,7 +371,7 @@ private Q_SLOTS:
         const Told leads = now.ask(Ask::Leads, NodeRef{next});
         SAYS(leads, "starts an election for term 2: its election timer was fired by hand");
         SAYS_NOT(leads, "no word from");
-        SAYS(now.ask(Ask::Event, EventRef{began}), "What came before: S");
+        SAYS(now.ask(Ask::Event, EventRef{began}), "Trigger: S");
         SAYS(now.ask(Ask::Event, EventRef{began}), "has its election timer fired by hand");
     }
 
@@ -386,10 +386,10 @@ private Q_SLOTS:
         QVERIFY(run.give(command::KillNode{leader}));
         run.runUntil(Time(5'000'000));
         const Told answer = Run(run.trace()).ask(Ask::NoLeader);
-        SAYS(answer, "no voter can get more than 1");
-        SAYS(answer, "can give no vote: its disk is stalled since 4.000 s");
-        SAYS_NOT(answer, "next election timer");
-        QVERIFY2(answer.help.startsWith(QStringLiteral("Mend the disks")), qPrintable(answer.help));
+        SAYS(answer, "the most any node can get is 1");
+        SAYS(answer, "stalled");
+        SAYS_NOT(answer, "times out next");
+        QVERIFY2(answer.help.startsWith(QStringLiteral("Heal these faults")), qPrintable(answer.help));
     }
 
     void manyNodesAreToldTogether()
@@ -400,9 +400,9 @@ private Q_SLOTS:
         QVERIFY(run.give(command::Inflict{fault::Partition{"halves", {{all.begin(), all.begin() + 25}, {all.begin() + 25, all.end()}}}}));
         run.runUntil(Time(4'000'000));
         const Told halves = Run(run.trace()).ask(Ask::NoLeader);
-        SAYS(halves, "A partition keeps S1 apart from S26–S50 since 2.000 s.");
-        SAYS(halves, "Each of S1–S25 could get 25 of 50 votes at most.");
-        SAYS(halves, "led term");
+        SAYS(halves, "Fault injected at 2.000 s: partition");
+        SAYS(halves, "S1–S25 can get votes only from S1–S25.");
+        SAYS(halves, "was the leader of term");
         QVERIFY2(halves.reasons.size() < 8, qPrintable(halves.toText()));
     }
 
@@ -424,22 +424,22 @@ private Q_SLOTS:
         const Run now(storeOf(t));
         QCOMPARE(now.state.leader()->currentTerm, Term(2));
         const Told answer = now.ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        QVERIFY2(answer.verdict.contains(QStringLiteral("on a majority and still not committed: it is of term 1, and S1 leads term 2")), qPrintable(answer.verdict));
+        QVERIFY2(answer.verdict.contains(QStringLiteral("on a majority, but it is from term 1. S1 can commit it only by committing an entry from its own term, 2")), qPrintable(answer.verdict));
         SAYS(answer, "§5.4.2");
-        SAYS(answer, "has no entry of term 2");
+        SAYS(answer, "has no entry from term 2");
         QVERIFY2(answer.help.contains(QStringLiteral("Append an entry at S1")), qPrintable(answer.help));
 
         // One of its own term: what is missing then is that entry on a majority.
         t.append("S1", "set y 2");
         t.persist("S1");
         const Told then = Run(storeOf(t)).ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        SAYS(then, "Entry 2 is known to be on 1 of 5 voters and needs 3: 2 more of S2, S3, S4, S5");
+        SAYS(then, "Entry 2 has been acknowledged by 1 of 5 voters and needs 3");
         t.replicate("S1", "S2", 2);
         t.replicate("S1", "S3", 2);
         t.add("S1", CommitAdvanced{Index(0), Index(2), raft::why::QuorumReached{Index(2), 3, 3, {NodeId("S1"), NodeId("S2"), NodeId("S3")}}});
         const Told committed = Run(storeOf(t)).ask(Ask::Committed, EntryRef{NodeId("S1"), Index(1)});
-        SAYS(committed, "on the disks of S1, S2, S3: 3 of the 3");
-        SAYS(committed, "Entry 1 is of the older term 1 and was committed along with entry 2 of term 2");
+        SAYS(committed, "stored on S1, S2, S3 (3 acknowledged, 3 needed)");
+        SAYS(committed, "Entry 1 is from term 1. It was committed along with entry 2, which is from the leader's own term, 2");
     }
 
     void learnersAndJointConfigurationsCountAsRaftCounts()
@@ -452,8 +452,8 @@ private Q_SLOTS:
         t.persist("S1");
         t.replicate("S1", "S4", 1);
         const Told learner = Run(storeOf(t)).ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        QVERIFY2(learner.verdict.contains(QStringLiteral("on 1 of 3 voters and needs 2: 1 more of S2, S3")), qPrintable(learner.verdict));
-        SAYS(learner, "Learners hold entries and never count: S4");
+        QVERIFY2(learner.verdict.contains(QStringLiteral("by 1 of 3 voters and needs 2")), qPrintable(learner.verdict));
+        SAYS(learner, "Learners do not count toward a majority: S4");
         QCOMPARE(Run(storeOf(t)).questions(NodeRef{NodeId("S4")}).front().ask, Ask::NoVote);
 
         Configuration joint;
@@ -461,9 +461,9 @@ private Q_SLOTS:
         joint.voters = {NodeId("S1"), NodeId("S3"), NodeId("S4")};
         t.add("S1", ConfigurationTaken{Index(1), joint});
         const Told both = Run(storeOf(t)).ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        SAYS(both, "on a majority of the new voters, but not of the old ones yet; the joint configuration needs both");
-        SAYS(both, "Of the old voters S1, S2 it is known to be on 1, and 2 are needed");
-        SAYS(both, "Of the new voters S1, S3, S4 it is known to be on 2, and 2 are needed");
+        SAYS(both, "a majority in the new configuration but not in the old one");
+        SAYS(both, "Old configuration (S1, S2): 1 acknowledged, 2 needed");
+        SAYS(both, "New configuration (S1, S3, S4): 2 acknowledged, 2 needed");
     }
 
     void aVoterThatLostItsDiskCountsForNothing()
@@ -478,14 +478,14 @@ private Q_SLOTS:
         t.add("S3", RoleChanged{Role::Follower, Role::Learner, Term(1), raft::why::DiskReplaced{}});
         const Run now(storeOf(t));
         const Told entry = now.ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        QVERIFY2(entry.verdict.contains(QStringLiteral("on 1 of 3 voters and needs 2")), qPrintable(entry.verdict));
+        QVERIFY2(entry.verdict.contains(QStringLiteral("by 1 of 3 voters and needs 2")), qPrintable(entry.verdict));
         SAYS(entry, "S3 lost its disk");
         const Told leads = now.ask(Ask::Leads, NodeRef{NodeId("S1")});
-        SAYS(leads, "It reaches only S1, no majority");
+        SAYS(leads, "S1 reaches no other voter");
         SAYS(leads, "S3 lost its disk");
         t.stop("S1");
         t.start("S1");
-        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "no voter can get more than 1");
+        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "the most any node can get is 1");
     }
 
     void aLongerLogThatDiffersLagsFromWhereItDiffers()
@@ -502,7 +502,7 @@ private Q_SLOTS:
         t.append("S2", "d");
         t.start("S1");
         const Told answer = Run(storeOf(t)).ask(Ask::Behind, NodeRef{NodeId("S1")});
-        SAYS(answer, "S1 holds another entry 2, of term 1");
+        SAYS(answer, "S1 has a conflicting entry 2 from term 1");
         SAYS_NOT(answer, "entry 4");
     }
 
@@ -520,8 +520,8 @@ private Q_SLOTS:
         t.stop("S2");
         t.stop("S3");
         const Told waits = Run(storeOf(t)).ask(Ask::Request, EventRef{asked});
-        SAYS(waits, "when the leader knows that it still leads");
-        SAYS(waits, "S1 leads term 1 but reaches only S1");
+        SAYS(waits, "once the leader has confirmed its leadership");
+        SAYS(waits, "S1 reaches no other voter");
         SAYS_NOT(waits, "entry");
         Requested append;
         append.client = "c";
@@ -529,7 +529,7 @@ private Q_SLOTS:
         append.session = Index(1);
         const auto appended = t.add("S1", append);
         t.respond("S1", "c", 2, 0, Outcome::Unknown);
-        SAYS(Run(storeOf(t)).ask(Ask::Request, EventRef{appended}), "it takes effect once");
+        SAYS(Run(storeOf(t)).ask(Ask::Request, EventRef{appended}), "the session filters out duplicates");
     }
 
     void theRuleBehindAnEventIsTheOneThatActed()
@@ -563,12 +563,12 @@ private Q_SLOTS:
         const Run now(run.trace());
         QCOMPARE(now.state.leader()->id, leader);
         const Told answer = now.ask(Ask::CommitsNothing, NodeRef{leader});
-        SAYS(answer, "on 1 of 3 voters and needs 2: 1 more");
-        SAYS(answer, "but its disk is stalled since 4.000 s");
-        SAYS(answer, "but its answer was lost on");
+        SAYS(answer, "by 1 of 3 voters and needs 2");
+        SAYS(answer, "but its disk has been stalled since 4.000 s");
+        SAYS(answer, "but its reply was lost on");
         QVERIFY(blocks(answer, others[0]));
         QVERIFY(blocks(answer, others[1]));
-        SAYS(now.ask(Ask::Behind, NodeRef{others[0]}), "\nDisk of");
+        SAYS(now.ask(Ask::Behind, NodeRef{others[0]}), "stalled");
         // The client's request waits for just that.
         std::uint64_t asked = 0;
         now.store->forEach(1, now.store->size(), [&](const Event& event) {
@@ -576,8 +576,8 @@ private Q_SLOTS:
             return true;
         });
         const Told request = now.ask(Ask::Request, EventRef{asked});
-        SAYS(request, "waits for");
-        SAYS(request, "but its disk is stalled");
+        SAYS(request, "has been waiting at");
+        SAYS(request, "but its disk has been stalled");
     }
 
     void anAnswerThatWaitsIsNotSaidToBeOnItsWay()
@@ -590,8 +590,8 @@ private Q_SLOTS:
         append(run, leader, "set x 1");
         run.runUntil(Time(4'100'000));
         const Told held = Run(run.trace()).ask(Ask::CommitsNothing, NodeRef{leader});
-        SAYS(held, "but cannot say so: the link");
-        SAYS(held, "but hears only"); // the others hold its entry
+        SAYS(held, "but its reply cannot get through: the link");
+        SAYS(held, "hears from no other voter"); // the others hold its entry
         SAYS_NOT(held, "on its way");
     }
 
@@ -605,14 +605,14 @@ private Q_SLOTS:
         QVERIFY(run.give(command::PauseNode{leader}));
         run.runUntil(Time(4'100'000));
         const Told answer = Run(run.trace()).ask(Ask::CommitsNothing, NodeRef{leader});
-        SAYS(answer, "is paused since");
+        SAYS(answer, "has been paused since");
         SAYS(answer, "which is paused");
         SAYS_NOT(answer, "on its way");
         QVERIFY2(answer.help.startsWith(QStringLiteral("Resume")), qPrintable(answer.help));
         append(run, rest(3, {leader}).front(), "set y 1");
         run.runUntil(Time(4'110'000));
         const Run now(run.trace());
-        SAYS(now.ask(Ask::Request, EventRef{now.state.requests.back().event}), "is paused since");
+        SAYS(now.ask(Ask::Request, EventRef{now.state.requests.back().event}), "has been paused since");
     }
 
     void aSlowNodeIsNotSaidToBePaused()
@@ -627,7 +627,7 @@ private Q_SLOTS:
         const auto waits = std::find_if(now.state.inFlight.begin(), now.state.inFlight.end(), [](const auto& packet) { return packet.second.where == PacketPlace::Inbox; });
         QVERIFY(waits != now.state.inFlight.end());
         const Told answer = now.ask(Ask::Packet, PacketRef{waits->first});
-        SAYS(answer, "which still handles what came before");
+        SAYS(answer, "which is still busy with earlier work");
         SAYS(answer, "takes 200 ms to handle a thing since 4.000 s");
         SAYS_NOT(answer, "paused");
     }
@@ -645,11 +645,11 @@ private Q_SLOTS:
         QVERIFY(run.give(command::Inflict{drop}));
         run.runUntil(Time(4'100'000));
         const Run now(run.trace());
-        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "not cut, but disturbed");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "is up, but a fault drops or delays");
         SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "100 % of packets damaged");
         SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[1]}), ": dropped since 4.000 s");
-        SAYS(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "Nothing keeps messages");
-        SAYS_NOT(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "is open");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "is working normally");
+        SAYS_NOT(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "The opposite direction");
     }
 
     void aLeaderThatIsNoLongerAMemberStillLeads()
@@ -659,8 +659,8 @@ private Q_SLOTS:
         t.elect("S1", {"S2"});
         t.add("S1", ConfigurationTaken{Index(1), Configuration{{NodeId("S2"), NodeId("S3")}, {}, {}}});
         const Told answer = Run(storeOf(t)).ask(Ask::NoVote, NodeRef{NodeId("S1")});
-        SAYS(answer, "It still leads");
-        SAYS_NOT(answer, "nobody asks it");
+        SAYS(answer, "It is still the leader");
+        SAYS_NOT(answer, "its vote does not count");
     }
 
     void aLostPacketNamesTheFaultThatTookIt()
@@ -680,8 +680,8 @@ private Q_SLOTS:
             return true;
         });
         QVERIFY(lost != 0);
-        SAYS(now.ask(Ask::Packet, PacketRef{id}), "→ S3 is cut since 4.000 s");
-        SAYS(now.ask(Ask::Event, EventRef{lost}), "→ S3 is cut since 4.000 s");
+        SAYS(now.ask(Ask::Packet, PacketRef{id}), "→ S3 has been cut since 4.000 s");
+        SAYS(now.ask(Ask::Event, EventRef{lost}), "→ S3 has been cut since 4.000 s");
         QCOMPARE(now.questions(EventRef{lost}).front().ask, Ask::Event);
         SAYS(now.ask(Ask::Behind, NodeRef{NodeId("S3")}), "S3");
     }
@@ -723,13 +723,13 @@ private Q_SLOTS:
         const auto broken = t.add("", violated);
         const Run now(storeOf(t));
         for (const Told& answer : {now.ask(Ask::Event, EventRef{commit}), now.ask(Ask::Event, EventRef{broken}), now.ask(Ask::Committed, EntryRef{NodeId("S1"), Index(1)})}) {
-            SAYS(answer, "The rule “Count copies only in the own term” is off");
+            SAYS(answer, "The rule “Commit only current-term entries” is off");
             SAYS(answer, "§5.4.2");
             SAYS(answer, "term 1");
             SAYS_NOT(answer, "and of its own term");
-            SAYS_NOT(answer, "so its copies count");
+            SAYS_NOT(answer, "a majority is enough");
         }
-        SAYS(now.ask(Ask::Event, EventRef{broken}), "It was found at index 1, in term 2.");
+        SAYS(now.ask(Ask::Event, EventRef{broken}), "The violation is at index 1, in term 2.");
         SAYS(now.ask(Ask::Event, EventRef{commit}), "but entry 1 is of the older term 1, not of its own, 2");
     }
 
@@ -742,9 +742,9 @@ private Q_SLOTS:
         const Run now(run.trace());
         const Question question = ui::why::aboutSpan({Time(3'900'000), Time(6'000'000)});
         const Told answer = ui::why::answerTo(question, Evidence(now.state, now.state.t, *now.store));
-        SAYS(answer, "Nodes that stopped: 1.");
-        SAYS(answer, "Leaders that were elected: 1.");
-        SAYS(answer, "Faults that began: 1.");
+        SAYS(answer, "Nodes stopped: 1.");
+        SAYS(answer, "Leaders elected: 1.");
+        SAYS(answer, "Faults injected: 1.");
         SAYS_NOT(answer, "Violations");
         const Told empty = ui::why::answerTo(ui::why::aboutSpan({Time(90'000'000), Time(91'000'000)}), Evidence(now.state, now.state.t, *now.store));
         SAYS(empty, "Nothing happened");
@@ -765,8 +765,8 @@ private Q_SLOTS:
         const Run now(storeOf(t));
         const Told told = ui::why::answerTo(ui::why::aboutSpan({from, t.now()}), Evidence(now.state, now.state.t, *now.store));
         SAYS(told, "S1 is paused");
-        SAYS(told, "Assumptions that were broken: 1.");
-        SAYS_NOT(told, "Violations of safety");
+        SAYS(told, "outside Raft's model: 1.");
+        SAYS_NOT(told, "Violations:");
     }
 
     void whatWasCommittedBeforeARestartIsNotCountedAgain()

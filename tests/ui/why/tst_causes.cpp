@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest>
+
+#include "app/cli/runoptions.h"
+#include "raftcore/scenario/library.h"
+#include "raftcore/scenario/runner.h"
+#include "raftcore/trace/history.h"
+#include "ui/narration/text.h"
+#include "ui/why/questions.h"
+
+using namespace raft;
+using namespace std::chrono_literals;
+
+namespace {
+
+// A Lab run with five nodes, seed 7 and 10 ms of delay, in which S3 is the leader at 1 s.
+struct Case {
+    const char* name;
+    const char*
+        options;      // of `raftarium-cli lab`; each one that contains "S*" is repeated for S1, S2, S4 and S5
+    int fromMs, toMs; // Why is opened throughout this time
+    const char* kind; // of the fault that every verdict must name; may be empty
+    const char* says; // phrases that every answer must contain, separated by "|"
+    const char* selected = "";
+};
+
+#define ELECT "--kill-leader-at 1500ms "
+#define COMMIT "--tune election=20s-40s@900ms --write x@1500ms,node=S3 "
+#define LAG "--append 20/s,node=S3 "
+// S5 crashes while it writes an entry, and is then the only node that reaches a majority.
+#define STALE                                                                                                \
+    "--write x@1200ms,node=S3 --disk-slow S5=100ms,for=400ms@1s --kill S5@1250ms --restart S5@1600ms "       \
+    "--partition S5,S1|S5,S2|S5,S4@1500ms "
+
+// clang-format off
+constexpr Case cases[] = {
+    {"election: slow disk", ELECT "--disk-slow S*=400ms@1s", 1500, 4000, "", "on S1, S2, S4, S5, a disk write takes 400 ms, longer than the election timeout"},
+    {"election: two writes in a row", ELECT "--disk-slow S*=145ms@1s", 1500, 3000, "", "a disk write takes 145 ms|about 310 ms"},
+    {"election: stale log", "--isolate S5@1s --write x@1200ms,node=S3 --heal-at 2s --partition S5,S1|S5,S2|S5,S4@2s", 2000, 4000, "partition", "Only S5 can reach a majority, and its log is stale|§5.4.1"},
+    {"election: cut", ELECT "--cut S1+S2->S4+S5@1s", 1500, 3000, "cut", "the most any node can get is 2"},
+    {"election: hold", ELECT "--hold S1+S2->S4+S5@1s", 1500, 3000, "hold", ""},
+    {"election: partition", "--partition S1,S2|S3,S4|S5@1s", 1000, 3000, "partition", "3 of 5 votes"},
+    {"election: loss", ELECT "--loss 90%@1500ms", 1500, 3000, "loss", "90"},
+    {"election: burst", ELECT "--burst 80%,leave=2%@1500ms", 1500, 3000, "burst", ""},
+    {"election: corrupt", ELECT "--corrupt 95%@1500ms", 1500, 3000, "corrupt", "95"},
+    {"election: delay", ELECT "--link-delay 400ms@1500ms", 1500, 3000, "delay", "400 ms|about 800 ms"},
+    {"election: jitter", ELECT "--link-delay 10ms,jitter=2s,shape=exponential@1500ms", 1500, 3000, "delay", "2 s"},
+    {"election: offset", ELECT "--offset 300ms@1500ms", 1500, 3000, "offset", "about 620 ms"},
+    {"election: reorder", ELECT "--reorder 100%,packets=50,most=900ms@1500ms", 1500, 3000, "reorder", ""},
+    {"election: rate", "--rate-limit 1@0s", 500, 3000, "rate", ""},
+    {"election: packet rule", ELECT "--rule-packet drop,types=request_vote_res@1s", 1500, 3000, "rule", ""},
+    {"election: kill", ELECT "--kill S1@1s --kill S2@1s", 1500, 3000, "", "2 of 5|S1 has been down since 1.000 s|Restart S1, S2, S3"},
+    {"election: pause", ELECT "--pause-node S1@1s --pause-node S2@1s", 1500, 3000, "", "S2 has been paused since 1.000 s|Resume S1, S2"},
+    {"election: crash point", ELECT "--crash-at S*:before-vote-durable@1s", 2500, 3000, "", "crashed|vote"},
+    {"election: slow node", ELECT "--slow-node S*=200ms@1500ms", 1500, 3000, "slow-node", "200 ms"},
+    {"election: drift", ELECT "--tune \"election=30ms-38ms heartbeat=5ms@1500ms\" --drift S*=200%@1500ms", 1500, 2000, "drift", "only 15 ms to 19 ms"},
+    {"election: held timers", ELECT "--hold-timer S*@1s", 1500, 3000, "hold-timer", "never start one"},
+    {"election: stalled disk", ELECT "--disk-stall S1@1s --disk-stall S2@1s", 1500, 3000, "stall-disk", ""},
+    {"election: full disk", ELECT "--disk-full S*@1s", 2500, 3000, "", "no space left"},
+    {"election: broken disk", ELECT "--disk-broken S*@1s", 2500, 3000, "", "input/output error"},
+    {"election: damaged disk", ELECT "--disk-rot S*@1s --kill S*@1500ms --restart S*@1600ms", 1700, 2000, "", "checksum|Repair"},
+    {"election: lost writes", STALE "--disk-lose S5@1s", 1700, 3000, "partition", "its log is stale|1.250 s: S5"},
+    {"election: torn write", STALE "--disk-tear S5@1s", 1700, 3000, "partition", "its log is stale|1.250 s: S5"},
+    {"election: lying disk", STALE "--disk-lie S5=1s@1s", 1700, 3000, "partition", "its log is stale|1.250 s: S5"},
+    {"election: rolled-back disk", STALE "--roll-back S5=1@1450ms", 1700, 3000, "partition", "its log is stale|1.450 s: S5"},
+    {"election: lost disk", ELECT "--wipe S1@1500ms --wipe S2@1500ms --restart S1@1600ms --restart S2@1600ms", 1700, 3000, "wipe", "S1 lost its disk|Restart S3."},
+    {"election: slow network", "--delay 200ms", 100, 2000, "", "about 400 ms|a message takes 200 ms"},
+    {"election: equal timeouts", ELECT "--rule randomTimeouts=off@900ms --tune election=150ms-300ms@1s", 1800, 3000, "", "Randomized timeouts are off"},
+    {"election: a node's timers", ELECT "--tune election=20s-30s,node=S*@1s", 1500, 3000, "", "has its own timers: election timeout 20 s to 30 s"},
+    {"election: flapping", ELECT "--loss 100%,for=285ms,every=300ms@1500ms", 1500, 3000, "loss", "for 285 ms every 300 ms"},
+    {"election: just healed", ELECT "--loss 100%,for=1s@1500ms", 2501, 2515, "loss", "ended at 2.500 s"},
+    {"leader: heartbeats dropped", "--rule-packet drop,types=append_entries@1s", 1000, 3000, "rule", ""},
+    {"leader: a node's rule", "--rule preVote=on@900ms --rule preVote=off,node=S2@900ms --cut S3->S2,for=400ms,every=2s@1s", 1480, 1520, "cut", "“PreVote” is off on S2|for 400 ms every 2 s"},
+    {"commit: cut", COMMIT "--cut S*->S3@1s", 1500, 3000, "cut", "1 of 5 voters"},
+    {"commit: hold", COMMIT "--hold S3->S*@1s", 1500, 3000, "hold", ""},
+    {"commit: partition", COMMIT "--partition S1,S3|S2,S4,S5@1s", 1500, 3000, "partition", "S3 reaches only S1"},
+    {"commit: loss", COMMIT "--loss 95%@1s", 1500, 3000, "loss", "95"},
+    {"commit: burst", COMMIT "--burst 90%,leave=1%@1s", 1500, 3000, "burst", ""},
+    {"commit: corrupt", COMMIT "--corrupt 100%,to=S3@1s", 1500, 3000, "corrupt", ""},
+    {"commit: delay", COMMIT "--link-delay 800ms,from=S3@1s", 1500, 2300, "delay", "800 ms"},
+    {"commit: offset", COMMIT "--offset 700ms,to=S3@1s", 1500, 2200, "offset", "700 ms"},
+    {"commit: reorder", COMMIT "--reorder 100%,packets=50,most=900ms@1s", 1500, 3000, "reorder", ""},
+    {"commit: rate", COMMIT "--rate-limit 2@1s", 1500, 3000, "rate", ""},
+    {"commit: packet rule", COMMIT "--rule-packet delay,delay=900ms,to=leader@1s", 1500, 2400, "rule", "900 ms"},
+    {"commit: spent packet rule", COMMIT "--rule-packet drop,types=AppendEntries,count=3@1s", 1501, 1530, "rule", "ended at 1.500 s"},
+    {"commit: kill", COMMIT "--kill S*@1s", 1500, 3000, "kill", "Restart S1, S2, S4, S5"},
+    {"commit: pause", COMMIT "--pause-node S*@1s", 1500, 3000, "pause", "Resume"},
+    {"commit: crash point", COMMIT "--crash-at S*:after-append-durable@1s", 1520, 3000, "", "crashed"},
+    {"commit: slow node", COMMIT "--slow-node S*=300ms@1s", 1500, 3000, "slow-node", "300 ms"},
+    {"commit: slow disk", COMMIT "--disk-slow S*=900ms@1s", 1500, 2400, "", "a disk write takes 900 ms"},
+    {"commit: stalled disk", COMMIT "--disk-stall S*@1s", 1500, 3000, "stall-disk", ""},
+    {"commit: full disk", COMMIT "--disk-full S*@1s", 1500, 3000, "full-disk", ""},
+    {"commit: broken disk", COMMIT "--disk-broken S*@1s", 1500, 3000, "broken-disk", ""},
+    {"commit: flapping", COMMIT "--cut S3->followers,for=95ms,every=100ms@1s", 1500, 3000, "cut", "for 95 ms every 100 ms"},
+    {"follower: delay", "--append 20/s --link-delay 800ms,from=S3,to=S2@1s", 1080, 4000, "delay", "800 ms", "S2"},
+    {"follower: packet rule", LAG "--rule-packet drop,types=AppendEntries,to=S2@1s", 1100, 3000, "rule", "", "S2"},
+    {"follower: slow node", LAG "--slow-node S2=100ms@1s", 1100, 3000, "slow-node", "100 ms", "S2"},
+    {"lost disks: three of five", "--wipe S1@1s --wipe S2@1s --wipe S3@1s --heal-at 1500ms", 1000, 3000, "", "still have their disks: 2 of 5|Only “Force recovery”|may lose committed entries"},
+    {"lost disks: all followers", "--wipe S*@1s --restart S*@1100ms", 1000, 3000, "", "still have their disks: 1 of 5|Only “Force recovery”"},
+    {"lost disks: joint", "--members S1,S2,S3@1s --wipe S1@1001ms --wipe S2@1001ms --heal-at 1100ms", 1002, 3000, "", "new configuration still have their disks: 1 of 3|Only “Force recovery”"},
+    {"lost disks: forced", "--wipe S1@1s --wipe S2@1s --wipe S3@1s --heal-at 1500ms --force-recovery 2s", 2001, 2015, "", "Force recovery is in progress"},
+};
+// clang-format on
+
+// Added to every case, and never to be blamed. No other fault begins at that time.
+constexpr Time harmlessAt = 950ms;
+constexpr auto harmless = " --skew S1=30s@950ms --duplicate 1%,from=S4,to=S1@950ms --disk-lose S4@950ms "
+                          "--offset 100us,from=S1,to=S2@950ms"
+                          " --rule-packet drop,types=timeout_now@950ms --crash-at "
+                          "S3:snapshot-installed@950ms --disk-slow S3=1ms@950ms";
+
+QStringList argumentsOf(const QString& options)
+{
+    const QStringList words = QProcess::splitCommand(
+        QStringLiteral("--nodes 5 --delay 10ms --jitter 0ms --disk-latency 0ms ") + options);
+    QStringList arguments{QStringLiteral("lab")};
+    for (qsizetype i = 0; i + 1 < words.size(); i += 2) {
+        for (const char follower : {'1', '2', '4', '5'}) {
+            arguments << words[i] << QString(words[i + 1]).replace(u'*', QLatin1Char(follower));
+            if (!words[i + 1].contains(u'*'))
+                break;
+        }
+    }
+    return arguments;
+}
+
+void record(const QString& options, Time until, std::shared_ptr<const trace::TraceStore>& store)
+{
+    QCommandLineParser parser;
+    cli::addRunOptions(parser);
+    QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
+    cli::OptionReader reader(parser);
+    cluster::LabOptions settings;
+    settings.seed = 7;
+    std::vector<cli::Timed> schedule;
+    cli::readRun(reader, settings);
+    reader.read(schedule);
+    QCOMPARE(reader.problem().value_or(Error()).message.c_str(), "");
+    cluster::Lab lab(settings);
+    trace::History history(lab.trace());
+    for (const cli::Timed& timed : schedule) {
+        lab.runUntil(timed.at);
+        if (const auto given = lab.give(timed.make(history.stateAt(timed.at))); !given)
+            QFAIL(given.error().message.c_str());
+    }
+    lab.runUntil(until);
+    store = lab.trace();
+}
+
+// What the panel shows when it is opened.
+ui::why::Answer firstAnswer(const trace::TraceStore& store, const trace::ClusterState& state, Time at,
+                            const ui::Subject& selected = {})
+{
+    return ui::why::answerTo(ui::why::questionsFor(selected, state, store).front(),
+                             ui::why::Evidence(state, at, store));
+}
+
+} // namespace
+
+class CausesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale::c()); }
+
+    void namesTheCause_data()
+    {
+        QTest::addColumn<int>("row");
+        QTest::addColumn<QString>("rules");
+        for (int row = 0; const Case& each : cases) {
+            QTest::addRow("%s", each.name) << row << QString();
+            QTest::addRow("%s (Figure 2)", each.name)
+                << row
+                << QStringLiteral("--rule preVote=off@800ms --rule checkQuorum=off@800ms --rule "
+                                  "leaderStickiness=off@800ms ");
+            ++row;
+        }
+    }
+
+    void namesTheCause()
+    {
+        QFETCH(int, row);
+        QFETCH(QString, rules);
+        const Case& run = cases[row];
+        const Time from = run.fromMs * 1ms, to = run.toMs * 1ms;
+        std::shared_ptr<const trace::TraceStore> store;
+        record(rules + QString::fromUtf8(run.options) + QLatin1String(harmless), to, store);
+        QVERIFY(store);
+        QStringList guilty, innocent;
+        store->forEach(1, store->size(), [&](const trace::Event& event) {
+            const auto* began = std::get_if<trace::FaultBegan>(&event.body);
+            if (began && (event.t == harmlessAt || whatOf(began->fault) == run.kind))
+                (event.t == harmlessAt ? innocent : guilty) << ui::Narrator::fault(began->fault);
+            return true;
+        });
+        QCOMPARE(guilty.isEmpty(), *run.kind == '\0');
+        trace::History history(store);
+        const ui::Subject selected =
+            *run.selected ? ui::Subject(ui::NodeRef{NodeId(run.selected)}) : ui::Subject();
+        for (Time at = from; at <= to; at += (to - from) / 23) {
+            const ui::why::Answer answer = firstAnswer(*store, history.stateAt(at), at, selected);
+            const QString text = ui::text::clock(at) + u' ' + answer.toText();
+            if (at == from + (to - from) / 23 * 15)
+                qInfo().noquote() << text; // DUMP
+            for (const QString& fault : guilty)
+                QVERIFY2(answer.verdict.contains(fault), qPrintable(text));
+            for (const QString& phrase : QString::fromUtf8(run.says).split(u'|'))
+                QVERIFY2(text.contains(phrase), qPrintable(text));
+            for (const QString& fault : innocent)
+                QVERIFY2(!text.contains(fault), qPrintable(text));
+        }
+    }
+
+    void blamesNothingThatRaftTolerates_data()
+    {
+        QTest::addColumn<QString>("options");
+        for (const char* options :
+             {"--disk-slow S1=400ms@1s --disk-stall S2@1s", "--kill S1@1s --isolate S2@1s",
+              "--link-delay 800ms,from=S3,to=S2@1s", "--cut S1+S2->S4+S5@1s", "--duplicate 50%@1s",
+              "--rate-limit 1000@1s", "--drift S1=150%@1s", "--hold-timer S*@1s",
+              "--rule-packet drop,types=request_vote@1s", "--wipe S1@1s --wipe S2@1s",
+              ELECT "--disk-slow S1=400ms@1s", ELECT "--loss 1%@1s"})
+            QTest::newRow(options) << QString::fromUtf8(options);
+    }
+
+    void blamesNothingThatRaftTolerates()
+    {
+        QFETCH(QString, options);
+        std::shared_ptr<const trace::TraceStore> store;
+        record(QStringLiteral("--append 20/s@1s ") + options, 2s, store);
+        QVERIFY(store);
+        trace::History history(store);
+        for (Time at = 1s; at < 2s; at += 37ms) {
+            const ui::why::Answer answer = firstAnswer(*store, history.stateAt(at), at);
+            QVERIFY2(!answer.verdict.contains(u"Cause") && answer.help.isEmpty(),
+                     qPrintable(answer.toText()));
+        }
+    }
+
+    void halfOfTheDisksNeedNoForce()
+    {
+        std::shared_ptr<const trace::TraceStore> store;
+        record(QStringLiteral("--nodes 2 --wipe leader@1s --heal-at 1200ms"), 3s, store);
+        QVERIFY(store);
+        trace::History history(store);
+        for (Time at = 1s; at < 3s; at += 37ms) {
+            const QString text = firstAnswer(*store, history.stateAt(at), at).toText();
+            QVERIFY2(!text.contains(u"Only “Force recovery”") && !text.contains(u"No node can win"),
+                     qPrintable(text));
+        }
+        QVERIFY(history.current().leader());
+    }
+
+    void figure8AsksAboutTheUncommittedEntry()
+    {
+        const auto lesson = scenario::find("09-figure-8");
+        QVERIFY(lesson);
+        const auto run = scenario::run(*lesson);
+        QVERIFY(run);
+        std::vector<scenario::Moment> captions = run->report.moments;
+        std::erase_if(captions, [](const scenario::Moment& moment) { return moment.caption.empty(); });
+        trace::History history(run->lab->trace());
+        for (const std::size_t caption : {4U, 5U}) {
+            const trace::ClusterState& state = history.stateAfter(captions.at(caption - 1).n);
+            const ui::why::Answer answer = firstAnswer(history.store(), state, state.t);
+            qInfo().noquote() << answer.toText(); // DUMP
+            QCOMPARE(answer.question.words, QStringLiteral("Why is entry 2 not committed yet?"));
+            QVERIFY2(answer.verdict.contains(
+                         u"from term 2. S1 can commit it only by committing an entry from its own term, 4."),
+                     qPrintable(answer.verdict));
+            const QString first =
+                firstAnswer(history.store(), state, state.t, ui::EntryRef{NodeId("S1"), Index(1)}).toText();
+            QVERIFY2(first.startsWith(u"Why doesn't S1 know that entry 1 is committed?")
+                         && first.contains(u"A new leader learns") && !first.contains(u"heartbeats."),
+                     qPrintable(first));
+        }
+        QCOMPARE(ui::why::pressing({}, history.current()).value().words,
+                 QStringLiteral("Why is entry 2 not committed yet?"));
+    }
+};
+
+QTEST_GUILESS_MAIN(CausesTest)
+#include "tst_causes.moc"

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: MIT
+#include "ui/why/causes.h"
+
+#include "ui/narration/text.h"
+#include "ui/why/recovery.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+bool stopsNode(const Suspect& suspect)
+{
+    return std::holds_alternative<fault::Down>(suspect.fault)
+        || std::holds_alternative<fault::Pause>(suspect.fault);
+}
+
+QString withRepeat(const QString& words, const ActiveFault& active)
+{
+    if (!active.repeat || active.repeat->lasts == Duration::zero())
+        return words;
+    return Tr::tr("%1, for %2 every %3", "a repeating fault")
+        .arg(words, text::duration(active.repeat->lasts), text::duration(active.repeat->every));
+}
+
+QString rangeWords(Wait shortest, Wait longest)
+{
+    return shortest < longest
+        ? Tr::tr("%1 to %2", "a range of durations").arg(waitWords(shortest), waitWords(longest))
+        : waitWords(shortest);
+}
+
+// Equally slow disks get the same words, so that they are named once.
+QString slowDiskWords(const ClusterState& state, const Diagnosis& diagnosis, const fault::SlowDisk& slow)
+{
+    std::vector<NodeId> nodes;
+    Duration timeout{};
+    for (const Suspect& cause : diagnosis.causes) {
+        if (const auto* other = std::get_if<fault::SlowDisk>(&cause.fault);
+            other && other->latency == slow.latency) {
+            nodes.push_back(other->node);
+            timeout = std::max(timeout, state.tuningOf(other->node).electionTimeoutMax);
+        }
+    }
+    const QString words = diagnosis.estimate.node && slow.latency > timeout
+        ? Tr::tr("on %1, a disk write takes %2, longer than the election timeout")
+        : Tr::tr("on %1, a disk write takes %2");
+    return words.arg(nodesInRows(nodes), text::duration(slow.latency));
+}
+
+QString causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Suspect& cause)
+{
+    const auto* slow = std::get_if<fault::SlowDisk>(&cause.fault);
+    const QString words = withRepeat(
+        slow ? slowDiskWords(evidence.state, diagnosis, *slow) : Narrator::fault(cause.fault), cause);
+    if (cause.healed == 0 || cause.repeat)
+        return words;
+    return Tr::tr("%1 (ended at %2)", "a fault, time").arg(words, text::clock(evidence.timeOf(cause.healed)));
+}
+
+QString causeSentence(QStringList causes)
+{
+    constexpr qsizetype most = 4;
+    causes.removeDuplicates();
+    const QString list = causes.mid(0, most).join(Tr::tr("; ", "between causes"));
+    if (causes.size() > most)
+        return Tr::tr("Causes: %1; and %2 more.").arg(list, QString::number(causes.size() - most));
+    return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(list);
+}
+
+} // namespace
+
+QString waitWords(Wait wait)
+{
+    constexpr Wait longest = std::chrono::years(100); // keeps the conversion in range
+    return text::duration(std::chrono::round<Duration>(std::min(wait, longest)));
+}
+
+QString timeoutWords(const ClusterState& state, const Estimate& estimate)
+{
+    const RaftTuning& tuning = state.tuningOf(estimate.node->id);
+    const bool isRandom = isOn(state, Rule::RandomTimeouts, estimate.node->id);
+    const double spread =
+        isRandom ? Wait(tuning.electionTimeoutMax) / std::max(tuning.electionTimeoutMin, Duration(1)) : 1;
+    return rangeWords(estimate.allowed, estimate.allowed * spread);
+}
+
+Reason faultReason(const ActiveFault& fault)
+{
+    const QString words = Tr::tr("Fault injected at %1: %2.")
+                              .arg(text::clock(fault.since), withRepeat(Narrator::fault(fault.fault), fault));
+    return {words, {}, fault.event, FaultRef{fault.id}, {}, Reason::Weight::Blocks};
+}
+
+void tellOwnTimers(const NodeState& node, std::vector<Reason>& reasons)
+{
+    if (!node.ownTuning)
+        return;
+    const RaftTuning& own = *node.ownTuning;
+    const QString words =
+        Tr::tr("%1 has its own timers: election timeout %2, heartbeat interval %3.")
+            .arg(text::of(node.id), rangeWords(own.electionTimeoutMin, own.electionTimeoutMax),
+                 text::duration(own.heartbeatInterval));
+    addOnce(reasons, {words, {}, 0, NodeRef{node.id}, {}, Reason::Weight::Plain});
+}
+
+void tellNotRunning(const Evidence& evidence, const std::vector<NodeId>& nodes, Answer& answer)
+{
+    constexpr std::size_t many = 7;
+    std::vector<NodeId> down, paused;
+    bool hasFailedDisk = false;
+    for (const NodeId& id : nodes) {
+        const NodeState& node = *evidence.state.node(id);
+        (node.up ? paused : down).push_back(id);
+        hasFailedDisk = hasFailedDisk || node.failure();
+        if (nodes.size() < many)
+            addOnce(answer.reasons, notRunning(evidence, node));
+    }
+    const auto tell = [&](const std::vector<NodeId>& list, const QString& summary, const QString& help) {
+        if (list.empty())
+            return;
+        if (nodes.size() >= many)
+            answer.reasons.push_back(
+                {summary.arg(nodesInRows(list)), {}, 0, NodeRef{list.front()}, {}, Reason::Weight::Blocks});
+        addSentence(answer.help, help.arg(nodesInRows(list)));
+    };
+    tell(down, Tr::tr("Down: %1."),
+         hasFailedDisk ? Tr::tr("Repair the failed disks, then restart %1.") : Tr::tr("Restart %1."));
+    tell(paused, Tr::tr("Paused: %1."), Tr::tr("Resume %1.", "paused nodes"));
+}
+
+void tellLostWrites(const Evidence& evidence, const NodeState& node, std::vector<Reason>& reasons)
+{
+    if (const auto event = lostWrites(evidence, node)) {
+        reasons.push_back(eventReason(evidence, *event));
+        reasons.back().weight = Reason::Weight::Blocks;
+    }
+}
+
+void tellDiagnosis(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
+{
+    if (diagnosis.isEmpty())
+        return;
+    if (diagnosis.estimate.node)
+        tellOwnTimers(*diagnosis.estimate.node, answer.reasons);
+    if (diagnosis.isMistuned) {
+        addSentence(answer.help, Tr::tr("Raise the election timeout in the Timers panel."));
+        return;
+    }
+    // A node that is down is plain to see, so the other causes come first.
+    std::vector<Suspect> causes = diagnosis.causes;
+    std::stable_partition(causes.begin(), causes.end(), std::not_fn(stopsNode));
+    QStringList words;
+    std::vector<NodeId> stopped;
+    std::size_t healable = 0;
+    for (const Suspect& cause : causes) {
+        words << causeWords(evidence, diagnosis, cause);
+        if (const auto* wipe = std::get_if<fault::Wipe>(&cause.fault); wipe && cause.healed == 0) {
+            addOnce(answer.reasons, lostDisk(wipe->node));
+        } else if (stopsNode(cause) && !isRunning(evidence.state.node(*targetOf(cause.fault)))) {
+            stopped.push_back(*targetOf(cause.fault));
+        } else {
+            Reason reason = faultReason(cause);
+            if (cause.healed != 0)
+                reason.subject = EventRef{cause.event};
+            addOnce(answer.reasons, reason);
+            const auto repeats = [&](const ActiveFault& round) {
+                return cause.repeat && round.repeat->id == cause.repeat->id;
+            };
+            if ((cause.healed == 0 && !diagnosis.isOver)
+                || std::any_of(evidence.state.repeating.begin(), evidence.state.repeating.end(), repeats))
+                ++healable;
+        }
+    }
+    addSentence(answer.verdict, causeSentence(words));
+    if (healable > 0)
+        addSentence(answer.help,
+                    healable == 1 ? Tr::tr("Heal this fault in the Faults panel.")
+                                  : Tr::tr("Heal these faults in the Faults panel."));
+    tellNotRunning(evidence, stopped, answer);
+}
+
+} // namespace ui::why
