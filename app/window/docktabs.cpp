@@ -41,7 +41,8 @@ void DockTabs::settle()
         bar->installEventFilter(this);
     }
     for (QDockWidget* dock : m_docks) {
-        const bool hasTab = !dock->isFloating() && !m_window.tabifiedDockWidgets(dock).isEmpty();
+        const QList<QDockWidget*> others = m_window.tabifiedDockWidgets(dock);
+        const bool hasTab = !dock->isFloating() && !std::all_of(others.begin(), others.end(), [](const QDockWidget* other) { return other->isHidden(); });
         QWidget* former = dock->titleBarWidget();
         if (hasTab == (former != nullptr))
             continue;
@@ -86,3 +87,5 @@ bool DockTabs::eventFilter(QObject* watched, QEvent* event)
 } // namespace app
 
 #include "moc_docktabs.cpp"
+
+#include <algorithm>

@@ -97,6 +97,7 @@ MainWindow::~MainWindow()
 {
     m_keeper.disconnect(this); // it says farewell when it goes, after the views
     m_keeper.disconnect(&m_actions);
+    m_session.disconnect(this);
     for (QDockWidget* dock : findChildren<QDockWidget*>())
         dock->disconnect(this); // Qt hides them when it takes the window apart, and what they would tell of is gone
 }

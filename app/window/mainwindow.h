@@ -122,6 +122,7 @@ private:
     void applyLayout(const QByteArray& state);
     void defaultLayout(); // of the current workspace
     void sizeDocks();
+    void updateTimeline();
     QDockWidget* dockNamed(const char* id) const;
     void makeRoomForDiagram(QDockWidget* diagram);
     void takeRoomOfDiagram(QDockWidget* diagram);
@@ -236,6 +237,7 @@ private:
     QList<QDockWidget*> m_lowered; // by the space-time diagram when it came …
     QList<int> m_heights;          // … and how high they were
     Workspace m_workspace = Workspace::Learn;
+    bool m_needsTimeline = false; // even in Learn
     raft::RuleSet m_ruleSet = raft::RuleSet::Figure2; // of new clusters
     std::size_t m_nodesTold = 0; // in the status line
 };

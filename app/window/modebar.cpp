@@ -21,7 +21,7 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& me
     , m_caption(new QLabel(tr("Rules"), this))
 {
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 10, 0);
+    row->setContentsMargins(0, 1, 10, 1);
     row->setSpacing(4);
     for (const QString& id : actions.ids().filter(QStringLiteral("view.workspace."))) {
         auto* button = new QToolButton(this);
@@ -31,10 +31,11 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& me
         row->addWidget(button);
     }
     auto* rules = new ui::RuleSetBox(this);
-    rules->setStyleSheet(QStringLiteral("QComboBox { padding-top: 1px; padding-bottom: 1px; }"));
+    rules->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored); // It is as high as the buttons.
     ui::setKind(m_caption, "muted");
     row->addSpacing(16);
     row->addWidget(m_caption);
+    row->addSpacing(4);
     row->addWidget(rules);
 
     const auto refresh = [this, &session, rules] {

@@ -109,7 +109,7 @@ void TopBar::retranslate()
     m_term.caption->setText(tr("TERM"));
     m_committed.caption->setText(tr("COMMITTED"));
     m_safety.caption->setText(tr("SAFETY"));
-    m_find->setText(tr("Find any action"));
+    m_find->setText(tr("Find action"));
     m_find->setToolTip(tr("Find any action by name (Ctrl+K)"));
     refreshNodes();
     refresh();

@@ -198,6 +198,12 @@ void MainWindow::makeViews()
     });
     makeWhy();
     makePresenter();
+    connect(&m_keeper, &ClusterKeeper::leaving, this, [this] { m_needsTimeline = false; });
+    connect(&m_keeper, &ClusterKeeper::branchesChanged, this, &MainWindow::updateTimeline);
+    connect(&m_session, &ui::Session::transportChanged, this, &MainWindow::updateTimeline);
+    connect(&m_themes, &ui::ThemeManager::changed, this, &MainWindow::updateTimeline, Qt::QueuedConnection);
+    connect(m_teller, &StoryTeller::begun, this, &MainWindow::updateTimeline);
+    connect(m_presenter, &Presenter::changed, this, &MainWindow::updateTimeline);
     new ui::FocusPolicy(*this, *m_picture);
     defaultLayout();
 }

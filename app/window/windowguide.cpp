@@ -29,7 +29,11 @@ void MainWindow::makeFirstSteps(ui::FaultsPanel* faults)
     m_stepsBar->layout()->setContentsMargins(0, 0, 0, 0);
     addToolBar(Qt::TopToolBarArea, m_stepsBar);
     connect(m_tour, &TourBar::changed, this, &MainWindow::showFirstSteps);
-    connect(m_tour, &TourBar::finished, this, [this] { say(tr("That was the tour. Ctrl+E opens the lessons, Ctrl+K finds any action, and W asks why.")); });
+    connect(m_tour, &TourBar::finished, this, [this] {
+        m_needsTimeline = true;
+        updateTimeline();
+        say(tr("That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons."));
+    });
     ActionBuilder(m_actions, QStringLiteral("help"), "help.tour", "route")
         .words(QT_TRANSLATE_NOOP("app::actions", "Start the tour"), QT_TRANSLATE_NOOP("app::actions", "Guides you through the first steps: an election, a crash and a partition."))
         .unless([this, recording = needsCluster(m_session)] { return m_teller && m_teller->isOn() ? std::optional(tr("End the lesson first.")) : recording(); })

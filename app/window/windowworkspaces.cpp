@@ -90,12 +90,25 @@ void MainWindow::applyLayout(const QByteArray& state)
 {
     for (const Dock& dock : m_docks) // Panels that the layout does not mention stay hidden.
         dock.widget->hide();
+    updateTimeline();
     if (!restoreState(state, layoutVersion))
         defaultLayout();
     showFirstSteps(); // The layout also records whether the tour was visible.
     m_picture->setFocus();
     m_tabs.settleSoon();
     m_actions.refresh();
+}
+
+// Learn shows only the transport bar until the user has a reason to move through time.
+void MainWindow::updateTimeline()
+{
+    m_needsTimeline |= m_session.isOpen() && (!m_session.hasCluster() || !m_session.isFollowing());
+    const bool isShown = m_workspace != Workspace::Learn || m_needsTimeline || m_teller->isOn()
+        || m_presenter->isOn() || m_keeper.branches().size() > 1;
+    m_timeline->setVisible(isShown);
+    QWidget* panel = m_timeline->parentWidget();
+    // Qt draws no separator above a panel whose height is exactly fixed.
+    panel->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : panel->sizeHint().height() + 1);
 }
 
 QDockWidget* MainWindow::dockNamed(const char* id) const
@@ -140,6 +153,7 @@ void MainWindow::defaultLayout()
         splitDockWidget(dockNamed("spacetime"), dockNamed("time"), Qt::Vertical);
     }
 
+    updateTimeline();
     reveal({"time"});
     switch (m_workspace) {
     case Workspace::Learn:
@@ -176,8 +190,8 @@ void MainWindow::sizeDocks()
     const int right = isAnalyze ? width() * 52 / 100 : std::max(isLearn ? 330 : 300, width() * 28 / 100);
     resizeDocks({logs}, {right}, Qt::Horizontal);
 
-    const int column = std::max(400, height() - 310);
-    const int upper = isAnalyze ? column / 2 : std::min(column * 46 / 100, scaled(275));
+    const int column = std::max(400, height() - (isLearn ? 210 : 310));
+    const int upper = isAnalyze ? column / 2 : std::min(column * 44 / 100, scaled(275));
     resizeDocks({logs, dockNamed(isLearn ? "legend" : "events")}, {upper, column - upper}, Qt::Vertical);
 
     const bool namesRows = !isLearn && height() >= scaled(420);

@@ -128,13 +128,14 @@ void Legend::fill()
 
     QLabel* note = label(tr("Numbers and colors show the term. A node's outer ring is its election timer."));
     setKind(note, "muted");
+    note->setContentsMargins(0, 2, 0, 4);
     grid->addWidget(note, 0, 0, 1, 4);
     using raft::MessageKind;
     using raft::Role;
     addGroup(32,
-             {{nodeSample(Role::Follower), tr("Follower")},
+             {{nodeSample(Role::Leader), tr("Leader")},
               {nodeSample(Role::Candidate), tr("Candidate")},
-              {nodeSample(Role::Leader), tr("Leader")},
+              {nodeSample(Role::Follower), tr("Follower")},
               {nodeSample(Role::Follower, false), tr("Down")}});
     addGroup(22,
              {{entrySample(true, true), tr("Committed entry")},

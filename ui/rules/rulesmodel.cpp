@@ -2,6 +2,8 @@
 #include "ui/rules/rulesmodel.h"
 
 #include "ui/narration/rules.h"
+#include "ui/narration/text.h"
+#include "ui/rules/rulesets.h"
 
 #include <algorithm>
 
@@ -130,5 +132,3 @@ bool RulesFilter::filterAcceptsRow(int row, const QModelIndex& parent) const
 } // namespace ui
 
 #include "moc_rulesmodel.cpp"
-#include "ui/narration/text.h"
-#include "ui/rules/rulesets.h"

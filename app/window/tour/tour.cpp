@@ -70,11 +70,13 @@ bool hasEntry(const NodeState& node, raft::Index index, raft::Term term)
     return node.log.contains(index) && node.log.at(index)->term == term;
 }
 
-bool hasRecentRequest(const ClusterState& state)
+bool awaitsReply(const ClusterState& state)
 {
     return std::any_of(state.requests.begin(), state.requests.end(), [&](const PendingRequest& pending) {
-        return pending.request.client == userClient
-            && state.t - pending.askedAt < state.tuning.electionTimeoutMax;
+        // An old request was lost, unless a fault is still holding it up.
+        const bool isLost =
+            state.faults.empty() && state.t - pending.askedAt > state.tuning.electionTimeoutMax;
+        return pending.request.client == userClient && !isLost;
     });
 }
 
@@ -150,7 +152,7 @@ Tour::Advice Tour::adviceFor(const ClusterState& state) const
                 healAction};
     if (!leader)
         return electionAdvice(state);
-    if (m_step == Step::Append && hasRecentRequest(state))
+    if (m_step == Step::Append && awaitsReply(state))
         return {tr("The leader replicates the entry and commits it once a majority has it on disk.")};
     if (m_step == Step::Append) {
         return {tr("%1 is the leader. Append an entry and watch it reach every log.").arg(of(leader->id)),
@@ -226,10 +228,11 @@ Tour::Advice Tour::healAdvice(const ClusterState& state) const
                     && answer.response.serial == m_stranded.entry.serial
                     && answer.response.outcome == Outcome::Refused;
             });
-        const QString text = wasRejected ? tr("Entry %2 on %1 was overwritten and its request rejected. "
-                                              "Pause, then drag the timeline to review.")
-                                         : tr("Entry %2 on %1 was overwritten and never took effect. Pause, "
-                                              "then drag the timeline to review.");
+        const QString text = wasRejected
+            ? tr("Entry %2 on %1 was overwritten and its request rejected. Pause the cluster to review the "
+                 "run.")
+            : tr(
+                "Entry %2 on %1 was overwritten and never took effect. Pause the cluster to review the run.");
         return {text.arg(name, index), QStringLiteral("run.togglePlay")};
     }
     const NodeState* leader = state.leader();

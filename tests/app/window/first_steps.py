@@ -67,7 +67,7 @@ def start_recording(desktop, path):
     desktop.do("key", "ctrl+r")
     desktop.focus("^Record to")
     covered = desktop.rows()
-    desktop.do("key", "ctrl+a", "type", f"{path}\n")
+    desktop.do("key", "Return")  # accepts the proposed name
     wait_for("the recording", path.exists)
     desktop.focus(MAIN_WINDOW)
     black = bytes(4 * 200)  # what the dialog leaves behind until the window has painted itself
@@ -97,7 +97,7 @@ def follow_readme(desktop, folder, hesitation):
         time.sleep(hesitation)
         print(title, flush=True)
 
-    run = start_recording(desktop, folder / "run.raftlog")
+    run = start_recording(desktop, folder / "cluster.raftlog")
     places = {node: locate(desktop, node) for node in NODES}
 
     step("1. Watch an election")
@@ -163,7 +163,7 @@ def main():
     with contextlib.ExitStack() as cleanup:
         folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
         desktop = cleanup.enter_context(contextlib.closing(Desktop(folder, "1440x900")))
-        program = subprocess.Popen([arguments.program], env=desktop.environment)
+        program = subprocess.Popen([Path(arguments.program).resolve()], cwd=folder, env=desktop.environment)
         cleanup.callback(stop, program)
         run = follow_readme(desktop, folder, arguments.hesitate)
         assert not run.find(kind="violation")

@@ -5,6 +5,7 @@
 #include "app/window/startoptions.h"
 #include "app/window/tour/tourbar.h"
 #include "ui/rules/rulesetbox.h"
+#include "ui/timeline/timelineview.h"
 
 #include <QSettings>
 #include <QTemporaryDir>
@@ -132,6 +133,16 @@ private Q_SLOTS:
         QCOMPARE(second.panels(), "legend logs time why");
         QVERIFY(second.run("view.resetLayout"));
         QCOMPARE(second.panels(), "legend logs time");
+    }
+
+    void learnShowsTheTimelineOnceTheUserLooksBack()
+    {
+        Program program(QStringLiteral("--lab --rate 1"));
+        const auto* timeline = program.window.findChild<ui::TimelineView*>();
+        QTRY_VERIFY_WITH_TIMEOUT(program.window.session().state().leader(), patience);
+        QVERIFY(!timeline->isVisible());
+        QVERIFY(program.run("run.toStart"));
+        QTRY_VERIFY(timeline->isVisible() && timeline->height() >= timeline->readableHeight());
     }
 
     void aLayoutWithoutAWorkspaceStillOpens()
