@@ -9,10 +9,6 @@ raftarium_library(ui_faults
     faultkinds.h
     faultspanel.cpp
     faultspanel.h
-    firststeps.cpp
-    firststeps.h
-    firstthings.cpp
-    firstthings.h
     hints.cpp
     hints.h
     linkmatrix.cpp

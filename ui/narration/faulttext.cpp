@@ -138,6 +138,8 @@ QString Narrator::fault(const trace::Fault& fault)
             },
             [](const f::Loss& x) { return tr("%1% packet loss %2").arg(text::percent(x.ppm), links(x.from, x.to)); },
             [](const f::Delay& x) {
+                if (x.jitter == Duration::zero())
+                    return tr("%1 delay %2").arg(text::duration(x.delay), links(x.from, x.to));
                 if (x.shape == trace::DelayShape::Exponential)
                     return tr("%1 delay plus an average of %2 jitter %3")
                         .arg(text::duration(x.delay), text::duration(x.jitter), links(x.from, x.to));
@@ -203,6 +205,8 @@ QString Narrator::deed(const trace::Fault& fault)
             },
             [](const f::Loss& x) { return tr("drop %1% of packets %2", "you …").arg(text::percent(x.ppm), links(x.from, x.to)); },
             [](const f::Delay& x) {
+                if (x.jitter == Duration::zero())
+                    return tr("set the delay to %1 %2", "you …").arg(text::duration(x.delay), links(x.from, x.to));
                 if (x.shape == trace::DelayShape::Exponential)
                     return tr("set the delay to %1 plus an average of %2 jitter %3", "you …").arg(text::duration(x.delay), text::duration(x.jitter), links(x.from, x.to));
                 return tr("set the delay to %1 ± %2 %3", "you …").arg(text::duration(x.delay), text::duration(x.jitter), links(x.from, x.to));

@@ -131,9 +131,9 @@ private Q_SLOTS:
         QVERIFY(kept && kept->leftOut.empty());
         const auto read = scenario::fromJson(scenario::toJson(kept->scenario), "outage");
         QVERIFY2(read, read ? "" : read.error().message.c_str());
-        const auto played = scenario::run(*read, std::string(scenario::standard));
+        const auto played = scenario::run(*read);
         QVERIFY(played);
-        const trace::ClusterState state = stateOf(*played->trace);
+        const trace::ClusterState state = stateOf(*played->lab->trace());
         QCOMPARE(state.repeating.size(), 1U);
         QVERIFY(state.repeating[0].fault == trace::Fault(fault::Cut{{s1}, {s3}}));
         QVERIFY(!state.rulesOf(s3).isOn(Rule::PreVote) && state.rulesOff.empty());
