@@ -183,14 +183,14 @@ QString Teller::operator()(const AdminGiven& e)
         return e.to ? tr("is told to transfer leadership to %1").arg(text::of(*e.to))
                     : tr("is told to transfer leadership to the most up-to-date follower");
     if (e.what == "abort-transfer")
-        return tr("is told to abort the leadership transfer");
+        return tr("is told to cancel the leadership transfer");
     if (e.what == "change-members" && e.configuration) {
         return e.joint ? tr("is told to change the membership by joint consensus: %1").arg(Narrator::members(*e.configuration))
                        : tr("is told to make a single-server change: %1")
                              .arg(Narrator::members(*e.configuration));
     }
     if (e.what == "abort-change")
-        return tr("is told to abort the membership change");
+        return tr("is told to cancel the membership change");
     if (e.what == "snapshot")
         return tr("is told to take a snapshot");
     if (e.what == "forget-leader")
@@ -239,10 +239,8 @@ QString Teller::operator()(const FaultBegan& e)
         return tr("has lost its disk and gets an empty one");
     }
     m_story.subject = tr("you");
-    if (e.repeat && e.repeat->lasts == Duration::zero())
-        return tr("%1 (every %2)", "you wipe the disk of S1 (…)").arg(Narrator::deed(e.fault), text::duration(e.repeat->every));
     if (e.repeat)
-        return tr("%1 (for %2, every %3)", "you cut S1 → S2 (…)").arg(Narrator::deed(e.fault), text::duration(e.repeat->lasts), text::duration(e.repeat->every));
+        return tr("%1 (%2)", "you cut S1 → S2 (for 200 ms every 1 s)").arg(Narrator::deed(e.fault), repeatText(*e.repeat));
     return Narrator::deed(e.fault);
 }
 
@@ -259,7 +257,7 @@ QString Teller::operator()(const FaultHealed& e)
         return fault ? tr("ends: %1", "a fault …; what it was").arg(Narrator::fault(*fault)) : tr("ends", "a fault …");
     }
     m_story.subject = tr("you");
-    return fault ? Narrator::mending(*fault) : tr("remove a fault", "you …");
+    return fault ? Narrator::mending(*fault) : tr("heal a fault", "you …");
 }
 
 QString Teller::operator()(const RuleSwitched& e)
@@ -341,7 +339,7 @@ QString Teller::operator()(const TransferChanged& e)
                                                                 : tr("tells %1 to start an election now").arg(to);
     case TransferChanged::What::Done: return tr("steps down so that %1 can take over: %2").arg(to, why);
     case TransferChanged::What::GivenUp:
-        return tr("aborts the leadership transfer to %1: %2").arg(to, why);
+        return tr("cancels the leadership transfer to %1: %2").arg(to, why);
     case TransferChanged::What::Refused: return tr("rejects the leadership transfer: %1").arg(why);
     }
     return {};
@@ -370,7 +368,7 @@ QString Teller::operator()(const MembersChanging& e)
     case MembersChanging::What::Final:
         return tr("leaves joint consensus with entry %1: only the new voters count from now on").arg(entry);
     case MembersChanging::What::Done: return tr("completes the membership change: entry %1 is committed").arg(entry);
-    case MembersChanging::What::GivenUp: return tr("aborts the membership change: %1").arg(why);
+    case MembersChanging::What::GivenUp: return tr("cancels the membership change: %1").arg(why);
     case MembersChanging::What::Refused: return tr("rejects the membership change: %1").arg(why);
     }
     return {};

@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(index.shown(), (std::vector<std::uint32_t>{1, 3, 4, 5}));
         Event event;
         QVERIFY(index.event(4, event));
-        QCOMPARE(index.narrator().tell(event).sentence, QStringLiteral("ends: 6 % of packets lost on all links"));
+        QCOMPARE(index.narrator().tell(event).sentence, QStringLiteral("ends: 6% packet loss on all links"));
     }
 
     void longTracesStayCheapPerPortion()

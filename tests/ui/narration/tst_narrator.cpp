@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(tell(TransferChanged{TransferChanged::What::Done, NodeId("S3"), why::TransferEnded{NodeId("S1"), Term(3)}}).sentence,
                  QStringLiteral("steps down so that S3 can take over: a message from S1 shows that term 3 has begun"));
         QCOMPARE(tell(TransferChanged{TransferChanged::What::GivenUp, NodeId("S3"), why::Aborted{}}).sentence,
-                 QStringLiteral("aborts the leadership transfer to S3: the request was canceled"));
+                 QStringLiteral("cancels the leadership transfer to S3: the request was canceled"));
         Configuration joint;
         joint.voters = {NodeId("S1"), NodeId("S4")};
         joint.outgoing = {NodeId("S1"), NodeId("S2")};
@@ -236,16 +236,16 @@ private Q_SLOTS:
         }
         const auto deed = [](const cluster::Command& command) { return ui::deedOf(cluster::toJson(command, true)); };
         QCOMPARE(deed(c::AppendCommand{NodeId("S2"), "you", {"set x 5"}, {}, {}}), QStringLiteral("append “set x 5” at S2"));
-        QCOMPARE(deed(c::CutLink{NodeId("S1"), NodeId("S2"), false}), QStringLiteral("mend the link from S1 to S2"));
+        QCOMPARE(deed(c::CutLink{NodeId("S1"), NodeId("S2"), false}), QStringLiteral("restore the link from S1 to S2"));
         QCOMPARE(deed(c::HandlePacket{7, 0, c::HandlePacket::What::Drop, 1, {}}), QStringLiteral("drop packet 7"));
-        QCOMPARE(deed(c::Inflict{fault::Loss{{}, {}, 50'000}}), QStringLiteral("let 5 % of packets get lost on all links"));
+        QCOMPARE(deed(c::Inflict{fault::Loss{{}, {}, 50'000}}), QStringLiteral("drop 5% of packets on all links"));
         QCOMPARE(ui::deedAt(Time(489'935), cluster::toJson(c::KillLeader{})), QStringLiteral("At 0.490 s you kill the leader."));
         TraceStore run{Header()};
         run.append(Time(1), NodeId("S3"), PacketSent{PacketId{7, 0}, NodeId("S4"), RequestVote{}});
         run.append(Time(2), NodeId(), FaultBegan{1, fault::Cut{{NodeId("S1")}, {NodeId("S2")}}});
         const auto inRun = [&run](const cluster::Command& command) { return ui::deedAt(Time(3), cluster::toJson(command), &run); };
         QCOMPARE(inRun(c::HandlePacket{7, 0, c::HandlePacket::What::Drop, 1, {}}), QStringLiteral("At 0.000 s you drop packet RequestVote S3 → S4."));
-        QCOMPARE(inRun(c::Heal{1}), QStringLiteral("At 0.000 s you mend the cut S1 → S2."));
+        QCOMPARE(inRun(c::Heal{1}), QStringLiteral("At 0.000 s you restore S1 → S2."));
         const ui::Story story = Narrator().tell({1, Time(), NodeId(), CommandGiven{0, R"({"do":"kill-leader"})"}});
         QCOMPARE(story.subject + QLatin1Char(' ') + story.sentence, QStringLiteral("you kill the leader"));
     }
@@ -260,11 +260,11 @@ private Q_SLOTS:
         QCOMPARE(told(fault::Partition{"isolate", {{NodeId("S5")}, {NodeId("S1"), NodeId("S2")}}}), QStringLiteral("you cut S5 off from the rest"));
         QCOMPARE(told(fault::Cut{{NodeId("S1")}, {NodeId("S2")}}), QStringLiteral("you cut S1 → S2"));
         QCOMPARE(Narrator::fault(fault::Cut{{NodeId("S1")}, {NodeId("S2")}}), QStringLiteral("S1 → S2 cut"));
-        QCOMPARE(told(fault::Loss{{}, {}, 50'000}), QStringLiteral("you let 5 % of packets get lost on all links"));
-        QCOMPARE(told(fault::Loss{{}, {}, 125'000}), QStringLiteral("you let 12.5 % of packets get lost on all links"));
-        QCOMPARE(told(fault::Loss{{}, {}, 100}), QStringLiteral("you let 0.01 % of packets get lost on all links"));
+        QCOMPARE(told(fault::Loss{{}, {}, 50'000}), QStringLiteral("you drop 5% of packets on all links"));
+        QCOMPARE(told(fault::Loss{{}, {}, 125'000}), QStringLiteral("you drop 12.5% of packets on all links"));
+        QCOMPARE(told(fault::Loss{{}, {}, 100}), QStringLiteral("you drop 0.01% of packets on all links"));
         const fault::Delay spread{{}, {}, Duration(5'000), Duration(5'000), DelayShape::Exponential};
-        QCOMPARE(told(spread), QStringLiteral("you set the delay to 5 ms and mostly 5 ms more on all links"));
+        QCOMPARE(told(spread), QStringLiteral("you set the delay to 5 ms plus an average of 5 ms jitter on all links"));
         for (const Fault& fault : oneOfEach<Fault>()) {
             QVERIFY(isFinished(Narrator::deed(fault)));
             QVERIFY(isFinished(Narrator::mending(fault)));
@@ -285,9 +285,9 @@ private Q_SLOTS:
         const Narrator narrator({}, [&run] { return &run; });
         Event event;
         QVERIFY(run.read(10'003, event));
-        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("mend the cut S2 → S4"));
+        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("restore S2 → S4"));
         QVERIFY(run.read(10'004, event)); // of one that this run has not seen
-        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("remove a fault"));
+        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("heal a fault"));
     }
 
     void whatHappensByItselfIsNotYourDeed()
@@ -314,8 +314,8 @@ private Q_SLOTS:
         });
         QVERIFY2(told.filter(QStringLiteral("a fault ends: ")).size() == 3, qPrintable(told.join(QLatin1Char('\n'))));
         QVERIFY2(told.contains(QStringLiteral("S4 reaches its crash point")), qPrintable(told.join(QLatin1Char('\n'))));
-        QCOMPARE(told.last(), QStringLiteral("you start S4 again"));
-        QVERIFY(told.filter(QStringLiteral("you remove a fault")).isEmpty() && told.filter(QStringLiteral("you kill")).isEmpty());
+        QCOMPARE(told.last(), QStringLiteral("you restart S4"));
+        QVERIFY(told.filter(QStringLiteral("you heal")).isEmpty() && told.filter(QStringLiteral("you kill")).isEmpty());
     }
 
     void onlyTheFirstRoundOfARepeatingFaultIsYours()
@@ -335,7 +335,7 @@ private Q_SLOTS:
                 told << narrator.tell(event).sentence.section(QLatin1Char(':'), 0, 0);
             return true;
         });
-        QCOMPARE(told.join(QLatin1Char('|')), QStringLiteral("kill S2 (for 100 ms, every 300 ms)|ends|repeats|ends|stops repeating"));
+        QCOMPARE(told.join(QLatin1Char('|')), QStringLiteral("kill S2 (for 100 ms every 300 ms, 2 times)|ends|repeats|ends|stops repeating"));
     }
 
     void dataOfStrangersIsHarmless()
