@@ -72,7 +72,7 @@ void Presenter::enter()
     const double forScreen = m_window.screen()->size().height() * lineOfHeight;
     m_themes.setFontScale(std::clamp(std::max(m_fontScale * larger, forScreen), m_fontScale, ui::ThemeManager::largestFontScale));
     m_window.showFullScreen();
-    m_hint = new QLabel(tr("→  next\n←  back\nB  black\nEsc  leave"), &m_window);
+    m_hint = new QLabel(tr("→  Next\n←  Back\nB  Blank screen\nEsc  Exit"), &m_window);
     m_hint->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_hint->setMargin(m_themes.theme().pixels(ui::SizeRole::Gap));
     ui::setKind(m_hint, "popover");
@@ -133,7 +133,7 @@ void Presenter::setBlack(bool black)
     m_black->setPalette(night);
     m_black->setAutoFillBackground(true);
     m_black->setCursor(Qt::BlankCursor);
-    m_black->setAccessibleName(tr("The screen is black: B shows the picture again."));
+    m_black->setAccessibleName(tr("The screen is blank. Press B to continue."));
     place();
     m_black->show();
 }

@@ -73,7 +73,7 @@ void MainWindow::prepareScenario(const raft::scenario::Scenario& scenario, const
     m_opener.giveUp();
     m_forker.giveUp();
     const bool isAgreed = m_keeper.wouldLoseSomething(); // who was asked once is not asked again
-    m_preparing.begin(tr("Scenario"), tr("Preparing “%1” …").arg(QString::fromStdString(title)),
+    m_preparing.begin(tr("Scenario"), tr("Preparing “%1”…").arg(QString::fromStdString(title)),
                       [this, scenario, chosen, isAgreed](const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
                           auto player = std::make_shared<Prepared>(prepare(scenario, chosen, progress));
                           return [this, player, isAgreed] {
@@ -150,7 +150,7 @@ void MainWindow::makePresenter()
         m_tabs.settleSoon();
     });
     ActionBuilder(m_actions, QStringLiteral("view"), "view.presenter", "presentation")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Presenter"), QT_TRANSLATE_NOOP("app::actions", "The whole screen and large type for picture, caption and timeline, and the keys of a clicker; Esc leaves it."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Presenter mode"), QT_TRANSLATE_NOOP("app::actions", "Show the cluster, caption and timeline full screen in large type. Works with a presentation remote; Esc exits."))
         .keys({QKeySequence(Qt::Key_F5)})
         .checkedIf([this] { return m_presenter->isOn(); })
         .does([this] { m_presenter->toggle(); });

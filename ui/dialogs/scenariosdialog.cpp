@@ -3,6 +3,7 @@
 
 #include "ui/scenarios/gallery.h"
 #include "ui/theme/kind.h"
+#include "ui/theme/plaintext.h"
 #include "ui/theme/thememanager.h"
 
 #include <QDialogButtonBox>
@@ -100,7 +101,7 @@ ScenariosDialog::ScenariosDialog(Offers offers, scenarios::Previews previews, Th
     makeDetails(right);
 
     auto* buttons = new QDialogButtonBox(this);
-    m_file = say(new QPushButton(this), [] { return tr("Open a file…"); });
+    m_file = say(new QPushButton(this), [] { return tr("Open scenario file…"); });
     m_play = say(new QPushButton(this), [] { return tr("Play"); });
     setKind(m_play, "primary");
     m_play->setDefault(true);
@@ -120,7 +121,7 @@ ScenariosDialog::ScenariosDialog(Offers offers, scenarios::Previews previews, Th
     layout->addLayout(columns, 1);
     layout->addWidget(buttons);
     say([this] {
-        setWindowTitle(tr("Scenarios"));
+        setWindowTitle(tr("Lessons"));
         showOffers();
     });
     m_search->setFocus();
@@ -131,10 +132,10 @@ void ScenariosDialog::makeList(QVBoxLayout* column)
 {
     m_search->setClearButtonEnabled(true);
     say([this] {
-        m_search->setPlaceholderText(tr("Search: a word, a number, a section"));
-        m_search->setAccessibleName(tr("Search the scenarios"));
-        m_gallery->setAccessibleName(tr("Scenarios"));
-        m_nothing->setText(tr("No scenario speaks of that."));
+        m_search->setPlaceholderText(tr("Search by topic, lesson number or section"));
+        m_search->setAccessibleName(tr("Search lessons"));
+        m_gallery->setAccessibleName(tr("Lessons"));
+        m_nothing->setText(tr("No lesson matches your search."));
     });
     column->addWidget(m_search);
     column->addWidget(m_gallery, 1);
@@ -180,7 +181,7 @@ void ScenariosDialog::makeDetails(QVBoxLayout* column)
     m_facts = wrapped(body);
     m_about = wrapped(body);
     m_question = wrapped(body);
-    m_variantsTitle = say(new QLabel(body), [] { return tr("Play it"); });
+    m_variantsTitle = say(new QLabel(body), [] { return tr("Variant"); });
     setKind(m_title, "title");
     setKind(m_facts, "muted");
     setKind(m_question, "link");
@@ -226,7 +227,7 @@ void ScenariosDialog::showOffer()
     if (!offer->sections.isEmpty())
         facts << tr("Raft paper %1").arg(offer->sections.join(QStringLiteral(", ")));
     if (!offer->dissertation.isEmpty())
-        facts << tr("dissertation %1").arg(offer->dissertation.join(QStringLiteral(", ")));
+        facts << tr("Dissertation %1").arg(offer->dissertation.join(QStringLiteral(", ")));
     if (offer->number > 0)
         facts.prepend(tr("Lesson %1").arg(offer->number));
     m_facts->setText(facts.join(QStringLiteral("  ·  ")));
@@ -262,8 +263,8 @@ void ScenariosDialog::showVariants(const scenarios::Offer& offer)
     QWidget* before = m_gallery; // of the Tab key
     for (std::size_t i = 0; i < offer.variants.size(); ++i) {
         const scenarios::Variant& variant = offer.variants[i];
-        const QString title = i == 0 ? tr("As Raft does it") : variant.title;
-        auto* choice = new QRadioButton(inTwoLines(title), m_variants);
+        const QString title = i == 0 ? tr("Standard", "the default variant of a lesson") : variant.title;
+        auto* choice = new QRadioButton(withoutMnemonic(inTwoLines(title)), m_variants);
         choice->setAccessibleName(title);
         choice->setChecked(variant.id == m_variant);
         connect(choice, &QRadioButton::clicked, this, [this, id = variant.id] { choose(id); });
@@ -278,11 +279,14 @@ void ScenariosDialog::showVariants(const scenarios::Offer& offer)
             label->setIndent(static_cast<int>(m_themes.theme().scaled(26)));
             setKind(label, kind);
             m_variants->layout()->addWidget(label);
+            // Only the chosen variant is described, because the rule that a variant breaks often answers the question.
+            label->setVisible(choice->isChecked());
+            connect(choice, &QRadioButton::toggled, label, &QWidget::setVisible);
         };
         if (i > 0)
             note(variant.about, "muted");
         if (!variant.rulesOff.isEmpty())
-            note(tr("Without: %1").arg(variant.rulesOff.join(QStringLiteral(", "))), "fault");
+            note(tr("Rules off: %1").arg(variant.rulesOff.join(QStringLiteral(", "))), i == 0 ? "muted" : "fault");
     }
 }
 

@@ -53,12 +53,12 @@ QString titleOf(Group group)
 {
     switch (group) {
     case Group::Elections: return GalleryTr::tr("Elections");
-    case Group::Logs: return GalleryTr::tr("Logs");
+    case Group::Logs: return GalleryTr::tr("Log replication");
     case Group::Safety: return GalleryTr::tr("Safety");
-    case Group::Members: return GalleryTr::tr("Members");
+    case Group::Members: return GalleryTr::tr("Membership");
     case Group::Clients: return GalleryTr::tr("Clients");
-    case Group::Disturbances: return GalleryTr::tr("Disturbances");
-    case Group::Others: return GalleryTr::tr("More");
+    case Group::Disturbances: return GalleryTr::tr("Faults");
+    case Group::Others: return GalleryTr::tr("Other");
     }
     return {};
 }

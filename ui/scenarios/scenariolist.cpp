@@ -12,7 +12,7 @@ namespace {
 
 QString wordsOf(const Offer& offer)
 {
-    QStringList words{QString::number(offer.number), offer.id, offer.title, offer.about, offer.question, (offer.sections + offer.dissertation).join(QLatin1Char(' '))};
+    QStringList words{QString::number(offer.number), offer.id, offer.title, offer.about, offer.question, offer.moral, (offer.sections + offer.dissertation).join(QLatin1Char(' '))};
     for (const Variant& variant : offer.variants)
         words << variant.title << variant.about << variant.rulesOff.join(QLatin1Char(' '));
     return words.join(QLatin1Char('\n'));

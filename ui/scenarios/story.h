@@ -26,6 +26,7 @@ struct Question { // the person predicts
     QStringList answers;
     int right = 0;
     QString why;
+    QStringList explanations{}; // one for each answer; may be empty
     friend bool operator==(const Question&, const Question&) = default;
 };
 
@@ -45,6 +46,7 @@ struct Story {
     int words = 0;          // how many of them are captions, and not the end alone
     bool passed = true;     // all that was expected came
     QStringList failures;   // what did not, in words
+    QString moral{};        // shown at the end
 };
 
 // The last caption at or before event n; −1 = none yet.
@@ -68,6 +70,7 @@ struct Offer {
     std::vector<Variant> variants; // the standard one first
     Group group = Group::Others;
     QString question{}; // the first that it asks; a "{name}" in it stands for a node, which the run tells
+    QString moral{};    // searched but never shown, because it answers the question
 };
 
 // A scenario at its most telling moment. While that is being found out, both are empty.

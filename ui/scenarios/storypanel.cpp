@@ -5,6 +5,7 @@
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
+#include "ui/theme/plaintext.h"
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 
@@ -14,6 +15,8 @@
 #include <QLocale>
 #include <QPainter>
 #include <QPushButton>
+#include <QScrollBar>
+#include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -52,6 +55,11 @@ QLabel* words(QWidget* parent)
     label->setTextFormat(Qt::PlainText); // a stranger's file may have written it
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     return label;
+}
+
+bool isSolutionShown(const Question& question, int chosen)
+{
+    return chosen == question.right || (chosen >= 0 && question.explanations.value(chosen).isEmpty());
 }
 
 void color(QLabel* label, const QColor& value)
@@ -153,10 +161,11 @@ void StoryPanel::makeBody()
     auto* answers = new FlowLayout(m_answers, answerGap); // whole sentences: they may take more than one line
     answers->setContentsMargins(0, 0, 0, 0);
     m_verdict = words(m_body);
+    m_moral = words(m_body);
     m_expected = words(m_body);
     m_expected->setTextFormat(Qt::RichText);
     for (QWidget* each : {static_cast<QWidget*>(m_caption), static_cast<QWidget*>(m_why), static_cast<QWidget*>(m_question), m_answers,
-                          static_cast<QWidget*>(m_verdict), static_cast<QWidget*>(m_expected)})
+                          static_cast<QWidget*>(m_verdict), static_cast<QWidget*>(m_moral), static_cast<QWidget*>(m_expected)})
         rows->addWidget(each);
     rows->addStretch();
     m_scroll = new Body(m_body, this);
@@ -192,8 +201,10 @@ void StoryPanel::setPosition(const Position& position)
         return;
     const bool onlyRuns = position.caption == m_position.caption && position.place == m_position.place;
     m_position = position;
-    if (!onlyRuns)
+    if (!onlyRuns) {
         m_chosen = -1;
+        m_scroll->verticalScrollBar()->setValue(0);
+    }
     tell();
 }
 
@@ -224,15 +235,15 @@ QString StoryPanel::countWords() const
 QString StoryPanel::captionWords() const
 {
     if (m_position.place == Place::OtherBranch)
-        return tr("This branch is a course of your own. The scenario stands in the other one.");
+        return tr("You are viewing your own branch. The scenario is in another branch.");
     if (m_position.place == Place::OwnRun)
-        return tr("You have reached into the scenario: from here on the run is your own.");
+        return tr("You changed the run, so the captions no longer apply.");
     const Caption* caption = present();
     if (!caption)
-        return tr("The nodes come up. The first caption comes when it has happened.");
+        return tr("The cluster is starting. Click Next to skip to the first caption.");
     if (caption->isEnd && caption->text.isEmpty())
-        return m_story.passed ? tr("This is the end. The cluster is still there: go on by hand.")
-                              : tr("This is the end, and something else has come than what was expected.");
+        return m_story.passed ? tr("The scenario is over. You can keep experimenting with the cluster.")
+                              : tr("The scenario is over, but the run did not go as expected.");
     return caption->text;
 }
 
@@ -244,7 +255,7 @@ QString StoryPanel::expectedWords(const Caption& caption) const
         const QColor mark = theme.color(each.isMet ? ColorRole::Good : ColorRole::Fault);
         QString words = each.text.toHtmlEscaped();
         if (!each.isMet && !each.instead.isEmpty())
-            words = tr("%1: %2", "what was expected, what is there instead").arg(words, each.instead.toHtmlEscaped());
+            words = tr("%1 (found: %2)", "what was expected, what is there instead").arg(words, each.instead.toHtmlEscaped());
         lines << QStringLiteral("<span style=\"color:%1; font-weight:600\">%2</span>&nbsp; %3")
                      .arg(mark.name(), each.isMet ? QStringLiteral("✓") : QStringLiteral("✗"), words);
     }
@@ -262,7 +273,7 @@ void StoryPanel::tell()
     m_next->setEnabled(!isLast);
     m_back->setVisible(!isStory);
     m_play->setIcon(themedIcon(m_position.isRunning ? QStringLiteral("player-pause") : QStringLiteral("player-play"), m_themes));
-    m_play->setToolTip(m_position.isRunning ? tr("Pause") : tr("Play on"));
+    m_play->setToolTip(m_position.isRunning ? tr("Pause") : tr("Play"));
     m_play->setAccessibleName(m_play->toolTip());
     showBody();
 }
@@ -279,7 +290,11 @@ void StoryPanel::showBody()
     put(m_why, caption ? caption->why : QString());
     showQuestion(caption);
     // What came would give the answer away.
-    const bool isOpen = caption && caption->question && m_chosen < 0;
+    const bool isOpen = caption && caption->question && !isSolutionShown(*caption->question, m_chosen);
+    const bool isOver = caption && caption->isEnd && !isOpen;
+    const QString moral = m_story.moral.isEmpty() ? QString() : tr("Takeaway: %1").arg(m_story.moral);
+    const QString conclusion = m_story.passed ? moral : m_story.failures.join(QLatin1Char('\n'));
+    put(m_moral, isOver ? conclusion : QString());
     put(m_expected, caption && !isOpen ? expectedWords(*caption) : QString());
     fit();
 }
@@ -302,7 +317,7 @@ void StoryPanel::showQuestion(const Caption* caption)
         while (QLayoutItem* item = m_answers->layout()->takeAt(0))
             delete item;
         for (int i = 0; i < question.answers.size(); ++i) {
-            auto* choice = new QPushButton(question.answers[i], m_answers);
+            auto* choice = new QPushButton(m_answers); // fitAnswers() sets the text
             choice->setAccessibleName(question.answers[i]);
             choice->setFocusPolicy(Qt::TabFocus);
             choice->setCheckable(true);
@@ -318,8 +333,15 @@ void StoryPanel::showQuestion(const Caption* caption)
     if (m_chosen < 0)
         return;
     const bool isRight = m_chosen == question.right;
-    m_verdict->setText(isRight ? tr("Yes. %1", "the answer was right; why").arg(question.why)
-                               : tr("No: “%1”. %2", "the answer was wrong; the right one, and why").arg(question.answers.value(question.right), question.why));
+    // A wrong answer with its own explanation leaves the student another try.
+    const QString explanation = question.explanations.value(m_chosen);
+    const QString solution = (question.explanations.value(question.right) + QLatin1Char(' ') + question.why).trimmed();
+    if (isRight)
+        m_verdict->setText(tr("Correct. %1", "the explanation").arg(solution));
+    else if (explanation.isEmpty())
+        m_verdict->setText(tr("Not quite. The answer is “%1”. %2", "the right answer, its explanation").arg(question.answers.value(question.right), solution));
+    else
+        m_verdict->setText(tr("Not quite. %1 Try again.", "why the answer is wrong").arg(explanation));
     color(m_verdict, m_themes.theme().color(isRight ? ColorRole::Good : ColorRole::Text));
 }
 
@@ -327,6 +349,8 @@ void StoryPanel::answer(int chosen)
 {
     m_chosen = chosen;
     showBody();
+    // In a low window the explanation may lie below the visible part. Its place is known after the next layout.
+    QTimer::singleShot(0, this, [this] { m_scroll->ensureWidgetVisible(m_verdict, 0, 0); });
 }
 
 // ------------------------------------------------------------ how it looks
@@ -340,7 +364,7 @@ void StoryPanel::fitAnswers()
     const int room = m_answersWidth - static_cast<int>(m_themes.theme().scaled(aroundAnswer));
     for (int i = 0; i < choices.size(); ++i) {
         choices[i]->ensurePolished(); // it may have another font then
-        choices[i]->setText(inLines(caption->question->answers.value(i), choices[i]->font(), room).join(QLatin1Char('\n')));
+        choices[i]->setText(withoutMnemonic(inLines(caption->question->answers.value(i), choices[i]->font(), room).join(QLatin1Char('\n'))));
     }
 }
 
@@ -390,10 +414,12 @@ void StoryPanel::dress()
     m_why->setFont(theme.font(FontRole::Body));
     m_question->setFont(theme.font(FontRole::BodyStrong));
     m_verdict->setFont(theme.font(FontRole::Body));
+    m_moral->setFont(theme.font(FontRole::BodyStrong));
     m_expected->setFont(theme.font(FontRole::Small));
     color(m_caption, theme.color(ColorRole::Text));
     color(m_why, theme.color(ColorRole::TextMuted));
     color(m_question, theme.color(ColorRole::Text));
+    color(m_moral, theme.color(ColorRole::Text));
     color(m_expected, theme.color(ColorRole::TextMuted));
     color(m_title, theme.color(ColorRole::TextMuted));
     color(m_count, theme.color(ColorRole::TextMuted));
@@ -402,13 +428,13 @@ void StoryPanel::dress()
 
 void StoryPanel::retranslate()
 {
-    m_previous->setToolTip(tr("Back to the caption before"));
+    m_previous->setToolTip(tr("Previous caption"));
     m_previous->setAccessibleName(m_previous->toolTip());
     m_next->setText(tr("Next"));
-    m_next->setToolTip(tr("Straight to the next caption"));
+    m_next->setToolTip(tr("Skip to the next caption"));
     m_back->setText(tr("Back to the scenario"));
-    m_stops->setToolTip(tr("Stop at captions: the time stands still when one comes, until you play on."));
-    m_stops->setAccessibleName(tr("Stop at captions"));
+    m_stops->setToolTip(tr("Pause at each caption"));
+    m_stops->setAccessibleName(m_stops->toolTip());
     m_close->setToolTip(tr("End the scenario and keep the cluster"));
     m_close->setAccessibleName(m_close->toolTip());
     tell();

@@ -89,7 +89,7 @@ private:
     int m_answersWidth = 600;
     QFont m_large; // of the captions, where there is room for it
     QHBoxLayout* m_head;
-    QLabel *m_title, *m_count, *m_caption, *m_why, *m_expected, *m_question, *m_verdict;
+    QLabel *m_title, *m_count, *m_caption, *m_why, *m_expected, *m_question, *m_verdict, *m_moral;
     QToolButton *m_previous, *m_play, *m_stops, *m_close;
     QPushButton *m_next, *m_back;
     Body* m_scroll;

@@ -2,6 +2,7 @@
 #include "app/window/scenarios/scenariocatalog.h"
 
 #include "raftcore/scenario/library.h"
+#include "ui/narration/citation.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 
@@ -45,29 +46,15 @@ struct Sections {
     QStringList paper, dissertation;
 };
 
-// The sections that a scenario speaks of, each once, in the order of their numbers.
 Sections sectionsIn(const Scenario& scenario)
 {
-    static const QRegularExpression section(QStringLiteral("([Dd]issertation )?(§[\\d.]*\\d)"));
     Sections found;
-    const auto look = [&found](const std::string& text) {
-        auto matches = section.globalMatch(QString::fromStdString(text));
-        while (matches.hasNext()) {
-            const QRegularExpressionMatch match = matches.next();
-            QStringList& of = match.captured(1).isEmpty() ? found.paper : found.dissertation;
-            if (!of.contains(match.captured(2)))
-                of << match.captured(2);
+    for (const std::string& text : scenario.citations) {
+        if (const auto cited = raft::Citation::fromString(text)) {
+            QStringList& list = cited->document() == raft::Citation::Document::Paper ? found.paper : found.dissertation;
+            list << QStringLiteral("§") + words(std::string(cited->section()));
         }
-    };
-    look(scenario.about);
-    for (const Step& step : scenario.steps) {
-        look(step.caption);
-        look(step.why);
-        if (step.ask)
-            look(step.ask->why);
     }
-    found.paper.sort();
-    found.dissertation.sort();
     return found;
 }
 
@@ -117,7 +104,7 @@ using Names = std::map<std::string, std::string>; // that a scenario has given, 
 QString nameOf(const raft::NodeId& node, const Names& names)
 {
     static const std::map<std::string_view, QString (*)()> groups{
-        {"all", [] { return ScenarioTr::tr("all nodes"); }},        {"up", [] { return ScenarioTr::tr("all that run"); }},
+        {"all", [] { return ScenarioTr::tr("all nodes"); }},        {"up", [] { return ScenarioTr::tr("all running nodes"); }},
         {"followers", [] { return ScenarioTr::tr("the followers"); }}, {"others", [] { return ScenarioTr::tr("the others"); }},
         {"leader", [] { return ScenarioTr::tr("the leader"); }},    {"candidate", [] { return ScenarioTr::tr("the candidate"); }}};
     if (const auto known = names.find(node.toString()); known != names.end())
@@ -150,19 +137,19 @@ QString factsOfNodes(const Condition& condition, const Names& names)
         QStringList terms;
         for (const std::uint64_t term : *condition.log)
             terms << QString::number(term);
-        facts << (terms.isEmpty() ? ScenarioTr::tr("an empty log") : ScenarioTr::tr("log of the terms %1").arg(terms.join(QLatin1Char(' '))));
+        facts << (terms.isEmpty() ? ScenarioTr::tr("empty log") : ScenarioTr::tr("log terms %1").arg(terms.join(QLatin1Char(' '))));
     }
-    number(condition.last, ScenarioTr::tr("last entry %1"));
+    number(condition.last, ScenarioTr::tr("last index %1"));
     number(condition.durable, ScenarioTr::tr("durable up to %1"));
-    number(condition.commit, ScenarioTr::tr("committed up to %1"));
+    number(condition.commit, ScenarioTr::tr("commit index %1"));
     number(condition.applied, ScenarioTr::tr("applied up to %1"));
     number(condition.snapshot, ScenarioTr::tr("snapshot up to %1"));
     if (condition.votedFor)
-        facts << (condition.votedFor->isEmpty() ? ScenarioTr::tr("voted for nobody") : ScenarioTr::tr("voted for %1").arg(nameOf(*condition.votedFor, names)));
+        facts << (condition.votedFor->isEmpty() ? ScenarioTr::tr("has not voted") : ScenarioTr::tr("voted for %1").arg(nameOf(*condition.votedFor, names)));
     if (condition.follows)
-        facts << (condition.follows->isEmpty() ? ScenarioTr::tr("follows nobody") : ScenarioTr::tr("follows %1").arg(nameOf(*condition.follows, names)));
+        facts << (condition.follows->isEmpty() ? ScenarioTr::tr("knows no leader") : ScenarioTr::tr("follows %1").arg(nameOf(*condition.follows, names)));
     for (const auto& [key, value] : condition.values)
-        facts << (value ? ScenarioTr::tr("%1 = %2", "a key and its value").arg(words(key), words(*value)) : ScenarioTr::tr("no %1", "a key").arg(words(key)));
+        facts << (value ? ScenarioTr::tr("%1 = %2", "a key and its value").arg(words(key), words(*value)) : ScenarioTr::tr("%1 is not set", "a key").arg(words(key)));
     if (condition.voters)
         facts << ScenarioTr::tr("voters %1").arg(namesOf(*condition.voters, names));
     return ScenarioTr::tr("%1: %2", "nodes, facts about each").arg(namesOf(condition.nodes, names), facts.join(QStringLiteral(", ")));
@@ -181,13 +168,14 @@ QString wordsOfCondition(const Condition& condition, const Names& names)
     case Condition::Kind::Leaders: return ScenarioTr::tr("leaders: %1").arg(comparison(condition.number));
     case Condition::Kind::Leaderless: return ScenarioTr::tr("%1 without a leader").arg(ui::text::duration(condition.time));
     case Condition::Kind::SplitVotes: return ScenarioTr::tr("split votes in a row: %1").arg(comparison(condition.number));
-    case Condition::Kind::Committed: return ScenarioTr::tr("committed anywhere up to %1").arg(comparison(condition.number));
+    case Condition::Kind::Committed: return ScenarioTr::tr("highest commit index %1").arg(comparison(condition.number));
     case Condition::Kind::Term: return ScenarioTr::tr("highest term %1").arg(comparison(condition.number));
     case Condition::Kind::Violation:
-        return condition.property.empty() ? ScenarioTr::tr("a property of Raft is broken") : ScenarioTr::tr("broken: %1").arg(words(condition.property));
+        return condition.property.empty() ? ScenarioTr::tr("violations: %1").arg(comparison(condition.number))
+                                          : ScenarioTr::tr("violations of %1: %2", "a property, how many").arg(words(condition.property), comparison(condition.number));
     case Condition::Kind::Time: return ScenarioTr::tr("at %1").arg(ui::text::duration(condition.time));
     case Condition::Kind::After: return ScenarioTr::tr("%1 later").arg(ui::text::duration(condition.time));
-    case Condition::Kind::Quiet: return ScenarioTr::tr("nothing is on its way");
+    case Condition::Kind::Quiet: return ScenarioTr::tr("no packets in flight and no pending disk writes");
     case Condition::Kind::All: return parts(QStringLiteral("; "));
     case Condition::Kind::Any: return parts(ScenarioTr::tr(" or ", "one of several conditions"));
     case Condition::Kind::Not: return ScenarioTr::tr("not: %1").arg(parts(QStringLiteral("; ")));
@@ -199,15 +187,7 @@ QString wordsOfCondition(const Condition& condition, const Names& names)
     members.removeIf([](const QString& each) { return each.startsWith(QLatin1String("event ")) || each.startsWith(QLatin1String("times ")); });
     const QString event = QString::fromStdString(condition.event);
     const QString what = members.isEmpty() ? event : QStringLiteral("%1 (%2)").arg(event, members.join(QStringLiteral(", ")));
-    return ScenarioTr::tr("in the trace: %1, times: %2", "an event, how often").arg(what, comparison(condition.number));
-}
-
-// How the file calls it goes before what is there instead.
-QString insteadOf(const std::string& message)
-{
-    const QString all = words(message);
-    const qsizetype at = all.lastIndexOf(QLatin1String("; "));
-    return at < 0 ? all : all.mid(at + 2);
+    return ScenarioTr::tr("number of “%1” events: %2", "an event, how often").arg(what, comparison(condition.number));
 }
 
 void tellExpectations(const std::vector<Expectation>& expectations, const ScenarioPlayer& player, const Texts& texts, const Names& names, std::vector<told::Expected>& out)
@@ -217,9 +197,9 @@ void tellExpectations(const std::vector<Expectation>& expectations, const Scenar
             continue;
         const std::vector<Failure>& failures = player.report().failures;
         const auto failed = std::find_if(failures.begin(), failures.end(), [&each](const Failure& failure) {
-            return failure.line == each.that.line && failure.line != 0;
+            return failure.line == each.that.line && !failure.actual.empty() && failure.message.find(each.that.json) != std::string::npos;
         });
-        out.push_back({wordsOf(each, texts, names), failed == failures.end(), failed == failures.end() ? QString() : insteadOf(failed->message)});
+        out.push_back({wordsOf(each, texts, names), failed == failures.end(), failed == failures.end() ? QString() : words(failed->actual)});
     }
 }
 
@@ -231,12 +211,14 @@ std::optional<told::Question> toldQuestion(const Question* asked, const Moment& 
                             words(filled(texts.of(asked->why), moment.names))};
     for (const std::string& answer : asked->answers)
         question.answers << words(filled(texts.of(answer), moment.names));
+    for (const AnswerKey& key : asked->keys)
+        question.explanations << words(filled(texts.of(key.why), moment.names));
     return question;
 }
 
 QString firstQuestion(const Scenario& scenario, const Texts& texts)
 {
-    const auto asks = std::find_if(scenario.steps.begin(), scenario.steps.end(), [](const Step& step) { return step.ask && isIn(step.in, standard); });
+    const auto asks = std::find_if(scenario.steps.begin(), scenario.steps.end(), [](const Step& step) { return isIn(step.in, standard) && questionOf(step, standard) != nullptr; });
     return asks == scenario.steps.end() ? QString() : words(texts, asks->ask->text);
 }
 
@@ -280,7 +262,7 @@ told::Offer offerOf(const Scenario& scenario, const QString& id)
     const Sections sections = sectionsIn(scenario);
     const Texts texts = textsOf(scenario);
     told::Offer offer{id, static_cast<int>(scenario.lesson), words(texts, scenario.title), words(texts, scenario.about), sections.paper, sections.dissertation,
-                      captionsOf(scenario, standard), {}, groupOf(scenario.lesson), firstQuestion(scenario, texts)};
+                      captionsOf(scenario, standard), {}, groupOf(scenario.lesson), firstQuestion(scenario, texts), words(texts, scenario.moral)};
     offer.variants.push_back({QString::fromLatin1(standard.data(), static_cast<qsizetype>(standard.size())), {}, {},
                               rulesOff(scenario.cluster.rules, raft::RuleBook::paper())});
     for (const Variant& variant : scenario.variants)
@@ -332,6 +314,7 @@ told::Story storyOf(const ScenarioPlayer& player)
     told::Caption& last = story.captions.back();
     last.isEnd = true;
     last.expected.insert(last.expected.end(), atTheEnd.begin(), atTheEnd.end());
+    story.moral = words(texts, scenario.moral);
     story.passed = report.passed();
     for (const Failure& failure : report.failures)
         story.failures << words(failure.message);

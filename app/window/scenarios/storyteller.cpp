@@ -46,13 +46,15 @@ std::optional<QString> StoryTeller::noViolation() const
 {
     const std::uint64_t now = m_session.state().n;
     const bool isKnown = m_player && isShown() && !m_hasLeft && now < m_player->report().events;
-    return isKnown && now >= m_lastViolation ? std::optional(tr("No property of Raft is broken until the end of this scenario.")) : std::nullopt;
+    return isKnown && now >= m_lastViolation ? std::optional(tr("The rest of this scenario has no violation.")) : std::nullopt;
 }
 
 void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, std::shared_ptr<raft::cluster::LabCluster> lab)
 {
     end();
     m_story = storyOf(*player);
+    if (!player->scenario().path.empty())
+        m_file = raft::files::Reservation::forInput(player->scenario().path);
     m_player = std::move(player);
     m_lab = std::move(lab);
     m_reached = m_wanted = -1;
@@ -83,6 +85,7 @@ void StoryTeller::end()
     m_lab->dropPlan(); // the cluster stays, and is the person's from now on
     m_player.reset();
     m_lab.reset();
+    m_file = {};
     m_story = {};
     keepPlan();
     Q_EMIT ended();

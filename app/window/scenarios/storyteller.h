@@ -4,6 +4,7 @@
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include "raftcore/cluster/lab/labcluster.h"
+#include "raftcore/files/reservation.h"
 #include "raftcore/scenario/player.h"
 #include "ui/scenarios/storypanel.h"
 
@@ -64,6 +65,7 @@ private:
     ui::Session& m_session;
     std::unique_ptr<raft::scenario::ScenarioPlayer> m_player;
     std::shared_ptr<raft::cluster::LabCluster> m_lab;
+    raft::files::Reservation m_file; // keeps exports from overwriting the scenario's file
     ui::scenarios::Story m_story;
     bool m_stops = true;
     bool m_hasLeft = false;     // a person reached into this very run

@@ -6,6 +6,7 @@
 #include "app/window/scenarios/storyteller.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
+#include "ui/narration/citation.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
@@ -110,7 +111,7 @@ private Q_SLOTS:
         std::set<QString> ids;
         for (const ui::scenarios::Offer& offer : offers) {
             QVERIFY(ids.insert(offer.id).second);
-            QVERIFY2(!offer.title.isEmpty() && !offer.about.isEmpty() && offer.captions > 0, qPrintable(offer.id));
+            QVERIFY2(!offer.title.isEmpty() && !offer.about.isEmpty() && !offer.moral.isEmpty() && !offer.question.isEmpty() && offer.captions > 0, qPrintable(offer.id));
             QVERIFY2(!offer.sections.isEmpty() || !offer.dissertation.isEmpty(), qPrintable(offer.id));
             QVERIFY(!offer.variants.empty());
         }
@@ -118,6 +119,40 @@ private Q_SLOTS:
         QCOMPARE(figure8->variants.size(), std::size_t(3));
         QCOMPARE(figure8->variants[2].rulesOff.size(), 1);
         QVERIFY(figure8->sections.contains(QStringLiteral("§5.4.2")));
+    }
+
+    void aLessonListsExactlyTheSectionsThatItCites()
+    {
+        static const QRegularExpression section(QStringLiteral("(dissertation )?§[\\d.]*\\d"));
+        for (const Shipped& each : shipped()) {
+            const auto lesson = find(each.name);
+            std::set<QString> listed, cited;
+            for (const std::string& citation : lesson->citations) {
+                QVERIFY2(raft::Citation::fromString(citation), citation.c_str());
+                listed.insert(section.match(QString::fromStdString(citation)).captured());
+            }
+            for (const std::string& text : textsIn(*lesson)) {
+                for (const QRegularExpressionMatch& match : section.globalMatch(QString::fromStdString(text)))
+                    cited.insert(match.captured());
+            }
+            QVERIFY2(listed == cited, each.name.c_str());
+        }
+        const ui::scenarios::Offer offer = app::offerOf(*find("19"), {});
+        QVERIFY(offer.dissertation.contains(QStringLiteral("§4.2.3")) && !offer.sections.contains(QStringLiteral("§4.2.3")));
+    }
+
+    void nextReachesEveryCaptionOfEveryLesson()
+    {
+        for (const Shipped& each : shipped()) {
+            Theatre theatre(each.name, 0.001);
+            const int last = static_cast<int>(theatre.teller.story().captions.size()) - 1;
+            while (theatre.teller.position().caption < last) {
+                const int wanted = theatre.teller.position().caption + 1;
+                theatre.teller.next();
+                QVERIFY2(QTest::qWaitFor([&] { return theatre.shown() == theatre.placeOf(wanted); }, 60'000), each.name.c_str());
+            }
+            QCOMPARE(theatre.teller.position().place, StoryPanel::Place::Story);
+        }
     }
 
     void aStoryHasItsCaptionsInOrderAndAnEnd()
@@ -154,20 +189,22 @@ private Q_SLOTS:
         const auto titleOf = [](const auto& offers) {
             return std::find_if(offers.begin(), offers.end(), [](const auto& each) { return each.number == 5; })->title;
         };
-        QCOMPARE(titleOf(switchTo("de_AT")), QStringLiteral("Ein veralteter Leader in der Minderheit"));
+        QCOMPARE(titleOf(switchTo("de_AT")), QStringLiteral("Der Leader ist in der Minderheit"));
         const Story german = app::storyOf(*player);
-        QCOMPARE(german.title, QStringLiteral("Ein veralteter Leader in der Minderheit"));
+        QCOMPARE(german.title, QStringLiteral("Der Leader ist in der Minderheit"));
         QCOMPARE(german.variant, QStringLiteral("Ein Leader, der nie zurücktritt"));
-        QVERIFY(!german.captions.front().text.contains(QLatin1Char('{')) && german.captions.front().text.endsWith(QStringLiteral(" führt Term 1.")));
+        QVERIFY(!german.captions.front().text.contains(QLatin1Char('{')) && german.captions.front().text.endsWith(QStringLiteral(" ist Leader von Term 1.")));
         QCOMPARE(theatre.teller.story().captions.size(), number);
         const auto asks = std::find_if(german.captions.begin(), german.captions.end(), [](const auto& each) { return each.question.has_value(); });
         QVERIFY(asks != german.captions.end());
-        QVERIFY(asks->question->text.startsWith(QStringLiteral("Was tut S")));
-        QCOMPARE(asks->question->answers.at(1), QStringLiteral("Er führt weiter und schreibt nichts fest"));
-        QCOMPARE(titleOf(switchTo("zh_CN")), QStringLiteral("少数派中的过时领导者"));
-        QCOMPARE(theatre.teller.story().title, QStringLiteral("少数派中的过时领导者"));
-        QCOMPARE(titleOf(switchTo("fr_FR")), QStringLiteral("A stale leader in the minority")); // nobody has written it
-        QCOMPARE(titleOf(switchTo("en_GB")), QStringLiteral("A stale leader in the minority"));
+        QVERIFY(asks->question->text.endsWith(QStringLiteral("Was macht S1 damit?")));
+        QCOMPARE(asks->question->answers.at(1), QStringLiteral("Er committet ihn zusammen mit S2"));
+        QVERIFY(asks->question->explanations.at(0).startsWith(QStringLiteral("S1 weiß nichts")));
+        QVERIFY(german.moral.startsWith(QStringLiteral("Ohne Mehrheit")));
+        QCOMPARE(titleOf(switchTo("zh_CN")), QStringLiteral("领导者落入少数派"));
+        QCOMPARE(theatre.teller.story().title, QStringLiteral("领导者落入少数派"));
+        QCOMPARE(titleOf(switchTo("fr_FR")), QStringLiteral("The leader is in the minority")); // nobody has written it
+        QCOMPARE(titleOf(switchTo("en_GB")), QStringLiteral("The leader is in the minority"));
         QCOMPARE(retold.count(), 4);
         QLocale::setDefault(before);
     }

@@ -195,18 +195,19 @@ private Q_SLOTS:
         ui::ScenariosDialog dialog(offers, {}, themes);
         QCOMPARE(dialog.scenario(), QString("09-figure-8"));
         QCOMPARE(dialog.variant(), QString("standard"));
-        QVERIFY(shows(dialog, "Own term only"));
+        QVERIFY(!shows(dialog, "Own term only")); // it would answer the question
         for (QRadioButton* choice : dialog.findChildren<QRadioButton*>()) {
             if (choice->text() == "Without the rule")
                 choice->click();
         }
         QCOMPARE(dialog.variant(), QString("old-terms-count"));
+        QVERIFY(shows(dialog, "Own term only"));
         dialog.findChild<QLineEdit*>()->setText("timers");
         QCOMPARE(dialog.scenario(), QString("02-split-vote"));
         QCOMPARE(dialog.variant(), QString("standard"));
         dialog.findChild<QLineEdit*>()->setText("nothing of the kind");
         QVERIFY(!buttonNamed(dialog, "Play")->isEnabled());
-        QVERIFY(shows(dialog, "No scenario"));
+        QVERIFY(shows(dialog, "No lesson"));
     }
 
     void theGalleryIsReadAnewInAnotherLanguage()
@@ -268,12 +269,66 @@ private Q_SLOTS:
         QVERIFY(!shows(panel, "commit 0"));
         QVERIFY(!shows(panel, "Its term is old."));
         buttonNamed(panel, "Yes")->click();
-        QVERIFY(shows(panel, "No: “No”. Its term is old."));
+        QVERIFY(shows(panel, "Not quite. The answer is “No”. Its term is old."));
         QVERIFY(shows(panel, "commit 0"));
         buttonNamed(panel, "No")->click();
-        QVERIFY(shows(panel, "Yes. Its term is old."));
+        QVERIFY(shows(panel, "Correct. Its term is old."));
         panel.setPosition({0, false, StoryPanel::Place::Story});
         QVERIFY(!shows(panel, "Is it committed?"));
+    }
+
+    void aWrongAnswerGetsItsOwnExplanationAndAnotherTry()
+    {
+        ui::ThemeManager themes;
+        StoryPanel panel(themes);
+        Story told = story();
+        told.captions[1].question = Question{"Which?", {"A", "B", "C"}, 2, {}, {"Not A.", "Not B.", "Because C."}};
+        panel.setStory(told);
+        panel.setPosition({1, false, StoryPanel::Place::Story});
+        buttonNamed(panel, "B")->click();
+        QVERIFY(shows(panel, "Not quite. Not B. Try again."));
+        QVERIFY(!shows(panel, "Not A.") && !shows(panel, "Because C.") && !shows(panel, "commit 0"));
+        buttonNamed(panel, "C")->click();
+        QVERIFY(shows(panel, "Correct. Because C.") && shows(panel, "commit 0"));
+    }
+
+    void theMoralComesAtTheEndOfARunThatPassed()
+    {
+        ui::ThemeManager themes;
+        StoryPanel panel(themes);
+        Story told = story();
+        told.moral = "Count carefully.";
+        panel.setStory(told);
+        for (const int caption : {0, 1, 2}) {
+            panel.setPosition({caption, false, StoryPanel::Place::Story});
+            QCOMPARE(shows(panel, "Takeaway: Count carefully."), caption == 2);
+        }
+        told.passed = false;
+        told.failures = QStringList{"the key is wrong"};
+        panel.retell(told);
+        QVERIFY(!shows(panel, "Count carefully.") && shows(panel, "the key is wrong"));
+    }
+
+    void aLessonsTextStaysText()
+    {
+        const QString text = "R&D <h1>%1</h1> &lt;";
+        const QString onButton = "R&&D <h1>%1</h1> &&lt;";
+        const auto plainLabels = [&text](const QWidget& widget) {
+            const auto all = widget.findChildren<QLabel*>();
+            return std::count_if(all.begin(), all.end(), [&text](const QLabel* each) { return each->text().contains(text) && each->textFormat() == Qt::PlainText; });
+        };
+        ui::ThemeManager themes;
+        StoryPanel panel(themes);
+        panel.setStory({text, text, {{1, {}, text, text, Question{text, {text, "No"}, 0, text}, {{text, true, {}}}, true}}, 1, true, {}, text});
+        panel.setPosition({0, false, StoryPanel::Place::Story});
+        QVERIFY(buttonNamed(panel, onButton));
+        buttonNamed(panel, onButton)->click();
+        QCOMPARE(plainLabels(panel), 6); // title, caption, reason, question, explanation, moral
+        QVERIFY(shows(panel, text.toHtmlEscaped()));
+        const Offer offer{"id", 1, text, text, {}, {}, 1, {{"standard", {}, {}, {}}, {"other", text, text, {}}}, Group::Others, text};
+        const ui::ScenariosDialog dialog([&offer] { return std::vector{offer}; }, {}, themes);
+        QCOMPARE(plainLabels(dialog), 4);
+        QCOMPARE(dialog.findChildren<QRadioButton*>().last()->text(), onButton);
     }
 
     void inAnotherLanguageThePlaceAndTheAnswerStay()
