@@ -4,6 +4,7 @@ raftarium_library(app_cli
   SOURCES
     banner.cpp
     banner.h
+    commandfiles.cpp commandfiles.h
     exportcommand.cpp
     exportcommand.h
     experimentcommand.cpp
@@ -23,7 +24,6 @@ raftarium_library(app_cli
     runoptions.cpp
     runoptions.h
     nodefaultoptions.cpp nodefaultoptions.h
-    outputfile.cpp outputfile.h
     schedule.cpp
     scenariocommand.cpp
     scenariocommand.h

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/banner.h"
 
+#include "app/support/console.h"
 #include "ui/narration/rules.h"
 
 #include <QCoreApplication>
+
+#include <algorithm>
 
 namespace cli {
 
@@ -18,9 +21,13 @@ QStringList bannerOf(const QString& title, const std::vector<std::string>& rules
     QStringList lines;
     if (rulesOff.empty())
         return lines;
+    const std::vector<raft::Rule> extensions = raft::RuleBook::paper().off();
+    const auto isOff = [&rulesOff](raft::Rule rule) { return std::find(rulesOff.begin(), rulesOff.end(), toString(rule)) != rulesOff.end(); };
+    if (rulesOff.size() == extensions.size() && std::all_of(extensions.begin(), extensions.end(), isOff))
+        return {BannerTr::tr("Rule set: Figure 2 (without %1)").arg(ui::rules::titles(rulesOff))};
     lines << title;
     for (const std::string& name : rulesOff) {
-        const QString shown = QString::fromStdString(name);
+        const QString shown = app::console::oneLine(QString::fromStdString(name));
         if (const auto rule = raft::ruleFromString(name))
             lines << BannerTr::tr("    %1 (%2): %3").arg(shown, ui::rules::section(*rule), ui::rules::without(*rule));
         else
@@ -33,12 +40,12 @@ QStringList bannerOf(const QString& title, const std::vector<std::string>& rules
 
 QStringList rulesOffBanner(const std::vector<std::string>& rulesOff)
 {
-    return bannerOf(BannerTr::tr("*** Rules of Raft are off: this run may break what Raft promises ***"), rulesOff);
+    return bannerOf(BannerTr::tr("*** Rules of Raft are off: this run may violate Raft's guarantees ***"), rulesOff);
 }
 
 QStringList rulesWereOffBanner(const std::vector<std::string>& rulesOff)
 {
-    return bannerOf(BannerTr::tr("*** Rules of Raft were off in this run: it may have broken what Raft promises ***"), rulesOff);
+    return bannerOf(BannerTr::tr("*** Rules of Raft were off in this run: it may have violated Raft's guarantees ***"), rulesOff);
 }
 
 void showBanner(Terminal& terminal, const raft::trace::Header& header)

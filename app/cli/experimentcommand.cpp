@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/experimentcommand.h"
 
+#include "app/cli/commandfiles.h"
 #include "app/cli/help.h"
 #include "app/cli/interrupt.h"
-#include "app/cli/outputfile.h"
 #include "app/cli/runoptions.h"
+#include "raftcore/files/limits.h"
+#include "raftcore/files/output.h"
 #include "raftcore/soak/experimentfile.h"
 
 #include <QCoreApplication>
@@ -38,38 +40,38 @@ Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
     for (const soak::Experiment& each : soak::experiments())
         list += QStringLiteral("\n  %1: %2").arg(QString::fromUtf8(each.name.data(), qsizetype(each.name.size())),
                                                  QString::fromUtf8(each.about.data(), qsizetype(each.about.size())));
-    parser.setApplicationDescription(ExperimentTr::tr("Many runs in the Lab that differ in one thing, and a number from each. The same arguments give the same numbers.\n"
+    parser.setApplicationDescription(ExperimentTr::tr("Varies one setting over many runs in the Lab and measures each run. The same arguments give the same results.\n"
                                             "Experiments:") + list);
     addHelpOption(parser);
-    parser.addPositionalArgument(QStringLiteral("experiment"), ExperimentTr::tr("Which one."));
+    parser.addPositionalArgument(QStringLiteral("experiment"), ExperimentTr::tr("The experiment to run."));
     parser.addOptions({
-        option(QStringLiteral("trials"), "Runs of each kind.", QStringLiteral("n")),
-        option(QStringLiteral("seed"), "Of everything that is drawn.", QStringLiteral("n"), QStringLiteral("1")),
-        option(QStringLiteral("only"), "Only this group, such as 150-200 (may be given several times).", QStringLiteral("group")),
-        option(QStringLiteral("jobs"), "Runs at the same time.", QStringLiteral("n")),
-        option(QStringLiteral("csv"), "Write every number to this file.", QStringLiteral("file")),
+        option(QStringLiteral("trials"), "Number of runs per group.", QStringLiteral("n")),
+        option(QStringLiteral("seed"), "Seed for all random choices.", QStringLiteral("n"), QStringLiteral("1")),
+        option(QStringLiteral("only"), "Run only this group, such as 150-200. Can be repeated.", QStringLiteral("group")),
+        option(QStringLiteral("jobs"), "Number of parallel runs.", QStringLiteral("n")),
+        option(QStringLiteral("csv"), "Write all measurements to this file; - is standard output.", QStringLiteral("file")),
     });
     if (!parser.parse(arguments))
         return error(parser.errorText());
     showHelpIfAsked(parser, QStringLiteral("experiment"));
     const QStringList names = parser.positionalArguments();
     if (names.size() != 1)
-        return error(ExperimentTr::tr("which experiment? There are:") + list);
+        return error(ExperimentTr::tr("expected one of these experiments:") + list);
     ExperimentArguments result;
     result.experiment = soak::findExperiment(names.constFirst().toStdString());
     if (result.experiment == nullptr)
-        return error(ExperimentTr::tr("there is no experiment “%1”. There are:").arg(names.constFirst()) + list);
+        return error(ExperimentTr::tr("there is no experiment “%1”. Choose one of:").arg(names.constFirst()) + list);
     result.trials = result.experiment->trials;
     result.jobs = std::max(1U, std::thread::hardware_concurrency());
     const std::vector<std::string> known = result.experiment->groups();
     OptionReader reader(parser);
-    reader.read(QStringLiteral("trials"), result.trials, [](const QString& text) { return parseNumber(text, 1, 1'000'000); });
+    reader.read(QStringLiteral("trials"), result.trials, [](const QString& text) { return parseNumber(text, 1, raft::files::limit::experimentTrials); });
     reader.read(QStringLiteral("seed"), result.seed, [](const QString& text) { return parseNumber(text, 0, (std::uint64_t{1} << 53U) - 1); });
     reader.read(QStringLiteral("jobs"), result.jobs, [](const QString& text) { return parseNumber(text, 1, 256); });
     reader.read(QStringLiteral("only"), result.groups, [&](const QString& text) -> Result<std::vector<std::string>> {
         std::vector<std::string> groups = result.groups;
         if (std::find(known.begin(), known.end(), text.toStdString()) == known.end())
-            return error(ExperimentTr::tr("“%1” is no group of this experiment").arg(text));
+            return error(ExperimentTr::tr("“%1” is not a group of this experiment").arg(text));
         groups.push_back(text.toStdString());
         return groups;
     });
@@ -93,13 +95,11 @@ int runExperiment(const QStringList& arguments)
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
-    OutputFile csv(parsed->csv);
-    if (!parsed->csv.isEmpty()) {
-        if (const auto opened = csv.open(); !opened) {
-            Terminal::problem(QString::fromStdString(opened.error().message));
-            return 3;
-        }
-    }
+    CommandFiles files;
+    if (!parsed->csv.isEmpty())
+        files.addOutput(parsed->csv.toStdString());
+    if (const int code = files.check(); code != 0)
+        return code;
     watchForInterrupt();
     QElapsedTimer clock;
     clock.start();
@@ -112,18 +112,17 @@ int runExperiment(const QStringList& arguments)
     Terminal terminal(Style::Plain, false);
     const soak::Experiment& experiment = *parsed->experiment;
     terminal.line(QStringLiteral("%1 %2 %3 %4 %5 %6").arg(QString::fromUtf8(experiment.group.data(), qsizetype(experiment.group.size())), -14)
-                      .arg(ExperimentTr::tr("least"), 10).arg(ExperimentTr::tr("median"), 10).arg(ExperimentTr::tr("mean"), 10).arg(ExperimentTr::tr("most"), 10).arg(ExperimentTr::tr("none"), 8));
+                      .arg(ExperimentTr::tr("min"), 10).arg(ExperimentTr::tr("median"), 10).arg(ExperimentTr::tr("mean"), 10).arg(ExperimentTr::tr("max"), 10).arg(ExperimentTr::tr("missing"), 8));
     for (const soak::Group& group : groups) {
         const soak::Spread spread = soak::spreadOf(group);
         terminal.line(QStringLiteral("%1 %2 %3 %4 %5 %6").arg(QString::fromStdString(group.name), -14)
                           .arg(inTable(spread.least), 10).arg(inTable(spread.median), 10).arg(inTable(spread.mean), 10)
                           .arg(inTable(spread.most), 10).arg(spread.missing, 8));
     }
-    terminal.line(ExperimentTr::tr("%1 runs each, of %2, in %3 s").arg(parsed->trials)
+    terminal.line(ExperimentTr::tr("Measured %2 in %3 s; runs per group: %1").arg(parsed->trials)
                       .arg(QString::fromUtf8(experiment.value.data(), qsizetype(experiment.value.size())), QString::number(double(clock.elapsed()) / 1000, 'f', 1)));
     if (!parsed->csv.isEmpty()) {
-        csv.stream() << soak::toCsv(experiment, groups);
-        if (const auto written = csv.finish(); !written) {
+        if (const auto written = raft::files::writeFile(parsed->csv.toStdString(), soak::toCsv(experiment, groups)); !written) {
             Terminal::problem(QString::fromStdString(written.error().message));
             return 3;
         }

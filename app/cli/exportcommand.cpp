@@ -2,20 +2,20 @@
 #include "app/cli/exportcommand.h"
 
 #include "app/cli/banner.h"
+#include "app/cli/commandfiles.h"
 #include "app/cli/help.h"
-#include "app/cli/outputfile.h"
 #include "app/cli/terminal.h"
 #include "app/support/units.h"
 #include "raftcore/export/formats.h"
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/limits.h"
+#include "raftcore/files/output.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/import/importer.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
-#include <QFile>
-#include <QFileInfo>
 
-#include <iostream>
 #include <memory>
 
 namespace cli {
@@ -74,9 +74,8 @@ raft::Result<raft::trace::ExportRange> rangeOf(const QString& from, const QStrin
 // An export reads its run twice, a pipe can be read once only: what comes from there is kept.
 raft::Result<std::unique_ptr<raft::trace::EventSource>> sourceOf(const QString& file)
 {
-    const std::string path = QFile::encodeName(file).toStdString();
-    const QFileInfo info(file);
-    if (!info.exists() || info.isFile())
+    const std::string path = file.toStdString();
+    if (const auto location = raft::files::Location::ofInput(path); location.isRegularFile() && location.descriptor < 0)
         return std::unique_ptr<raft::trace::EventSource>(new raft::trace::FileSource(path));
     auto loaded = raft::trace::loadFile(path);
     if (!loaded)
@@ -91,15 +90,15 @@ raft::Result<std::unique_ptr<raft::trace::EventSource>> sourceOf(const QString& 
 int runExport(const QStringList& arguments)
 {
     QCommandLineParser parser;
-    parser.setApplicationDescription(ExportTr::tr("Writes a recorded run in the format of another tool: %1.\n"
-                                            "docs/exports.md says what each is for, and what stands in it.").arg(formatNames()));
+    parser.setApplicationDescription(ExportTr::tr("Converts a recording for another tool. Formats: %1.\n"
+                                            "docs/exports.md describes each format.").arg(formatNames()));
     addHelpOption(parser);
     parser.addPositionalArgument(QStringLiteral("export"), QString(), QStringLiteral("export"));
-    parser.addPositionalArgument(QStringLiteral("file"), ExportTr::tr("A .raftlog or .raftlog.gz file"), QStringLiteral("FILE"));
+    parser.addPositionalArgument(QStringLiteral("file"), ExportTr::tr("The recording; - is standard input."), QStringLiteral("FILE"));
     const QCommandLineOption formatOption(QStringLiteral("format"), ExportTr::tr("The format."), ExportTr::tr("name"));
-    const QCommandLineOption fromOption(QStringLiteral("from"), ExportTr::tr("Leave out what was before this time, such as 2s."), ExportTr::tr("time"));
-    const QCommandLineOption toOption(QStringLiteral("to"), ExportTr::tr("Leave out what was after it."), ExportTr::tr("time"));
-    const QCommandLineOption outOption({QStringLiteral("o"), QStringLiteral("out")}, ExportTr::tr("Where to write; - is standard output, as without it."), ExportTr::tr("file"),
+    const QCommandLineOption fromOption(QStringLiteral("from"), ExportTr::tr("Omit events before this time, such as 2s."), ExportTr::tr("time"));
+    const QCommandLineOption toOption(QStringLiteral("to"), ExportTr::tr("Omit events after this time."), ExportTr::tr("time"));
+    const QCommandLineOption outOption({QStringLiteral("o"), QStringLiteral("out")}, ExportTr::tr("The file to write; - is standard output (the default)."), ExportTr::tr("file"),
                                        QStringLiteral("-"));
     parser.addOptions({formatOption, fromOption, toOption, outOption});
     if (!parser.parse(arguments))
@@ -114,31 +113,29 @@ int runExport(const QStringList& arguments)
     const auto range = rangeOf(parser.value(fromOption), parser.value(toOption));
     if (!range)
         return wrong(QString::fromStdString(range.error().message));
-    const QString out = parser.value(outOption);
-    const bool isStandard = out == QLatin1String("-");
-    if (!isStandard && isSameFile(out, words[1]))
-        return wrong(ExportTr::tr("the output would overwrite the recording"));
+    const std::string out = parser.value(outOption).toStdString();
+    CommandFiles files;
+    files.addInput(words[1].toStdString());
+    files.addOutput(out);
+    if (const int code = files.check(); code != 0)
+        return code;
     const auto source = sourceOf(words[1]);
     if (!source)
         return failed(source.error());
 
-    OutputFile output(out);
-    if (!isStandard) {
-        if (const auto opened = output.open(); !opened)
-            return failed(opened.error());
-    }
-    std::ostream& stream = isStandard ? std::cout : output.stream();
+    const auto output = raft::files::OutputFile::create(out);
+    if (!output)
+        return failed(output.error());
+    std::ostream& stream = (*output)->stream();
     const auto exporter = format->make();
     std::vector<std::string> rulesOff;
     const auto remark = raft::trace::exportRun(**source, *exporter, *range, stream, &rulesOff);
-    if (!remark && (isStandard || stream))
+    if (!remark && stream)
         return failed(remark.error());
-    if (!isStandard) {
-        if (const auto finished = output.finish(); !finished)
-            return failed(finished.error()); // it names the file, and what is wrong with it
-    }
-    if (!remark->empty())
-        Terminal::problem(QString::fromStdString(*remark));
+    if (const auto finished = (*output)->commit(); !finished)
+        return failed(finished.error()); // it names the file, and what is wrong with it
+    for (const QString& line : text(*remark).split(QLatin1Char('\n'), Qt::SkipEmptyParts))
+        Terminal::problem(line);
     for (const QString& line : rulesWereOffBanner(rulesOff)) // not every format has a place for it
         Terminal::problem(line);
     return 0;
@@ -150,14 +147,14 @@ int runImport(const QStringList& arguments)
     for (const raft::trace::ImportFormat& format : raft::trace::importFormats())
         names << text(format.name);
     QCommandLineParser parser;
-    parser.setApplicationDescription(ExportTr::tr("Reads another program's log as a recorded run: %1.\n"
-                                            "What the log does not say stays unknown. docs/exports.md tells what is understood.")
+    parser.setApplicationDescription(ExportTr::tr("Converts another program's log to a recording. Formats: %1.\n"
+                                            "docs/exports.md lists the lines that are recognized.")
                                          .arg(names.join(QStringLiteral(", "))));
     addHelpOption(parser);
     parser.addPositionalArgument(QStringLiteral("import"), QString(), QStringLiteral("import"));
-    parser.addPositionalArgument(QStringLiteral("file"), ExportTr::tr("The log"), QStringLiteral("FILE"));
+    parser.addPositionalArgument(QStringLiteral("file"), ExportTr::tr("The log; - is standard input."), QStringLiteral("FILE"));
     const QCommandLineOption formatOption(QStringLiteral("format"), ExportTr::tr("The format."), ExportTr::tr("name"));
-    const QCommandLineOption outOption({QStringLiteral("o"), QStringLiteral("out")}, ExportTr::tr("The .raftlog or .raftlog.gz file to write."), ExportTr::tr("file"));
+    const QCommandLineOption outOption({QStringLiteral("o"), QStringLiteral("out")}, ExportTr::tr("The .raftlog or .raftlog.gz file to write; - is standard output."), ExportTr::tr("file"));
     parser.addOptions({formatOption, outOption});
     if (!parser.parse(arguments))
         return wrong(parser.errorText());
@@ -166,21 +163,23 @@ int runImport(const QStringList& arguments)
     const QString out = parser.value(outOption);
     if (words.size() != 2 || out.isEmpty())
         return wrong(ExportTr::tr("expected “trace import --format NAME FILE -o OUT.raftlog”"));
-    if (isSameFile(out, words[1]))
-        return wrong(ExportTr::tr("the output would overwrite the log"));
     for (const raft::trace::ImportFormat& format : raft::trace::importFormats()) {
         if (text(format.name) != parser.value(formatOption))
             continue;
-        OutputFile output(out);
-        if (const auto opened = output.open(); !opened)
-            return failed(opened.error());
-        const auto imported = format.run(QFile::encodeName(words[1]).toStdString(), QFile::encodeName(output.place()).toStdString());
+        CommandFiles files;
+        files.addInput(words[1].toStdString());
+        files.addOutput(out.toStdString());
+        if (const int code = files.check(); code != 0)
+            return code;
+        const auto imported = format.run(words[1].toStdString(), out.toStdString());
         if (!imported)
             return failed(imported.error());
-        if (const auto finished = output.finish(); !finished)
-            return failed(finished.error());
+        if (imported->shortened > 0) {
+            Terminal::problem(ExportTr::tr("lines shortened to the limit of %1: %2")
+                                  .arg(text(raft::files::sizeText(raft::files::limit::logLineKeptBytes))).arg(imported->shortened));
+        }
         if (imported->skipped > 0)
-            Terminal::problem(ExportTr::tr("%1 lines are not of the format; they were left out").arg(imported->skipped));
+            Terminal::problem(ExportTr::tr("lines skipped because they do not match the format: %1").arg(imported->skipped));
         return 0;
     }
     return wrong(ExportTr::tr("--format: expected one of %1").arg(names.join(QStringLiteral(", "))));

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/help.h"
 
+#include "app/support/console.h"
+
 #include <QCommandLineParser>
 #include <QCoreApplication>
 
-#include <cstdio>
 #include <cstdlib>
 
 namespace cli {
 
 void addHelpOption(QCommandLineParser& parser)
 {
-    parser.addOption({{QStringLiteral("h"), QStringLiteral("help")}, QCoreApplication::translate("cli", "This help.")});
+    parser.addOption({{QStringLiteral("h"), QStringLiteral("help")}, QCoreApplication::translate("cli", "Show this help.")});
 }
 
 void showHelpIfAsked(const QCommandLineParser& parser, const QString& command)
@@ -23,7 +24,7 @@ void showHelpIfAsked(const QCommandLineParser& parser, const QString& command)
     const QString path = QCoreApplication::arguments().value(0);
     if (const qsizetype at = text.indexOf(path); at >= 0 && !path.isEmpty())
         text.replace(at, path.size(), QStringLiteral("raftarium-cli ") + command);
-    std::fputs(qPrintable(text), stdout);
+    app::console::print(text);
     std::exit(EXIT_SUCCESS);
 }
 

@@ -2,15 +2,16 @@
 #include "app/cli/labcommand.h"
 
 #include "app/cli/banner.h"
+#include "app/cli/commandfiles.h"
 #include "app/cli/help.h"
 #include "app/cli/interrupt.h"
-#include "app/cli/outputfile.h"
 #include "app/cli/runoptions.h"
 #include "app/cli/schedulecheck.h"
 #include "app/cli/summary.h"
 #include "app/cli/timingwatch.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/files/output.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/soak/chaosplan.h"
 #include "raftcore/trace/clusterstate.h"
@@ -46,6 +47,7 @@ struct LabArguments {
     raft::Duration runFor{60'000'000};
     std::vector<Timed> schedule;
     std::optional<std::string> saveTo; // what was given, as a schedule
+    CommandFiles files;
     bool isChaotic = false;
     Show show;
 };
@@ -66,20 +68,20 @@ Result<LabArguments> parseLab(const QStringList& arguments)
 {
     QCommandLineParser parser;
     parser.setApplicationDescription(
-        LabTr::tr("Runs a Raft cluster in virtual time, as fast as the machine goes. The same arguments give the same run,\n"
-               "event by event: the event hash at the end says so.\n"
-               "Exit code: 0 = every property held, 1 = one broke, 2 = wrong arguments, 3 = it could not run."));
+        LabTr::tr("Runs a Raft cluster in virtual time, as fast as possible. The same arguments always give the same run\n"
+               "and the same event hash.\n"
+               "Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the run failed."));
     addHelpOption(parser);
     addRunOptions(parser);
-    parser.addOptions({{QStringLiteral("chaos"), LabTr::tr("Faults at random, drawn from the seed as “soak” draws them; all are within Raft's model.")},
-                       {QStringLiteral("beyond-model"), LabTr::tr("With --chaos: faults outside of Raft's model, too.")},
-                       {QStringLiteral("schedule"), LabTr::tr("Give the commands of a file, each at its place (docs/scenarios.md)."), QStringLiteral("file")},
-                       {QStringLiteral("save-schedule"), LabTr::tr("Write all commands that were given to a file: with it the run can be had again."), QStringLiteral("file")}});
+    parser.addOptions({{QStringLiteral("chaos"), LabTr::tr("Inject the random faults that “soak” uses for this seed. All are within Raft's fault model.")},
+                       {QStringLiteral("beyond-model"), LabTr::tr("With --chaos: also inject faults outside Raft's fault model.")},
+                       {QStringLiteral("schedule"), LabTr::tr("Run the timed commands in this file (docs/scenarios.md)."), QStringLiteral("file")},
+                       {QStringLiteral("save-schedule"), LabTr::tr("Save all commands to this file, so that --schedule can repeat the run."), QStringLiteral("file")}});
     if (!parser.parse(arguments))
         return error(parser.errorText());
     showHelpIfAsked(parser, QStringLiteral("lab"));
     if (!parser.positionalArguments().isEmpty())
-        return error(LabTr::tr("“%1” was not expected; raftarium-cli lab --help lists what is").arg(parser.positionalArguments().constFirst()));
+        return error(LabTr::tr("unexpected argument “%1”; see raftarium-cli lab --help").arg(parser.positionalArguments().constFirst()));
     LabArguments result;
     result.lab.delay = result.lab.jitter = result.lab.diskLatency = raft::Duration{};
     OptionReader reader(parser);
@@ -92,7 +94,7 @@ Result<LabArguments> parseLab(const QStringList& arguments)
     if (reader.problem())
         return *reader.problem();
     if (parser.isSet(QStringLiteral("beyond-model")) && !parser.isSet(QStringLiteral("chaos")))
-        return error(LabTr::tr("--beyond-model says which faults --chaos draws: without that it means nothing"));
+        return error(LabTr::tr("--beyond-model requires --chaos"));
     result.isChaotic = parser.isSet(QStringLiteral("chaos"));
     if (result.isChaotic)
         addChaos(result, parser.isSet(QStringLiteral("beyond-model")));
@@ -105,6 +107,10 @@ Result<LabArguments> parseLab(const QStringList& arguments)
     if (const auto possible = checkCommands(result.schedule, raft::cluster::numberedNodes(result.lab.nodes), result.lab.schedule); !possible)
         return possible.error();
     readShow(parser, result.show);
+    for (const QString& path : parser.values(QStringLiteral("schedule")))
+        result.files.addInput(path.toStdString());
+    result.files.addOutput(result.show.trace);
+    result.files.addOutput(result.saveTo);
     return result;
 }
 
@@ -180,7 +186,7 @@ void summarize(const Lab& lab, Follower& follower, std::int64_t nanoseconds)
     const double cluster = static_cast<double>(lab.now().count()) / 1e6;
     summarize(terminal, state, lab.now(), leaderText(state), follower.rulesOff(), [&] {
         terminal.line(LabTr::tr("Event hash %1").arg(QString::fromStdString(raft::trace::toHex16(follower.hash()))));
-        terminal.line(LabTr::tr("Speed: %1 events a second, %2 times real time")
+        terminal.line(LabTr::tr("Speed: %1 events per second, %2 times real time")
                           .arg(QString::number(static_cast<double>(state.n) / seconds, 'f', 0), QString::number(cluster / seconds, 'f', 0)));
     });
 }
@@ -194,13 +200,8 @@ int runLab(const QStringList& arguments)
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
-    OutputFile schedule(QString::fromStdString(parsed->saveTo.value_or(std::string())));
-    if (parsed->saveTo) {
-        if (const auto opened = schedule.open(); !opened) {
-            Terminal::problem(QString::fromStdString(opened.error().message));
-            return 3;
-        }
-    }
+    if (const int code = parsed->files.check(parsed->show.style == Style::Json); code != 0)
+        return code;
     std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;
     observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
     Lab lab(parsed->lab, std::move(observers));
@@ -219,14 +220,17 @@ int runLab(const QStringList& arguments)
         showBanner(follower.terminal(), lab.trace()->header());
     const auto late = std::count_if(parsed->schedule.begin(), parsed->schedule.end(), [&](const Timed& timed) { return timed.at > parsed->runFor; });
     if (late > 0)
-        Terminal::problem(LabTr::tr("%n commands come after the end of the run, at %1, and are not given", nullptr, static_cast<int>(late))
+        Terminal::problem(LabTr::tr("%n commands will be skipped, because the run ends at %1", nullptr, static_cast<int>(late))
                               .arg(ui::text::duration(parsed->runFor)));
     QElapsedTimer clock;
     clock.start();
     Result<raft::Ok> done = play(lab, *parsed, follower);
+    lab.core().conclude(); // so that the run gets the same verdict as a check of its recording
+    if (done)
+        done = follower.follow();
     const std::int64_t took = clock.nsecsElapsed();
     if (lab.refusals() > 0 && !parsed->isChaotic) // chaos asks for what it cannot have, too
-        Terminal::problem(LabTr::tr("%n commands of the schedule were refused; the last one: %1", nullptr, static_cast<int>(lab.refusals()))
+        Terminal::problem(LabTr::tr("%n scheduled commands were rejected; the last reason: %1", nullptr, static_cast<int>(lab.refusals()))
                               .arg(QString::fromStdString(lab.refusal())));
     if (done)
         done = follower.finish(lab.now());
@@ -236,8 +240,7 @@ int runLab(const QStringList& arguments)
         return 3;
     }
     if (parsed->saveTo) {
-        schedule.stream() << raft::cluster::toJson(lab.schedule()) << '\n';
-        if (const auto saved = schedule.finish(); !saved) {
+        if (const auto saved = raft::files::writeFile(*parsed->saveTo, raft::cluster::toJson(lab.schedule()) + '\n'); !saved) {
             Terminal::problem(QString::fromStdString(saved.error().message));
             return 3;
         }

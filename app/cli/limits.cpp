@@ -40,7 +40,7 @@ Result<Ok> setBytes(RaftTuning& tuning, const QString& text)
     if (!value)
         return value.error();
     if (*value < least)
-        return error(LimitTr::tr("“%1” would let nothing through").arg(text));
+        return error(LimitTr::tr("“%1” is too small; the limit must be above zero").arg(text));
     tuning.*member = *value;
     return Ok{};
 }
@@ -72,14 +72,14 @@ const std::vector<Limit>& limits()
     static const std::vector<Limit> all{
         {"election", "Range of the election timeout.", "min-max", "150ms-300ms", &setElection},
         {"heartbeat", "Heartbeat interval.", "time", "50ms", &setHeartbeat},
-        {"snapshot-entries", "Take a snapshot after so many entries; 0 = never.", "n", "10000", &setCount<&T::snapshotEntries, 0>},
-        {"snapshot-bytes", "… or after so many bytes of them; 0 = never.", "bytes", "64MiB", &setBytes<&T::snapshotBytes, 0>},
-        {"kept-entries", "Entries that stay in the log before a snapshot's end.", "n", "64", &setCount<&T::keptEntries, 0>},
-        {"max-inflight", "AppendEntries on the way to one follower.", "n", "8", &setCount<&T::maxInflightMessages, 1>},
-        {"max-inflight-bytes", "… and their entries.", "bytes", "256KiB", &setBytes<&T::maxInflightBytes, 1>},
-        {"max-inflight-chunks", "Chunks of a snapshot on the way to one follower.", "n", "24", &setCount<&T::maxInflightChunks, 1>},
-        {"max-uncommitted", "Uncommitted entries beyond which a leader refuses new ones.", "bytes", "16MiB", &setBytes<&T::maxUncommittedBytes, 1>},
-        {"max-reads", "Reads that may wait for their confirmation.", "n", "4096", &setCount<&T::maxPendingReads, 1>},
+        {"snapshot-entries", "Take a snapshot after this many entries; 0 = never.", "n", "10000", &setCount<&T::snapshotEntries, 0>},
+        {"snapshot-bytes", "Take a snapshot after this many bytes of entries; 0 = never.", "bytes", "64MiB", &setBytes<&T::snapshotBytes, 0>},
+        {"kept-entries", "Number of entries to keep in the log although a snapshot covers them.", "n", "64", &setCount<&T::keptEntries, 0>},
+        {"max-inflight", "Maximum number of AppendEntries in flight to one follower.", "n", "8", &setCount<&T::maxInflightMessages, 1>},
+        {"max-inflight-bytes", "Maximum size of the entries in flight to one follower.", "bytes", "256KiB", &setBytes<&T::maxInflightBytes, 1>},
+        {"max-inflight-chunks", "Maximum number of snapshot chunks in flight to one follower.", "n", "24", &setCount<&T::maxInflightChunks, 1>},
+        {"max-uncommitted", "A leader rejects requests when its uncommitted entries exceed this size.", "bytes", "16MiB", &setBytes<&T::maxUncommittedBytes, 1>},
+        {"max-reads", "Maximum number of reads waiting for confirmation.", "n", "4096", &setCount<&T::maxPendingReads, 1>},
     };
     return all;
 }
@@ -98,13 +98,13 @@ Result<RaftTuning> withSettings(RaftTuning tuning, const QString& settings)
                 found = &limit;
         }
         if (found == nullptr || !setting.contains(QLatin1Char('=')))
-            return error(LimitTr::tr("“%1” sets no timer or limit: expected name=value with one of %2").arg(setting, names.join(QStringLiteral(", "))));
+            return error(LimitTr::tr("“%1” is not a timer or limit; expected name=value with one of these names: %2").arg(setting, names.join(QStringLiteral(", "))));
         if (const auto set = found->set(tuning, setting.section(QLatin1Char('='), 1)); !set)
             return set.error();
         any = true;
     }
     if (!any)
-        return error(LimitTr::tr("nothing is set: expected something like heartbeat=30ms"));
+        return error(LimitTr::tr("expected a setting such as heartbeat=30ms"));
     return tuning;
 }
 

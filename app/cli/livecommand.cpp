@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/livecommand.h"
 
+#include "app/cli/commandfiles.h"
 #include "app/cli/tr.h"
 #include "app/cli/banner.h"
 #include "app/cli/interrupt.h"
@@ -98,7 +99,7 @@ private:
         raft::trace::ClusterState foreseen = m_state; // two commands of one instant: the second builds upon the first
         while (!m_schedule.empty() && m_schedule.front().at <= now) {
             const raft::cluster::Command command = m_schedule.front().make(foreseen);
-            if (const auto* tune = std::get_if<raft::cluster::command::Tune>(&command))
+            if (const auto* tune = std::get_if<raft::cluster::command::Tune>(&command); tune && tune->node.isEmpty())
                 foreseen.tuning = tune->tuning;
             m_cluster.submit(command);
             m_schedule.pop_front();
@@ -144,6 +145,12 @@ int runLive(const QStringList& arguments)
     const bool isKept = !parsed->cluster.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(parsed->cluster.directory);
     if (!isKept && !isPossible(raft::cluster::numberedNodes(parsed->cluster.nodes)))
         return 2;
+    CommandFiles files;
+    files.addInput(parsed->keyFile.toStdString());
+    files.addCluster(parsed->cluster.directory);
+    files.addOutput(parsed->show.trace);
+    if (const int code = files.check(parsed->show.style == Style::Json); code != 0)
+        return code;
     std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;
     observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
     auto created = LiveCluster::create(parsed->cluster, std::move(observers));
@@ -174,7 +181,7 @@ int runLive(const QStringList& arguments)
     if (!parsed->show.quiet) {
         showBanner(run.terminal(), store->header());
         if (looksDead(*parsed))
-            run.terminal().line(Tr::tr("Ctrl+C ends it. For more to see, try --append 2/s --kill-leader-at 5s"));
+            run.terminal().line(Tr::tr("Press Ctrl+C to stop. To see more, try --append 2/s --kill-leader-at 5s"));
     }
     QCoreApplication::exec();
     run.readAll();

@@ -6,12 +6,12 @@
 #include "app/cli/soakcommand.h"
 #include "app/cli/terminal.h"
 #include "app/cli/tracecommand.h"
+#include "app/support/console.h"
 
 #include <QCoreApplication>
 #include <QLocale>
 #include <QTranslator>
 
-#include <cstdio>
 #include <cstring>
 #include <fcntl.h>
 #include <unistd.h>
@@ -22,20 +22,20 @@ QString usage()
 {
     return QCoreApplication::translate("cli", "Usage: raftarium-cli COMMAND [options]\n"
                                               "\n"
-                                              "  live           run a real Raft cluster over UDP, and tell what happens\n"
-                                              "  lab            the same in virtual time: seeded, repeatable, as fast as the machine goes\n"
-                                              "  soak           many seeds with random faults; what breaks is made small\n"
-                                              "  search GOAL    a run that shows something, such as \"two leaders at once\"\n"
-                                              "  scenario       run lessons as tests: list, run, check\n"
-                                              "  experiment     many runs and a number from each, such as the paper's Figure 16\n"
-                                              "  trace check    check a recorded run: is every property of Raft kept?\n"
-                                              "  trace stats    count what happened in a recorded run\n"
-                                              "  trace export   write a recorded run for another tool: Wireshark, ShiViz, TLA+ …\n"
-                                              "  trace import   read another program's log as a recorded run\n"
-                                              "  trace replay   feed fresh nodes with the inputs of a recorded run, and compare\n"
+                                              "  live           run a real Raft cluster over UDP and describe what happens\n"
+                                              "  lab            run a cluster in virtual time: fast, and repeatable from a seed\n"
+                                              "  soak           test many seeds with random faults and shrink the first failure\n"
+                                              "  search GOAL    find a run that reaches a goal, such as \"two leaders at once\"\n"
+                                              "  scenario       list, run or check lessons and other scenarios\n"
+                                              "  experiment     measure many runs, as in the paper's Figure 16\n"
+                                              "  trace check    check a recording for violations of Raft's properties\n"
+                                              "  trace stats    print statistics about a recording\n"
+                                              "  trace export   convert a recording for another tool: Wireshark, ShiViz, TLA+ …\n"
+                                              "  trace import   convert another program's log to a recording\n"
+                                              "  trace replay   replay a recording on fresh nodes and compare the results\n"
                                               "\n"
-                                              "  --help         this text; COMMAND --help tells all about a command\n"
-                                              "  --version      the version\n"
+                                              "  --help         show this help; COMMAND --help describes a command\n"
+                                              "  --version      show the version\n"
                                               "\n"
                                               "Examples:\n"
                                               "  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog\n"
@@ -80,7 +80,7 @@ int run(const QStringList& arguments)
         return 0;
     }
     if (command.isEmpty())
-        std::fputs(usage().toUtf8().constData(), stderr);
+        app::console::printError(usage());
     else
         cli::Terminal::problem(QCoreApplication::translate("cli", "there is no command “%1”; raftarium-cli --help lists them").arg(command));
     return 2;

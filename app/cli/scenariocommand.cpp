@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/scenariocommand.h"
 
+#include "app/cli/commandfiles.h"
 #include "app/cli/help.h"
-#include "app/cli/outputfile.h"
 #include "app/cli/terminal.h"
 #include "app/cli/values.h"
+#include "app/support/console.h"
 #include "raftcore/cluster/live/livecluster.h"
+#include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/player.h"
@@ -18,6 +20,7 @@
 #include <QCoreApplication>
 #include <QEventLoop>
 #include <algorithm>
+#include <filesystem>
 
 namespace cli {
 
@@ -34,13 +37,13 @@ struct ScenarioTr {
 struct Wanted {
     std::vector<Scenario> scenarios;
     QStringList variants; // empty = all
-    std::optional<QString> junit, trace;
+    std::optional<std::string> junit, trace;
     bool json = false, live = false, quiet = false;
 };
 
 QString qstring(const std::string& text)
 {
-    return QString::fromStdString(text);
+    return app::console::oneLine(QString::fromStdString(text));
 }
 
 int list()
@@ -101,8 +104,10 @@ void tell(const Report& report, bool quiet)
                 continue; // a question for somebody who watches
             print(QStringLiteral("  %1  %2\n").arg(ui::text::clock(moment.at), qstring(raft::scenario::filled(moment.caption, moment.names))));
         }
+        if (report.passed() && !report.moral.empty())
+            print(ScenarioTr::tr("  Takeaway: %1").arg(qstring(report.moral)) + QLatin1Char('\n'));
         for (const raft::trace::Violated& violated : report.violations) {
-            const QString form = violated.assumption ? ScenarioTr::tr("  an assumption was broken, no bug: %1 (%2)") : ScenarioTr::tr("  broken: %1 (%2)");
+            const QString form = violated.assumption ? ScenarioTr::tr("  violation (not a bug, an assumption was broken): %1 (%2)") : ScenarioTr::tr("  violation: %1 (%2)");
             print(form.arg(qstring(std::string(raft::trace::toString(violated.property))), qstring(violated.why.code)) + QLatin1Char('\n'));
             if (&violated - report.violations.data() == 4)
                 break;
@@ -116,7 +121,7 @@ void tell(const Report& report, bool quiet)
 }
 
 // Over real sockets, at the pace of a wall clock.
-Result<Report> runLive(const Wanted& wanted, const Scenario& scenario, const std::string& variant)
+Result<Report> runLive(const Scenario& scenario, const std::string& variant, std::shared_ptr<const raft::trace::TraceStore>& trace)
 {
     auto player = raft::scenario::ScenarioPlayer::forLive(scenario, variant);
     if (!player)
@@ -136,27 +141,34 @@ Result<Report> runLive(const Wanted& wanted, const Scenario& scenario, const std
     (*player)->follow(**cluster);
     loop.exec();
     Report report = (*player)->report();
-    const std::shared_ptr<const raft::trace::TraceStore> trace = (*cluster)->trace();
+    trace = (*cluster)->trace();
     cluster->reset(); // the nodes stop, and the trace gets its last events
-    if (wanted.trace) {
-        if (const auto saved = raft::trace::saveFile(wanted.trace->toStdString(), *trace); !saved)
-            return saved.error();
-    }
     return report;
 }
 
-Result<Report> runOne(const Wanted& wanted, const Scenario& scenario, const std::string& variant)
+Result<Report> runOne(const Wanted& wanted, const Scenario& scenario, const std::string& variant, std::shared_ptr<const raft::trace::TraceStore>& trace)
 {
     if (wanted.live)
-        return runLive(wanted, scenario, variant);
+        return runLive(scenario, variant, trace);
     auto run = raft::scenario::run(scenario, variant);
     if (!run)
         return run.error();
-    if (wanted.trace) {
-        if (const auto saved = raft::trace::saveFile(wanted.trace->toStdString(), *run->lab->trace()); !saved)
-            return saved.error();
-    }
+    trace = run->lab->trace();
     return std::move(run->report);
+}
+
+CommandFiles filesOf(const Wanted& wanted)
+{
+    CommandFiles files;
+    for (const Scenario& scenario : wanted.scenarios) {
+        files.addInput(scenario.path);
+        const std::filesystem::path path(scenario.path);
+        for (const std::string& language : raft::scenario::languagesBeside(scenario))
+            files.addInput(path.parent_path() / language / path.filename());
+    }
+    files.addOutput(wanted.junit);
+    files.addOutput(wanted.trace);
+    return files;
 }
 
 int runAll(const Wanted& wanted)
@@ -170,19 +182,16 @@ int runAll(const Wanted& wanted)
             return 2;
         }
     }
-    OutputFile junit(wanted.junit.value_or(QString()));
-    if (wanted.junit) {
-        if (const auto opened = junit.open(); !opened) {
-            Terminal::problem(qstring(opened.error().message));
-            return 3;
-        }
-    }
+    CommandFiles files = filesOf(wanted);
+    if (const int code = files.check(wanted.json); code != 0)
+        return code;
+    std::shared_ptr<const raft::trace::TraceStore> lastTrace;
     std::vector<Report> reports;
     for (const Scenario& scenario : wanted.scenarios) {
         for (const std::string& variant : scenario.variantNames()) {
             if (!wanted.variants.isEmpty() && !wanted.variants.contains(qstring(variant)))
                 continue;
-            const Result<Report> report = runOne(wanted, scenario, variant);
+            const Result<Report> report = runOne(wanted, scenario, variant, lastTrace);
             if (!report) {
                 Terminal::problem(qstring(report.error().message));
                 return 3;
@@ -193,13 +202,15 @@ int runAll(const Wanted& wanted)
         }
     }
     if (wanted.json)
-        print(qstring(raft::scenario::toJson(reports)));
-    if (wanted.junit) {
-        junit.stream() << raft::scenario::toJUnit(reports);
-        if (const auto written = junit.finish(); !written) {
-            Terminal::problem(qstring(written.error().message));
-            return 3;
-        }
+        app::console::printJson(raft::scenario::toJson(reports));
+    Result<raft::Ok> written = raft::Ok{};
+    if (wanted.trace && lastTrace)
+        written = raft::trace::saveFile(*wanted.trace, *lastTrace);
+    if (wanted.junit && written)
+        written = raft::files::writeFile(*wanted.junit, raft::scenario::toJUnit(reports));
+    if (!written) {
+        Terminal::problem(qstring(written.error().message));
+        return 3;
     }
     return std::all_of(reports.begin(), reports.end(), [](const Report& report) { return report.passed(); }) ? 0 : 1;
 }
@@ -226,19 +237,19 @@ int runScenario(const QStringList& arguments)
 {
     QCommandLineParser parser;
     parser.setApplicationDescription(
-        ScenarioTr::tr("Scenarios: small stories about a cluster, each a lesson and a test.\n"
-               "  list            those that come with the program\n"
-               "  run NAME…       runs them as fast as the machine goes: names, numbers of lessons, or files; “all”\n"
-               "  check FILE…     only reads files: is everything in them right?\n"
-               "Exit code: 0 = all that was expected came, 1 = something else did, 2 = wrong arguments or files, 3 = it could not run."));
+        ScenarioTr::tr("A scenario is a scripted run. It serves as a lesson and as a test.\n"
+               "  list            list the built-in lessons\n"
+               "  run NAME…       run scenarios, given by name, lesson number or file, or “all”\n"
+               "  check FILE…     check files for errors without running them\n"
+               "Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed."));
     addHelpOption(parser);
     parser.addPositionalArgument(QStringLiteral("list | run | check"), ScenarioTr::tr("What to do."));
-    parser.addOptions({{QStringLiteral("variant"), ScenarioTr::tr("Only this variant: standard, or one that the scenario names. May be given several times."), QStringLiteral("name")},
-                       {QStringLiteral("json"), ScenarioTr::tr("Reports as JSON.")},
-                       {QStringLiteral("junit"), ScenarioTr::tr("Write the reports to a file as JUnit has them."), QStringLiteral("file")},
-                       {QStringLiteral("trace"), ScenarioTr::tr("Record the run to a file (.raftlog or .raftlog.gz); the last one, if there are several."), QStringLiteral("file")},
-                       {QStringLiteral("live"), ScenarioTr::tr("Over real sockets instead of in the Lab.")},
-                       {QStringLiteral("quiet"), ScenarioTr::tr("Only whether they passed, and what failed.")}});
+    parser.addOptions({{QStringLiteral("variant"), ScenarioTr::tr("Run only this variant: standard, or one that the scenario defines. Can be repeated."), QStringLiteral("name")},
+                       {QStringLiteral("json"), ScenarioTr::tr("Print the reports as JSON.")},
+                       {QStringLiteral("junit"), ScenarioTr::tr("Write the reports to this file as JUnit XML."), QStringLiteral("file")},
+                       {QStringLiteral("trace"), ScenarioTr::tr("Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded."), QStringLiteral("file")},
+                       {QStringLiteral("live"), ScenarioTr::tr("Run over real sockets instead of in the Lab.")},
+                       {QStringLiteral("quiet"), ScenarioTr::tr("Print only results and failures.")}});
     if (!parser.parse(arguments)) {
         Terminal::problem(parser.errorText());
         return 2;
@@ -260,9 +271,9 @@ int runScenario(const QStringList& arguments)
     wanted.live = parser.isSet(QStringLiteral("live"));
     wanted.quiet = parser.isSet(QStringLiteral("quiet"));
     if (parser.isSet(QStringLiteral("junit")))
-        wanted.junit = parser.value(QStringLiteral("junit"));
+        wanted.junit = parser.value(QStringLiteral("junit")).toStdString();
     if (parser.isSet(QStringLiteral("trace")))
-        wanted.trace = parser.value(QStringLiteral("trace"));
+        wanted.trace = parser.value(QStringLiteral("trace")).toStdString();
     for (const QString& word : meant(words)) {
         auto scenario = raft::scenario::find(word.toStdString());
         if (!scenario) {

@@ -2,9 +2,11 @@
 #include "app/cli/soakcommand.h"
 
 #include "app/cli/banner.h"
+#include "app/cli/commandfiles.h"
 #include "app/cli/help.h"
 #include "app/cli/interrupt.h"
 #include "app/cli/runoptions.h"
+#include "app/support/console.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/soak/asscenario.h"
 #include "raftcore/soak/shrink.h"
@@ -17,7 +19,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <cstdio>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -39,7 +40,7 @@ struct SoakArguments {
     raft::cluster::LabOptions lab;
     raft::Duration length{60'000'000};
     std::uint64_t first = 1, last = 100; // seeds
-    bool members = true, beyondModel = false;
+    bool members = true, beyondModel = false, lostDisks = false;
     bool shrinks = true;
     QString scenario; // the file for what was found; empty = by the seed
     std::uint64_t jobs = 1;
@@ -59,7 +60,7 @@ Result<std::pair<std::uint64_t, std::uint64_t>> parseSeeds(const QString& text)
     }
     const auto first = parseNumber(ends.constFirst(), 1, most), last = parseNumber(ends.constLast(), 1, most);
     if (ends.size() != 2 || !first || !last || *first > *last)
-        return error(SoakTr::tr("“%1” are no seeds: expected a number of them, or a range such as 100-199").arg(text));
+        return error(SoakTr::tr("expected a number of seeds or a range such as 100-199, but found “%1”").arg(text));
     return std::pair{*first, *last};
 }
 
@@ -68,12 +69,13 @@ void addSoakOptions(QCommandLineParser& parser)
     addHelpOption(parser);
     addClusterOptions(parser);
     parser.addOptions({
-        option(QStringLiteral("seeds"), "How many seeds, or a range such as 100-199.", QStringLiteral("n"), QStringLiteral("100")),
-        option(QStringLiteral("jobs"), "Runs at the same time.", QStringLiteral("n"), QString::number(std::max(1U, std::thread::hardware_concurrency()))),
-        QCommandLineOption(QStringLiteral("same-members"), SoakTr::tr("No changes of members, transfers and snapshots by hand.")),
-        QCommandLineOption(QStringLiteral("beyond-model"), SoakTr::tr("Faults outside of Raft's model, too: disks that lie or forget, clocks far apart. What follows from them is no bug, but can be searched for.")),
-        option(QStringLiteral("scenario"), "Write the run that was found to this file, as a scenario (else to found-SEED.json).", QStringLiteral("file")),
-        QCommandLineOption(QStringLiteral("no-shrink"), SoakTr::tr("Leave what was found as it is.")),
+        option(QStringLiteral("seeds"), "Number of seeds, or a range such as 100-199.", QStringLiteral("n"), QStringLiteral("100")),
+        option(QStringLiteral("jobs"), "Number of parallel runs.", QStringLiteral("n"), QString::number(std::max(1U, std::thread::hardware_concurrency()))),
+        QCommandLineOption(QStringLiteral("same-members"), SoakTr::tr("Do not request membership changes, leadership transfers or snapshots.")),
+        QCommandLineOption(QStringLiteral("beyond-model"), SoakTr::tr("Also inject faults outside Raft's fault model, such as lying disks and large clock drift. The violations they cause are not bugs.")),
+        QCommandLineOption(QStringLiteral("lost-disks"), SoakTr::tr("Wipe disks and change members together, instead of the usual faults. --for then defaults to 8s.")),
+        option(QStringLiteral("scenario"), "Save the run that was found as a scenario in this file (default: found-SEED.json).", QStringLiteral("file")),
+        QCommandLineOption(QStringLiteral("no-shrink"), SoakTr::tr("Do not shrink the run that was found.")),
     });
 }
 
@@ -84,15 +86,15 @@ Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
         QString goals;
         for (const std::string& example : soak::goalExamples())
             goals += QStringLiteral("\n  ") + QString::fromStdString(example);
-        parser.setApplicationDescription(SoakTr::tr("Runs seeds with random faults until one shows the goal, and makes that run small.\n"
-                                                "Exit code: 0 = found, 1 = not found, 2 = wrong arguments.\nGoals, such as:") + goals);
+        parser.setApplicationDescription(SoakTr::tr("Runs seeds with random faults until one reaches the goal, then shrinks that run.\n"
+                                                "Exit code: 0 = found, 1 = not found, 2 = invalid arguments.\nExample goals:") + goals);
         parser.addPositionalArgument(QStringLiteral("goal"), SoakTr::tr("What to look for, in quotes."));
     } else {
         parser.setApplicationDescription(
-            SoakTr::tr("Runs seeds in the Lab, each with faults of its own, and checks every property at every event. Then a random majority\n"
-                   "is healed, all other faults stay, and a leader, commits, convergence and quiet are demanded. It stops at the first\n"
-                   "seed that fails, and makes that run small.\n"
-                   "Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments."));
+            SoakTr::tr("Runs seeds in the Lab, each with its own random faults, and checks every property after every event.\n"
+                   "Each run then heals a random majority, which must elect a leader, commit, converge and become stable.\n"
+                   "The soak stops at the first seed that fails and shrinks that run.\n"
+                   "Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments."));
     }
     addSoakOptions(parser);
     if (!parser.parse(arguments))
@@ -102,18 +104,23 @@ Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
     QStringList names = parser.positionalArguments();
     if (isSearch) {
         if (names.size() != 1)
-            return error(SoakTr::tr("what is to be looked for? One goal is expected, in quotes; raftarium-cli search --help lists some"));
+            return error(SoakTr::tr("expected one goal, in quotes; raftarium-cli search --help shows examples"));
         auto goal = soak::parseGoal(names.takeFirst().toStdString());
         if (!goal)
             return goal.error();
         result.goal = std::move(*goal);
     }
     if (!names.isEmpty())
-        return error(SoakTr::tr("“%1” was not expected; --help lists what is").arg(names.constFirst()));
+        return error(SoakTr::tr("unexpected argument “%1”; see --help").arg(names.constFirst()));
     result.lab.delay = raft::Duration(5'000);
     result.lab.jitter = raft::Duration(4'000);
     result.lab.diskLatency = raft::Duration(2'000);
     result.lab.snapshotEntries = 200; // so that there are some
+    result.lostDisks = parser.isSet(QStringLiteral("lost-disks"));
+    if (result.lostDisks && parser.isSet(QStringLiteral("beyond-model")))
+        return error(SoakTr::tr("--lost-disks cannot be combined with --beyond-model"));
+    if (result.lostDisks)
+        result.length = std::chrono::seconds(8);
     OptionReader reader(parser);
     readRun(reader, result.lab);
     reader.read(QStringLiteral("for"), result.length, app::parseDuration);
@@ -173,7 +180,7 @@ public:
                 m_sums.add(sums);
         }
         m_ready.clear();
-        m_terminal.line(SoakTr::tr("%1 seeds, %2 cluster seconds, %3 events, hash %4, in %5 s: %6 times real time, %7 events a second")
+        m_terminal.line(SoakTr::tr("%1 seeds, %2 cluster seconds, %3 events, hash %4, in %5 s: %6 times real time, %7 events per second")
                             .arg(ui::text::of(m_sums.runs), QString::number(m_sums.clusterSeconds(), 'f', 0), ui::text::of(m_sums.events),
                                  QString::fromStdString(raft::trace::toHex16(m_sums.hash)), QString::number(seconds(), 'f', 1),
                                  QString::number(m_all.clusterSeconds() / seconds(), 'f', 0),
@@ -202,7 +209,9 @@ private:
             const std::uint64_t seed = m_next.fetch_add(1);
             if (seed > m_arguments.last || isInterrupted() || seed > m_stopAt.load())
                 return;
-            soak::Case of = soak::caseOf(seed, m_arguments.lab, m_arguments.length, m_arguments.members, m_arguments.beyondModel);
+            soak::Case of = m_arguments.lostDisks
+                ? soak::lostDisksCaseOf(seed, m_arguments.lab, m_arguments.length, m_arguments.members)
+                : soak::caseOf(seed, m_arguments.lab, m_arguments.length, m_arguments.members, m_arguments.beyondModel);
             soak::Outcome outcome = soak::run(of, m_arguments.goal ? &*m_arguments.goal : nullptr);
             const std::lock_guard lock(m_mutex);
             const Sums sums{1, outcome.events, outcome.hash * (2 * seed + 1), outcome.ended};
@@ -237,7 +246,7 @@ private:
         const QString line = SoakTr::tr("%1 of %2 seeds, %3 times real time")
                                  .arg(ui::text::of(m_all.runs), ui::text::of(m_arguments.last - m_arguments.first + 1),
                                       QString::number(m_all.clusterSeconds() / seconds(), 'f', 0));
-        std::fprintf(stderr, "%s\n", line.toUtf8().constData());
+        app::console::printError(line + QLatin1Char('\n'));
     }
 
     const SoakArguments& m_arguments;
@@ -270,14 +279,14 @@ void makeSmall(Terminal& terminal, const SoakArguments& arguments, Seeds::Hit& h
     const auto report = [&](std::uint64_t tries, std::size_t operations) {
         if (!arguments.isQuiet && sinceReport.hasExpired(reportInterval)) {
             sinceReport.start();
-            const QString line = SoakTr::tr("Making it small: %1 of at most %2 runs, operations left: %3")
+            const QString line = SoakTr::tr("Shrinking: %1 of at most %2 runs, operations left: %3")
                                      .arg(ui::text::of(tries), ui::text::of(mostTries), ui::text::of(operations));
-            std::fprintf(stderr, "%s\n", line.toUtf8().constData());
+            app::console::printError(line + QLatin1Char('\n'));
         }
         return !isInterrupted();
     };
     soak::Shrunk shrunk = soak::shrink(hit.of, hit.found(), arguments.goal ? &*arguments.goal : nullptr, mostTries, report);
-    terminal.line(SoakTr::tr("Made small in %1 runs (operations: %2, nodes: %3, cluster time: %4):")
+    terminal.line(SoakTr::tr("Shrunk in %1 runs (operations: %2, nodes: %3, cluster time: %4):")
                       .arg(ui::text::of(shrunk.tries), ui::text::of(shrunk.smallest.operations.size()), ui::text::of(shrunk.smallest.lab.nodes),
                            ui::text::clock(shrunk.outcome ? shrunk.outcome->ended : shrunk.smallest.length)));
     hit.of = std::move(shrunk.smallest);
@@ -295,16 +304,17 @@ int keep(Terminal& terminal, const SoakArguments& arguments, const Seeds::Hit& h
         Terminal::problem(QString::fromStdString(saved.error().message));
         return 3;
     }
-    terminal.line(SoakTr::tr("Kept as a scenario: %1").arg(path));
-    const auto read = raft::scenario::load(path.toStdString());
+    terminal.line(SoakTr::tr("Saved as a scenario: %1").arg(path));
+    const auto reserved = raft::files::Reservation::forOutput(path.toStdString()); // --trace may name found-SEED.json
+    const auto read = raft::scenario::fromJson(raft::scenario::toJson(scenario), path.toStdString());
     auto played = read ? raft::scenario::run(*read) : raft::Result<raft::scenario::Run>(read.error());
     if (!played || !played->report.passed()) {
         const auto& failures = played ? played->report.failures : std::vector<raft::scenario::Failure>();
         const std::string why = !played ? played.error().message : failures.front().message;
-        Terminal::problem(SoakTr::tr("It does not show the same again: %1").arg(QString::fromStdString(why)));
+        Terminal::problem(SoakTr::tr("the scenario does not reproduce the result: %1").arg(QString::fromStdString(why)));
         return 3;
     }
-    terminal.line(SoakTr::tr("See it with: raftarium-cli scenario run %1, or open it in the window").arg(path));
+    terminal.line(SoakTr::tr("Open it in the window, or run: raftarium-cli scenario run %1").arg(path));
     if (!arguments.trace)
         return 0;
     played->lab->runUntil(played->lab->now() + raft::Duration(200'000)); // what comes of it
@@ -323,6 +333,12 @@ int runSeeds(const QStringList& arguments, bool isSearch)
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
+    CommandFiles files;
+    if (!parsed->scenario.isEmpty())
+        files.addScenarioOutput(parsed->scenario.toStdString());
+    files.addOutput(parsed->trace);
+    if (const int code = files.check(); code != 0)
+        return code;
     watchForInterrupt();
     Terminal terminal(Style::Plain, false);
     std::vector<std::string> off;

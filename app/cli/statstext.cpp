@@ -28,7 +28,7 @@ QString spread(const Durations& durations)
 {
     if (durations.count() == 0)
         return QStringLiteral("–");
-    return StatsTr::tr("p50 %1, p95 %2, p99 %3, longest %4")
+    return StatsTr::tr("p50 %1, p95 %2, p99 %3, max %4")
         .arg(text::duration(durations.percentile(50)), text::duration(durations.percentile(95)), text::duration(durations.percentile(99)),
              text::duration(durations.max()));
 }
@@ -38,7 +38,7 @@ QString fates(const PacketFates& packets)
     QStringList lost;
     for (const auto& [cause, count] : packets.lost)
         lost << QStringLiteral("%1 %2").arg(QString::fromUtf8(raft::toString(cause).data(), static_cast<qsizetype>(raft::toString(cause).size())), text::of(count));
-    const QString sums = StatsTr::tr("%1 sent + %2 copied = %3 delivered + %4 lost + %5 in flight")
+    const QString sums = StatsTr::tr("%1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight")
                              .arg(text::of(packets.sent), text::of(packets.copies), text::of(packets.delivered), text::of(packets.lostTotal()),
                                   text::of(packets.inFlight()));
     return lost.isEmpty() ? sums : StatsTr::tr("%1 (%2)").arg(sums, lost.join(QStringLiteral(", ")));
@@ -75,15 +75,15 @@ QString toText(const Statistics& s)
     const auto add = [&lines](const QString& label, const QString& value) { lines << QStringLiteral("%1  %2").arg(label.leftJustified(22), value); };
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
     add(StatsTr::tr("Terms"), text::of(s.highestTerm));
-    add(StatsTr::tr("Elections"), StatsTr::tr("%Ln candidacies (%1 by a transfer), %2 won, %3 failed, %4 of them by a split vote", nullptr, static_cast<int>(s.elections.campaigns))
+    add(StatsTr::tr("Elections"), StatsTr::tr("%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)", nullptr, static_cast<int>(s.elections.campaigns))
                              .arg(text::of(s.elections.transferred), text::of(s.elections.won),
                                   text::of(s.elections.failed), text::of(s.elections.splitVotes)));
     add(StatsTr::tr("Election durations"), spread(s.elections.durations));
-    add(StatsTr::tr("Without a leader"), StatsTr::tr("%1 in all, %2 at most, %Ln times", nullptr, static_cast<int>(s.leaderlessSpells))
+    add(StatsTr::tr("Without a leader"), StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
                                     .arg(text::duration(s.leaderless), text::duration(s.longestLeaderless)));
-    add(StatsTr::tr("Committed"), StatsTr::tr("%Ln entries, %1 a second", nullptr, static_cast<int>(s.committed)).arg(QLocale().toString(s.committedPerSecond(), 'f', 1)));
+    add(StatsTr::tr("Committed"), StatsTr::tr("%Ln entries, %1 per second", nullptr, static_cast<int>(s.committed)).arg(QLocale().toString(s.committedPerSecond(), 'f', 1)));
     add(StatsTr::tr("Commit latency"), spread(s.commitLatency));
-    add(StatsTr::tr("Requests"), StatsTr::tr("%1 asked: %2 ok, %3 refused, %4 unknown").arg(text::of(s.requests), text::of(s.ok), text::of(s.refused), text::of(s.unknown)));
+    add(StatsTr::tr("Requests"), StatsTr::tr("%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown").arg(text::of(s.requests), text::of(s.ok), text::of(s.refused), text::of(s.unknown)));
     add(StatsTr::tr("Request latency"), spread(s.requestLatency));
     add(StatsTr::tr("Sessions"), StatsTr::tr("%1 opened, %2 closed").arg(text::of(s.sessionsOpened), text::of(s.sessionsClosed)));
     add(StatsTr::tr("Retries"), StatsTr::tr("%1; answered from a session: %2").arg(text::of(s.retries), text::of(s.duplicates)));
@@ -91,14 +91,14 @@ QString toText(const Statistics& s)
         const auto found = s.reads.find(mode);
         return text::of(found == s.reads.end() ? 0 : found->second);
     };
-    add(StatsTr::tr("Reads"), StatsTr::tr("%1 through the log, %2 by a round of heartbeats, %3 by a lease, %4 local")
+    add(StatsTr::tr("Reads"), StatsTr::tr("%1 through the log, %2 by ReadIndex, %3 by lease, %4 local")
                          .arg(reads(raft::ReadMode::Log), reads(raft::ReadMode::ReadIndex), reads(raft::ReadMode::Lease), reads(raft::ReadMode::Local)));
-    add(StatsTr::tr("Pre-votes"), StatsTr::tr("%1 asked for").arg(text::of(s.elections.preVotes)));
-    add(StatsTr::tr("Transfers"), StatsTr::tr("%1 begun, %2 done, %3 given up, %4 refused")
+    add(StatsTr::tr("Pre-votes"), StatsTr::tr("%1 requested").arg(text::of(s.elections.preVotes)));
+    add(StatsTr::tr("Leadership transfers"), StatsTr::tr("%1 started, %2 completed, %3 aborted, %4 rejected")
                              .arg(text::of(s.transfers.begun), text::of(s.transfers.done), text::of(s.transfers.givenUp), text::of(s.transfers.refused)));
-    add(StatsTr::tr("Changes of members"), StatsTr::tr("%1 done, %2 given up, %3 refused")
+    add(StatsTr::tr("Membership changes"), StatsTr::tr("%1 completed, %2 aborted, %3 rejected")
                                       .arg(text::of(s.memberChanges), text::of(s.memberChangesGivenUp), text::of(s.memberChangesRefused)));
-    add(StatsTr::tr("Snapshots"), StatsTr::tr("%1 taken (%2 bytes), %3 installed (%4 bytes), logs cut behind one: %5")
+    add(StatsTr::tr("Snapshots"), StatsTr::tr("%1 taken (%2 bytes), %3 installed (%4 bytes), log compactions: %5")
                              .arg(text::of(s.snapshots.taken), text::of(s.snapshots.bytesTaken), text::of(s.snapshots.installed),
                                   text::of(s.snapshots.bytesInstalled), text::of(s.snapshots.compactions)));
     add(StatsTr::tr("Disk writes"), StatsTr::tr("%1; %2").arg(text::of(s.writes), spread(s.writeDurations)));
@@ -114,7 +114,7 @@ QString toText(const Statistics& s)
                           reign.to ? StatsTr::tr("to %1").arg(text::clock(*reign.to)) : StatsTr::tr("until the end"));
     lines << QString() << StatsTr::tr("Nodes");
     for (const raft::check::NodeStatistics& node : s.nodes) {
-        lines << StatsTr::tr("  %1: term %2, commit %3, led %4, down %5, paused %6, candidacies %7, starts %8")
+        lines << StatsTr::tr("  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8")
                      .arg(text::of(node.node), text::of(node.term), text::of(node.commitIndex), text::duration(node.leading), text::duration(node.down),
                           text::duration(node.paused), text::of(node.campaigns), text::of(node.starts));
     }

@@ -6,6 +6,7 @@
 #include "app/cli/help.h"
 #include "app/cli/statstext.h"
 #include "app/cli/terminal.h"
+#include "app/support/console.h"
 #include "raftcore/check/statistics.h"
 #include "raftcore/check/verdict.h"
 #include "raftcore/cluster/lab/replay.h"
@@ -15,7 +16,6 @@
 #include <QCommandLineParser>
 #include <QCoreApplication>
 
-#include <cstdio>
 #include <optional>
 
 namespace cli {
@@ -26,7 +26,7 @@ struct TraceTr {
     Q_DECLARE_TR_FUNCTIONS(cli::trace)
 };
 
-void printLine(const QString& text) { print(text + QLatin1Char('\n')); }
+void printLine(const QString& text) { print(app::console::oneLine(text) + QLatin1Char('\n')); }
 
 QString numbersOf(const raft::trace::Finding& finding)
 {
@@ -41,11 +41,11 @@ void tellHistory(const raft::check::LinearizabilitySummary& history)
 {
     if (history.operations == 0)
         return;
-    printLine(TraceTr::tr("Clients: %1 operations on %2 keys, %3 answered; %4 searches for an order")
+    printLine(TraceTr::tr("Clients: %1 operations on %2 keys, %3 answered; %4 linearizability checks")
               .arg(ui::text::of(history.operations), ui::text::of(history.keys), ui::text::of(history.answered),
                    ui::text::of(history.searches)));
     if (history.undecided > 0)
-        printLine(TraceTr::tr("For %1 keys no order was found, and none was ruled out: the search was given up.").arg(ui::text::of(history.undecided)));
+        printLine(TraceTr::tr("Keys for which the linearizability check reached its limit without a result: %1").arg(ui::text::of(history.undecided)));
 }
 
 int check(const QString& path)
@@ -60,13 +60,13 @@ int check(const QString& path)
     for (const QString& line : rulesWereOffBanner(verdict->rulesOff))
         printLine(line);
     if (!verdict->importedFrom.empty()) {
-        printLine(TraceTr::tr("Imported from %1: its log says too little to judge most properties. Only one is: that no term has two leaders.")
+        printLine(TraceTr::tr("Imported from %1: the log has too little detail for most properties. Only Election Safety is checked.")
                   .arg(QString::fromStdString(verdict->importedFrom)));
     }
     if (!verdict->remark.empty())
         printLine(QString::fromStdString(verdict->remark));
     else if (!verdict->hasEnd)
-        printLine(TraceTr::tr("The recording has no end: the program that wrote it did not close it."));
+        printLine(TraceTr::tr("The recording has no end line, so it may be incomplete."));
     for (const raft::trace::Violated& violated : verdict->violations) {
         QStringList events;
         for (const std::uint64_t n : violated.events)
@@ -82,11 +82,11 @@ int check(const QString& path)
     if (verdict->importedFrom.empty())
         tellHistory(verdict->linearizability);
     if (verdict->holds() && !verdict->importedFrom.empty())
-        printLine(TraceTr::tr("No term has two leaders, as far as the log says."));
+        printLine(TraceTr::tr("No term has two leaders, as far as the log shows."));
     else if (verdict->holds())
         printLine(TraceTr::tr("Every property held."));
     else if (!verdict->hasBug())
-        printLine(TraceTr::tr("No bug: an assumption was broken by something outside of Raft's model, and what did not hold follows from it."));
+        printLine(TraceTr::tr("No bug: an assumption was broken. Every violation follows from a fault outside Raft's fault model."));
     else
         printLine(TraceTr::tr("%n violations.", nullptr, static_cast<int>(verdict->violations.size() - verdict->excused())));
     return verdict->hasBug() ? 1 : 0;
@@ -100,8 +100,8 @@ int stats(const QString& path, bool json)
         [&](const raft::trace::Header& header) {
             gatherer.emplace(header);
             if (header.mode == raft::trace::Mode::Imported)
-                Terminal::problem(TraceTr::tr("This run was imported from %1: what its log does not say is not counted.")
-                                      .arg(QString::fromStdString(header.importedFrom)));
+                Terminal::problem(TraceTr::tr("This run was imported from %1. Only events in that log are counted.")
+                                      .arg(app::console::oneLine(QString::fromStdString(header.importedFrom))));
         },
         [&](const raft::trace::Event& event) {
             gatherer->observe(event);
@@ -114,7 +114,10 @@ int stats(const QString& path, bool json)
     if (!remark->empty())
         Terminal::problem(QString::fromStdString(*remark));
     const raft::check::Statistics statistics = gatherer->statistics();
-    printLine(json ? toJson(statistics) : toText(statistics));
+    if (json)
+        app::console::printJson(toJson(statistics).toStdString() + '\n');
+    else
+        print(toText(statistics) + QLatin1Char('\n'));
     return 0;
 }
 
@@ -131,11 +134,11 @@ int replay(const QString& path)
     case Verdict::Same:
         if (!reason.isEmpty())
             printLine(reason);
-        printLine(TraceTr::tr("Replayed: fresh nodes, fed with the recorded inputs (%1), did exactly what was recorded in %2 events.")
+        printLine(TraceTr::tr("Replayed: given the %1 recorded inputs, fresh nodes reproduced all %2 events.")
                   .arg(ui::text::of(report->inputs), ui::text::of(report->events)));
         return 0;
     case Verdict::Different:
-        printLine(TraceTr::tr("DIFFERENCE: %1").arg(reason));
+        print(TraceTr::tr("DIFFERENCE: %1").arg(reason) + QLatin1Char('\n'));
         return 1;
     case Verdict::Impossible:
     case Verdict::Cancelled:
@@ -154,16 +157,16 @@ int runTrace(const QStringList& arguments)
     if (arguments.value(1) == QLatin1String("import"))
         return runImport(arguments);
     QCommandLineParser parser;
-    parser.setApplicationDescription(TraceTr::tr("Looks at a recorded run.\n\n"
-                                        "trace check FILE   checks every property of Raft that the safety monitor knows; exit code 1 if one broke without a broken assumption\n"
-                                        "trace stats FILE   counts elections, packets, commits, latencies, for the cluster and for each node\n"
-                                        "trace export --format NAME FILE -o OUT   writes it for another tool; trace export --help tells more\n"
-                                        "trace import --format NAME FILE -o OUT.raftlog   reads another program's log\n"
-                                        "trace replay FILE  feeds fresh nodes with the recorded inputs; exit code 1 if they do anything else, 2 if it cannot be done"));
+    parser.setApplicationDescription(TraceTr::tr("Checks, analyzes and converts recordings.\n\n"
+                                        "trace check FILE   runs the safety monitor; exit code 1 for a violation that no broken assumption explains\n"
+                                        "trace stats FILE   reports elections, packets, commits and latencies for the cluster and for each node\n"
+                                        "trace export --format NAME FILE -o OUT   converts it for another tool; see trace export --help\n"
+                                        "trace import --format NAME FILE -o OUT.raftlog   converts another program's log to a recording\n"
+                                        "trace replay FILE  gives the recorded inputs to fresh nodes; exit code 1 if they behave differently, 2 if replay is impossible"));
     addHelpOption(parser);
     parser.addPositionalArgument(QStringLiteral("what"), TraceTr::tr("check, stats, export, import or replay"), QStringLiteral("check|stats|export|import|replay"));
-    parser.addPositionalArgument(QStringLiteral("file"), TraceTr::tr("A .raftlog or .raftlog.gz file"), QStringLiteral("FILE"));
-    const QCommandLineOption json(QStringLiteral("json"), TraceTr::tr("stats as one JSON object"));
+    parser.addPositionalArgument(QStringLiteral("file"), TraceTr::tr("The recording; - is standard input."), QStringLiteral("FILE"));
+    const QCommandLineOption json(QStringLiteral("json"), TraceTr::tr("With stats: print one JSON object."));
     parser.addOption(json);
     if (!parser.parse(arguments)) {
         Terminal::problem(parser.errorText());
@@ -173,11 +176,11 @@ int runTrace(const QStringList& arguments)
     const QStringList words = parser.positionalArguments();
     const QStringList known{QStringLiteral("check"), QStringLiteral("stats"), QStringLiteral("replay")};
     if (words.size() != 2 || !known.contains(words[0])) {
-        Terminal::problem(TraceTr::tr("expected trace and one of check, stats, export, import, replay, with a file; trace --help tells more"));
+        Terminal::problem(TraceTr::tr("expected check, stats, export, import or replay, and a file; see trace --help"));
         return 2;
     }
     if (parser.isSet(json) && words[0] != known[1]) {
-        Terminal::problem(TraceTr::tr("--json goes with “trace stats” only"));
+        Terminal::problem(TraceTr::tr("--json works only with “trace stats”"));
         return 2;
     }
     if (words[0] == known[2])

@@ -2,8 +2,12 @@
 #include "app/support/keyfile.h"
 
 #include "app/support/tr.h"
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
 
-#include <QFile>
+#include <algorithm>
+#include <cerrno>
+#include <fstream>
 
 namespace app {
 
@@ -12,18 +16,32 @@ using raft::Result;
 
 namespace {
 
-constexpr qint64 mostKeyBytes = 4096;
+// A typed key is the same however an editor saved it. Random bytes are not text, and stay as they are.
+std::string keyIn(const std::string& path, const std::string& bytes)
+{
+    const Result<std::string> text = bytes.starts_with("\x1f\x8b\x08") ? raft::files::readText(path, raft::files::limit::keyBytes)
+                                                                      : Result<std::string>(raft::files::cleanText(bytes));
+    if (!text)
+        return bytes;
+    const QString key = QString::fromStdString(*text);
+    const bool hasAscii = std::any_of(key.begin(), key.end(), [](QChar c) { return c.unicode() < 0x80; });
+    const bool isText = std::all_of(key.begin(), key.end(), [](QChar c) { return c != QChar::ReplacementCharacter && (c.isPrint() || c.isSpace()); });
+    return hasAscii && isText ? *text : bytes;
+}
 
 } // namespace
 
 Result<QByteArray> readKeyFile(const QString& path)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return Error{Tr::tr("the key file %1 cannot be read: %2").arg(path, file.errorString()).toStdString()};
-    const QByteArray key = file.read(mostKeyBytes).trimmed();
+    const std::string name = path.toStdString();
+    std::string bytes(raft::files::limit::keyBytes, '\0');
+    std::ifstream file(name == "-" ? "/dev/stdin" : name.c_str(), std::ios::binary);
+    if (!file || file.read(bytes.data(), std::ssize(bytes)).bad())
+        return raft::files::cannotRead(name, raft::files::systemReason(errno));
+    bytes.resize(static_cast<std::size_t>(file.gcount()));
+    QByteArray key = QByteArray::fromStdString(keyIn(name, bytes)).trimmed();
     if (key.size() < leastKeyBytes)
-        return Error{Tr::tr("the key file %1 holds %2 bytes: a key has at least %3").arg(path).arg(key.size()).arg(leastKeyBytes).toStdString()};
+        return Error{Tr::tr("the key in %3 has %1 bytes; it needs at least %2").arg(key.size()).arg(leastKeyBytes).arg(path).toStdString()};
     return key;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/support/recording.h"
 
+#include "raftcore/files/errortext.h"
+
 #include <algorithm>
 
 namespace app {
@@ -21,14 +23,14 @@ Result<Recording> loadRecording(const QString& path, const std::function<bool(do
     auto loaded = raft::trace::loadFile(path.toStdString(), [&](double share) { return goesOn(share * shareOfReading); });
     if (!loaded)
         return loaded.error();
-    Recording recording{std::move(*loaded), nullptr};
+    Recording recording{std::move(*loaded), nullptr, raft::files::Reservation::forInput(path.toStdString())};
     recording.history = std::make_unique<raft::trace::History>(recording.trace.store);
     const std::uint64_t size = recording.trace.store->size();
     for (std::uint64_t n = 0; n < size;) {
         n = std::min(size, n + portion);
         recording.history->stateAfter(n);
         if (!goesOn(shareOfReading + (1 - shareOfReading) * static_cast<double>(n) / static_cast<double>(size)))
-            return Error{path.toStdString() + ": loading was cancelled"};
+            return Error{raft::files::ErrorText::tr("%1: loading was canceled").arg(path.toStdString())};
     }
     return recording;
 }

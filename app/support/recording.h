@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/files/reservation.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 
@@ -12,6 +13,7 @@ namespace app {
 struct Recording {
     raft::trace::LoadedTrace trace;
     std::unique_ptr<raft::trace::History> history; // at its end
+    raft::files::Reservation file = {};            // keeps exports from overwriting it
 };
 
 // Takes seconds for millions of events: belongs on a thread of its own. `progress` gets 0 … 1 and may return false to

@@ -15,7 +15,7 @@ enum class Deed : std::uint8_t {
 };
 inline constexpr int deedCount = 10;
 
-// What happened and what to do next, in the reader's language; between them the reason, as the core gives it: in English.
+// What happened, why, and what to do next, in the reader's language.
 struct Complaint {
     QString what, why, next;
 };

@@ -22,7 +22,7 @@ QString askSavePath(QWidget* parent, const QString& title, const QString& name, 
             return chosen;
         const QString path = chosen + endings.front();
         if (!QFileInfo::exists(path)
-            || QMessageBox::question(parent, title, Tr::tr("%1 is there already. Write over it?").arg(path), QMessageBox::Yes | QMessageBox::No, QMessageBox::No) == QMessageBox::Yes)
+            || QMessageBox::question(parent, title, Tr::tr("%1 already exists. Replace it?").arg(path), QMessageBox::Yes | QMessageBox::No, QMessageBox::No) == QMessageBox::Yes)
             return path;
         proposed = path;
     }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/library.h"
 
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
+
 #include <QDir>
 #include <QFile>
 
@@ -12,8 +15,6 @@ static void initializeResources() { Q_INIT_RESOURCE(scenarios); }
 namespace raft::scenario {
 
 namespace {
-
-constexpr qint64 mostBytes = 4LL << 20;
 
 std::vector<Shipped> allShipped()
 {
@@ -64,12 +65,9 @@ std::optional<Lesson> lessonAbout(Rule rule)
 
 Result<std::string> readText(const QString& path)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return Error{path.toStdString() + ": it cannot be read"};
-    if (file.size() > mostBytes)
-        return Error{path.toStdString() + ": it is longer than 4 MiB"};
-    return file.readAll().toStdString();
+    if (QFile resource(path); path.startsWith(QLatin1Char(':')) && resource.open(QIODevice::ReadOnly))
+        return resource.readAll().toStdString();
+    return files::readText(path.toStdString(), files::limit::scenarioBytes);
 }
 
 Result<Scenario> find(const std::string& nameOrPath)
@@ -83,8 +81,8 @@ Result<Scenario> find(const std::string& nameOrPath)
             break;
         }
     }
-    if (!QFile::exists(path))
-        return Error{"there is no scenario “" + nameOrPath + "”, and no such file: “raftarium-cli scenario list” names those that come with the program"};
+    if (nameOrPath != "-" && !QFile::exists(path))
+        return Error{files::ErrorText::tr("there is no scenario or file named “%1”; “raftarium-cli scenario list” shows the lessons").arg(nameOrPath)};
     const Result<std::string> text = readText(path);
     if (!text)
         return text.error();

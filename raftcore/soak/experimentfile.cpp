@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/soak/experimentfile.h"
 
+#include "raftcore/files/input.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -11,8 +13,6 @@
 namespace raft::soak {
 
 namespace {
-
-constexpr std::uint64_t mostTrials = 1'000'000;
 
 struct FileText {
     Q_DECLARE_TR_FUNCTIONS(soak::experiments)
@@ -36,18 +36,56 @@ std::string_view takeLine(std::string_view& text)
     const std::size_t end = text.find('\n');
     std::string_view line = text.substr(0, end);
     text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-    if (line.ends_with('\r'))
-        line.remove_suffix(1);
     return line;
 }
 
-// Group, trial and number, as they stand there.
-std::optional<std::array<std::string_view, 3>> partsOf(std::string_view line)
+// The cells of a row, without quotes, surrounding blanks, or empty cells at the end.
+std::vector<std::string> cellsOf(std::string_view line, char separator)
 {
-    const std::size_t first = line.find(','), second = line.find(',', first + 1);
-    if (first == std::string_view::npos || second == std::string_view::npos || line.find(',', second + 1) != std::string_view::npos)
-        return std::nullopt;
-    return std::array{line.substr(0, first), line.substr(first + 1, second - first - 1), line.substr(second + 1)};
+    std::vector<std::string> cells(1);
+    constexpr std::size_t maxCells = 256; // the last one takes the rest
+    bool isQuoted = false;
+    for (const char c : line) {
+        if (c == '"')
+            isQuoted = !isQuoted;
+        else if (c != separator || isQuoted)
+            cells.back() += c;
+        else if (cells.size() < maxCells)
+            cells.emplace_back();
+    }
+    for (std::string& cell : cells)
+        cell = QString::fromStdString(cell).trimmed().toStdString();
+    while (!cells.empty() && cells.back().empty())
+        cells.pop_back();
+    return cells;
+}
+
+struct Layout {
+    const Experiment* experiment = nullptr;
+    char separator = ',';
+    std::size_t group = 0, trial = 0, value = 0; // columns
+    std::size_t width = 0;
+};
+
+// Spreadsheets choose the separator by the user's language, and people add and move columns.
+std::optional<Layout> layoutOf(std::string_view header)
+{
+    for (const char separator : {',', ';', '\t', '|'}) {
+        if (header.find(separator) == std::string_view::npos)
+            continue;
+        std::vector<std::string> names = cellsOf(header, separator);
+        for (std::string& name : names)
+            name = QString::fromStdString(name).toLower().toStdString();
+        const auto column = [&names](std::string_view name) {
+            return static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());
+        };
+        for (const Experiment& each : experiments()) {
+            const Layout layout{&each, separator, column(each.group), column("trial"), column(each.value), names.size()};
+            if (std::max({layout.group, layout.trial, layout.value}) < layout.width)
+                return layout;
+        }
+    }
+    return std::nullopt;
 }
 
 template <class Number>
@@ -57,31 +95,73 @@ bool isAll(std::string_view text, Number& number)
     return read.ec == std::errc() && read.ptr == text.data() + text.size();
 }
 
-// What is wrong with a line; nothing where it was taken.
-QString take(std::string_view line, const std::vector<std::string>& known, std::vector<Group>& groups)
-{
-    const auto parts = partsOf(line);
-    if (!parts)
-        return FileText::tr("expected a group, a trial and a number");
-    const auto& [name, trial, value] = *parts;
-    const auto at = std::find(known.begin(), known.end(), name);
-    if (at == known.end())
-        return FileText::tr("“%1” is no group of this experiment").arg(shown(name));
-    Sample sample;
-    if (!isAll(trial, sample.trial) || sample.trial == 0 || sample.trial > mostTrials)
-        return FileText::tr("“%1” is no trial: expected a number from 1 to 1,000,000").arg(shown(trial));
-    if (!value.empty()) {
-        double number = 0;
-        if (!isAll(value, number) || !std::isfinite(number) || number < 0)
-            return FileText::tr("“%1” is no number that could have been measured").arg(shown(value));
-        sample.value = number;
+class TableReader {
+public:
+    explicit TableReader(const Layout& layout) : m_layout(layout)
+    {
+        for (const std::string& name : layout.experiment->groups())
+            m_groups.push_back({name, {}});
+        m_seen.assign(m_groups.size(), std::vector<bool>(files::limit::experimentTrials + 1));
     }
-    std::vector<Sample>& samples = groups[static_cast<std::size_t>(at - known.begin())].samples;
-    if (!samples.empty() && sample.trial <= samples.back().trial)
-        return FileText::tr("trial %1 stands behind trial %2").arg(sample.trial).arg(samples.back().trial);
-    samples.push_back(sample);
-    return {};
-}
+
+    // Returns what is wrong with the row, or nothing.
+    QString take(std::string_view line)
+    {
+        std::vector<std::string> cells = cellsOf(line, m_layout.separator);
+        if (cells.empty())
+            return {};
+        // A tab before an empty last cell is gone with the trailing blanks.
+        const bool mayLackValue = m_layout.separator == '\t' || static_cast<std::size_t>(std::count(line.begin(), line.end(), m_layout.separator)) >= m_layout.value;
+        if (cells.size() > m_layout.width || (cells.size() <= m_layout.value && !mayLackValue))
+            return FileText::tr("expected a group, a trial and a number");
+        cells.resize(m_layout.width);
+        const std::string &name = cells[m_layout.group], &trial = cells[m_layout.trial], &value = cells[m_layout.value];
+        const auto group = std::find_if(m_groups.begin(), m_groups.end(), [&name](const Group& each) { return each.name == name; });
+        if (group == m_groups.end())
+            return FileText::tr("“%1” is not a group of this experiment").arg(shown(name));
+        Sample sample;
+        if (!isAll(trial, sample.trial) || sample.trial == 0 || sample.trial > files::limit::experimentTrials)
+            return FileText::tr("“%2” is not a trial number from 1 to %L1").arg(files::limit::experimentTrials).arg(shown(trial));
+        if (QString wrong = value.empty() ? QString() : readValue(value, sample.value.emplace()); !wrong.isEmpty())
+            return wrong;
+        auto seen = m_seen[static_cast<std::size_t>(group - m_groups.begin())][sample.trial];
+        if (seen)
+            return FileText::tr("trial %1 appears twice").arg(sample.trial);
+        seen = true;
+        group->samples.push_back(sample);
+        return {};
+    }
+
+    std::vector<Group> finish()
+    {
+        std::erase_if(m_groups, [](const Group& group) { return group.samples.empty(); });
+        for (Group& group : m_groups)
+            std::sort(group.samples.begin(), group.samples.end(), [](const Sample& a, const Sample& b) { return a.trial < b.trial; });
+        return std::move(m_groups);
+    }
+
+private:
+    // The last point or comma is the decimal mark. All rows must agree on it, or 1.234 could mean two things.
+    QString readValue(const std::string& value, double& number)
+    {
+        std::string digits = value;
+        const std::size_t last = value.find_last_of(".,");
+        const char mark = last == std::string::npos ? m_decimalMark : value[last];
+        std::erase(digits, mark == ',' ? '.' : ',');
+        std::replace(digits.begin(), digits.end(), ',', '.');
+        if (!isAll(digits, number) || !std::isfinite(number) || number < 0)
+            return FileText::tr("expected a number of 0 or more, but found “%1”").arg(shown(value));
+        if (m_decimalMark != 0 && mark != m_decimalMark)
+            return FileText::tr("“%1” is ambiguous: use one decimal mark in all rows, and no thousands separators").arg(shown(value));
+        m_decimalMark = mark;
+        return {};
+    }
+
+    Layout m_layout;
+    std::vector<Group> m_groups;
+    std::vector<std::vector<bool>> m_seen; // by group and trial
+    char m_decimalMark = 0;
+};
 
 } // namespace
 
@@ -105,22 +185,23 @@ std::string toCsv(const Experiment& experiment, const std::vector<Group>& groups
 
 Result<Measured> fromCsv(std::string_view text)
 {
-    const std::string_view title = takeLine(text);
-    const auto& all = experiments();
-    const auto found = std::find_if(all.begin(), all.end(), [title](const Experiment& each) { return titleOf(each) == title; });
-    if (found == all.end())
-        return error(FileText::tr("line 1: “%1” is the first line of no experiment").arg(shown(title)));
-    Measured measured{&*found, {}};
-    const std::vector<std::string> known = found->groups();
-    for (const std::string& name : known)
-        measured.groups.push_back({name, {}});
-    for (std::uint64_t number = 2; !text.empty(); ++number) {
-        if (const QString wrong = take(takeLine(text), known, measured.groups); !wrong.isEmpty())
+    constexpr std::uint64_t lastHeaderLine = 20; // a title or Excel's "sep=;" may come first
+    const std::string clean = files::cleanText(text);
+    text = clean;
+    std::uint64_t number = 1;
+    std::optional<Layout> layout;
+    for (; !layout && number <= lastHeaderLine; ++number)
+        layout = layoutOf(takeLine(text));
+    if (!layout)
+        return error(FileText::tr("line 1: expected the column names of an experiment, such as “%1”").arg(shown(titleOf(experiments().front()))));
+    TableReader reader(*layout);
+    for (; !text.empty(); ++number) {
+        if (const QString wrong = reader.take(takeLine(text)); !wrong.isEmpty())
             return error(FileText::tr("line %1: %2", "a number, what is wrong").arg(number).arg(wrong));
     }
-    std::erase_if(measured.groups, [](const Group& group) { return group.samples.empty(); });
+    Measured measured{layout->experiment, reader.finish()};
     if (measured.groups.empty())
-        return error(FileText::tr("there is no number in it"));
+        return error(FileText::tr("the table has no numbers"));
     return measured;
 }
 

@@ -8,6 +8,7 @@ raftarium_library(raftcore_storage
     disk.h
     diskthread.cpp diskthread.h
     durablefiles.cpp durablefiles.h
+    filelock.cpp filelock.h
     manifest.cpp manifest.h
     memorydisk.cpp memorydisk.h
     messages.cpp messages.h
@@ -17,5 +18,5 @@ raftarium_library(raftcore_storage
     sqlitefile.cpp sqlitefile.h
     volume.cpp volume.h
     witness.cpp witness.h
-  LINK raftcore_consensus Qt6::Core Qt6::Sql
+  LINK raftcore_consensus raftcore_files Qt6::Core Qt6::Sql
   PRIVATE_LINK ZLIB::ZLIB)

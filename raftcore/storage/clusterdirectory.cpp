@@ -9,7 +9,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QLockFile>
 #include <QUrl>
 
 #include <algorithm>
@@ -128,18 +127,20 @@ Result<Ok> ClusterDirectory::lock(const QString& path)
 {
     if (!QFileInfo(path).isWritable())
         return message::readOnlyDirectory(path);
-    auto lock = std::make_unique<QLockFile>(path + QStringLiteral("/cluster.lock"));
-    lock->setStaleLockTime(0); // only the death of its owner frees it
-    if (lock->tryLock(0)) {
-        m_locks.push_back(std::move(lock));
-        return Ok{};
-    }
-    if (lock->error() != QLockFile::LockFailedError)
-        return message::readOnlyDirectory(path);
-    qint64 pid = 0;
-    QString host, program;
-    lock->getLockInfo(&pid, &host, &program);
-    return message::inUse(path, program, pid, host);
+    auto acquired = FileLock::acquire(path + QStringLiteral("/cluster.lock"), path);
+    if (!acquired)
+        return acquired.error();
+    m_locks.push_back(std::move(*acquired));
+    m_reservation = reserveFiles(path);
+    return Ok{};
+}
+
+files::Reservation ClusterDirectory::reserveFiles(const QString& path)
+{
+    return files::Reservation::forDirectory(path.toStdString(), [](std::string_view name) {
+        const auto endings = {".db", ".db-wal", ".db-shm", ".witness", ".lock"};
+        return name == "cluster.json" || std::any_of(endings.begin(), endings.end(), [name](const char* ending) { return name.ends_with(ending); });
+    });
 }
 
 Result<Ok> ClusterDirectory::update(std::vector<NodeId> nodes, QJsonObject settings)
@@ -248,7 +249,7 @@ Result<Ok> copyFiles(const QString& database, const QString& to)
         QFile file(path);
         const QString copy = to + u'/' + QFileInfo(path).fileName();
         if (!file.copy(copy))
-            return message::cannotWrite(copy, file.errorString());
+            return message::cannotWrite(copy, message::systemReason(file));
     }
     return Ok{};
 }
@@ -272,9 +273,7 @@ Result<Ok> ClusterDirectory::copyDisks(const std::vector<NodeId>& nodes, const Q
     std::vector<Source> sources;
     std::uint64_t total = 0, done = 0;
     for (const NodeId& node : nodes) {
-        QLockFile idle(databasePath(node) + QStringLiteral(".lock"));
-        idle.setStaleLockTime(0); // only the death of its owner frees it
-        if (idle.tryLock(0)) {
+        if (const auto idle = FileLock::acquire(databasePath(node) + QStringLiteral(".lock"), databasePath(node))) {
             if (const auto files = copyFiles(databasePath(node), to); !files)
                 return files.error();
             continue;

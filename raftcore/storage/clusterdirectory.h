@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/files/reservation.h"
+#include "raftcore/storage/filelock.h"
 #include "raftcore/storage/sqlitedisk.h"
 
 #include <QJsonObject>
@@ -11,8 +13,6 @@
 #include <memory>
 #include <mutex>
 #include <vector>
-
-class QLockFile;
 
 namespace raft::storage {
 
@@ -45,6 +45,8 @@ public:
     // For --data: opens the cluster that is there, whatever its nodes and settings are, or makes one.
     static Made openOrMake(const QString& path, std::vector<NodeId> nodes, QJsonObject settings);
     static bool holdsCluster(const QString& path);
+    // Keeps outputs away from the files of a cluster there. An open directory does this itself.
+    static files::Reservation reserveFiles(const QString& path);
 
     ~ClusterDirectory();
     Q_DISABLE_COPY_MOVE(ClusterDirectory)
@@ -77,7 +79,8 @@ private:
                          const Cancelled& cancelled) const; // `target` is what `to` will be called
 
     std::unique_ptr<QTemporaryDir> m_temporaryDirectory;
-    std::vector<std::unique_ptr<QLockFile>> m_locks; // the last one is of the present directory
+    std::vector<std::unique_ptr<FileLock>> m_locks; // the last one is of the present directory
+    files::Reservation m_reservation;
     std::shared_ptr<Volume> m_volume;
     std::atomic<bool> m_temporary = false;
     std::mutex m_changing; // the manifest, or where it is

@@ -77,7 +77,7 @@ Result<Ok> checkTables(const SqliteConnection& connection, int version)
     if (found != schema::statements(version))
         return message::damaged(
             connection.path(),
-            QCoreApplication::translate("raft::storage", "its tables are not those of a node"));
+            QCoreApplication::translate("raft::storage", "it does not have the expected tables"));
     return Ok{};
 }
 
@@ -217,7 +217,7 @@ Result<SnapshotPtr> readSnapshot(const SqliteConnection& connection, const schem
     snapshot->crc = static_cast<std::uint32_t>(number(query, 6));
     const std::uint64_t sum = number(query, 7);
     if (query.next() || !configuration || snapshot->index != state.snapshotIndex || snapshot->index > state.lastIndex)
-        return damaged(QCoreApplication::translate("raft::storage", "its snapshot is not the one that it should hold"));
+        return damaged(QCoreApplication::translate("raft::storage", "its snapshot does not match its state"));
     snapshot->configuration = std::move(*configuration);
     if (const auto read = readSnapshotData(connection, snapshot->data); !read)
         return read.error();

@@ -19,12 +19,12 @@ Result<Ok> syncPath(const QString& path)
 {
     const int descriptor = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC);
     if (descriptor < 0)
-        return message::cannotWrite(path, qt_error_string(errno));
+        return message::cannotWrite(path, message::systemReason(errno));
     const bool synced = ::fsync(descriptor) == 0;
     const int code = errno;
     ::close(descriptor);
     if (!synced)
-        return message::cannotWrite(path, qt_error_string(code));
+        return message::cannotWrite(path, message::systemReason(code));
     return Ok{};
 }
 
@@ -33,8 +33,25 @@ Result<Ok> moveDurably(const QString& from, const QString& to)
     if (const auto synced = syncPath(from); !synced)
         return synced.error();
     if (std::rename(QFile::encodeName(from).constData(), QFile::encodeName(to).constData()) != 0)
-        return message::cannotWrite(to, qt_error_string(errno));
+        return message::cannotWrite(to, message::systemReason(errno));
     return syncPath(QFileInfo(to).path());
+}
+
+Result<Ok> rewriteDurably(const QString& path)
+{
+    constexpr qint64 blockBytes = 1 << 20;
+    QFile file(path);
+    bool isFine = file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly | QIODevice::Unbuffered);
+    while (isFine && file.pos() < file.size()) {
+        const qint64 start = file.pos();
+        const QByteArray block = file.read(blockBytes);
+        isFine = !block.isEmpty() && file.seek(start) && file.write(block) == block.size();
+    }
+    if (!isFine)
+        return message::cannotWrite(path, message::systemReason(file));
+    if (::fsync(file.handle()) != 0)
+        return message::cannotWrite(path, message::systemReason(errno));
+    return Ok{};
 }
 
 QString newRandomId()

@@ -13,4 +13,7 @@ Result<Ok> moveDurably(const QString& from,
                        const QString& to); // replaces `to`; syncs both file and directory
 QString newRandomId();                     // 16 hex digits from the system's generator
 
+// Writes a file's own bytes over it and syncs it. After a failed fsync, a second fsync alone would write nothing.
+Result<Ok> rewriteDurably(const QString& path);
+
 } // namespace raft::storage

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/manifest.h"
 
+#include "raftcore/files/input.h"
 #include "raftcore/storage/durablefiles.h"
 #include "raftcore/storage/messages.h"
 
@@ -16,7 +17,6 @@ namespace raft::storage {
 namespace {
 
 constexpr int formatVersion = 1;
-constexpr qint64 maxManifestBytes = 16 << 20;
 const QLatin1String kind("raftarium cluster");
 
 QJsonArray namesOf(const std::vector<NodeId>& nodes)
@@ -38,17 +38,18 @@ Result<Manifest> readManifest(const QString& directory)
 {
     const QString path = manifestPath(directory);
     const auto damaged = [&path](const QString& what) { return message::damagedManifest(path, what); };
-    QFile file(path);
-    if (!file.exists())
+    if (!QFileInfo::exists(path))
         return message::notACluster(directory);
-    if (!file.open(QIODevice::ReadOnly))
-        return message::cannotUse(path, file.errorString());
+    const auto text = files::readText(path.toStdString(), files::limit::manifestBytes);
+    if (!text)
+        return text.error();
+    const auto json = files::cleanJson(*text);
+    if (!json)
+        return damaged(QString::fromStdString(json.error().message));
     QJsonParseError error;
-    const QJsonObject object = QJsonDocument::fromJson(file.read(maxManifestBytes), &error).object();
+    const QJsonObject object = QJsonDocument::fromJson(QByteArray::fromStdString(*json), &error).object();
     if (error.error != QJsonParseError::NoError)
-        return damaged(QCoreApplication::translate("raft::storage", "byte %1: %2")
-                           .arg(error.offset)
-                           .arg(error.errorString()));
+        return damaged(QCoreApplication::translate("raft::storage", "invalid JSON at byte %1").arg(error.offset));
     if (object.value(QLatin1String("kind")).toString() != kind)
         return damaged(QCoreApplication::translate("raft::storage", "it was not written by this program"));
     const int format = object.value(QLatin1String("format")).toInt();
@@ -96,10 +97,10 @@ Result<Ok> writeManifest(const QString& directory, const Manifest& manifest)
                              {QStringLiteral("settings"), manifest.settings}};
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly))
-        return message::cannotWrite(path, file.errorString());
+        return message::cannotWrite(path, message::systemReason(file));
     file.write(QJsonDocument(object).toJson());
     if (!file.commit()) // syncs the file before it takes the name
-        return message::cannotWrite(path, file.errorString());
+        return message::cannotWrite(path, message::systemReason(file));
     return syncPath(directory);
 }
 

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/messages.h"
 
+#include "raftcore/files/errortext.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QSysInfo>
 
 namespace raft::storage::message {
 namespace {
@@ -18,12 +21,27 @@ QString startEmpty()
 {
     return QCoreApplication::translate(
         "raft::storage",
-        "Nothing in it was changed. Restore it from a copy, or move it away together with the files "
-        "of the same name: the node then starts with an empty disk, as a server that has forgotten "
-        "what it promised.");
+        "The file was not changed. Restore it from a backup, or move all files of this "
+        "node elsewhere. The node then starts with an empty disk and has to recover.");
 }
 
 } // namespace
+
+QString systemReason(int errorNumber)
+{
+    return QString::fromStdString(files::systemReason(errorNumber));
+}
+
+// Qt keeps only the text of the error, which is mostly the C library's.
+QString systemReason(const QFileDevice& file)
+{
+    constexpr int lastErrorNumber = 133;
+    for (int number = 1; number <= lastErrorNumber; ++number) {
+        if (file.errorString().endsWith(qt_error_string(number)))
+            return systemReason(number);
+    }
+    return file.errorString();
+}
 
 QString forPerson(const QString& path)
 {
@@ -34,8 +52,8 @@ Error notADisk(const QString& path, const QString& detail)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 is not the disk of a Raft node of this program: %2. Nothing in it was "
-                     "changed. Move it away or choose another directory.")
+                     "%1 is not the disk of a Raftarium node: %2. The file was not changed. Move it "
+                     "elsewhere or choose another directory.")
                      .arg(forPerson(path), detail));
 }
 
@@ -43,20 +61,18 @@ Error newerFormat(const QString& path, int found, int known)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 was written by a newer version of this program: its format is %2, and "
-                     "this version knows formats up to %3. Nothing in it was changed. Open it "
-                     "with the newer version.")
-                     .arg(forPerson(path))
-                     .arg(found)
-                     .arg(known));
+                     "%1 was written by a newer version of Raftarium. It has format %2, and this "
+                     "version reads formats up to %3. The file was not changed. Open it with the newer "
+                     "version.")
+                     .arg(forPerson(path), QString::number(found), QString::number(known)));
 }
 
 Error wrongNode(const QString& path, const QString& found, const QString& expected)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 is the disk of node %2, but node %3 was to start on it. Nothing in it "
-                     "was changed. Give the file its own name back.")
+                     "%1 is the disk of node %2, but node %3 tried to use it. The file was not "
+                     "changed. Restore its original name.")
                      .arg(forPerson(path), found, expected));
 }
 
@@ -64,8 +80,8 @@ Error wrongCluster(const QString& path, const QString& found, const QString& exp
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "%1 belongs to another cluster (%2 instead of %3). Nothing in it was "
-                                    "changed. Move it back to the directory that it came from.")
+                                    "%1 belongs to another cluster (%2 instead of %3). The file was not changed. Move "
+                                    "it back to its own directory.")
             .arg(forPerson(path), found, expected));
 }
 
@@ -79,22 +95,18 @@ Error writesMissing(const QString& path, quint64 found, quint64 promised)
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "%1 has lost writes that were durable: it holds the first %2 of at least "
-                                    "%3. Its write-ahead log (-wal) is damaged or missing, or an older copy "
-                                    "was put back. %4")
-            .arg(forPerson(path))
-            .arg(found)
-            .arg(promised)
-            .arg(startEmpty()));
+                                    "%1 has lost writes that were durable: it has %2 of at least %3. Its write-ahead "
+                                    "log (-wal) is damaged or missing, or an older copy was restored. %4")
+            .arg(forPerson(path), QString::number(found), QString::number(promised), startEmpty()));
 }
 
 Error databaseMissing(const QString& path, const QString& left)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 is missing, but %2 is there and says that the node has written to it. "
-                     "Put the file back, or remove %2 as well: the node then starts with an "
-                     "empty disk, as a server that has forgotten what it promised.")
+                     "%1 is missing, but %2 shows that the node has written to it. Restore the file, "
+                     "or delete %2 too. Without both, the node starts with an empty disk and has to "
+                     "recover.")
                      .arg(forPerson(path), forPerson(left)));
 }
 
@@ -102,8 +114,8 @@ Error diskLost(const QString& path)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 is missing, and the node has run on it before. It starts with an empty disk, "
-                     "as a server that has forgotten what it promised.")
+                     "%1 is missing: the node has lost its disk. It starts with an empty one and has "
+                     "to recover.")
                      .arg(forPerson(path)));
 }
 
@@ -111,8 +123,8 @@ Error readOnlyFile(const QString& path)
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "%1 is read-only. A node must write to its disk before it may answer. "
-                                    "Give yourself permission to write to the file.")
+                                    "%1 is read-only, and a node must write to its disk before it replies. Make the "
+                                    "file writable.")
             .arg(forPerson(path)));
 }
 
@@ -120,9 +132,8 @@ Error readOnlyDirectory(const QString& path)
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "The directory %1 is read-only. A node must write to its disk before it "
-                                    "may answer. Give yourself permission to write there, or choose another "
-                                    "directory.")
+                                    "The directory %1 is read-only, and a node must write to its disk before it "
+                                    "replies. Make the directory writable or choose another one.")
             .arg(forPerson(path)));
 }
 
@@ -130,8 +141,8 @@ Error full(const QString& path, const QString& detail)
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "There is no room left for %1 (%2). Free some space and start the node "
-                                    "again: everything that it acknowledged is kept.")
+                                    "There is no room left for %1 (%2). Free some space and restart the node. No "
+                                    "acknowledged write was lost.")
             .arg(forPerson(path), detail));
 }
 
@@ -139,8 +150,8 @@ Error busy(const QString& path)
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "Another program is writing to %1 and does not let go. End that program "
-                                    "and start the node again. Reading the file from outside is harmless.")
+                                    "Another program is writing to %1. Close that program and restart the node. "
+                                    "Programs that only read the file do no harm.")
             .arg(forPerson(path)));
 }
 
@@ -148,14 +159,16 @@ Error cannotUse(const QString& path, const QString& detail)
 {
     return error(
         QCoreApplication::translate("raft::storage",
-                                    "%1 cannot be used: %2. Everything that the node acknowledged before is "
-                                    "kept. Check the file system and start the node again.")
+                                    "%1 cannot be used: %2. Check the file system and restart the node. No "
+                                    "acknowledged write was lost.")
             .arg(forPerson(path), detail));
 }
 
 Error inUse(const QString& path, const QString& program, qint64 pid, const QString& host)
 {
-    if (pid == QCoreApplication::applicationPid())
+    if (pid <= 0)
+        return error(QCoreApplication::translate("raft::storage", "%1 is already open in another program.").arg(forPerson(path)));
+    if (pid == QCoreApplication::applicationPid() && host == QSysInfo::machineHostName())
         return error(QCoreApplication::translate("raft::storage", "%1 is already open in this program.")
                          .arg(forPerson(path)));
     return error(
@@ -175,8 +188,8 @@ Error cannotMakeDirectory(const QString& path)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "The directory %1 cannot be made. Check that the directory above it exists "
-                     "and that you may write there.")
+                     "The directory %1 cannot be created. Check that its parent directory exists and "
+                     "is writable.")
                      .arg(forPerson(path)));
 }
 
@@ -184,8 +197,8 @@ Error notACluster(const QString& path)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 is not the directory of a cluster: it has no file cluster.json. Choose "
-                     "the directory of a saved cluster.")
+                     "%1 is not a cluster directory: it has no cluster.json. Choose the directory of a "
+                     "saved cluster.")
                      .arg(forPerson(path)));
 }
 
@@ -194,13 +207,13 @@ Error notEmpty(const QString& path)
     if (QFileInfo::exists(path) && !QFileInfo(path).isDir())
         return error(QCoreApplication::translate(
                          "raft::storage",
-                         "%1 is a file, and a cluster is kept in a directory. The file was not changed. "
-                         "Choose an empty directory or a new name.")
+                         "%1 is a file, but a cluster needs a directory. Choose an empty directory or a "
+                         "new name.")
                          .arg(forPerson(path)));
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 holds other files and is not the directory of a cluster. Nothing in it "
-                     "was changed. Choose an empty directory or a new name.")
+                     "%1 contains other files and is not a cluster directory. Choose an empty "
+                     "directory or a new name.")
                      .arg(forPerson(path)));
 }
 
@@ -208,8 +221,8 @@ Error damagedManifest(const QString& path, const QString& detail)
 {
     return error(QCoreApplication::translate(
                      "raft::storage",
-                     "%1 does not describe a cluster: %2. Nothing was changed. Restore the file "
-                     "from a copy or choose another directory.")
+                     "%1 does not describe a cluster: %2. Nothing was changed. Restore the file from a "
+                     "backup or choose another directory.")
                      .arg(forPerson(path), detail));
 }
 
@@ -222,13 +235,13 @@ Error cannotWrite(const QString& path, const QString& detail)
 Error cancelled(const QString& path)
 {
     return error(
-        QCoreApplication::translate("raft::storage", "Saving to %1 was cancelled; nothing is left there.")
+        QCoreApplication::translate("raft::storage", "Saving to %1 was canceled. No files were left behind.")
             .arg(forPerson(path)));
 }
 
 Error openingCancelled()
 {
-    return error(QCoreApplication::translate("raft::storage", "The cluster was not opened: that was cancelled."));
+    return error(QCoreApplication::translate("raft::storage", "Opening the cluster was canceled."));
 }
 
 } // namespace raft::storage::message

@@ -5,6 +5,8 @@
 
 #include <QString>
 
+class QFileDevice;
+
 // What a person reads when a disk or a directory cannot be used: which file, why, and what to do.
 namespace raft::storage::message {
 
@@ -32,6 +34,8 @@ Error cannotWrite(const QString& path, const QString& detail);
 Error cancelled(const QString& path); // saving to it
 Error openingCancelled();
 
+QString systemReason(int errorNumber); // translated
+QString systemReason(const QFileDevice& file);
 QString forPerson(const QString& path); // native separators, in quotation marks
 
 } // namespace raft::storage::message

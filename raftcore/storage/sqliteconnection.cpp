@@ -3,14 +3,17 @@
 
 #include "raftcore/storage/messages.h"
 
+#include <QCoreApplication>
 #include <QSqlError>
 #include <QUuid>
+
+#include <cerrno>
 
 namespace raft::storage {
 namespace {
 
 // SQLite's primary result codes; they are part of its file format's documentation and never change.
-enum SqliteCode { Busy = 5, Locked = 6, ReadOnly = 8, Corrupt = 11, Full = 13, NotADatabase = 26 };
+enum SqliteCode { Busy = 5, Locked = 6, ReadOnly = 8, InputOutput = 10, Corrupt = 11, Full = 13, CannotOpen = 14, NotADatabase = 26 };
 
 } // namespace
 
@@ -83,11 +86,15 @@ Error SqliteConnection::explain(const QSqlError& error) const
     case ReadOnly:
         return message::readOnlyFile(m_path);
     case Corrupt:
-        return message::damaged(m_path, detail);
+        return message::damaged(m_path, QCoreApplication::translate("raft::storage", "SQLite reports that it is malformed"));
     case Full:
-        return message::full(m_path, detail);
+        return message::full(m_path, QCoreApplication::translate("raft::storage", "the database or the disk is full"));
     case NotADatabase:
-        return message::notADisk(m_path, detail);
+        return message::notADisk(m_path, QCoreApplication::translate("raft::storage", "the file is not a database"));
+    case InputOutput:
+        return message::cannotUse(m_path, message::systemReason(EIO));
+    case CannotOpen:
+        return message::cannotUse(m_path, QCoreApplication::translate("raft::storage", "SQLite cannot open it"));
     default:
         return message::cannotUse(m_path, detail);
     }

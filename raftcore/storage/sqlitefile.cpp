@@ -26,7 +26,7 @@ Result<Ok> removeFiles(std::initializer_list<QString> paths)
     for (const QString& path : paths) {
         QFile file(path);
         if (file.exists() && !file.remove() && removed)
-            removed = message::cannotWrite(path, file.errorString());
+            removed = message::cannotWrite(path, message::systemReason(file));
     }
     return removed;
 }
@@ -75,7 +75,6 @@ Result<Contents> SqliteFile::open()
     return contents;
 }
 
-// A process that was killed leaves its lock behind; QLockFile sees that nobody with that number is alive.
 Result<Ok> SqliteFile::lock()
 {
     const QFileInfo info(m_options.path);
@@ -84,21 +83,11 @@ Result<Ok> SqliteFile::lock()
         return message::noSuchDirectory(info.path());
     if (!directory.isWritable())
         return message::readOnlyDirectory(info.path());
-    m_lock = std::make_unique<QLockFile>(m_options.path + QStringLiteral(".lock"));
-    m_lock->setStaleLockTime(0);
-    if (m_lock->tryLock(0))
-        return Ok{};
-    const auto reason = m_lock->error();
-    qint64 pid = 0;
-    QString host, program;
-    m_lock->getLockInfo(&pid, &host, &program);
-    m_lock.reset();
-    if (reason == QLockFile::LockFailedError)
-        return message::inUse(m_options.path, program, pid, host);
-    return reason == QLockFile::PermissionError
-        ? message::readOnlyDirectory(info.path())
-        : message::full(m_options.path,
-                        QCoreApplication::translate("raft::storage", "no lock file can be made"));
+    auto acquired = FileLock::acquire(m_options.path + QStringLiteral(".lock"), m_options.path);
+    if (!acquired)
+        return acquired.error();
+    m_lock = std::move(*acquired);
+    return Ok{};
 }
 
 Result<Ok> SqliteFile::makeIfMissing()
@@ -145,7 +134,7 @@ Result<Ok> SqliteFile::compareWithWitness(const Inspected& found, std::vector<st
     case Witness::State::Unreadable:
         remarks.push_back(
             QCoreApplication::translate("raft::storage",
-                                        "%1 is damaged and was made anew; the database beside it is whole.")
+                                        "%1 was damaged and has been recreated. The database is intact.")
                 .arg(message::forPerson(m_witness->path()))
                 .toStdString());
         return Ok{};
@@ -154,7 +143,7 @@ Result<Ok> SqliteFile::compareWithWitness(const Inspected& found, std::vector<st
     }
     if (claim.diskId != found.meta.disk) {
         remarks.push_back(
-            QCoreApplication::translate("raft::storage", "%1 belonged to another disk and was made anew.")
+            QCoreApplication::translate("raft::storage", "%1 belonged to another disk and has been recreated.")
                 .arg(message::forPerson(m_witness->path()))
                 .toStdString());
         return Ok{};
@@ -164,9 +153,34 @@ Result<Ok> SqliteFile::compareWithWitness(const Inspected& found, std::vector<st
     return Ok{};
 }
 
-// What was read may stand in the kernel's memory only: written by a process that was killed before its fsync,
-// or left there by an fsync that failed. So it is carried over into the database and synced before anyone
-// relies on it.
+// Copies the write-ahead log into the database without waiting for readers. False if one of them held part of it back.
+Result<bool> SqliteFile::checkpoint()
+{
+    QSqlQuery query(m_connection->database());
+    query.setForwardOnly(true);
+    if (!query.exec(QStringLiteral("PRAGMA wal_checkpoint(PASSIVE)")) || !query.next())
+        return m_connection->errorOf(query);
+    enum Column { IsBusy, PagesInLog, PagesCopied };
+    return !query.value(IsBusy).toBool() && query.value(PagesInLog) == query.value(PagesCopied);
+}
+
+// What was read may exist only in the kernel's cache: a process was killed before its fsync, or an fsync failed.
+// A complete checkpoint writes all of it again and syncs it. If an outside reader prevents that, the write-ahead
+// log itself is written again. SQLite's write lock keeps the log from changing meanwhile.
+Result<Ok> SqliteFile::makeContentsDurable()
+{
+    const auto isComplete = checkpoint();
+    if (!isComplete)
+        return isComplete.error();
+    if (*isComplete)
+        return Ok{};
+    if (const auto locked = m_connection->execute(QStringLiteral("BEGIN IMMEDIATE")); !locked)
+        return locked.error();
+    const auto rewritten = rewriteDurably(QFileInfo(m_options.path).canonicalFilePath() + QStringLiteral("-wal"));
+    const auto unlocked = m_connection->execute(QStringLiteral("ROLLBACK"));
+    return rewritten ? unlocked : rewritten;
+}
+
 Result<Ok> SqliteFile::openForWriting()
 {
     m_connection = std::make_unique<SqliteConnection>(m_options.path);
@@ -178,17 +192,18 @@ Result<Ok> SqliteFile::openForWriting()
     if (mode->toString() != QLatin1String("wal"))
         return message::cannotUse(
             m_options.path,
-            QCoreApplication::translate("raft::storage", "this file system cannot hold a write-ahead log"));
+            QCoreApplication::translate("raft::storage", "this file system does not support a write-ahead log"));
     QStringList statements{
         QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA wal_autocheckpoint = 0"),
-        QStringLiteral("PRAGMA cache_size = -1024"), QStringLiteral("PRAGMA journal_size_limit = %1").arg(logBytes),
-        QStringLiteral("PRAGMA wal_checkpoint(FULL)")};
+        QStringLiteral("PRAGMA cache_size = -1024"), QStringLiteral("PRAGMA journal_size_limit = %1").arg(logBytes)};
     if (m_options.maxPages > 0)
         statements += QStringLiteral("PRAGMA max_page_count = %1").arg(m_options.maxPages);
     for (const QString& sql : qAsConst(statements)) {
         if (const auto done = m_connection->execute(sql); !done)
             return done.error();
     }
+    if (const auto durable = makeContentsDurable(); !durable)
+        return durable.error();
     m_pagesSinceCheckpoint = 0;
     m_writer = std::make_unique<DatabaseWriter>(*m_connection);
     return m_writer->prepare();
@@ -299,7 +314,7 @@ Result<Ok> SqliteFile::writeLog(const Persist& persist, schema::State& state, st
     if (!persist.entries.empty() && persist.firstNew != state.lastIndex.next())
         return message::cannotUse(
             m_options.path,
-            QCoreApplication::translate("raft::storage", "the log ends at %1 and entry %2 was to follow")
+            QCoreApplication::translate("raft::storage", "the log ends at index %1, so entry %2 cannot be appended")
                 .arg(state.lastIndex.value())
                 .arg(persist.firstNew.value()));
     for (const EntryPtr& entry : persist.entries) {
@@ -311,7 +326,7 @@ Result<Ok> SqliteFile::writeLog(const Persist& persist, schema::State& state, st
     if (state.lastIndex != persist.lastIndex)
         return message::cannotUse(
             m_options.path,
-            QCoreApplication::translate("raft::storage", "the log was to end at %1, not at %2")
+            QCoreApplication::translate("raft::storage", "the log should end at index %1, but ends at %2")
                 .arg(persist.lastIndex.value())
                 .arg(state.lastIndex.value()));
     return Ok{};
@@ -322,9 +337,7 @@ Result<bool> SqliteFile::checkpointIfLong()
     if (!m_writer || m_pagesSinceCheckpoint < checkpointPages)
         return false;
     m_pagesSinceCheckpoint = 0;
-    if (const auto done = m_connection->execute(QStringLiteral("PRAGMA wal_checkpoint(PASSIVE)")); !done)
-        return done.error();
-    return true;
+    return checkpoint();
 }
 
 void SqliteFile::close()
@@ -379,7 +392,7 @@ Result<Ok> SqliteFile::continueIn(const QString& path)
         return found.error();
     if (found->state != m_state)
         return message::damaged(
-            path, QCoreApplication::translate("raft::storage", "it is not the copy that was made"));
+            path, QCoreApplication::translate("raft::storage", "the copy differs from the original"));
     if (const auto opened = openForWriting(); !opened)
         return opened.error();
     m_witness->open(found->meta.disk);

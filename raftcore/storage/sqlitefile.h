@@ -4,9 +4,8 @@
 #include "raftcore/storage/databasereader.h"
 #include "raftcore/storage/databasewriter.h"
 #include "raftcore/storage/disk.h"
+#include "raftcore/storage/filelock.h"
 #include "raftcore/storage/witness.h"
-
-#include <QLockFile>
 
 #include <memory>
 #include <span>
@@ -58,13 +57,15 @@ private:
     Result<Inspected> inspectReadOnly() const;
     Result<Ok> compareWithWitness(const Inspected& found, std::vector<std::string>& remarks) const;
     Result<Ok> openForWriting();
+    Result<bool> checkpoint();
+    Result<Ok> makeContentsDurable();
     Result<Ok> countIncarnation(Inspected& found);
     Result<Ok> carryOver(const Inspected& found);
     Result<Ok> writeRows(std::span<const Persist> batch, schema::State& state);
     Result<Ok> writeLog(const Persist& persist, schema::State& state, std::size_t& bytes);
 
     SqliteFileOptions m_options;
-    std::unique_ptr<QLockFile> m_lock;
+    std::unique_ptr<FileLock> m_lock;
     std::unique_ptr<SqliteConnection> m_connection;
     std::unique_ptr<DatabaseWriter> m_writer; // after the connection: goes first
     std::unique_ptr<Witness> m_witness;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonreader.h"
@@ -28,7 +29,7 @@ public:
 private:
     Error at(const std::string& what) const
     {
-        return Error{m_path + ", line " + std::to_string(m_lines->number()) + ": " + what};
+        return Error{files::ErrorText::tr("%1, line %2: %3").arg(m_path, m_lines->number(), what)};
     }
     Result<std::optional<Event>> take(std::string_view line);
 
@@ -51,20 +52,18 @@ Result<Ok> Reading::open(Header& header)
     m_lines = std::move(*lines);
     std::string_view line;
     const LineReader::Next found = m_lines->next(line);
-    if (line.starts_with("\xFF\xFE") || line.starts_with("\xFE\xFF"))
-        return Error{m_path + ": the file is in UTF-16; save it as UTF-8"};
     switch (found) {
     case LineReader::Next::Line:
         break;
     case LineReader::Next::End:
-        return Error{m_path + ": the file is empty; the header of a trace was expected"};
+        return Error{files::ErrorText::tr("%1: this is not a recording: the file is empty").arg(m_path)};
     case LineReader::Next::Unended:
     case LineReader::Next::Torn:
-        return Error{m_path + ": the file ends in its first line; the header of a trace was expected"};
+        return Error{files::ErrorText::tr("%1: this is not a recording: the file ends in its first line").arg(m_path)};
     case LineReader::Next::TooLong:
-        return Error{m_path + ": this is no trace: its first line is too long"};
+        return Error{files::ErrorText::tr("%1: this is not a recording: its first line is too long").arg(m_path)};
     case LineReader::Next::Failed:
-        return Error{m_path + ": cannot be read: " + m_lines->failure()};
+        return files::cannotRead(m_path, m_lines->failure());
     }
     auto read = headerFromJson(line);
     if (!read)
@@ -90,18 +89,17 @@ Result<std::optional<Event>> Reading::next()
         m_torn = true;
         return std::optional<Event>();
     case LineReader::Next::TooLong:
-        return at("it is longer than " + std::to_string(LineReader::maxLine >> 20U) + " MiB");
+        return at(files::ErrorText::tr("the line is longer than %1").arg(files::sizeText(LineReader::maxLine)));
     case LineReader::Next::Failed:
         break;
     }
-    return Error{m_path + ": cannot be read behind line " + std::to_string(m_lines->number()) + ": "
-                 + m_lines->failure()};
+    return Error{files::ErrorText::tr("%1: cannot be read after line %2: %3").arg(m_path, m_lines->number(), m_lines->failure())};
 }
 
 Result<std::optional<Event>> Reading::take(std::string_view line)
 {
     if (m_ended)
-        return at("nothing may follow the line with the kind “end”");
+        return at(files::ErrorText::tr("nothing may follow the “end” line"));
     auto read = lineFromJson(line);
     if (!read)
         return at(read.error().message);
@@ -109,10 +107,9 @@ Result<std::optional<Event>> Reading::take(std::string_view line)
         ++m_unknown;
     Event& event = read->event;
     if (event.n != m_n + 1)
-        return at("n is " + std::to_string(event.n) + ", and " + std::to_string(m_n + 1) + " was expected");
+        return at(files::ErrorText::tr("n is %1, but %2 was expected").arg(event.n, m_n + 1));
     if (event.t < m_t) {
-        return at("t falls from " + std::to_string(m_t.count()) + " to " + std::to_string(event.t.count())
-                  + "; time never goes back");
+        return at(files::ErrorText::tr("the time t goes backward, from %1 to %2").arg(m_t.count(), event.t.count()));
     }
     m_n = event.n;
     m_t = event.t;
@@ -130,17 +127,13 @@ std::string Reading::remark() const
     std::string text;
     const auto add = [&](const std::string& sentence) { text += (text.empty() ? "" : " ") + sentence; };
     if (m_torn)
-        add("The file ends in the middle of a line; it was read up to event " + std::to_string(m_n) + ".");
+        add(files::ErrorText::tr("The file ends in the middle of a line; it was read up to event %1.").arg(m_n));
     else if (!m_ended)
-        add("The file has no end line: its writer did not close it. The last event is " + std::to_string(m_n)
-            + ".");
+        add(files::ErrorText::tr("The file has no end line, so it may be incomplete. Its last event is %1.").arg(m_n));
     if (m_hashDiffers)
-        add("The hash in the last line does not agree with the events: the file was changed after it was "
-            "written.");
-    if (m_unknown == 1)
-        add("One line of a kind unknown to this version was skipped.");
-    else if (m_unknown > 1)
-        add(std::to_string(m_unknown) + " lines of kinds unknown to this version were skipped.");
+        add(files::ErrorText::tr("The file was changed after it was recorded: the hash in its last line does not match its events."));
+    if (m_unknown > 0)
+        add(files::ErrorText::tr("Events skipped because they are unknown to this version: %1.").arg(m_unknown));
     return text;
 }
 
@@ -160,9 +153,9 @@ Result<LoadedTrace> loadFile(const std::string& path, const std::function<bool(d
             return event.error();
         if (!*event)
             break;
-        loaded.store->append((*event)->t, (*event)->node, (*event)->body);
+        loaded.store->append(**event);
         if (progress && count % 4096 == 0 && !progress(reading.progress()))
-            return Error{path + ": loading was cancelled"};
+            return Error{files::ErrorText::tr("%1: loading was canceled").arg(path)};
     }
     loaded.cutOff = reading.isCutOff();
     loaded.remark = reading.remark();

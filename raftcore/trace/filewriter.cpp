@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/output.h"
 #include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/file.h"
 
 #include <zlib.h>
 
+#include <array>
 #include <cerrno>
-#include <cstring>
 
 namespace raft::trace {
 
@@ -13,28 +15,36 @@ class FileWriter::Impl {
 public:
     ~Impl()
     {
+        if (!isGzip)
+            return;
         if (file)
-            gzclose(file);
+            (void)put({}, Z_FINISH);
+        deflateEnd(&gzip);
     }
 
-    Error failure() const
-    {
-        int code = Z_OK;
-        const char* text = file ? gzerror(file, &code) : "";
-        return Error{path
-                     + ": cannot be written: " + (code == Z_ERRNO || !*text ? std::strerror(errno) : text)};
-    }
-    Result<Ok> put(const std::string& line)
+    Result<Ok> put(std::string_view bytes, int flush = Z_NO_FLUSH)
     {
         if (!file)
-            return Error{path + ": was closed already"};
-        if (gzwrite(file, line.data(), static_cast<unsigned>(line.size())) != static_cast<int>(line.size()))
-            return failure();
+            return files::cannotWrite(path, files::ErrorText::tr("the recording has ended"));
+        if (!isGzip)
+            return file->write(bytes);
+        gzip.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
+        gzip.avail_in = static_cast<uInt>(bytes.size());
+        std::array<char, 16'384> block;
+        do {
+            gzip.next_out = reinterpret_cast<Bytef*>(block.data());
+            gzip.avail_out = sizeof block;
+            deflate(&gzip, flush); // cannot fail on an initialized stream
+            if (auto written = file->write({block.data(), block.size() - gzip.avail_out}); !written)
+                return written;
+        } while (gzip.avail_out == 0);
         return Ok{};
     }
 
     std::string path;
-    gzFile file = nullptr;
+    std::unique_ptr<files::OutputFile> file;
+    z_stream gzip{};
+    bool isGzip = false;
     Blake2b64 hash;
     std::uint64_t n = 0;
     bool isEnded = false;
@@ -45,15 +55,29 @@ FileWriter::~FileWriter() = default;
 
 Result<std::unique_ptr<FileWriter>> FileWriter::create(const std::string& path, const Header& header)
 {
+    auto writer = createAtomic(path, header);
+    if (!writer)
+        return writer;
+    if (const auto published = (*writer)->m_impl->file->publish(); !published)
+        return published.error();
+    return writer;
+}
+
+Result<std::unique_ptr<FileWriter>> FileWriter::createAtomic(const std::string& path, const Header& header)
+{
+    auto file = files::OutputFile::create(path);
+    if (!file)
+        return file.error();
     std::unique_ptr<FileWriter> writer(new FileWriter);
     Impl& impl = *writer->m_impl;
     impl.path = path;
-    errno = 0;
-    // "T" writes the bytes as they are, without gzip's frame.
-    impl.file = gzopen(path.c_str(), path.ends_with(".gz") ? "wb6" : "wbT");
-    if (!impl.file)
-        return Error{path + ": cannot be created: " + std::strerror(errno)};
-    gzbuffer(impl.file, 128U << 10U);
+    impl.file = std::move(*file);
+    if (path.ends_with(".gz")) {
+        constexpr int withGzipFrame = MAX_WBITS + 16, memoryLevel = 8;
+        impl.isGzip = deflateInit2(&impl.gzip, Z_DEFAULT_COMPRESSION, Z_DEFLATED, withGzipFrame, memoryLevel, Z_DEFAULT_STRATEGY) == Z_OK;
+        if (!impl.isGzip)
+            return files::cannotWrite(path, files::systemReason(ENOMEM));
+    }
     if (const auto written = impl.put(toJsonLine(header) + '\n'); !written)
         return written.error();
     return writer;
@@ -62,7 +86,7 @@ Result<std::unique_ptr<FileWriter>> FileWriter::create(const std::string& path, 
 Result<Ok> FileWriter::write(const Event& event)
 {
     if (m_impl->isEnded)
-        return Error{m_impl->path + ": an event came after the end"};
+        return files::cannotWrite(m_impl->path, files::ErrorText::tr("the recording has ended"));
     if (std::holds_alternative<Ended>(event.body)) { // of another file: this one has a hash of its own
         Event end = event;
         end.body = Ended{m_impl->hash.value()};
@@ -77,11 +101,8 @@ Result<Ok> FileWriter::write(const Event& event)
 
 Result<Ok> FileWriter::flush()
 {
-    if (!m_impl->file)
-        return Error{m_impl->path + ": was closed already"};
-    if (gzflush(m_impl->file, Z_SYNC_FLUSH) != Z_OK)
-        return m_impl->failure();
-    return Ok{};
+    const auto written = m_impl->put({}, Z_SYNC_FLUSH);
+    return written ? m_impl->file->flush() : written;
 }
 
 Result<Ok> FileWriter::close(Time t)
@@ -91,11 +112,8 @@ Result<Ok> FileWriter::close(Time t)
         if (const auto written = write(end); !written)
             return written;
     }
-    gzFile file = std::exchange(m_impl->file, nullptr);
-    errno = 0;
-    if (!file || gzclose(file) != Z_OK)
-        return Error{m_impl->path + ": cannot be written: " + std::strerror(errno)};
-    return Ok{};
+    const auto written = m_impl->put({}, Z_FINISH);
+    return written ? std::exchange(m_impl->file, nullptr)->commit() : written;
 }
 
 std::uint64_t FileWriter::hash() const { return m_impl->hash.value(); }
@@ -114,7 +132,7 @@ std::uint64_t fileHash(const TraceStore& store)
 Result<Ok> saveFile(const std::string& path, const TraceStore& store,
                     const std::function<bool(double)>& progress)
 {
-    auto writer = FileWriter::create(path, store.header());
+    auto writer = FileWriter::createAtomic(path, store.header());
     if (!writer)
         return writer.error();
     const std::uint64_t total = store.size();
@@ -131,10 +149,9 @@ Result<Ok> saveFile(const std::string& path, const TraceStore& store,
     if (!result)
         return result;
     if (isCancelled)
-        return Error{path + ": saving was cancelled"};
+        return Error{files::ErrorText::tr("%1: saving was canceled").arg(path)};
     if (visited != total)
-        return Error{path + ": event " + std::to_string(visited + 1) + " can no longer be read back from the"
-                     + " temporary file of older events; what is before it was written"};
+        return files::cannotWrite(path, files::ErrorText::tr("event %1 cannot be read from the temporary file").arg(visited + 1));
     return (*writer)->close(last);
 }
 

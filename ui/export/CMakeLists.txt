@@ -10,6 +10,8 @@ raftarium_library(ui_export
     framesink.h
     gifsink.cpp
     gifsink.h
+    outputdevice.cpp
+    outputdevice.h
     paper.cpp
     paper.h
     picturedialog.cpp

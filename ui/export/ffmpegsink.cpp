@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/ffmpegsink.h"
 
-#include <QFile>
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/output.h"
+
 #include <QImage>
 #include <QStandardPaths>
 
@@ -16,6 +18,8 @@ constexpr qsizetype mostWords = 2'000;
 
 QString FfmpegSink::findProgram() { return QStandardPaths::findExecutable(QStringLiteral("ffmpeg")); }
 
+FfmpegSink::FfmpegSink(QString program, Kind kind) : m_program(std::move(program)), m_kind(kind) {}
+
 FfmpegSink::~FfmpegSink()
 {
     m_process.disconnect(this);
@@ -23,8 +27,6 @@ FfmpegSink::~FfmpegSink()
         m_process.kill();
         m_process.waitForFinished(2'000);
     }
-    if (!m_part.isEmpty())
-        QFile::remove(m_part);
 }
 
 QStringList FfmpegSink::arguments(QSize size, int framesASecond) const
@@ -48,13 +50,14 @@ QStringList FfmpegSink::arguments(QSize size, int framesASecond) const
 raft::Result<raft::Ok> FfmpegSink::begin(const QString& path, QSize size, int framesASecond)
 {
     m_path = path;
-    m_part = path + QStringLiteral(".part");
-    QFile part(m_part); // a place that cannot be written is known now, not after a thousand frames
-    if (!part.open(QIODevice::WriteOnly)) {
-        m_part.clear();
-        return raft::Error{part.errorString().toStdString()};
-    }
-    part.close();
+    auto file = raft::files::OutputFile::create(path.toStdString());
+    if (!file)
+        return file.error();
+    const auto part = (*file)->pathForProgram();
+    if (!part)
+        return part.error();
+    m_file = std::move(*file);
+    m_part = QString::fromStdString(*part);
     connect(&m_process, &QProcess::bytesWritten, this, [this] {
         if (isReady())
             Q_EMIT ready();
@@ -94,12 +97,13 @@ void FfmpegSink::ended()
     if (!isFine) {
         m_words = (m_words + m_process.readAllStandardError()).right(mostWords);
         const QString said = QString::fromUtf8(m_words).trimmed().section(QLatin1Char('\n'), -1);
-        return fail(said.isEmpty() ? tr("ffmpeg ended too early") : tr("ffmpeg says: %1").arg(said));
+        return fail(said.isEmpty() ? tr("ffmpeg stopped unexpectedly") : tr("ffmpeg reported: %1").arg(said));
     }
-    QFile::remove(m_path);
-    if (!QFile::rename(m_part, m_path))
-        return fail(tr("the finished file cannot take its name"));
-    m_part.clear();
+    if (const auto saved = std::exchange(m_file, nullptr)->commit(); !saved) {
+        m_hasFailed = true;
+        Q_EMIT failed(QString::fromStdString(saved.error().message));
+        return;
+    }
     Q_EMIT finished();
 }
 
@@ -108,9 +112,8 @@ void FfmpegSink::fail(const QString& reason)
     if (m_hasFailed)
         return;
     m_hasFailed = true;
-    QFile::remove(m_part);
-    m_part.clear();
-    Q_EMIT failed(reason);
+    m_file.reset();
+    Q_EMIT failed(QString::fromStdString(raft::files::cannotWrite(m_path.toStdString(), reason.toStdString()).message));
 }
 
 } // namespace ui::exports

@@ -5,6 +5,12 @@
 
 #include <QProcess>
 
+#include <memory>
+
+namespace raft::files {
+class OutputFile;
+}
+
 namespace ui::exports {
 
 // MP4 or WebM: hands the frames to the program ffmpeg, as it asks for them.
@@ -13,7 +19,7 @@ class FfmpegSink : public FrameSink {
 
 public:
     enum class Kind { Mp4, WebM };
-    FfmpegSink(QString program, Kind kind) : m_program(std::move(program)), m_kind(kind) {}
+    FfmpegSink(QString program, Kind kind);
     ~FfmpegSink() override;
 
     static QString findProgram(); // empty: it is not installed
@@ -30,7 +36,8 @@ private:
 
     QString m_program;
     Kind m_kind;
-    QString m_path, m_part; // it is written beside, and renamed when it is whole
+    QString m_path, m_part; // ffmpeg writes to m_part, the temporary name of m_file
+    std::unique_ptr<raft::files::OutputFile> m_file;
     QProcess m_process;
     QByteArray m_words; // what it said last
     bool m_isEnding = false;

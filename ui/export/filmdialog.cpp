@@ -59,11 +59,11 @@ FilmDialog::FilmDialog(raft::Time edge, raft::Time playhead, double rate, const 
     m_size->setCurrentIndex(1);
     m_frames->setCurrentIndex(2);
     auto* form = new QFormLayout;
-    form->addRow(say(new QLabel(this), [] { return tr("Which part"); }), m_span);
+    form->addRow(say(new QLabel(this), [] { return tr("Range"); }), m_span);
     form->addRow(say(new QLabel(this), [] { return tr("Speed"); }), m_rate);
     form->addRow(say(new QLabel(this), [] { return tr("Format"); }), m_format);
     form->addRow(say(new QLabel(this), [] { return tr("Size"); }), m_size);
-    form->addRow(say(new QLabel(this), [] { return tr("Frames a second"); }), m_frames);
+    form->addRow(say(new QLabel(this), [] { return tr("Frames per second"); }), m_frames);
     form->addRow(say(new QLabel(this), [] { return tr("Theme"); }), m_theme);
     m_remark->setWordWrap(true);
     m_remark->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -80,10 +80,10 @@ FilmDialog::FilmDialog(raft::Time edge, raft::Time playhead, double rate, const 
     m_remark->setMinimumSize(QSizeF(themes.theme().scaled(400), themes.theme().scaled(58)).toSize());
     m_remark->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     say([this] {
-        setWindowTitle(tr("Export film"));
+        setWindowTitle(tr("Export video"));
         m_span->retranslate();
         for (std::size_t i = 0; i < rates.size(); ++i)
-            m_rate->setItemText(static_cast<int>(i), rates[i] < 1 ? tr("1/%1 of true speed").arg(std::lround(1 / rates[i])) : tr("%1 × true speed").arg(std::lround(rates[i])));
+            m_rate->setItemText(static_cast<int>(i), rates[i] < 1 ? tr("1/%1 of real time").arg(std::lround(1 / rates[i])) : tr("%1 × real time").arg(std::lround(rates[i])));
         for (std::size_t i = 0; i < filmSizes.size(); ++i)
             m_size->setItemText(static_cast<int>(i), tr("%1 × %2 pixels").arg(filmSizes[i].width()).arg(filmSizes[i].height()));
         for (std::size_t i = 0; i < frameRates.size(); ++i)
@@ -92,12 +92,12 @@ FilmDialog::FilmDialog(raft::Time edge, raft::Time playhead, double rate, const 
         m_format->setItemText(1, tr("MP4: H.264"));
         m_format->setItemText(2, tr("WebM: VP9"));
         m_theme->setItemText(0, tr("Light"));
-        m_theme->setItemText(1, tr("As in the window"));
-        m_rate->setAccessibleName(tr("Speed of the film"));
-        m_format->setAccessibleName(tr("Format of the file"));
-        m_size->setAccessibleName(tr("Size of the film"));
-        m_frames->setAccessibleName(tr("Frames a second"));
-        m_theme->setAccessibleName(tr("Theme of the film"));
+        m_theme->setItemText(1, tr("Same as the window"));
+        m_rate->setAccessibleName(tr("Video speed"));
+        m_format->setAccessibleName(tr("File format"));
+        m_size->setAccessibleName(tr("Video size"));
+        m_frames->setAccessibleName(tr("Frames per second"));
+        m_theme->setAccessibleName(tr("Video theme"));
         m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Export…"));
         check();
     });
@@ -131,11 +131,11 @@ void FilmDialog::check()
     const bool isTooLong = frames > mostFrames;
     const auto length = raft::Duration(frames * 1'000'000 / now.framesASecond);
     if (needsFfmpeg)
-        m_remark->setText(tr("MP4 and WebM are made by the program ffmpeg, which is not installed here. On Debian: sudo apt install ffmpeg. A GIF needs nothing."));
+        m_remark->setText(tr("MP4 and WebM need ffmpeg, which is not installed (on Debian: sudo apt install ffmpeg). GIF works without it."));
     else if (isTooLong)
-        m_remark->setText(tr("The film would be %1 long. %2 frames are the most: choose a shorter part, or a higher speed.").arg(text::duration(length)).arg(mostFrames));
+        m_remark->setText(tr("The video would last %1 and exceed the limit of %2 frames. Choose a shorter range or a higher speed.").arg(text::duration(length)).arg(mostFrames));
     else
-        m_remark->setText(tr("%n frames, %1 of film.", nullptr, static_cast<int>(frames)).arg(text::duration(length)));
+        m_remark->setText(tr("%n frames, %1 of video.", nullptr, static_cast<int>(frames)).arg(text::duration(length)));
     m_buttons->button(QDialogButtonBox::Ok)->setEnabled(!needsFfmpeg && !isTooLong);
 }
 

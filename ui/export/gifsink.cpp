@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/gifsink.h"
 
+#include "raftcore/files/output.h"
+
 #include <gif_lib.h>
 
 #include <algorithm>
@@ -22,7 +24,7 @@ constexpr int tableBits = 8;
 
 int writeToFile(GifFileType* gif, const GifByteType* bytes, int count)
 {
-    return static_cast<int>(static_cast<QSaveFile*>(gif->UserData)->write(reinterpret_cast<const char*>(bytes), count));
+    return static_cast<raft::files::OutputFile*>(gif->UserData)->stream().write(reinterpret_cast<const char*>(bytes), count) ? count : 0;
 }
 
 // The smallest rectangle that holds all that differs.
@@ -158,16 +160,17 @@ GifSink::~GifSink()
 
 raft::Result<raft::Ok> GifSink::begin(const QString& path, QSize size, int framesASecond)
 {
-    m_file = std::make_unique<QSaveFile>(path);
+    auto file = raft::files::OutputFile::create(path.toStdString());
+    if (!file)
+        return file.error();
+    m_file = std::move(*file);
     m_shown = QImage(size, QImage::Format_ARGB32);
     m_shown.fill(Qt::transparent); // so that every pixel of the first frame is new
     m_frame = 100.0 / framesASecond;
-    if (!m_file->open(QIODevice::WriteOnly))
-        return raft::Error{m_file->errorString().toStdString()};
     int error = 0;
     m_gif = EGifOpen(m_file.get(), writeToFile, &error);
     if (!m_gif)
-        return raft::Error{GifErrorString(error)};
+        return lastError();
     EGifSetGifVersion(m_gif, true);
     constexpr std::array<GifByteType, 3> forEver{1, 0, 0};
     const bool isFine = EGifPutScreenDesc(m_gif, size.width(), size.height(), tableBits, 0, nullptr) == GIF_OK
@@ -175,7 +178,7 @@ raft::Result<raft::Ok> GifSink::begin(const QString& path, QSize size, int frame
                         && EGifPutExtensionBlock(m_gif, 11, "NETSCAPE2.0") == GIF_OK
                         && EGifPutExtensionBlock(m_gif, static_cast<int>(forEver.size()), forEver.data()) == GIF_OK
                         && EGifPutExtensionTrailer(m_gif) == GIF_OK;
-    return isFine ? raft::Result<raft::Ok>(raft::Ok{}) : raft::Result<raft::Ok>(raft::Error{m_file->errorString().toStdString()});
+    return isFine ? raft::Result<raft::Ok>(raft::Ok{}) : raft::Result<raft::Ok>(lastError());
 }
 
 // GIF counts in hundredths of a second: what they lack is made up for by later frames.
@@ -244,7 +247,7 @@ int GifSink::put(const QRect& area, int hundredths)
     for (int y = 0; y < area.height() && isFine; ++y)
         isFine = EGifPutLine(m_gif, pixels.data() + static_cast<std::ptrdiff_t>(y) * area.width(), area.width()) == GIF_OK;
     if (!isFine)
-        fail(m_file->errorString());
+        fail();
     return stands;
 }
 
@@ -259,17 +262,24 @@ void GifSink::finish()
     const bool isClosed = EGifCloseFile(m_gif, &error) == GIF_OK;
     m_gif = nullptr;
     if (!isClosed || !m_file->commit())
-        return fail(m_file->errorString());
+        return fail();
     Q_EMIT finished();
 }
 
-void GifSink::fail(const QString& reason)
+raft::Error GifSink::lastError() const
 {
+    const auto flushed = m_file->flush();
+    return flushed ? raft::Error{tr("The GIF could not be encoded.").toStdString()} : flushed.error();
+}
+
+void GifSink::fail()
+{
+    const QString reason = QString::fromStdString(lastError().message);
     if (m_gif)
         (void)EGifCloseFile(m_gif, nullptr);
     m_gif = nullptr;
     m_next = {};
-    m_file->cancelWriting();
+    m_file.reset();
     Q_EMIT failed(reason);
 }
 

@@ -4,11 +4,14 @@
 #include "ui/export/framesink.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include <QImage>
-#include <QSaveFile>
 
 #include <memory>
 
 struct GifFileType;
+
+namespace raft::files {
+class OutputFile;
+}
 
 namespace ui::exports {
 
@@ -27,9 +30,10 @@ public:
 private:
     void flush(int hundredths); // the frame that is kept
     int put(const QRect& area, int hundredths); // for how long it stands: no longer than that
-    void fail(const QString& reason);
+    raft::Error lastError() const;
+    void fail();
 
-    std::unique_ptr<QSaveFile> m_file;
+    std::unique_ptr<raft::files::OutputFile> m_file;
     GifFileType* m_gif = nullptr;
     double m_frame = 4;      // hundredths of a second
     double m_due = 0;        // since the beginning, when the next one is shown …

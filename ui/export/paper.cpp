@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/paper.h"
 
+#include "ui/export/outputdevice.h"
 #include "ui/theme/absolute.h"
 
 #include <QCoreApplication>
@@ -8,7 +9,6 @@
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
-#include <QSaveFile>
 #include <QSvgGenerator>
 
 namespace ui::exports {
@@ -88,20 +88,17 @@ QSize pixelsOf(const Paper& paper)
 
 raft::Result<raft::Ok> write(const QString& path, const Paper& paper, const Paint& paint)
 {
-    QSaveFile file(path);
-    bool isDone = file.open(QIODevice::WriteOnly);
-    if (isDone) {
+    return saveThroughDevice(path, [&](QIODevice& file) -> raft::Result<raft::Ok> {
+        bool isDone = false;
         switch (paper.format) {
         case Format::Png: isDone = writePng(file, paper, paint); break;
         case Format::Svg: isDone = writeSvg(file, paper, paint); break;
         case Format::Pdf: isDone = writePdf(file, paper, paint); break;
         }
-    }
-    if (isDone && file.error() == QFileDevice::NoError && file.commit())
+        if (!isDone)
+            return raft::Error{Tr::tr("There is not enough memory for this picture. Choose a smaller size.").toStdString()};
         return raft::Ok{};
-    file.cancelWriting();
-    const QString reason = file.error() == QFileDevice::NoError ? Tr::tr("the picture is too large for the memory") : file.errorString();
-    return raft::Error{Tr::tr("%1 was not written: %2. Choose another place, or a smaller picture.").arg(path, reason).toStdString()};
+    });
 }
 
 } // namespace ui::exports

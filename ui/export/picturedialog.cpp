@@ -100,7 +100,7 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
     auto* content = new QWidget;
     auto* form = new QFormLayout(content);
     form->setContentsMargins(0, 0, 0, 0);
-    form->addRow(say(new QLabel(this), [] { return tr("What"); }), m_what);
+    form->addRow(say(new QLabel(this), [] { return tr("View"); }), m_what);
     form->addRow(say(new QLabel(this), [] { return tr("Format"); }), m_format);
     form->addRow(say(new QLabel(this), [] { return tr("Size"); }), m_size);
     form->addRow(QString(), edges);
@@ -123,23 +123,23 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
         setWindowTitle(tr("Export picture"));
         for (std::size_t i = 0; i < m_motifs.size(); ++i)
             m_what->setItemText(static_cast<int>(i), m_motifs[i].title());
-        m_format->setItemText(0, tr("PNG: pixels"));
+        m_format->setItemText(0, tr("PNG: bitmap"));
         m_format->setItemText(1, tr("SVG: scalable, for the web and for editing"));
         m_format->setItemText(2, tr("PDF: scalable, for print"));
         fillSizes();
         for (std::size_t i = 0; i < resolutions.size(); ++i)
             m_resolution->setItemText(static_cast<int>(i), tr("%1 dots per inch").arg(resolutions[i]));
-        m_theme->setItemText(0, tr("Light, for paper"));
-        m_theme->setItemText(1, tr("As in the window"));
+        m_theme->setItemText(0, tr("Light, for printing"));
+        m_theme->setItemText(1, tr("Same as the window"));
         m_resolutionLabel->setText(tr("Resolution"));
-        m_what->setAccessibleName(tr("What to export"));
-        m_format->setAccessibleName(tr("Format of the file"));
-        m_size->setAccessibleName(tr("Size of the picture"));
+        m_what->setAccessibleName(tr("View to export"));
+        m_format->setAccessibleName(tr("File format"));
+        m_size->setAccessibleName(tr("Picture size"));
         m_width->setAccessibleName(tr("Width in pixels"));
         m_height->setAccessibleName(tr("Height in pixels"));
         m_resolution->setAccessibleName(tr("Dots per inch"));
-        m_theme->setAccessibleName(tr("Theme of the picture"));
-        m_preview->setAccessibleName(tr("What the picture will look like"));
+        m_theme->setAccessibleName(tr("Picture theme"));
+        m_preview->setAccessibleName(tr("Preview"));
         m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Export…"));
     });
     takeSize();
@@ -154,12 +154,12 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
 
 void PictureDialog::fillSizes()
 {
-    m_size->setItemText(0, tr("As in the window"));
+    m_size->setItemText(0, tr("Same as the window"));
     m_size->setItemText(1, tr("Slide, 16:9"));
     m_size->setItemText(2, tr("Slide, 4:3"));
     m_size->setItemText(3, tr("A4, landscape"));
     m_size->setItemText(4, tr("A5, landscape"));
-    m_size->setItemText(5, tr("As given below"));
+    m_size->setItemText(5, tr("Custom"));
 }
 
 void PictureDialog::takeSize()
@@ -230,8 +230,8 @@ void PictureDialog::showPreview()
     const QSize pixels = pixelsOf(chosen);
     const QString inches = tr("%1 × %2 cm").arg(QLocale().toString(chosen.size.width() / layoutDotsPerInch * 2.54, 'f', 1),
                                                 QLocale().toString(chosen.size.height() / layoutDotsPerInch * 2.54, 'f', 1));
-    m_remark->setText(hasDots ? tr("%1 × %2 pixels; printed %3").arg(pixels.width()).arg(pixels.height()).arg(inches)
-                              : tr("%1; words stay words that can be searched").arg(inches));
+    m_remark->setText(hasDots ? tr("%1 × %2 pixels; %3 in print").arg(pixels.width()).arg(pixels.height()).arg(inches)
+                              : tr("%1; the text is searchable").arg(inches));
     const double ratio = devicePixelRatioF();
     const double share = std::min(m_preview->width() / chosen.size.width(), m_preview->height() / chosen.size.height());
     QPixmap small((chosen.size * share * ratio).toSize());

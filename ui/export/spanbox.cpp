@@ -65,13 +65,13 @@ SpanBox::SpanBox(Time edge, Time playhead, QWidget* parent)
 
 void SpanBox::retranslate()
 {
-    m_which->setItemText(Whole, tr("The whole run"));
+    m_which->setItemText(Whole, tr("Whole run"));
     m_which->setItemText(UpToHere, tr("Up to the playhead"));
-    m_which->setItemText(FromHere, tr("From the playhead on"));
-    m_which->setItemText(Given, tr("As given below"));
-    m_which->setAccessibleName(tr("Which part of the run"));
-    m_from->setAccessibleName(tr("From, in seconds of the cluster's time"));
-    m_to->setAccessibleName(tr("To, in seconds of the cluster's time"));
+    m_which->setItemText(FromHere, tr("From the playhead"));
+    m_which->setItemText(Given, tr("Custom"));
+    m_which->setAccessibleName(tr("Range to export"));
+    m_from->setAccessibleName(tr("From, in seconds of cluster time"));
+    m_to->setAccessibleName(tr("To, in seconds of cluster time"));
     m_from->setSuffix(tr(" s", "seconds"));
     m_to->setSuffix(tr(" s", "seconds"));
     giveRoom(m_from);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/transcript.h"
 
+#include "raftcore/files/terminaltext.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
@@ -74,7 +75,7 @@ QString timeOf(raft::Time time)
 
 QString escaped(QString words)
 {
-    static const QString special = QStringLiteral("\\`*_[]<>|#");
+    static const QString special = QStringLiteral("\\`*_[]<>|#&~$");
     QString out;
     out.reserve(words.size());
     for (const QChar c : std::as_const(words)) {
@@ -107,9 +108,9 @@ raft::Result<std::uint64_t> Transcript::write(QIODevice& out, const TraceStore& 
     const std::uint64_t size = run.size();
     const raft::Time end = std::min(options.to, run.lastTime());
     QStringList facts;
-    facts << (header.mode == Mode::Live ? tr("A live cluster") : header.mode == Mode::Lab ? tr("The Lab, seed %1").arg(header.seed) : tr("A recording of another program"));
+    facts << (header.mode == Mode::Live ? tr("A live cluster") : header.mode == Mode::Lab ? tr("The Lab, seed %1").arg(header.seed) : tr("Imported from another program"));
     facts << tr("nodes: %1").arg(text::nodes(header.nodes));
-    facts << tr("links: %1 ± %2").arg(text::duration(header.delay), text::duration(header.jitter));
+    facts << tr("link delay: %1 ± %2").arg(text::duration(header.delay), text::duration(header.jitter));
     QStringList off;
     for (const std::string& name : header.rulesOff) {
         const auto rule = raft::ruleFromString(name);
@@ -124,11 +125,12 @@ raft::Result<std::uint64_t> Transcript::write(QIODevice& out, const TraceStore& 
         for (const QString& fact : std::as_const(facts))
             list << QStringLiteral("* ") + escaped(fact);
         head = QStringLiteral("# ") + escaped(head) + QStringLiteral("\n\n") + list.join(QLatin1Char('\n'))
-               + QStringLiteral("\n\n| %1 | %2 | %3 | %4 |\n|---:|---|---|---|\n").arg(tr("Time"), tr("Who"), tr("What"), tr("Section"));
+               + QStringLiteral("\n\n| %1 | %2 | %3 | %4 |\n|---:|---|---|---|\n").arg(tr("Time"), tr("Who"), tr("Event"), tr("Section"));
     } else {
         head += QLatin1Char('\n') + facts.join(QLatin1Char('\n')) + QLatin1String("\n\n");
     }
-    bool isFine = out.write(head.toUtf8()) >= 0;
+    const auto put = [&out](const QString& text) { return out.write(raft::files::printable(text.toStdString()).c_str()) >= 0; };
+    bool isFine = put(head);
     Packets packets;
     const Narrator narrator([&packets](raft::PacketId id) { return packets.find(id); }, [&run] { return &run; });
     std::uint64_t told = 0;
@@ -138,7 +140,7 @@ raft::Result<std::uint64_t> Transcript::write(QIODevice& out, const TraceStore& 
             return false;
         packets.note(event);
         if (event.t >= options.from && isTold(event, narrator, options.depth)) {
-            isFine = isFine && out.write(lineOf(event, narrator.tell(event), options.markdown).toUtf8()) >= 0;
+            isFine = isFine && put(lineOf(event, narrator.tell(event), options.markdown));
             ++told;
         }
         packets.forget(event);
@@ -149,7 +151,7 @@ raft::Result<std::uint64_t> Transcript::write(QIODevice& out, const TraceStore& 
     if (isCancelled)
         return raft::Error{};
     if (!isFine)
-        return raft::Error{tr("The transcript was not written: %1. Choose another place.").arg(out.errorString()).toStdString()};
+        return raft::Error{tr("The transcript cannot be written: %1").arg(out.errorString()).toStdString()};
     return told;
 }
 

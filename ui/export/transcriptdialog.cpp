@@ -19,8 +19,8 @@ TranscriptDialog::TranscriptDialog(raft::Time edge, raft::Time playhead, ThemeMa
     m_depth->setCurrentIndex(1);
     m_format->addItems({QString(), QString()});
     auto* form = new QFormLayout;
-    form->addRow(say(new QLabel(this), [] { return tr("Which part"); }), m_span);
-    form->addRow(say(new QLabel(this), [] { return tr("How much"); }), m_depth);
+    form->addRow(say(new QLabel(this), [] { return tr("Range"); }), m_span);
+    form->addRow(say(new QLabel(this), [] { return tr("Detail"); }), m_depth);
     form->addRow(say(new QLabel(this), [] { return tr("Format"); }), m_format);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     auto* layout = new QVBoxLayout(this);
@@ -33,13 +33,13 @@ TranscriptDialog::TranscriptDialog(raft::Time edge, raft::Time playhead, ThemeMa
     say([this, buttons] {
         setWindowTitle(tr("Export transcript"));
         m_span->retranslate();
-        m_depth->setItemText(0, tr("The headlines"));
-        m_depth->setItemText(1, tr("What happened at the nodes"));
-        m_depth->setItemText(2, tr("Everything, each packet too"));
+        m_depth->setItemText(0, tr("Major events"));
+        m_depth->setItemText(1, tr("Node events"));
+        m_depth->setItemText(2, tr("All events, including packets"));
         m_format->setItemText(0, tr("Plain text"));
-        m_format->setItemText(1, tr("Markdown, as a table"));
-        m_depth->setAccessibleName(tr("How much is told"));
-        m_format->setAccessibleName(tr("Format of the file"));
+        m_format->setItemText(1, tr("Markdown table"));
+        m_depth->setAccessibleName(tr("Level of detail"));
+        m_format->setAccessibleName(tr("File format"));
         buttons->button(QDialogButtonBox::Ok)->setText(tr("Export…"));
     });
     setMinimumWidth(static_cast<int>(std::min(themes.theme().scaled(430), 900.0)));

@@ -3,8 +3,11 @@
 
 #include "app/window/experiments/experimentwords.h"
 #include "app/window/savepath.h"
+#include "raftcore/files/input.h"
+#include "raftcore/files/output.h"
 #include "raftcore/soak/experimentfile.h"
 #include "ui/charts/curvespane.h"
+#include "ui/export/outputdevice.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
@@ -23,7 +26,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QRegularExpressionValidator>
-#include <QSaveFile>
 #include <QSpinBox>
 #include <QTableWidget>
 #include <QVBoxLayout>
@@ -38,7 +40,6 @@ namespace {
 
 constexpr int progressMs = 250;
 constexpr int mostRuns = 100'000;
-constexpr qint64 largestFile = qint64{64} << 20U;
 enum TableColumn { Name, Median, Worst, Mean, Missing, Columns };
 
 QString plain(std::string_view text)
@@ -102,10 +103,10 @@ ExperimentsDialog::ExperimentsDialog(ui::ThemeManager& themes, QWidget* parent)
         for (int i = 0; i < m_which->count(); ++i)
             m_which->setItemText(i, wordsOf(soak::experiments()[static_cast<std::size_t>(i)]).title);
         m_which->setAccessibleName(tr("Experiment"));
-        m_runs->setAccessibleName(tr("Runs of each kind"));
+        m_runs->setAccessibleName(tr("Runs per group"));
         m_seedLine->setAccessibleName(tr("Seed"));
         m_progress->setAccessibleName(tr("Progress"));
-        m_table->setAccessibleName(tr("Figures"));
+        m_table->setAccessibleName(tr("Statistics"));
         showChosen();
     });
     takeRoom({1'040, 660}, m_themes.theme());
@@ -140,7 +141,7 @@ QVBoxLayout* ExperimentsDialog::makeControls()
     m_table->horizontalHeader()->setSectionResizeMode(Name, QHeaderView::ResizeToContents);
 
     auto* form = new QFormLayout;
-    form->addRow(say(new QLabel(this), [] { return tr("Runs of each kind"); }), m_runs);
+    form->addRow(say(new QLabel(this), [] { return tr("Runs per group"); }), m_runs);
     form->addRow(say(new QLabel(this), [] { return tr("Seed"); }), m_seedLine);
     auto* column = new QVBoxLayout;
     column->setSpacing(10);
@@ -160,8 +161,8 @@ QVBoxLayout* ExperimentsDialog::makeControls()
 void ExperimentsDialog::makeButtons(QVBoxLayout* rows)
 {
     auto* buttons = new QDialogButtonBox(this);
-    say(m_open, [] { return tr("Open numbers…"); });
-    say(m_save, [] { return tr("Save numbers…"); });
+    say(m_open, [] { return tr("Open results…"); });
+    say(m_save, [] { return tr("Save results…"); });
     say(m_picture, [] { return tr("Save picture…"); });
     for (QPushButton* each : {m_open, m_save, m_picture}) {
         each->setAutoDefault(false);
@@ -192,10 +193,10 @@ void ExperimentsDialog::showChosen()
 {
     const ExperimentWords words = wordsOf(chosen());
     m_about->setText(words.about);
-    m_table->setHorizontalHeaderLabels({words.group, tr("Median"), words.worst, tr("Mean"), tr("None")});
+    m_table->setHorizontalHeaderLabels({words.group, tr("Median"), words.worst, tr("Mean"), tr("Timed out")});
     for (int column = 0; column < Columns; ++column)
         m_table->horizontalHeaderItem(column)->setTextAlignment(alignmentOf(column));
-    m_table->horizontalHeaderItem(Missing)->setToolTip(tr("Runs in which it did not come to that within a limit. They count as the largest."));
+    m_table->horizontalHeaderItem(Missing)->setToolTip(tr("Runs that reached the time limit without a result. They count as the largest values."));
     showProgress();
     showNumbers();
 }
@@ -227,7 +228,7 @@ void ExperimentsDialog::finish(bool isWhole)
     m_look.stop();
     const QString each = tr("%Ln run(s) each", nullptr, static_cast<int>(m_trials));
     const QString from = isWhole ? tr("%1, seed %2", "1,000 runs each").arg(each).arg(m_seed)
-                                 : tr("%1, seed %2, cancelled before the end", "1,000 runs each").arg(each).arg(m_seed);
+                                 : tr("%1, seed %2, canceled", "1,000 runs each").arg(each).arg(m_seed);
     m_results[std::string(chosen().name)] = {m_runner.soFar(), from};
     showProgress();
     showNumbers();
@@ -262,11 +263,11 @@ void ExperimentsDialog::showNumbers()
     const auto found = m_results.find(chosen().name);
     const bool isThere = isRunning() || found != m_results.end();
     const std::vector<soak::Group> groups = isRunning() ? m_runner.soFar() : isThere ? found->second.groups : std::vector<soak::Group>();
-    const QString remark = isRunning() ? tr("So far; seed %1").arg(m_seed) : isThere ? found->second.from : QString();
+    const QString remark = isRunning() ? tr("Partial results, seed %1").arg(m_seed) : isThere ? found->second.from : QString();
     m_pane->setHeading(wordsOf(chosen()).title, remark);
     if (groups.empty()) {
-        m_pane->setEmptyText(isRunning() ? tr("The first runs are under way …")
-                                         : tr("Nothing has been measured yet. Press “Run”; or open the numbers that “raftarium-cli experiment” wrote."));
+        m_pane->setEmptyText(isRunning() ? tr("Waiting for the first results…")
+                                         : tr("No results yet. Press Run, or open a table written by “raftarium-cli experiment”."));
     } else {
         m_pane->setEmptyText({});
         m_pane->setCharts(curvesOf(chosen(), groups));
@@ -309,18 +310,13 @@ void ExperimentsDialog::complain(const QString& title, const QString& words)
 
 bool ExperimentsDialog::openNumbers(const QString& path)
 {
-    const QString title = tr("The numbers could not be opened");
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly)) {
-        complain(title, tr("%1 cannot be read: %2").arg(path, file.errorString()));
+    const QString title = tr("The results could not be opened");
+    const auto text = raft::files::readText(path.toStdString(), raft::files::limit::experimentBytes);
+    if (!text) {
+        complain(title, QString::fromStdString(text.error().message));
         return false;
     }
-    if (file.size() > largestFile) {
-        complain(title, tr("%1 is larger than 64 MB: no experiment writes that much.").arg(path));
-        return false;
-    }
-    const QByteArray text = file.read(largestFile);
-    auto measured = soak::fromCsv({text.constData(), static_cast<std::size_t>(text.size())});
+    auto measured = soak::fromCsv(*text);
     if (!measured) {
         complain(title, tr("%1, %2", "a file, what is wrong in which line").arg(path, QString::fromStdString(measured.error().message)));
         return false;
@@ -335,33 +331,37 @@ bool ExperimentsDialog::openNumbers(const QString& path)
 bool ExperimentsDialog::saveNumbers(const QString& path)
 {
     const auto found = m_results.find(chosen().name);
-    QSaveFile file(path);
-    const bool isWritten = found != m_results.end() && file.open(QIODevice::WriteOnly)
-                           && file.write(QByteArray::fromStdString(soak::toCsv(chosen(), found->second.groups))) >= 0 && file.commit();
-    if (!isWritten)
-        complain(tr("The numbers were not saved"), tr("%1 cannot be written: %2").arg(path, file.errorString()));
-    return isWritten;
+    if (found == m_results.end())
+        return false;
+    const auto saved = raft::files::writeFile(path.toStdString(), soak::toCsv(chosen(), found->second.groups));
+    if (!saved)
+        complain(tr("The results were not saved"), QString::fromStdString(saved.error().message));
+    return bool(saved);
 }
 
 bool ExperimentsDialog::savePicture(const QString& path)
 {
     constexpr double ratio = 2; // for print and beamers
-    const bool isWritten = m_pane->picture(ratio).save(path, "PNG");
-    if (!isWritten)
-        complain(tr("The picture was not saved"), tr("%1 cannot be written. Choose another place.").arg(path));
-    return isWritten;
+    const auto saved = ui::exports::saveThroughDevice(path, [&](QIODevice& file) -> raft::Result<raft::Ok> {
+        if (!m_pane->picture(ratio).save(&file, "PNG"))
+            return raft::Error{tr("There is not enough memory for this picture.").toStdString()};
+        return raft::Ok{};
+    });
+    if (!saved)
+        complain(tr("The picture was not saved"), QString::fromStdString(saved.error().message));
+    return bool(saved);
 }
 
 void ExperimentsDialog::askOpen()
 {
-    const QString path = QFileDialog::getOpenFileName(this, tr("Open numbers"), {}, tr("Numbers (*.csv);;All files (*)"));
+    const QString path = QFileDialog::getOpenFileName(this, tr("Open results"), {}, tr("Tables (*.csv);;All files (*)"));
     if (!path.isEmpty())
         openNumbers(path);
 }
 
 void ExperimentsDialog::askSave()
 {
-    const QString path = askSavePath(this, tr("Save numbers"), plain(chosen().name) + QStringLiteral(".csv"), tr("Numbers (*.csv)"), {QStringLiteral(".csv")});
+    const QString path = askSavePath(this, tr("Save results"), plain(chosen().name) + QStringLiteral(".csv"), tr("Tables (*.csv)"), {QStringLiteral(".csv")});
     if (!path.isEmpty())
         saveNumbers(path);
 }

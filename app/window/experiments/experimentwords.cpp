@@ -58,7 +58,7 @@ Curves shares(const soak::Experiment& experiment, const std::vector<soak::Group>
     Curves made;
     made.title = title;
     made.x = logarithmic ? logAxis(value, range.most > 0 ? range.least : 1, range.most) : linearAxis(value, range.most);
-    made.y = Axis{ExperimentTr::tr("Share of the runs in %"), 0, 100, false, 20, 0};
+    made.y = Axis{ExperimentTr::tr("Cumulative percent of runs"), 0, 100, false, 20, 0};
     for (const soak::Group& group : groups)
         made.curves.push_back({groupWords(experiment, group.name), cumulative(valuesOf(group), group.samples.size(), made.x), false});
     made.tell = [](const Curve& curve, QPointF at) {
@@ -75,9 +75,9 @@ std::vector<Curves> figure16(const soak::Experiment& experiment, const std::vect
         (group.name.starts_with("150-") ? above : below).push_back(group);
     std::vector<Curves> both;
     if (!above.empty())
-        both.push_back(shares(experiment, above, ExperimentTr::tr("How much chance is needed"), true));
+        both.push_back(shares(experiment, above, ExperimentTr::tr("Effect of randomness"), true));
     if (!below.empty())
-        both.push_back(shares(experiment, below, ExperimentTr::tr("How short timeouts may be"), true));
+        both.push_back(shares(experiment, below, ExperimentTr::tr("Effect of shorter timeouts"), true));
     return both;
 }
 
@@ -110,9 +110,9 @@ std::vector<Curves> latency(const soak::Experiment& experiment, const std::vecto
     Curves made;
     made.title = words.title;
     // A little room beside the outermost marks.
-    made.x = Axis{ExperimentTr::tr("Packets lost in %"), -1.5, 41.5, false, 10, 0};
+    made.x = Axis{ExperimentTr::tr("Packet loss (%)"), -1.5, 41.5, false, 10, 0};
     made.y = logAxis(words.value, range.most > 0 ? range.least : 1, range.most);
-    made.curves = {against(ExperimentTr::tr("the slowest"), groups, 1), against(ExperimentTr::tr("95 % are faster"), groups, 0.95), against(ExperimentTr::tr("half are faster"), groups, 0.5)};
+    made.curves = {against(ExperimentTr::tr("maximum"), groups, 1), against(ExperimentTr::tr("95th percentile"), groups, 0.95), against(ExperimentTr::tr("median"), groups, 0.5)};
     made.tell = [](const Curve& curve, QPointF at) {
         return ExperimentTr::tr("%1\n%2 % lost: %3 ms", "a curve; a share; a time").arg(curve.name, inTable(at.x()), inTable(at.y()));
     };
@@ -127,9 +127,9 @@ std::vector<Curves> throughput(const soak::Experiment& experiment, const std::ve
     made.x = Axis{ExperimentTr::tr("Voters"), 0, 22, false, 2, 1};
     const Range range = rangeOf(groups);
     made.y = logAxis(words.value, range.most > 0 ? range.least : 1, range.most); // one voter alone is ten times as fast as three
-    made.curves = {against(ExperimentTr::tr("the most"), groups, 1), against(ExperimentTr::tr("the median"), groups, 0.5), against(ExperimentTr::tr("the least"), groups, 0)};
+    made.curves = {against(ExperimentTr::tr("maximum"), groups, 1), against(ExperimentTr::tr("median"), groups, 0.5), against(ExperimentTr::tr("minimum"), groups, 0)};
     made.tell = [](const Curve& curve, QPointF at) {
-        return ExperimentTr::tr("%1\n%2 voters: %3 entries a second", "a curve; a number; a rate").arg(curve.name, inTable(at.x()), inTable(at.y()));
+        return ExperimentTr::tr("%1\n%2 voters: %3 entries per second", "a curve; a number; a rate").arg(curve.name, inTable(at.x()), inTable(at.y()));
     };
     return {made};
 }
@@ -142,21 +142,21 @@ ExperimentWords wordsOf(const soak::Experiment& experiment)
 {
     if (experiment.name == "elections")
         return {ExperimentTr::tr("Elections"),
-                ExperimentTr::tr("The leader of five crashes: how long is there none? One curve for each range of election timeouts, as in Figure 16 of the paper (§9.3). "
-                       "A broadcast takes 15 ms, and two of the four that are left cannot be elected."),
-                ExperimentTr::tr("Timeouts"), ExperimentTr::tr("Time without a leader in ms"), ExperimentTr::tr("Longest"), true};
+                ExperimentTr::tr("How long are five nodes without a leader after the leader crashes? Each curve shows one range of election timeouts, as in Figure 16 of the paper (§9.3). "
+                       "A broadcast takes 15 ms, and two of the four remaining nodes cannot be elected."),
+                ExperimentTr::tr("Timeouts"), ExperimentTr::tr("Time without a leader (ms)"), ExperimentTr::tr("Longest"), true};
     if (experiment.name == "latency")
         return {ExperimentTr::tr("Loss and commit latency"),
-                ExperimentTr::tr("Five nodes, links of 5 ± 2 ms, some of all packets get lost: how long does it take until an entry is committed?"), ExperimentTr::tr("Loss"),
-                ExperimentTr::tr("Commit latency in ms"), ExperimentTr::tr("Slowest"), true};
+                ExperimentTr::tr("How long does it take to commit an entry when packets are dropped? The cluster has five nodes and a link delay of 5 ± 2 ms."), ExperimentTr::tr("Loss"),
+                ExperimentTr::tr("Commit latency (ms)"), ExperimentTr::tr("Slowest"), true};
     if (experiment.name == "throughput")
-        return {ExperimentTr::tr("Size and throughput"), ExperimentTr::tr("64 requests are outstanding all the time: how many entries does a cluster of so many voters commit in a second?"),
-                ExperimentTr::tr("Voters"), ExperimentTr::tr("Entries committed a second"), ExperimentTr::tr("Least"), false};
+        return {ExperimentTr::tr("Size and throughput"), ExperimentTr::tr("How does the number of voters affect throughput? Clients keep 64 requests outstanding at all times."),
+                ExperimentTr::tr("Voters"), ExperimentTr::tr("Entries committed per second"), ExperimentTr::tr("Lowest"), false};
     if (experiment.name == "flapping")
-        return {ExperimentTr::tr("Pre-vote and a flapping node"),
-                ExperimentTr::tr("One of five nodes is cut off for 700 ms in every second of a minute: how long is there no leader, with pre-vote "
-                       "(dissertation §9.6) and without?"),
-                ExperimentTr::tr("Cluster"), ExperimentTr::tr("Time without a leader in ms"), ExperimentTr::tr("Longest"), true};
+        return {ExperimentTr::tr("PreVote and a flapping node"),
+                ExperimentTr::tr("For one minute, one of five nodes is isolated for 700 ms of every second. How long is there no leader, "
+                       "with and without PreVote (dissertation §9.6)?"),
+                ExperimentTr::tr("Cluster"), ExperimentTr::tr("Time without a leader (ms)"), ExperimentTr::tr("Longest"), true};
     return {};
 }
 
@@ -168,7 +168,7 @@ QString groupWords(const soak::Experiment& experiment, const std::string& group)
     if (experiment.name == "latency")
         return ExperimentTr::tr("%1 %", "a share").arg(name);
     if (experiment.name == "flapping")
-        return group == "on" ? ExperimentTr::tr("with pre-vote") : ExperimentTr::tr("without pre-vote");
+        return group == "on" ? ExperimentTr::tr("with PreVote") : ExperimentTr::tr("without PreVote");
     return name;
 }
 

@@ -111,7 +111,7 @@ void ClusterKeeper::show(std::shared_ptr<LiveCluster> cluster, const raft::clust
     const bool hasOtherNodes = chosen != Chosen::Nothing && taken.nodes != asked.nodes;
     if (hasOtherNodes || (chosen == Chosen::All && static_cast<const raft::RaftTuning&>(taken) != static_cast<const raft::RaftTuning&>(asked)))
         Q_EMIT m_session.commandRefused(
-            tr("The cluster in %1 is there again with its own nodes, timers and limits, not with those that were asked for.")
+            tr("The cluster in %1 was opened with its saved nodes, timers and limits instead of the ones you chose.")
                 .arg(asked.directory));
 }
 
@@ -131,7 +131,7 @@ Result<Ok> ClusterKeeper::startLab(const raft::cluster::LabOptions& options, con
 void ClusterKeeper::show(Recording recording)
 {
     close();
-    m_courses[m_branches.addRoot(tr("Recording"), recording.trace.store)].history = std::move(recording.history);
+    m_courses[m_branches.addRoot(tr("Recording"), recording.trace.store)] = {nullptr, nullptr, std::move(recording.history), recording.file};
     openBranch(m_branches.current());
     if (!recording.trace.remark.empty())
         Q_EMIT m_session.commandRefused(QString::fromStdString(recording.trace.remark));
@@ -304,7 +304,7 @@ ClusterKeeper::BranchId ClusterKeeper::addBeside(std::unique_ptr<raft::cluster::
 
 ClusterKeeper::BranchId ClusterKeeper::addBeside(Recording recording, const QString& name)
 {
-    return add({nullptr, nullptr, std::move(recording.history)}, recording.trace.store, name);
+    return add({nullptr, nullptr, std::move(recording.history), recording.file}, recording.trace.store, name);
 }
 
 std::unique_ptr<raft::trace::History> ClusterKeeper::lendHistory(BranchId id)

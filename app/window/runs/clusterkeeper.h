@@ -99,6 +99,7 @@ private:
         std::shared_ptr<raft::cluster::LiveCluster> live;
         std::shared_ptr<raft::cluster::LabCluster> lab;
         std::unique_ptr<raft::trace::History> history; // while it is not shown
+        raft::files::Reservation file = {};            // of a recording
     };
 
     BranchId add(Course course, const std::shared_ptr<const raft::trace::TraceStore>& trace, const QString& name);

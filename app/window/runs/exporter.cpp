@@ -5,10 +5,13 @@
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/savepath.h"
 #include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/export/formats.h"
+#include "raftcore/files/output.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/rulesoff.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/export/outputdevice.h"
 #include "ui/export/picturedialog.h"
 #include "ui/export/transcriptdialog.h"
 #include "ui/logs/logsview.h"
@@ -22,7 +25,6 @@
 #include <QFileInfo>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QSaveFile>
 #include <QScopeGuard>
 #include <QSettings>
 
@@ -54,6 +56,44 @@ QStringList lines(const std::vector<std::string>& texts)
     for (const std::string& text : texts)
         list << QStringLiteral("• ") + ui::text::plain(text);
     return list;
+}
+
+// The events so far. A running cluster adds more, but an exporter must see the same ones in each pass.
+class RunSoFar : public raft::trace::StoreSource {
+public:
+    RunSoFar(const std::shared_ptr<const raft::trace::TraceStore>& trace, const BackgroundWork::Progress& progress)
+        : StoreSource(trace), m_size(trace->size()), m_progress(progress)
+    {
+    }
+
+    raft::Result<std::string> read(const OnHeader& onHeader, const OnEvent& onEvent) const override
+    {
+        bool goesOn = true;
+        const auto remark = StoreSource::read(onHeader, [&](const raft::trace::Event& event) {
+            if (event.n > m_size)
+                return false;
+            goesOn = m_progress(static_cast<double>(event.n) / static_cast<double>(m_size));
+            return goesOn && onEvent(event);
+        });
+        return goesOn ? remark : raft::Result<std::string>(raft::Error{});
+    }
+
+private:
+    std::uint64_t m_size;
+    const BackgroundWork::Progress& m_progress;
+};
+
+raft::Result<std::string> exportToFile(const RunSoFar& run, const raft::trace::ExportFormat& format, const QString& path)
+{
+    const auto file = raft::files::OutputFile::create(path.toStdString());
+    if (!file)
+        return file.error();
+    auto warning = raft::trace::exportRun(run, *format.make(), {}, (*file)->stream());
+    if (!warning && (*file)->stream())
+        return warning;
+    if (const auto saved = (*file)->commit(); !saved)
+        return saved.error();
+    return warning;
 }
 
 } // namespace
@@ -109,7 +149,7 @@ void Exporter::exportPicture(const QString& motif)
     settings.setValue(settingMotif, dialog.motif().id);
     settings.setValue(settingFormat, static_cast<int>(format));
     const QString filter = format == ui::exports::Format::Png   ? tr("Pictures (*.png)")
-                           : format == ui::exports::Format::Svg ? tr("Scalable pictures (*.svg)")
+                           : format == ui::exports::Format::Svg ? tr("Vector graphics (*.svg)")
                                                                 : tr("Documents (*.pdf)");
     const QString path = askPath(tr("Export picture"), dialog.motif().id, filter, ui::exports::endingOf(format));
     if (path.isEmpty())
@@ -134,18 +174,41 @@ void Exporter::exportTranscript()
                                  options.markdown ? QStringLiteral("md") : QStringLiteral("txt"));
     if (path.isEmpty())
         return;
-    m_work.begin(tr("Export transcript"), tr("Writing the run down…"), [this, path, options, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
-        const auto file = std::make_shared<QSaveFile>(path);
+    m_work.begin(tr("Export transcript"), tr("Writing the transcript…"), [this, path, options, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
         raft::Result<std::uint64_t> told = std::uint64_t{0};
-        if (file->open(QIODevice::WriteOnly))
-            told = ui::exports::Transcript::write(*file, *trace, options, progress);
-        if (file->error() != QFileDevice::NoError || (told && !file->commit()))
-            told = raft::Error{tr("%1 cannot be written: %2. Choose another place.").arg(path, file->errorString()).toStdString()};
+        const auto saved = ui::exports::saveThroughDevice(path, [&](QIODevice& file) {
+            told = ui::exports::Transcript::write(file, *trace, options, progress);
+            return told ? raft::Result<raft::Ok>(raft::Ok{}) : raft::Result<raft::Ok>(told.error());
+        });
+        if (!saved)
+            told = saved.error();
         return [this, path, told] {
             if (told)
-                Q_EMIT said(tr("The transcript is in %1; it tells of %2 events.").arg(path, ui::text::of(*told)));
+                Q_EMIT said(tr("Saved the transcript to %1 (events: %2).").arg(path, ui::text::of(*told)));
             else
                 Q_EMIT failed(tr("The transcript was not exported"), QString::fromStdString(told.error().message));
+        };
+    });
+}
+
+// ------------------------------------------------------------ formats of other tools
+
+void Exporter::exportAs(const QString& format)
+{
+    const raft::trace::ExportFormat* chosen = raft::exportFormat(format.toStdString());
+    if (!chosen || !m_session.isOpen() || !mayBegin())
+        return;
+    const QString title = tr("Export as %1").arg(format), ending = QString::fromStdString(std::string(chosen->extension));
+    const QString path = askPath(title, QStringLiteral("run"), QStringLiteral("%1 (*.%2)").arg(format, ending), ending);
+    if (path.isEmpty())
+        return;
+    m_work.begin(title, tr("Exporting the run…"), [this, chosen, path, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
+        return [this, path, warning = exportToFile(RunSoFar(trace, progress), *chosen, path)] {
+            if (!warning)
+                return (void)failed(tr("The run was not exported"), QString::fromStdString(warning.error().message));
+            Q_EMIT said(tr("Saved to %1.").arg(path));
+            if (!warning->empty())
+                Q_EMIT failed(tr("Exported with a warning"), QString::fromStdString(*warning));
         };
     });
 }
@@ -185,7 +248,7 @@ void Exporter::saveAsScenario()
     const auto words = [run = m_session.trace()](raft::Time at, const raft::cluster::Command& command) {
         return ui::deedAt(at, raft::cluster::toJson(command), run.get()).toStdString();
     };
-    m_work.begin(tr("Save what I did as a scenario"), tr("Playing it again…"),
+    m_work.begin(tr("Save as scenario"), tr("Replaying the run…"),
                  [this, isExact, options, given, words, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
                      const auto tried = tryOut(isExact ? raft::scenario::keepLab(options, given, *trace, words) : raft::scenario::keepRun(*trace, words), progress);
                      return [this, tried] {
@@ -200,31 +263,30 @@ void Exporter::saveAsScenario()
 void Exporter::offerScenario(const Tried& tried)
 {
     if (tried.kept.commands == 0 && tried.kept.leftOut.empty())
-        return (void)failed(tr("There is nothing to save yet"), tr("A scenario holds what you do: append something, kill a node, cut a link. Then save it."));
+        return (void)failed(tr("There is nothing to save yet"), tr("A scenario stores your commands. First append an entry, kill a node or cut a link."));
     QStringList remarks;
     if (!tried.kept.leftOut.empty()) {
-        remarks << tr("These things no scenario can say; they are left out:") + QLatin1Char('\n')
+        remarks << tr("A scenario cannot express these commands, so they are left out:") + QLatin1Char('\n')
                        + lines({tried.kept.leftOut.begin(), tried.kept.leftOut.begin() + static_cast<std::ptrdiff_t>(std::min<std::size_t>(12, tried.kept.leftOut.size()))}).join(QLatin1Char('\n'));
         if (tried.kept.leftOut.size() > 12)
             remarks << tr("… and %n more.", nullptr, static_cast<int>(tried.kept.leftOut.size() - 12));
     }
     if (!tried.failures.empty())
-        remarks << tr("Played in the Lab it does not come to the same end:") + QLatin1Char('\n') + lines({tried.failures.front()}).join(QString());
+        remarks << tr("The scenario ends differently when it runs in the Lab:") + QLatin1Char('\n') + lines({tried.failures.front()}).join(QString());
     if (!remarks.isEmpty()) {
-        QMessageBox box(QMessageBox::Information, tr("Not everything can be kept"), remarks.join(QStringLiteral("\n\n")), QMessageBox::Cancel, m_window);
-        QPushButton* save = box.addButton(tr("Save the rest…"), QMessageBox::AcceptRole);
+        QMessageBox box(QMessageBox::Information, tr("The scenario differs from the run"), remarks.join(QStringLiteral("\n\n")), QMessageBox::Cancel, m_window);
+        QPushButton* save = box.addButton(tr("Save anyway…"), QMessageBox::AcceptRole);
         box.exec();
         if (box.clickedButton() != save)
             return;
     }
-    const QString path = askPath(tr("Save what I did as a scenario"), QStringLiteral("scenario"), tr("Scenarios (*.json)"), QStringLiteral("json"));
+    const QString path = askPath(tr("Save as scenario"), QStringLiteral("scenario"), tr("Scenarios (*.json)"), QStringLiteral("json"));
     if (path.isEmpty())
         return;
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(tried.json.data(), static_cast<qint64>(tried.json.size())) < 0 || !file.commit())
-        Q_EMIT failed(tr("The scenario was not saved"), tr("%1 cannot be written: %2. Choose another place.").arg(path, file.errorString()));
+    if (const auto saved = raft::files::writeFile(path.toStdString(), tried.json); !saved)
+        Q_EMIT failed(tr("The scenario was not saved"), QString::fromStdString(saved.error().message));
     else
-        Q_EMIT said(tr("The scenario is in %1; Ctrl+E plays it.").arg(path));
+        Q_EMIT said(tr("Saved the scenario to %1. Press Ctrl+E to open it.").arg(path));
 }
 
 } // namespace app

@@ -46,6 +46,7 @@ public:
     void exportPicture(const QString& motif = {}); // "space-time": proposed in the dialog
     void exportFilm();
     void exportTranscript();
+    void exportAs(const QString& format); // a name from raft::exportFormats()
     void saveAsScenario();
 
 Q_SIGNALS:

@@ -44,7 +44,7 @@ Exporter::~Exporter() = default;
 bool Exporter::mayBegin()
 {
     if (isBusy())
-        Q_EMIT failed(tr("Another export is under way"), tr("Wait until it is done, or cancel it."));
+        Q_EMIT failed(tr("Another export is running"), tr("Wait until it is done, or cancel it."));
     return !isBusy();
 }
 
@@ -59,13 +59,13 @@ void Exporter::exportFilm()
         return;
     const FilmOptions options = dialog.options();
     settings.setValue(settingFilm, static_cast<int>(options.format));
-    const QString filter = options.format == FilmOptions::Format::Gif   ? tr("Moving pictures (*.gif)")
-                           : options.format == FilmOptions::Format::Mp4 ? tr("Films (*.mp4)")
-                                                                        : tr("Films (*.webm)");
+    const QString filter = options.format == FilmOptions::Format::Gif   ? tr("Animations (*.gif)")
+                           : options.format == FilmOptions::Format::Mp4 ? tr("Videos (*.mp4)")
+                                                                        : tr("Videos (*.webm)");
     const QString ending = options.format == FilmOptions::Format::Gif   ? QStringLiteral("gif")
                            : options.format == FilmOptions::Format::Mp4 ? QStringLiteral("mp4")
                                                                         : QStringLiteral("webm");
-    if (const QString path = askPath(tr("Export film"), QStringLiteral("film"), filter, ending); !path.isEmpty())
+    if (const QString path = askPath(tr("Export video"), QStringLiteral("video"), filter, ending); !path.isEmpty())
         film(options, path);
 }
 
@@ -77,8 +77,8 @@ void Exporter::film(const FilmOptions& options, const QString& path)
     const auto scene = std::make_shared<ui::exports::FilmScene>(m_session.trace(), m_views.cluster->lookAt(options.size, theme), theme, options);
     m_film = std::make_unique<ui::exports::Film>(options, [scene](raft::Time time) { return scene->at(time); }, sinkFor(options.format));
     delete m_filmProgress;
-    m_filmProgress = new QProgressDialog(tr("Drawing the film, frame by frame…"), tr("Cancel"), 0, wholeFilm, m_window);
-    m_filmProgress->setWindowTitle(tr("Export film"));
+    m_filmProgress = new QProgressDialog(tr("Rendering the video…"), tr("Cancel"), 0, wholeFilm, m_window);
+    m_filmProgress->setWindowTitle(tr("Export video"));
     m_filmProgress->setWindowModality(Qt::NonModal);
     m_filmProgress->setAutoReset(false);
     m_filmProgress->setMinimumDuration(0);
@@ -86,18 +86,18 @@ void Exporter::film(const FilmOptions& options, const QString& path)
     // Ended from outside of their own signals: they are deleted by it.
     connect(m_filmProgress, &QProgressDialog::canceled, this, [this] {
         endFilm();
-        Q_EMIT said(tr("The film was given up; there is no file."));
+        Q_EMIT said(tr("The export was canceled. Nothing was saved."));
     }, Qt::QueuedConnection);
     connect(m_film.get(), &ui::exports::Film::progressed, m_filmProgress, [bar = m_filmProgress.data()](double share) {
         bar->setValue(std::min(wholeFilm - 1, static_cast<int>(share * wholeFilm)));
     });
     connect(m_film.get(), &ui::exports::Film::finished, this, [this, path] {
         endFilm();
-        Q_EMIT said(tr("The film is in %1.").arg(path));
+        Q_EMIT said(tr("Saved the video to %1.").arg(path));
     }, Qt::QueuedConnection);
-    connect(m_film.get(), &ui::exports::Film::failed, this, [this, path](const QString& reason) {
+    connect(m_film.get(), &ui::exports::Film::failed, this, [this](const QString& reason) {
         endFilm();
-        Q_EMIT failed(tr("The film was not exported"), tr("%1 cannot be written: %2. Choose another place.").arg(path, reason));
+        Q_EMIT failed(tr("The video was not exported"), reason);
     }, Qt::QueuedConnection);
     m_film->start(path);
 }

@@ -10,7 +10,7 @@ RecordingOpener::RecordingOpener(QWidget* window) : QObject(window), m_work(wind
 
 void RecordingOpener::open(const QString& path, Done done)
 {
-    m_work.begin(tr("Open recording"), tr("Reading %1 …").arg(QFileInfo(path).fileName()),
+    m_work.begin(tr("Open recording"), tr("Reading %1…").arg(QFileInfo(path).fileName()),
                  [path, done = std::move(done)](const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
                      auto result = std::make_shared<raft::Result<Recording>>(loadRecording(path, progress));
                      return [done, result] { done(std::move(*result)); };

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/import/foreign.h"
 
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/limits.h"
+#include "raftcore/files/reservation.h"
+
 #include <algorithm>
 #include <deque>
 #include <regex>
@@ -19,15 +23,15 @@ struct Line {
 
 std::optional<Line> lineOf(const std::string& text)
 {
-    static const std::regex form("([0-9]{1,13}) ([A-Z][A-Z0-9]{3}) (?:(S[0-9]{1,6})\\b[ :,]*)?(.*)", std::regex::optimize);
+    static const std::regex form("([0-9]{1,13}) ([A-Z][A-Z0-9]{3})(?: |$)(?:(S[0-9]{1,6})\\b[ :,]{0,64})?", std::regex::optimize);
     std::smatch found;
-    if (!std::regex_match(text, found, form))
+    if (!std::regex_search(text, found, form, std::regex_constants::match_continuous))
         return std::nullopt;
     Line line;
     line.t = Time(static_cast<Time::rep>(std::stoull(found[1])) * 100); // tenths of a millisecond
     line.topic = found[2];
     line.node = NodeId(found[3].str());
-    line.words = found[4];
+    line.words = found.suffix();
     return line;
 }
 
@@ -42,16 +46,16 @@ struct Told { // of a message
 // "-> S2 AppendEntries …", "<- S1 AppendEntries …", "never gets from S1 AppendEntries … (loss)"
 std::optional<Told> toldBy(const Line& line)
 {
-    static const std::regex passing("(->|<-) (S[0-9]{1,6})\\b[ :,]*(.*)", std::regex::optimize);
+    static const std::regex passing("(->|<-) (S[0-9]{1,6})\\b[ :,]{0,64}", std::regex::optimize);
     static const std::regex loss("never gets from (S[0-9]{1,6}) (.*) \\(([a-z-]+)\\)", std::regex::optimize);
     std::smatch found;
     if (line.node.isEmpty())
         return std::nullopt;
-    if (std::regex_match(line.words, found, passing)) {
+    if (std::regex_search(line.words, found, passing, std::regex_constants::match_continuous)) {
         const NodeId peer(found[2].str());
-        return found[1] == "->" ? Told{Told::What::Sent, line.node, peer, found[3]} : Told{Told::What::Arrived, peer, line.node, found[3]};
+        return found[1] == "->" ? Told{Told::What::Sent, line.node, peer, found.suffix()} : Told{Told::What::Arrived, peer, line.node, found.suffix()};
     }
-    if (line.topic != "DROP" || !std::regex_match(line.words, found, loss))
+    if (line.topic != "DROP" || line.words.size() > files::limit::logLineSearchedBytes || !std::regex_match(line.words, found, loss))
         return std::nullopt;
     const auto cause = lossCauseFromString(found[3].str());
     return cause ? std::optional(Told{Told::What::Lost, NodeId(found[1].str()), line.node, found[2], *cause}) : std::nullopt;
@@ -150,13 +154,14 @@ std::optional<NodeId> candidateIn(const std::string& words)
 
 Result<Imported> importDslogs(const std::string& path, const std::string& to)
 {
-    const auto lines = foreignLines(path);
-    if (!lines)
-        return lines.error();
+    const auto input = files::Reservation::forInput(path);
+    const auto log = readForeignLog(path);
+    if (!log)
+        return log.error();
     Messages messages;
     std::set<NodeId> nodes;
     std::vector<Line> known;
-    for (const std::string& text : *lines) {
+    for (const std::string& text : log->lines) {
         auto line = lineOf(text);
         if (!line)
             continue;
@@ -168,10 +173,12 @@ Result<Imported> importDslogs(const std::string& path, const std::string& to)
         } else if (const auto candidate = candidateIn(line->words)) {
             nodes.insert(*candidate);
         }
+        if (nodes.size() > files::limit::recordingNodes)
+            return tooManyNodes(path);
         known.push_back(std::move(*line));
     }
     if (known.empty())
-        return Error{path + ": no line of it looks like “008258 VOTE S1 …”"};
+        return Error{files::ErrorText::tr("%1: no line looks like “008258 VOTE S1 …”").arg(path)};
     auto trace = ForeignTrace::create(to, "dslogs", {nodes.begin(), nodes.end()});
     if (!trace)
         return trace.error();
@@ -183,7 +190,7 @@ Result<Imported> importDslogs(const std::string& path, const std::string& to)
         else if (!told || !messages.draw(*told, *trace))
             trace->tell(line.node, line.words, line.topic);
     }
-    return trace->finish(lines->size() - known.size());
+    return trace->finish(log->lines.size() - log->blank - known.size(), log->shortened);
 }
 
 } // namespace raft::trace

@@ -1,20 +1,38 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/import/foreign.h"
 
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
 #include "raftcore/trace/export/wording.h"
 #include "raftcore/trace/jsontext.h"
 
 #include <algorithm>
 #include <charconv>
-#include <fstream>
 #include <regex>
 
 namespace raft::trace {
 
 namespace {
 
-constexpr std::size_t longestLine = 4'096;
-constexpr std::size_t mostLines = 2'000'000;
+// At most `size` bytes, without splitting a character.
+std::string_view leadingBytes(std::string_view text, std::size_t size)
+{
+    while (size > 0 && size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0U) == 0x80U)
+        --size;
+    return text.substr(0, size);
+}
+
+std::string fromLatin1(std::string_view bytes)
+{
+    std::string text;
+    for (const char byte : bytes) {
+        const unsigned code = static_cast<unsigned char>(byte);
+        if (code >= 0x80)
+            text += static_cast<char>(0xC0U | code >> 6U);
+        text += code >= 0x80 ? static_cast<char>(code & 0xBFU) : byte;
+    }
+    return text;
+}
 
 std::uint64_t numberOf(const std::string& digits)
 {
@@ -75,27 +93,32 @@ std::uint64_t termIn(const std::string& words)
 
 } // namespace
 
-Result<std::vector<std::string>> foreignLines(const std::string& path)
+Result<ForeignLog> readForeignLog(const std::string& path)
 {
-    std::ifstream file(path, std::ios::binary);
-    if (!file)
-        return Error{path + ": cannot be opened"};
-    std::vector<std::string> lines;
-    std::string line;
-    while (std::getline(file, line)) {
-        if (!line.empty() && line.back() == '\r')
-            line.pop_back();
-        if (line.size() > longestLine) { // some print their whole log: its beginning says what happened
-            std::size_t end = longestLine;
-            while (end > 0 && (static_cast<unsigned char>(line[end]) & 0xC0U) == 0x80U)
-                --end; // not within a character
-            line.resize(end);
-        }
-        if (lines.size() >= mostLines)
-            return Error{path + ": it has more than " + std::to_string(mostLines) + " lines"};
-        lines.push_back(onOneLine(line));
-    }
-    return lines;
+    namespace limit = files::limit;
+    ForeignLog log;
+    const auto done = files::readLines(path, limit::logBytes, limit::logLineBytes, [&](std::string_view line) -> Result<Ok> {
+        if (log.lines.size() == limit::logLines)
+            return Error{files::ErrorText::tr("%1: the file has more than %2 lines").arg(path, limit::logLines)};
+        const std::string_view kept = leadingBytes(line, limit::logLineKeptBytes); // some programs print their whole log
+        log.shortened += kept.size() < line.size() ? 1U : 0U;
+        log.blank += line.empty() ? 1U : 0U;
+        log.lines.push_back(isUtf8(kept) ? onOneLine(kept) : onOneLine(fromLatin1(kept)));
+        return Ok{};
+    });
+    if (!done)
+        return done.error();
+    return log;
+}
+
+Error tooManyNodes(const std::string& path)
+{
+    return Error{files::ErrorText::tr("%1: the log has more than %2 nodes, the limit for a recording").arg(path, files::limit::recordingNodes)};
+}
+
+std::string searchedPart(const std::string& words)
+{
+    return std::string(leadingBytes(words, files::limit::logLineSearchedBytes));
 }
 
 Message messageOf(const std::string& words)
@@ -144,7 +167,7 @@ Result<ForeignTrace> ForeignTrace::create(const std::string& to, const std::stri
     header.configuration = Configuration::ofVoters(std::move(nodes));
     ForeignTrace trace;
     trace.m_configuration = header.configuration;
-    auto writer = FileWriter::create(to, header);
+    auto writer = FileWriter::createAtomic(to, header);
     if (!writer)
         return writer.error();
     trace.m_writer = std::move(*writer);
@@ -186,7 +209,7 @@ void ForeignTrace::takeTerm(const NodeId& id, Node& node, Term term)
 
 bool ForeignTrace::understandLog(const NodeId& id, Node& node, const std::string& words)
 {
-    static const std::regex append("^appends entry ([0-9]{1,15}) of term ([0-9]{1,15}): (.*)", std::regex::optimize);
+    static const std::regex append("^appends entry ([0-9]{1,15}) of term ([0-9]{1,15}): ", std::regex::optimize);
     static const std::regex truncate("^truncates its log from ([0-9]{1,15})", std::regex::optimize);
     static const std::regex commit("^commits up to ([0-9]{1,15})", std::regex::optimize);
     std::smatch found;
@@ -195,7 +218,7 @@ bool ForeignTrace::understandLog(const NodeId& id, Node& node, const std::string
         const Term term(numberOf(found[2]));
         node.isLogKnown = node.isLogKnown && index == node.last().next() && !term.isZero();
         if (node.isLogKnown) {
-            node.log.push_back(std::make_shared<const Entry>(entryOf(term, found[3])));
+            node.log.push_back(std::make_shared<const Entry>(entryOf(term, found.suffix())));
             add(id, EntryAppended{index, node.log.back()});
         }
         return true;
@@ -297,8 +320,8 @@ void ForeignTrace::understand(const NodeId& id, Node& node, const std::string& w
         return;
     if (std::regex_search(words, found, term))
         takeTerm(id, node, Term(numberOf(found[1])));
-    else if (!understandLog(id, node, words) && !understandLife(id, node, words) && !understandVote(id, node, words))
-        understandRole(id, node, words);
+    else if (!understandLog(id, node, words) && !understandLife(id, node, words) && !understandVote(id, node, searchedPart(words)))
+        understandRole(id, node, searchedPart(words));
 }
 
 void ForeignTrace::tell(const NodeId& id, const std::string& words, const std::string& topic)
@@ -341,13 +364,13 @@ void ForeignTrace::note(const std::string& words)
     add(NodeId(), Noted{words});
 }
 
-Result<Imported> ForeignTrace::finish(std::uint64_t skipped)
+Result<Imported> ForeignTrace::finish(std::uint64_t skipped, std::uint64_t shortened)
 {
     if (m_failed)
         return *m_failed;
     if (const auto closed = m_writer->close(m_t); !closed)
         return closed.error();
-    return Imported{m_n, skipped};
+    return Imported{m_n, skipped, shortened};
 }
 
 const std::vector<ImportFormat>& importFormats()

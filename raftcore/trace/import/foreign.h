@@ -11,8 +11,15 @@
 
 namespace raft::trace {
 
-// The lines of a foreign log: text, bounded, whatever its line ends.
-Result<std::vector<std::string>> foreignLines(const std::string& path);
+struct ForeignLog {
+    std::vector<std::string> lines; // UTF-8, without control characters
+    std::uint64_t blank = 0;        // lines
+    std::uint64_t shortened = 0;    // likewise
+};
+Result<ForeignLog> readForeignLog(const std::string& path);
+Error tooManyNodes(const std::string& path);
+// The part of a line that regular expressions may see: std::regex uses stack for every character.
+std::string searchedPart(const std::string& words);
 
 // Writes a trace of what a foreign log tells, line by line.
 class ForeignTrace {
@@ -26,7 +33,7 @@ public:
     void deliver(PacketId id, const NodeId& from, const NodeId& to);
     void lose(PacketId id, const NodeId& to, LossCause cause);
     void note(const std::string& words);
-    Result<Imported> finish(std::uint64_t skipped);
+    Result<Imported> finish(std::uint64_t skipped, std::uint64_t shortened = 0);
 
 private:
     struct Node {

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/import/foreign.h"
 
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/limits.h"
+#include "raftcore/files/reservation.h"
+
 #include <rapidjson/document.h>
 
 #include <algorithm>
@@ -30,12 +34,15 @@ public:
         const auto known = m_names.find(host);
         if (known != m_names.end())
             return known->second;
+        if (areTooMany())
+            return {};
         auto name = NodeId::parse(host);
         for (std::size_t k = 1; !name || m_taken.contains(*name); ++k)
             name = NodeId::parse("host-" + std::to_string(k));
         m_taken.insert(*name);
         return m_names.emplace(host, *name).first->second;
     }
+    bool areTooMany() const { return m_names.size() > files::limit::recordingNodes; }
     const std::map<std::string, NodeId>& all() const { return m_names; }
 
 private:
@@ -53,7 +60,7 @@ std::optional<std::pair<NodeId, Clock>> clockOf(const std::string& line, Names& 
     const std::size_t begin = before == std::string::npos ? 0 : before + 1;
     const std::string host = line.substr(begin, blank - begin);
     rapidjson::Document json;
-    json.Parse(line.c_str() + blank + 1);
+    json.Parse<rapidjson::kParseIterativeFlag>(line.c_str() + blank + 1);
     if (json.HasParseError() || !json.IsObject() || !json.HasMember(host.c_str()))
         return std::nullopt;
     const auto& members = json.GetObject();
@@ -65,26 +72,83 @@ std::optional<std::pair<NodeId, Clock>> clockOf(const std::string& line, Names& 
     return std::pair{names.of(host), clock};
 }
 
-// Events with their clocks: the text stands behind the clock, as GoVector writes it, or before it.
-std::vector<Happened> eventsOf(const std::vector<std::string>& lines, Names& names)
+bool isPattern(const std::string& line)
 {
-    std::vector<Happened> events;
-    const bool isBehind = !lines.empty() && (clockOf(lines.front(), names) || !clockOf(lines.back(), names));
+    return line.find("(?<clock>") != std::string::npos;
+}
+
+bool isClock(const std::string& line)
+{
+    Names unused;
+    return clockOf(line, unused).has_value();
+}
+
+// An event's text follows its clock, as GoVector writes it, or comes before it. A file for upload says which: its first
+// line is the pattern of an event.
+bool textFollowsClock(const std::vector<std::string>& lines)
+{
+    const auto hasText = [](const std::string& line) { return !line.empty(); };
+    const auto first = std::find_if(lines.begin(), lines.end(), hasText);
+    if (first == lines.end())
+        return true;
+    if (isPattern(*first))
+        return first->find("(?<clock>") < first->find("(?<event>");
+    return isClock(*first) || !isClock(*std::find_if(lines.rbegin(), lines.rend(), hasText));
+}
+
+// Whether the line after a clock is the event's text. Text may end like a clock: set x {"x":1}.
+bool isText(const std::string& line, bool hasPattern)
+{
+    if (hasPattern || !isClock(line))
+        return true;
+    const bool startsWithTime = line.front() >= '0' && line.front() <= '9';
+    return !startsWithTime && line.find(' ') != line.find(" {");
+}
+
+struct Events {
+    std::vector<Happened> list;
+    std::uint64_t skipped = 0; // lines
+};
+
+Result<Events> eventsOf(const std::vector<std::string>& lines, Names& names, const std::string& path)
+{
+    Events events;
+    const bool isBehind = textFollowsClock(lines);
+    bool hasPattern = false;
+    std::size_t entries = 0;
     std::string before;
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        const auto clock = clockOf(lines[i], names);
-        if (!clock) {
-            before = lines[i];
+        if (lines[i].empty())
+            continue;
+        if (isPattern(lines[i])) {
+            hasPattern = true;
             continue;
         }
-        Happened event;
-        std::tie(event.host, event.clock) = *clock;
-        if (!isBehind)
-            event.words = before;
-        else if (i + 1 < lines.size() && !clockOf(lines[i + 1], names))
-            event.words = lines[++i];
-        before.clear();
-        events.push_back(std::move(event));
+        auto clock = clockOf(lines[i], names);
+        if (names.areTooMany())
+            return tooManyNodes(path);
+        if (!clock) {
+            before = lines[i];
+            events.skipped += hasPattern && events.list.empty() ? 0U : 1U; // the rest of the header does not count
+            continue;
+        }
+        entries += clock->second.size();
+        if (entries > files::limit::logClockEntries)
+            return Error{files::ErrorText::tr("%1: the vector clocks have more than %2 entries").arg(path, files::limit::logClockEntries)};
+        Happened& event = events.list.emplace_back();
+        std::tie(event.host, event.clock) = std::move(*clock);
+        if (!isBehind) {
+            events.skipped -= !before.empty() && events.skipped > 0 ? 1U : 0U;
+            event.words = std::exchange(before, {});
+            continue;
+        }
+        std::size_t next = i + 1;
+        while (next < lines.size() && lines[next].empty())
+            ++next;
+        if (next < lines.size() && isText(lines[next], hasPattern && next == i + 1)) {
+            event.words = lines[next];
+            i = next;
+        }
     }
     return events;
 }
@@ -133,28 +197,32 @@ std::string messageWords(const std::string& words, const NodeId& to)
 
 Result<Imported> importShiviz(const std::string& path, const std::string& to)
 {
-    const auto lines = foreignLines(path);
-    if (!lines)
-        return lines.error();
+    const auto input = files::Reservation::forInput(path);
+    const auto log = readForeignLog(path);
+    if (!log)
+        return log.error();
     Names names;
-    std::vector<Happened> events = eventsOf(*lines, names);
+    auto found = eventsOf(log->lines, names, path);
+    if (!found)
+        return found.error();
+    std::vector<Happened>& events = found->list;
     Places places;
     std::vector<NodeId> nodes;
     for (std::size_t i = 0; i < events.size(); ++i) {
         const Happened& event = events[i];
         const auto own = event.clock.find(event.host);
         if (own == event.clock.end() || own->second == 0 || !places.emplace(std::pair(event.host, own->second), i).second)
-            return Error{path + ": the clock of “" + event.host.toString() + "” does not count its own events one by one"};
+            return Error{files::ErrorText::tr("%1: the clock of “%2” does not count its own events one by one").arg(path, event.host.view())};
         if (std::find(nodes.begin(), nodes.end(), event.host) == nodes.end())
             nodes.push_back(event.host);
     }
     if (events.empty())
-        return Error{path + ": no line of it looks like a host and its clock, such as S1 {\"S1\":1}"};
+        return Error{files::ErrorText::tr("%1: no line looks like a host and its clock, such as %2").arg(path, "S1 {\"S1\":1}")};
     findMessages(events, places);
     auto trace = ForeignTrace::create(to, "shiviz", nodes);
     if (!trace)
         return trace.error();
-    trace->note("Imported from vector clocks: the order is theirs, the times are not known.");
+    trace->note("Imported from vector clocks: the order of events is known, but their times are not.");
     for (const auto& [host, name] : names.all()) {
         if (host != name.toString())
             trace->note(name.toString() + " is “" + host + "”.");
@@ -192,8 +260,8 @@ Result<Imported> importShiviz(const std::string& path, const std::string& to)
             ready.push_back(next->second);
     }
     if (told != events.size())
-        return Error{path + ": its clocks contradict each other: an event would be its own cause"};
-    return trace->finish(lines->size() > 2 * events.size() ? lines->size() - 2 * events.size() : 0);
+        return Error{files::ErrorText::tr("%1: the clocks contradict each other: an event would be its own cause").arg(path)};
+    return trace->finish(found->skipped, log->shortened);
 }
 
 } // namespace raft::trace

@@ -3,6 +3,8 @@
 
 #include "app/support/keyfile.h"
 
+#include "tests/app/files/filefixture.h"
+
 class KeyFileTest : public QObject {
     Q_OBJECT
 
@@ -13,6 +15,18 @@ private Q_SLOTS:
         const auto key = app::readKeyFile(path);
         QVERIFY(key);
         QCOMPARE(*key, QByteArray("0123456789abcdef"));
+    }
+
+    void aTypedKeyIsTheSameHoweverItWasSaved()
+    {
+        for (const QByteArray& saved : filetest::savedForms("0123456789abcdef\n"))
+            QCOMPARE(*app::readKeyFile(file(saved)), QByteArray("0123456789abcdef"));
+    }
+
+    void aBinaryKeyIsNotCleanedLikeText()
+    {
+        const QByteArray bytes("\x93\r\n\x1b[1m\xff \n0123456789");
+        QCOMPARE(*app::readKeyFile(file(bytes)), bytes);
     }
 
     void aShortKeyIsRefusedWithBothNumbers()

@@ -34,7 +34,7 @@ private Q_SLOTS:
         const auto loaded = raft::trace::loadFile(file.fileName().toStdString());
         QVERIFY(!loaded);
         const QString why = complaintOf(Deed::OpenRecording, loaded.error()).why;
-        QVERIFY2(why.endsWith(QStringLiteral("bad.raftlog, line 1: it is not JSON: Invalid value, at byte 1")), qPrintable(why));
+        QVERIFY2(why.endsWith(QStringLiteral("bad.raftlog, line 1: this is not JSON: expected a value, at byte 1")), qPrintable(why));
     }
 };
 

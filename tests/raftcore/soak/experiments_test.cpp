@@ -123,6 +123,13 @@ void ExperimentsTest::whatWasWrittenIsReadAgain()
     QVERIFY(bool(read));
     QCOMPARE(read->experiment, &experiment);
     QCOMPARE(toCsv(*read->experiment, read->groups), csv);
+    for (const char* saved : {"\xEF\xBB\xBFrange;trial;downtime_ms\r\n150-150;1;\r\n150-150;2;12,5\r\n12-24;1;36,125\r\n;;\r\n",
+                              "sep=;\rRange;Trial;Downtime_ms;\r12-24;1;36.125;\r150-150;2;12.5;\r150-150;1;;\r",
+                              "range\ttrial\tdowntime_ms\n150-150\t1\t\n150-150\t2\t12,5\n\n12-24\t1\t36,125",
+                              ",trial,\"range\",downtime_ms\n0,1,\"150-150\",\n1, 2, 150-150,\"12,5\" \n2,1,12-24,\"36,125\"\n"}) {
+        const auto again = fromCsv(saved);
+        QVERIFY2(again && toCsv(*again->experiment, again->groups) == csv, saved);
+    }
     QVERIFY(bool(fromCsv("pre_vote,trial,downtime_ms\r\non,1,0.000\r\n")));
 }
 
@@ -142,6 +149,7 @@ void ExperimentsTest::aStrangersFileIsRefusedWithItsLine_data()
     row("trial 0", title + "150-155,0,2\n", "line 3");
     row("a huge trial", title + "150-155,99999999999999999999,2\n", "line 3");
     row("the same trial", title + "150-155,1,2\n", "line 3");
+    row("two decimal marks", title + "150-155,2,\"1,234\"\n", "ambiguous");
     row("a word", title + "150-155,2,soon\n", "line 3");
     row("below nothing", title + "150-155,2,-1\n", "line 3");
     row("no number", title + "150-155,2,nan\n", "line 3");

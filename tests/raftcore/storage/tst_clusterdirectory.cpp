@@ -3,6 +3,7 @@
 #include "raftcore/storage/clusterdirectory.h"
 
 #include <QDir>
+#include <QLockFile>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
@@ -72,6 +73,8 @@ private Q_SLOTS:
     void twoCannotHoldOneDirectory();
     void anotherProcessThatHoldsItIsNamed();
     void aKilledProcessDoesNotHoldIt();
+    void theContentsOfALockFileDecideNothing();
+    void olderVersionsAndThisOneExcludeEachOther();
     void strangeDirectoriesAreRefusedAndLeftAlone();
     void aManifestThatIsNotOursIsRefused_data();
     void aManifestThatIsNotOursIsRefused();
@@ -189,6 +192,35 @@ void TestClusterDirectory::aKilledProcessDoesNotHoldIt()
     QVERIFY2(opened, opened ? "" : opened.error().message.c_str());
 }
 
+void TestClusterDirectory::theContentsOfALockFileDecideNothing()
+{
+    QVERIFY(ClusterDirectory::make(file("c"), fiveNodes, m_settings));
+    const QByteArray copied = QByteArray::number(QCoreApplication::applicationPid()) + "\ntst_clusterdirectory\n" + QSysInfo::machineHostName().toUtf8() + '\n';
+    for (const QByteArray& text : {QByteArray(), QByteArray("1\nraftarium\nanother-host\n"), QByteArray(40, '\0'), copied}) {
+        const auto fill = [&](const char* name) {
+            QFile lock(file(name));
+            return lock.open(QIODevice::WriteOnly) && lock.write(text) == text.size();
+        };
+        QVERIFY(fill("c/cluster.lock") && fill("c/S1.db.lock"));
+        QVERIFY(QFile::setPermissions(file("c/S1.db.lock"), QFile::ReadOwner)); // like another user's
+        const auto opened = ClusterDirectory::open(file("c"));
+        QVERIFY2(opened, opened ? "" : opened.error().message.c_str());
+        QVERIFY((*opened)->makeDisk(NodeId("S1"))->open());
+        QVERIFY(fill("c/cluster.lock"));
+        QVERIFY(!ClusterDirectory::open(file("c")));
+    }
+}
+
+void TestClusterDirectory::olderVersionsAndThisOneExcludeEachOther()
+{
+    auto made = ClusterDirectory::make(file("c"), fiveNodes, m_settings);
+    QLockFile older(file("c/cluster.lock"));
+    QVERIFY(made && !older.tryLock(0));
+    made->reset();
+    QVERIFY(older.tryLock(0));
+    QVERIFY(!ClusterDirectory::open(file("c")));
+}
+
 void TestClusterDirectory::strangeDirectoriesAreRefusedAndLeftAlone()
 {
     const auto missing = ClusterDirectory::open(file("nowhere"));
@@ -197,7 +229,7 @@ void TestClusterDirectory::strangeDirectoriesAreRefusedAndLeftAlone()
     QVERIFY(put(file("letter.txt"), "Dear"));
     const auto occupied = ClusterDirectory::make(m_directory->path(), fiveNodes, m_settings);
     QVERIFY(!occupied);
-    QVERIFY(QString::fromStdString(occupied.error().message).contains(QStringLiteral("holds other files")));
+    QVERIFY(QString::fromStdString(occupied.error().message).contains(QStringLiteral("contains other files")));
     const auto overAFile = ClusterDirectory::openOrMake(file("letter.txt"), fiveNodes, m_settings);
     QVERIFY(!overAFile);
     QVERIFY(QString::fromStdString(overAFile.error().message).contains(QStringLiteral("letter.txt” is a file")));
@@ -206,7 +238,7 @@ void TestClusterDirectory::strangeDirectoriesAreRefusedAndLeftAlone()
     QVERIFY(QString::fromStdString(noCluster.error().message).contains(QStringLiteral("cluster.json")));
     const auto underAFile = ClusterDirectory::make(file("letter.txt/c"), fiveNodes, m_settings);
     QVERIFY(!underAFile);
-    QVERIFY(QString::fromStdString(underAFile.error().message).contains(QStringLiteral("cannot be made")));
+    QVERIFY(QString::fromStdString(underAFile.error().message).contains(QStringLiteral("cannot be created")));
     QCOMPARE(QDir(m_directory->path()).entryList(QDir::Files), QStringList{QStringLiteral("letter.txt")});
 }
 
@@ -394,7 +426,7 @@ void TestClusterDirectory::aCancelledSaveLeavesNothing()
         file("copy"), SaveMode::GoOnThere, [&reached](std::uint64_t done, std::uint64_t) { reached = done; },
         [&reached] { return reached >= 1000; });
     QVERIFY(!result);
-    QVERIFY(QString::fromStdString(result.error().message).contains(QStringLiteral("cancelled")));
+    QVERIFY(QString::fromStdString(result.error().message).contains(QStringLiteral("canceled")));
     QVERIFY(QString::fromStdString(result.error().message).contains(file("copy") + QStringLiteral("”")));
     QVERIFY(reached >= 1000 && reached < 3000);
     QCOMPARE(QDir(m_directory->path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),

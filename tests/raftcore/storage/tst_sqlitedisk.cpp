@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "diskfixture.h"
 #include "raftcore/storage/sqlitedisk.h"
+#include "raftcore/storage/sqlitefile.h"
 
+#include <QDateTime>
 #include <QProcess>
 #include <QSqlDatabase>
 #include <QSqlQuery>
@@ -59,6 +61,7 @@ private Q_SLOTS:
     void wipingMakesAnotherDisk();
     void aDiskInPlaceOfALostOneRemembersThatUntilItIsTold();
     void anOutsideReaderDisturbsNothing();
+    void aRestartThatCannotCheckpointWritesTheLogAgain();
     void theDiskFollowsItsOwnerToAnotherThread();
     void aLongLogIsCheckpointedAndReadBack();
 
@@ -157,8 +160,7 @@ void TestSqliteDisk::anyBytesSurvive()
 void TestSqliteDisk::theLogIsReadableWithSqlite3()
 {
     const QString program = QStandardPaths::findExecutable(QStringLiteral("sqlite3"));
-    if (program.isEmpty())
-        QSKIP("sqlite3 is not installed");
+    QVERIFY2(!program.isEmpty(), "sqlite3 is not installed");
     Model model;
     Rig rig(path());
     QVERIFY(rig.disk->open());
@@ -428,6 +430,31 @@ void TestSqliteDisk::anOutsideReaderDisturbsNothing()
     const auto contents = rig.disk->open();
     QVERIFY(contents);
     QVERIFY(same(contents->restored, model.state));
+}
+
+void TestSqliteDisk::aRestartThatCannotCheckpointWritesTheLogAgain()
+{
+    Model model;
+    SqliteFile file({path(), NodeId("S1"), "cluster-1"});
+    QVERIFY(file.open());
+    SqliteConnection reader(path());
+    QVERIFY(reader.open(SqliteConnection::Access::ReadOnly) && reader.execute(QStringLiteral("BEGIN")));
+    QCOMPARE(reader.value(QStringLiteral("SELECT count(*) FROM log"))->toInt(), 0);
+    QVERIFY(file.write(std::vector{model.write(Term(1), {std::string(2'000'000, 'a')})}));
+    const auto isCheckpointed = file.checkpointIfLong();
+    QVERIFY(isCheckpointed && !*isCheckpointed);
+
+    // continueIn() opens the file as a restart does, but adds no transaction that would touch the log.
+    QFile log(path() + QStringLiteral("-wal"));
+    const QDateTime past = QDateTime::fromSecsSinceEpoch(1'000'000);
+    QVERIFY(log.open(QIODevice::ReadOnly) && log.setFileTime(past, QFile::FileModificationTime));
+    const QByteArray before = log.readAll();
+    QVERIFY(file.continueIn(path()));
+    QVERIFY(QFileInfo(log.fileName()).lastModified() > past);
+    QVERIFY(log.seek(0) && log.readAll() == before);
+    const auto contents = file.open();
+    QVERIFY(contents && same(contents->restored, model.state));
+    QCOMPARE(reader.value(QStringLiteral("SELECT count(*) FROM log"))->toInt(), 0);
 }
 
 void TestSqliteDisk::theDiskFollowsItsOwnerToAnotherThread()

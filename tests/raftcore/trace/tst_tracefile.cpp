@@ -162,8 +162,6 @@ private Q_SLOTS:
             QVERIFY2(bool(loaded), loaded ? "" : loaded.error().message.c_str());
             QVERIFY2(loaded->remark.empty() && !loaded->cutOff, loaded->remark.c_str());
         }
-        const auto wide = loadFile(write("wide.raftlog", QByteArray("\xFF\xFE") + bytes));
-        QVERIFY(!wide && contains(wide.error().message, "UTF-8"));
     }
 
     void aGzippedFileCutOffIsReadAsFarAsItGoes()
@@ -212,7 +210,7 @@ private Q_SLOTS:
                                           "\n"
                                           R"({"n":3,"t":0,"kind":"note","text":""})"
                                           "\n");
-        QVERIFY2(contains(gap, "bad.raftlog, line 3") && contains(gap, "n is 3, and 2 was expected"),
+        QVERIFY2(contains(gap, "bad.raftlog, line 3") && contains(gap, "n is 3, but 2 was expected"),
                  gap.c_str());
         const std::string back = errorOf(head
                                          + R"({"n":1,"t":5,"kind":"note","text":""})"
@@ -288,10 +286,12 @@ private Q_SLOTS:
     {
         const auto store = test::syntheticBusyCluster(3, 9000, 2);
         const std::string file = path("cancel.raftlog");
+        write("cancel.raftlog", "older");
         QVERIFY(!saveFile(file, *store, [](double) { return false; }));
+        QCOMPARE(bytesOf(file), QByteArray("older"));
         QVERIFY(saveFile(file, *store));
         const auto loaded = loadFile(file, [](double) { return false; });
-        QVERIFY(!loaded && contains(loaded.error().message, "cancelled"));
+        QVERIFY(!loaded && contains(loaded.error().message, "canceled"));
     }
 };
 

@@ -55,6 +55,11 @@ QString program(const QTemporaryDir& folder, const QByteArray& script)
     return path;
 }
 
+bool hasTemporaryFiles(const QTemporaryDir& folder)
+{
+    return !QDir(folder.path()).entryList({QStringLiteral(".*")}, QDir::Files | QDir::Hidden).isEmpty();
+}
+
 } // namespace
 
 // A run as a film: the instants that are drawn, and what becomes of the frames.
@@ -193,7 +198,7 @@ private Q_SLOTS:
         QVERIFY(finished.wait(patienceMs));
         QCOMPARE(progressed.count(), 11);
         QCOMPARE(QFileInfo(path).size(), qint64{320} * 180 * 4 * 11);
-        QVERIFY(!QFile::exists(path + QStringLiteral(".part")));
+        QVERIFY(!hasTemporaryFiles(folder));
     }
 
     void whenFfmpegFailsThePersonHearsItsWordsAndNoFileStays()
@@ -206,7 +211,20 @@ private Q_SLOTS:
         film.start(path);
         QVERIFY(failed.wait(patienceMs));
         QVERIFY(failed.first().first().toString().contains(QLatin1String("Unknown encoder")));
-        QVERIFY(!QFile::exists(path) && !QFile::exists(path + QStringLiteral(".part")));
+        QVERIFY(!QFile::exists(path) && !hasTemporaryFiles(folder));
+    }
+
+    void anOlderFilmSurvivesWhenTheNewOneCannotReplaceIt()
+    {
+        QFile older(folder.filePath(QStringLiteral("older.mp4")));
+        QVERIFY(older.open(QIODevice::WriteOnly) && older.write("older") == 5 && older.flush());
+        const FilmOptions options = shortFilm();
+        Film film(options, [&](Time time) { return wandering(options.size, time); },
+                  std::make_unique<FfmpegSink>(program(folder, "for last; do :; done; cat > /dev/null; rm \"$last\""), FfmpegSink::Kind::Mp4));
+        QSignalSpy failed(&film, &Film::failed);
+        film.start(older.fileName());
+        QVERIFY(failed.wait(patienceMs));
+        QCOMPARE(QFileInfo(older.fileName()).size(), 5);
     }
 
     void aFilmThatIsGivenUpLeavesNoFile()
@@ -224,7 +242,7 @@ private Q_SLOTS:
             film->start(path);
             QVERIFY(progressed.wait(patienceMs));
             film.reset();
-            QVERIFY(!QFile::exists(path) && !QFile::exists(path + QStringLiteral(".part")));
+            QVERIFY(!QFile::exists(path) && !hasTemporaryFiles(folder));
         }
     }
 
@@ -247,7 +265,7 @@ private Q_SLOTS:
         ThemeManager themes;
         FilmDialog dialog(Time(3'600'000'000), Time(0), 1.0 / 100, {}, themes);
         QVERIFY(!dialog.canFilm());
-        QVERIFY(dialog.remark().contains(QLatin1String("shorter part")));
+        QVERIFY(dialog.remark().contains(QLatin1String("shorter range")));
     }
 
 private:
