@@ -20,6 +20,7 @@
 #include "ui/rules/rulesets.h"
 #include "ui/rules/rulespanel.h"
 #include "ui/theme/icons.h"
+#include "ui/timeline/timelineview.h"
 
 #include <QCloseEvent>
 #include <QDockWidget>
@@ -55,6 +56,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     declareActions();
     makeViews();
     makeMenus();
+    fillPalette();
     m_status = new StatusLine(statusBar(), m_themes, this);
     retranslate();
     m_actions.attachTo(this);
@@ -118,6 +120,7 @@ void MainWindow::declareActions()
     deeds.exportPicture = [this] { m_exporter->exportPicture(); };
     deeds.exportFilm = [this] { m_exporter->exportFilm(); };
     deeds.exportTranscript = [this] { m_exporter->exportTranscript(); };
+    deeds.exportAs = [this](const QString& format) { m_exporter->exportAs(format); };
     deeds.saveScenario = [this] { m_exporter->saveAsScenario(); };
     deeds.quit = [this] { close(); };
     deeds.append = [this] { m_topBar->append(); };
@@ -201,15 +204,21 @@ void MainWindow::makeMenus()
                                                           {QStringLiteral("state"), {Qt::CTRL | Qt::SHIFT | Qt::Key_M}}};
         if (const auto key = keys.find(dock.widget->objectName()); key != keys.end())
             action.keys({key->second});
+        const bool isTimeline = dock.widget == dockNamed("time");
+        const auto isShown = [this, isTimeline, widget = dock.widget] {
+            return !widget->isHidden() && !DockTabs::isBehind(*widget) && !(isTimeline && m_timeline->isHidden());
+        };
         action.title(dock.title)
-            .checkedIf([widget = dock.widget] { return !widget->isHidden() && !DockTabs::isBehind(*widget); })
-            .does([this, widget = dock.widget] {
-                if (!widget->isHidden() && !DockTabs::isBehind(*widget)) {
+            .checkedIf(isShown)
+            .does([this, isShown, isTimeline, widget = dock.widget] {
+                if (isShown()) {
                     widget->hide();
                     return;
                 }
                 if (widget->isHidden() && widget->objectName() == QLatin1String("spacetime"))
                     makeRoomForDiagram(widget);
+                m_needsTimeline |= isTimeline;
+                updateTimeline();
                 showDock(widget->widget());
                 focusFirstIn(*widget->widget());
             });

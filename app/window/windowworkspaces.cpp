@@ -191,7 +191,7 @@ void MainWindow::sizeDocks()
     resizeDocks({logs}, {right}, Qt::Horizontal);
 
     const int column = std::max(400, height() - (isLearn ? 210 : 310));
-    const int upper = isAnalyze ? column / 2 : std::min(column * 44 / 100, scaled(275));
+    const int upper = isAnalyze ? column / 2 : std::min(column * (isLearn ? 40 : 46) / 100, scaled(275));
     resizeDocks({logs, dockNamed(isLearn ? "legend" : "events")}, {upper, column - upper}, Qt::Vertical);
 
     const bool namesRows = !isLearn && height() >= scaled(420);

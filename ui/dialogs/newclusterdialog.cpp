@@ -251,6 +251,7 @@ void NewClusterDialog::check()
     m_directory->setEnabled(m_keep->isChecked());
     for (QStackedWidget* ofKind : {m_kindRemark, m_lastName, m_lastField})
         ofKind->setCurrentIndex(isLab() ? 0 : 1);
+    m_lastName->setMinimumWidth(m_keep->sizeHint().width()); // the form would otherwise squeeze it
     const QString wrong = problem();
     QString remark = wrong;
     if (remark.isEmpty() && m_heartbeat->value() + 2 * (m_delay->value() + m_jitter->value()) >= m_electionMin->value())

@@ -142,7 +142,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(program.window.session().state().leader(), patience);
         QVERIFY(!timeline->isVisible());
         QVERIFY(program.run("run.toStart"));
-        QTRY_VERIFY(timeline->isVisible() && timeline->height() >= timeline->readableHeight());
+        QTRY_VERIFY(timeline->isVisible());
+        QTRY_COMPARE_GE(timeline->height(), timeline->readableHeight());
     }
 
     void aLayoutWithoutAWorkspaceStillOpens()

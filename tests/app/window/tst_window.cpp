@@ -532,7 +532,7 @@ private Q_SLOTS:
         QVERIFY(lab.does("members.addNode"));
         QTRY_COMPARE(session.state().nodes.size(), before + 1);
         QVERIFY(lab.window.actions().trigger(QStringLiteral("node.makeVoter"), ui::text::of(session.state().nodes.back().id)));
-        QTRY_VERIFY2(whyNot().startsWith(QStringLiteral("Another change is under way")), qPrintable(whyNot()));
+        QTRY_VERIFY2(whyNot().startsWith(QStringLiteral("Another change is in progress")), qPrintable(whyNot()));
     }
 
     void howAStepIsStoppedIsSaidWhileItGoesOn()

@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(session.bookmarks().list().front().name, QStringLiteral("the election"));
         table->selectRow(1);
         for (QPushButton* button : dialog.findChildren<QPushButton*>()) {
-            if (button->text() == QStringLiteral("Go there"))
+            if (button->text() == QStringLiteral("Go to bookmark"))
                 button->click();
         }
         QCOMPARE(session.state().n, 50U);
@@ -213,7 +213,7 @@ private Q_SLOTS:
         const auto remark = [&] { return wordsOf(ui::PartitionDialog(state, themes)).filter(QStringLiteral("majority")).join(QLatin1Char('|')); };
         QVERIFY2(remark().contains(QStringLiteral("can elect a leader")), qPrintable(remark()));
         state.nodes.front().up = false; // S1 S2 S3 | S4 S5
-        QVERIFY2(remark().contains(QStringLiteral("too few of its nodes run")), qPrintable(remark()));
+        QVERIFY2(remark().contains(QStringLiteral("too many of its nodes are down")), qPrintable(remark()));
     }
 
     void aStreamGoesToEveryNodeUnlessOneIsChosen()
