@@ -65,7 +65,7 @@ private Q_SLOTS:
         const auto pointAt = [&frame](Time t) { return frame.at(frame.alongOf(t), frame.centre(0) + frame.pitch / 2).toPoint(); };
         Time blank(1'225'000);
         while (hitTest(world.view.diagram(), pointAt(blank), 6).part != Part::Nothing) {
-            blank += Duration(1'000);
+            blank += raft::Duration(1'000);
             QVERIFY2(world.view.viewport()->rect().contains(pointAt(blank)), "the diagram has no blank spot between its first two lanes");
         }
         QTest::mouseClick(world.view.viewport(), Qt::LeftButton, {}, pointAt(blank));
