@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Does every test that docs/checklist.md names exist? Exits 1 if one does not.
+"""Does every test that tests/checklist.md names exist? Exits 1 if one does not.
 
 usage: documented_tests.py ROOT
 
@@ -44,6 +44,6 @@ def problems(page):
 
 
 if __name__ == "__main__":
-    found, named = problems(Path(sys.argv[1]) / "docs" / "checklist.md")
+    found, named = problems(Path(sys.argv[1]) / "tests" / "checklist.md")
     print("\n".join(found) or f"the page names {named} tests, and all exist")
     sys.exit(1 if found or not named else 0)
