@@ -319,7 +319,7 @@ void MembersBoard::keyPressEvent(QKeyEvent* event)
 bool MembersBoard::event(QEvent* event)
 {
     // V, L and O move a server here, whatever they do elsewhere in the window.
-    if (event->type() == QEvent::ShortcutOverride) {
+    if (event->type() == QEvent::ShortcutOverride && m_session.selectedNode()) {
         const auto* key = static_cast<QKeyEvent*>(event);
         if (key->modifiers() == Qt::NoModifier && (key->key() == Qt::Key_V || key->key() == Qt::Key_L || key->key() == Qt::Key_O)) {
             event->accept();
