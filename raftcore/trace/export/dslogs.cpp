@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/dslogs.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/trace/export/wording.h"
 
+#include <algorithm>
 #include <ostream>
 
 namespace raft::trace {
@@ -86,11 +88,26 @@ Result<> DslogsExporter::begin(const Header& header, const ExportRange& range, s
     return Ok{};
 }
 
+// Brackets are not escaped, because people and importers read these lines too.
+std::string DslogsExporter::warning() const
+{
+    std::string text;
+    if (m_hasBrackets)
+        text = files::ErrorText::tr("dslogs treats words in square brackets as markup, so it will hide some of the text in this file.");
+    if (std::any_of(m_taken.begin(), m_taken.end(), [](const std::string& name) { return name.size() > 2; }))
+        text.append(text.empty() ? "" : "\n").append(files::ErrorText::tr("dslogs puts S10 and higher in the wrong columns. Run it without -c."));
+    return text;
+}
+
 void DslogsExporter::line(Time t, std::string_view topic, std::string_view text)
 {
     std::string time = std::to_string(t.count() / 100);
     if (time.size() < 6)
         time.insert(0, 6 - time.size(), '0');
+    for (auto at = text.find('['); at != std::string_view::npos && text.find(']', at) != std::string_view::npos; at = text.find('[', at + 1)) {
+        const char first = text[at + 1];
+        m_hasBrackets = m_hasBrackets || (first >= 'a' && first <= 'z') || first == '/' || first == '#' || first == '@';
+    }
     *m_out << time << ' ' << topic << ' ' << text << '\n';
 }
 

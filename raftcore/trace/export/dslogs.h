@@ -17,6 +17,7 @@ public:
     Result<> begin(const Header& header, const ExportRange& range, std::ostream& out) override;
     Result<> take(const Event& event) override;
     Result<> end() override { return Ok{}; }
+    std::string warning() const override;
 
 private:
     void line(Time t, std::string_view topic, std::string_view text);
@@ -27,6 +28,7 @@ private:
     std::map<NodeId, std::string> m_servers;
     std::set<std::string> m_taken; // names of servers
     Flights<std::string> m_flights;
+    bool m_hasBrackets = false;
 };
 
 } // namespace raft::trace

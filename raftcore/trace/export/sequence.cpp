@@ -110,8 +110,8 @@ std::string SequenceExporter::howToShorten() const
 {
     const auto lastMs = (m_fullAt.count() - 1) / 1000;
     if (Time(lastMs * 1000) <= m_range.from)
-        return files::ErrorText::tr("Export a shorter time range (--from, --to).");
-    return files::ErrorText::tr("Export a shorter time range (--from, --to). It fits if it ends at %1 ms (--to %1ms).").arg(lastMs);
+        return files::ErrorText::tr("Export a shorter time range with --from and --to of “raftarium-cli trace export”.");
+    return files::ErrorText::tr("Export a shorter time range with --from and --to of “raftarium-cli trace export”. The diagram fits with --to %1ms.").arg(lastMs);
 }
 
 // ------------------------------------------------------------ Mermaid

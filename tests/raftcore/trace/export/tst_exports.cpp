@@ -295,6 +295,21 @@ private Q_SLOTS:
         QVERIFY(verdict.holds() && verdict.importedFrom == format.toStdString());
     }
 
+    void aShivizExportImportsWithAndWithoutItsHeader()
+    {
+        TraceBuilder t({"S1"});
+        t.append("S1", TraceBuilder::entry(1, R"(set x {"x":1})")); // The end of this line looks like a clock.
+        std::ostringstream out;
+        QVERIFY(trace::exportRun(EventsSource(t), *exportFormat("shiviz")->make(), {}, out));
+        const std::string current = out.str();
+        for (const std::string& log : {current, current.substr(current.find("\n\n") + 2)}) {
+            const trace::LoadedTrace back = importFrom(QStringLiteral("shiviz"), text(log.c_str()));
+            QVERIFY2(back.store, qPrintable(m_reason));
+            QCOMPARE(back.store->header().nodes, t.header.nodes);
+            QCOMPARE(stateAtTheEndOf(*back.store).nodes.front().log.lastIndex(), Index(1));
+        }
+    }
+
     void aStrangersLogOpensWithWhatItSays()
     {
         const QString log = text("008258 TIMR S1 Leader, checking heartbeats\n"

@@ -99,6 +99,16 @@ private Q_SLOTS:
         }
     }
 
+    void dslogsWarnsAboutMarkupAndTwoDigitNodes()
+    {
+        TraceBuilder run({"S1"});
+        run.add("S1", trace::Noted{"[1, 2] [] [b"});
+        QCOMPARE(exportAs("dslogs", run).warning, QString());
+        run.add("S1", trace::Noted{"[b]"});
+        QVERIFY(exportAs("dslogs", run).warning.contains(QStringLiteral("square brackets")));
+        QVERIFY(exportAs("dslogs", TraceBuilder({"S10"})).warning.contains(QStringLiteral("wrong columns")));
+    }
+
     void aShivizFileWithoutEventsGetsAWarning()
     {
         QVERIFY(exportAs("shiviz", TraceBuilder({"S1"})).warning.contains(QStringLiteral("no events")));
