@@ -229,10 +229,10 @@ private Q_SLOTS:
         row("--transfer", "S3@later", "invalid time");
         row("--abort-transfer-at", "S3@1s", "not a duration");
         row("--snapshot", "S1", "does not say when");
-        row("--tune", "speed=3@1s", "sets no timer or limit");
-        row("--tune", "heartbeat@1s", "sets no timer or limit");
+        row("--tune", "speed=3@1s", "not a timer or limit");
+        row("--tune", "heartbeat@1s", "not a timer or limit");
         row("--tune", "heartbeat=5@1s", "not a duration");
-        row("--tune", "@1s", "nothing is set");
+        row("--tune", "@1s", "expected a setting");
         row("--client", "bob,retries=many", "not a whole number");
         row("--client", "bob,session=maybe", "expected on, off, or how many");
         row("--client", "bob,session=0", "expected on, off, or how many");
@@ -251,7 +251,7 @@ private Q_SLOTS:
         row("--snapshot-entries", "-1", "not a whole number");
         row("--snapshot-bytes", "64MB", "not a size");
         row("--max-inflight", "0", "not a whole number");
-        row("--max-uncommitted", "0", "nothing through");
+        row("--max-uncommitted", "0", "too small");
         row("--partition", "S1|@1s", "not a node name");
         row("--hold", "S1-S2@1s", "not a link");
         row("--cut", "S1->S2->S3@1s", "not a link");

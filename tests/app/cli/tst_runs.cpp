@@ -180,10 +180,10 @@ private Q_SLOTS:
         const QString file = m_directory.filePath(QStringLiteral("found.json"));
         const Run soak = run({"soak", "--nodes", "5", "--for", "10s", "--seeds", "1", "--jobs", "1", "--rule-off", "electionRestriction", "--scenario", file});
         QCOMPARE(soak.code, 1);
-        QVERIFY2(soak.output.contains(QLatin1String("Kept as a scenario: ") + file), qPrintable(soak.output + soak.error));
+        QVERIFY2(soak.output.contains(QLatin1String("Saved as a scenario: ") + file), qPrintable(soak.output + soak.error));
         const Run shown = run({QStringLiteral("scenario"), QStringLiteral("run"), file});
         QVERIFY2(shown.code == 0, qPrintable(shown.output + shown.error));
-        QVERIFY(shown.output.contains(QLatin1String("broken: ")));
+        QVERIFY(shown.output.contains(QLatin1String("violation: ")));
     }
 
     void aScenarioOverSocketsEndsAndIsRecorded()

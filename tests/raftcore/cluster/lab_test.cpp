@@ -173,9 +173,9 @@ void LabTest::whatWouldDoNothingIsRefusedInWords()
         return given ? std::string() : given.error().message;
     };
     QCOMPARE(refusal(command::TakeSnapshot{leader}), std::string());
-    QCOMPARE(refusal(command::TakeSnapshot{leader}), leader.toString() + " has applied nothing new: there is nothing to take a snapshot of.");
-    QCOMPARE(refusal(command::ForgetLeader{leader}), leader.toString() + " follows nobody: it has no leader to forget.");
-    QCOMPARE(refusal(command::AbortTransfer{}), leader.toString() + " leads, and is not handing leadership over.");
+    QCOMPARE(refusal(command::TakeSnapshot{leader}), leader.toString() + " has applied no new entries, so there is nothing to snapshot.");
+    QCOMPARE(refusal(command::ForgetLeader{leader}), leader.toString() + " has no leader to forget.");
+    QCOMPARE(refusal(command::AbortTransfer{}), "The leader, " + leader.toString() + ", is not transferring leadership.");
     QCOMPARE(refusal(command::Transfer{}), std::string());
     QCOMPARE(refusal(command::AbortTransfer{}), std::string());
 }

@@ -550,7 +550,7 @@ void LabFaultsTest::aDiskThatNamesAStrangerIsRefused()
     const auto stops = run.all<trace::Stopped>(s1);
     QCOMPARE(stops.size(), std::size_t{1});
     const auto* refused = std::get_if<why::DiskFailed>(&std::get<trace::Stopped>(stops[0].body).why);
-    QVERIFY(refused != nullptr && refused->error.find("names S9 as a member") != std::string::npos);
+    QVERIFY(refused != nullptr && refused->error.find("lists S9 as a member") != std::string::npos);
     QVERIFY(run.state.leader() != nullptr); // the others go on
 }
 
