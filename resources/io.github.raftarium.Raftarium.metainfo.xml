@@ -10,13 +10,14 @@
   <summary xml:lang="zh-CN">观察、破坏并理解一个真实的 Raft 集群</summary>
   <developer_name>The Raftarium authors</developer_name>
   <description>
-    <p>Raftarium runs a real Raft cluster and shows all of it: terms, votes, logs and every message between the nodes. Each node has a UDP socket and a disk of its own.</p>
-    <p>It is made for learning and teaching. A person appends entries, kills the leader, cuts links, draws partitions, pauses, steps and looks back, and reads in words what happened and why.</p>
+    <p>Raftarium is a tool for learning and teaching the Raft consensus algorithm. It runs a real cluster, in which each node has its own UDP socket and disk, and shows every vote, log entry and message.</p>
+    <p>Append entries, kill the leader or partition the network. Then rewind and ask why the cluster behaved as it did.</p>
     <ul>
-      <li>Elections and replication at a speed at which they can be watched</li>
-      <li>Faults by hand: kill, pause, cut, hold, delay, lose, duplicate, slow disks</li>
-      <li>A safety monitor that checks the properties of Raft on every event</li>
-      <li>Recordings in an open format, one JSON object a line</li>
+      <li>Elections and log replication in slow motion</li>
+      <li>Guided lessons with questions, and a presenter mode</li>
+      <li>Network, node, clock and disk faults</li>
+      <li>A monitor that checks Raft's safety properties after every event</li>
+      <li>Recordings that you can replay, fork and export</li>
     </ul>
   </description>
   <launchable type="desktop-id">io.github.raftarium.Raftarium.desktop</launchable>

@@ -4,7 +4,7 @@
   <mime-type type="application/x-raftlog">
     <comment>Recording of a Raft cluster</comment>
     <comment xml:lang="de">Aufzeichnung eines Raft-Clusters</comment>
-    <comment xml:lang="zh_CN">Raft 集群的记录</comment>
+    <comment xml:lang="zh_CN">Raft 集群的运行记录</comment>
     <sub-class-of type="text/plain"/>
     <magic priority="60">
       <match type="string" offset="0" value="{&quot;raftlog&quot;:"/>
@@ -14,7 +14,7 @@
   <mime-type type="application/x-raftlog-compressed">
     <comment>Recording of a Raft cluster (compressed)</comment>
     <comment xml:lang="de">Aufzeichnung eines Raft-Clusters (komprimiert)</comment>
-    <comment xml:lang="zh_CN">Raft 集群的记录（已压缩）</comment>
+    <comment xml:lang="zh_CN">Raft 集群的运行记录（已压缩）</comment>
     <sub-class-of type="application/gzip"/>
     <glob pattern="*.raftlog.gz"/>
   </mime-type>
