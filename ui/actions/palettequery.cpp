@@ -10,6 +10,7 @@ namespace {
 constexpr int argumentScore = 20;
 constexpr int ambiguousScore = 14;  // less than the same token scores as a word
 constexpr int secondNodeScore = 10; // "disconnect s1 s2" more likely means a link than two nodes
+constexpr int allNodesScore = 2;    // "heal all" is an action of its own
 constexpr unsigned mostAmbiguousTokens = 4;
 
 bool isOneOf(const QString& word, const char* list)
@@ -182,9 +183,10 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
             arguments.oneWay = arguments.oneWay || isOneOf(separator, "-> > → to");
             if (token.nodes->isEmpty())
                 arguments.emptySelector = token.text;
-            reading.score += !hasSides && !mentions.isEmpty() ? secondNodeScore
-                : token.isName                                ? argumentScore
-                                                              : ambiguousScore;
+            const int selectorScore = token.text == u"all" ? allNodesScore : ambiguousScore;
+            const int nodeScore = token.isName ? argumentScore : selectorScore;
+            reading.score +=
+                hasSides || mentions.isEmpty() ? nodeScore : std::min(nodeScore, secondNodeScore);
             mentions << *token.nodes;
             separator.clear();
         } else if (isArgument && !arguments.on) {

@@ -29,7 +29,7 @@ constexpr int lastResort = -10'000;
 QString stemOf(QString word)
 {
     constexpr qsizetype shortest = 3;
-    if (word.endsWith(QLatin1String("ies")))
+    if (word.size() > 4 && word.endsWith(QLatin1String("ies")))
         return word.chopped(3) + QLatin1Char('y');
     if (word.endsWith(QLatin1String("ss")) || word == QLatin1String("settings"))
         return word;
@@ -38,7 +38,8 @@ QString stemOf(QString word)
         if (word.endsWith(ending) && word.size() - ending.size() >= shortest)
             word.chop(ending.size());
     }
-    if (word.size() > shortest && word.back().isLetter() && word.back() == word[word.size() - 2])
+    if (word.size() > shortest && QStringView(u"bgmnpt").contains(word.back())
+        && word.back() == word[word.size() - 2])
         word.chop(1);
     return word;
 }
@@ -81,6 +82,20 @@ std::optional<PaletteMatch> lastGuess(const QString& query, const QStringList& w
     return std::nullopt;
 }
 
+// If the command that the user clearly named is disabled, a weaker reading must not take its place: a second
+// "cut s1 s2" is no request to isolate both nodes.
+void keepOnlyBestExact(std::vector<PaletteMatch>& matches)
+{
+    constexpr int clearLead = 5;
+    int best = lastResort;
+    for (const PaletteMatch& match : matches)
+        best = std::max(best, match.fit == Fit::Exact ? match.score : best);
+    for (PaletteMatch& match : matches) {
+        if (match.score <= best - clearLead)
+            match.fit = Fit::Partial;
+    }
+}
+
 } // namespace
 
 PaletteSearch::PaletteSearch(PaletteCatalog catalog) : m_catalog(std::move(catalog))
@@ -99,14 +114,15 @@ PaletteSearch::PaletteSearch(PaletteCatalog catalog) : m_catalog(std::move(catal
 
 const PaletteSearch::Word& PaletteSearch::wordOf(const QString& text) const
 {
-    static const QStringList fillers =
-        searchWords(QStringLiteral("a an the this that it its s my me i is be of to from for every on in "
-                                   "into at as by with and or between all some one "
-                                   "please now current how do want can make let set change adjust configure "
-                                   "turn switch toggle use show open view go "
-                                   "add inject simulate introduce cause trigger force give get put take "
-                                   "increase decrease reduce raise lower more less "
-                                   "high node network cluster raft mode der die das den von zu"));
+    static const QStringList fillers = searchWords(
+        QStringLiteral("a an the this that it its s my me i is be of to from for every on in "
+                       "into at as by with and or between all some one "
+                       "there please now current how do want can make let set change adjust configure "
+                       "turn switch toggle use show open view go "
+                       "add inject simulate introduce cause trigger force give get put take "
+                       "increase decrease reduce raise lower more less "
+                       "high big huge very lots again just should would like try test node network cluster "
+                       "raft mode der die das den von zu"));
     const auto [place, isNew] = m_words.try_emplace(text);
     Word& word = place->second;
     if (isNew) {
@@ -270,6 +286,7 @@ std::vector<PaletteMatch> PaletteSearch::find(const QString& query, const QStrin
             others.push_back(&command);
         }
     }
+    keepOnlyBestExact(found);
     if (!found.empty())
         return found;
     const QStringList words = searchWords(query);

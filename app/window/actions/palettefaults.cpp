@@ -58,6 +58,15 @@ bool isAimedAt(const Fault& active, const NodeId& node)
         active);
 }
 
+bool concernsEachSide(const Fault& active, const PaletteArguments& given)
+{
+    return std::all_of(given.sides.begin(), given.sides.end(), [&active](const QStringList& side) {
+        const NodeList nodes = nodesNamed(side);
+        return std::any_of(nodes.begin(), nodes.end(),
+                           [&active](const NodeId& node) { return isAimedAt(active, node); });
+    });
+}
+
 // Heals the faults of one kind, or of every kind, that are aimed at a node of each side.
 Result<Commands> healing(const ClusterState& state, const PaletteArguments& given, std::string_view kind = {})
 {
@@ -65,23 +74,10 @@ Result<Commands> healing(const ClusterState& state, const PaletteArguments& give
     std::set<raft::trace::FaultId> seen;
     for (const auto* list : {&state.faults, &state.repeating}) {
         for (const raft::trace::ActiveFault& active : *list) {
-            const auto isMeant = [&active](const QStringList& side) {
-                const NodeList nodes = nodesNamed(side);
-                return std::any_of(nodes.begin(), nodes.end(),
-                                   [&active](const NodeId& node) { return isAimedAt(active.fault, node); });
-            };
-            if ((!kind.empty() && whatOf(active.fault) != kind)
-                || !std::all_of(given.sides.begin(), given.sides.end(), isMeant)
+            if ((!kind.empty() && whatOf(active.fault) != kind) || !concernsEachSide(active.fault, given)
                 || !seen.insert(active.id).second)
                 continue;
-            if (active.repeat)
-                commands.emplace_back(command::Heal{active.repeat->id});
-            else if (const auto* down = std::get_if<fault::Down>(&active.fault))
-                commands.emplace_back(command::StartNode{down->node});
-            else if (const auto* paused = std::get_if<fault::Pause>(&active.fault))
-                commands.emplace_back(command::ResumeNode{paused->node});
-            else
-                commands.emplace_back(command::Heal{active.id});
+            commands.emplace_back(command::Heal{active.repeat ? active.repeat->id : active.id});
         }
     }
     if (commands.empty())
@@ -306,6 +302,10 @@ Result<Commands> restoringLinks(const ClusterState& state, const PaletteArgument
                 commands.emplace_back(command::HoldLink{from.id, to.id, false});
         }
     }
+    for (const raft::trace::ActiveFault& active : state.repeating) {
+        if (std::holds_alternative<fault::Cut>(active.fault) && concernsEachSide(active.fault, given))
+            commands.emplace_back(command::Heal{active.repeat->id});
+    }
     if (commands.empty())
         return refusal(Tr::tr("No such link is cut or held."));
     return commands;
@@ -362,6 +362,7 @@ void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session, ui::Act
                   QT_TRANSLATE_NOOP(
                       "app::actions",
                       "Restores cut links and releases held links. Name nodes to restore only their links."));
+    restore.bias = -1; // "heal s1" restores links only if S1 has no fault of its own
     restore.nodes = PaletteCommand::Nodes::Links;
     restore.offer = submitting(session, [&session](const PaletteArguments& given, const Amounts&) {
         return restoringLinks(session.state(), given);

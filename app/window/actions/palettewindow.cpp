@@ -140,7 +140,10 @@ void replaceToggles(PaletteCatalog& catalog, ui::Session& session, const ui::Act
     };
     add("run.play", "player-play", QT_TRANSLATE_NOOP("app::actions", "Play"), true);
     add("run.pause", "player-pause", QT_TRANSLATE_NOOP("app::actions", "Pause"), false);
+    const QString filters = registry.categoryTitle(QStringLiteral("view/messages"));
     for (PaletteCommand& entry : catalog.commands) {
+        if (entry.category == filters) // "clients" means the panel, not the filter of the same name
+            entry.bias = -3;
         if (!entry.id.startsWith(u"view.dock."))
             continue;
         entry.phrases << entry.id.section(QLatin1Char('.'), -1);
