@@ -117,8 +117,12 @@ private Q_SLOTS:
     {
         const Scratch scratch;
         put("file", "the old text");
-        chmod(".", 0500);
+        chmod("file", 0666);
+        chmod(".", 0555);
+        constexpr uid_t nobody = 65'534; // permissions do not apply to root
+        const bool wasRoot = getuid() == 0 && setresuid(nobody, nobody, 0) == 0;
         const auto written = writeFile("file", "new");
+        QVERIFY(!wasRoot || setresuid(0, 0, 0) == 0);
         chmod(".", 0700);
         QCOMPARE(problem(written), "");
         QCOMPARE(contents("file"), "new");

@@ -144,7 +144,7 @@ void ExperimentsTest::aStrangersFileIsRefusedWithItsLine_data()
     row("a title alone", "range,trial,downtime_ms\n", "no number");
     row("a short line", title + "150-155,2\n", "line 3");
     row("a long line", title + "150-155,2,3,4\n", "line 3");
-    row("an empty line", title + "\n", "line 3");
+    row("a word after an empty line", title + "\n150-155,2,soon\n", "line 4");
     row("a strange group", title + "7-8,1,2\n", "line 3");
     row("trial 0", title + "150-155,0,2\n", "line 3");
     row("a huge trial", title + "150-155,99999999999999999999,2\n", "line 3");

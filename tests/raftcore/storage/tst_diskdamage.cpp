@@ -241,11 +241,11 @@ void TestDiskDamage::aStrangersFileIsRefused_data()
     QTest::addColumn<QByteArray>("bytes");
     QTest::addColumn<QByteArray>("words");
     QTest::newRow("text") << QByteArray("Dear diary,\n").repeated(200)
-                          << QByteArray("is not the disk of a Raft node");
-    QTest::newRow("short text") << QByteArray("x") << QByteArray("is not the disk of a Raft node");
+                          << QByteArray("is not the disk of a Raftarium node");
+    QTest::newRow("short text") << QByteArray("x") << QByteArray("is not the disk of a Raftarium node");
     QTest::newRow("empty") << QByteArray() << QByteArray("it is empty");
     QTest::newRow("only the magic") << QByteArray("SQLite format 3", 16) << QByteArray("S1.db");
-    QTest::newRow("zeros") << QByteArray(8192, '\0') << QByteArray("is not the disk of a Raft node");
+    QTest::newRow("zeros") << QByteArray(8192, '\0') << QByteArray("is not the disk of a Raftarium node");
 }
 
 void TestDiskDamage::aStrangersFileIsRefused()
