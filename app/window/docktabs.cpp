@@ -8,6 +8,16 @@
 
 namespace app {
 
+namespace {
+
+// Qt keeps tab bars that it does not need visible, without a size or outside the window.
+void skipIfUnseen(QTabBar& bar)
+{
+    bar.setFocusPolicy(bar.geometry().intersects(bar.parentWidget()->rect()) ? Qt::TabFocus : Qt::NoFocus);
+}
+
+} // namespace
+
 DockTabs::DockTabs(QMainWindow& window) : QObject(&window), m_window(window)
 {
     m_settle.setSingleShot(true);
@@ -37,6 +47,7 @@ void DockTabs::settle()
     for (QTabBar* bar : m_window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
         bar->setElideMode(Qt::ElideNone);
         bar->setUsesScrollButtons(true);
+        skipIfUnseen(*bar);
         bar->removeEventFilter(this);
         bar->installEventFilter(this);
     }
@@ -74,7 +85,9 @@ void DockTabs::showMenu(const QTabBar& bar, int tab, QPoint global)
 
 bool DockTabs::eventFilter(QObject* watched, QEvent* event)
 {
-    const auto* bar = qobject_cast<QTabBar*>(watched);
+    auto* bar = qobject_cast<QTabBar*>(watched);
+    if (bar && (event->type() == QEvent::Resize || event->type() == QEvent::Move))
+        skipIfUnseen(*bar);
     if (!bar || event->type() != QEvent::ContextMenu)
         return QObject::eventFilter(watched, event);
     const auto* asked = static_cast<QContextMenuEvent*>(event);

@@ -191,7 +191,9 @@ void MainWindow::sizeDocks()
     resizeDocks({logs}, {right}, Qt::Horizontal);
 
     const int column = std::max(400, height() - (isLearn ? 210 : 310));
-    const int upper = isAnalyze ? column / 2 : std::min(column * (isLearn ? 40 : 46) / 100, scaled(275));
+    int upper = isAnalyze ? column / 2 : std::min(column * 46 / 100, scaled(275));
+    if (isLearn) // The logs get up to half, as long as the whole legend fits.
+        upper = std::clamp(column - scaled(300), column * 2 / 5, column / 2);
     resizeDocks({logs, dockNamed(isLearn ? "legend" : "events")}, {upper, column - upper}, Qt::Vertical);
 
     const bool namesRows = !isLearn && height() >= scaled(420);

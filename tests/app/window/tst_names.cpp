@@ -68,8 +68,18 @@ private Q_SLOTS:
         QVERIFY2(seen > 150, qPrintable(QString::number(seen)));
     }
 
+    void theKeyboardGoesOnlyWhereItCanBeSeen_data()
+    {
+        QTest::addColumn<int>("fewestControls");
+        QTest::addColumn<int>("panelCount"); // with the picture and the timeline
+        QTest::newRow("learn") << 15 << 3;
+        QTest::newRow("faults") << 30 << 5;
+        QTest::newRow("analyze") << 30 << 4;
+    }
     void theKeyboardGoesOnlyWhereItCanBeSeen()
     {
+        QFETCH(int, fewestControls);
+        QFETCH(int, panelCount);
         ui::ThemeManager themes;
         themes.applyTo(*qApp);
         app::Languages languages;
@@ -79,6 +89,7 @@ private Q_SLOTS:
         window.show();
         window.startLab(raft::cluster::LabOptions(), {1.0, true, raft::Time(1'500'000)});
         QVERIFY(QTest::qWaitForWindowActive(&window));
+        QVERIFY(window.actions().trigger(QStringLiteral("view.workspace.") + QLatin1String(QTest::currentDataTag())));
         QTest::qWait(0);
         const QRect seen = window.rect();
         const QWidget* first = window.focusWidget();
@@ -89,14 +100,14 @@ private Q_SLOTS:
             QVERIFY2(seen.intersects(QRect(now->mapTo(&window, QPoint()), now->size())), now->metaObject()->className());
             QVERIFY(++controls < 200);
         } while (window.focusWidget() != first);
-        QVERIFY2(controls > 30, qPrintable(QString::number(controls)));
+        QVERIFY2(controls > fewestControls, qPrintable(QString::number(controls)));
 
         QSet<const QWidget*> panels;
-        for (int i = 0; i < 5; ++i) {
+        for (int i = 0; i < panelCount; ++i) {
             QTest::keyClick(&window, Qt::Key_F6);
             panels.insert(window.focusWidget());
         }
-        QCOMPARE(panels.size(), 5); // World, logs, events, timeline, and the picture
+        QCOMPARE(panels.size(), panelCount);
         QCOMPARE(window.focusWidget(), first);
     }
 

@@ -143,7 +143,7 @@ private Q_SLOTS:
         QVERIFY(!timeline->isVisible());
         QVERIFY(program.run("run.toStart"));
         QTRY_VERIFY(timeline->isVisible());
-        QTRY_COMPARE_GE(timeline->height(), timeline->readableHeight());
+        QTRY_COMPARE_GE(timeline->height(), timeline->readableHeight() - 2); // Docks round their sizes.
     }
 
     void aLayoutWithoutAWorkspaceStillOpens()

@@ -479,9 +479,9 @@ private Q_SLOTS:
         QTRY_COMPARE(lab.window.keeper().branches().size(), std::size_t(2));
         QVERIFY(lab.does("time.compare"));
         const auto* comparison = lab.window.findChild<app::Comparison*>();
-        QTRY_VERIFY(says(*comparison, "The same so far. Only on the right: you part the cluster"));
+        QTRY_VERIFY(says(*comparison, "The same so far. Only on the right: you partition the cluster"));
         QVERIFY(lab.does("time.previousBranch"));
-        QTRY_VERIFY(says(*comparison, "The same so far. Only on the left: you part the cluster"));
+        QTRY_VERIFY(says(*comparison, "The same so far. Only on the left: you partition the cluster"));
     }
 
     void healingAllReleasesWhatAHandHolds()
@@ -495,13 +495,13 @@ private Q_SLOTS:
             lab.window.session().stepForward();
             QTRY_VERIFY(session.state().n > before && session.state().n == session.trace()->size());
         }
-        QCOMPARE(whyNot(), QStringLiteral("Nothing is wrong."));
+        QCOMPARE(whyNot(), QStringLiteral("There are no active faults."));
         const raft::PacketId packet = session.state().inFlight.begin()->first;
         lab.window.session().submit(command::HandlePacket{packet.number, packet.copies, command::HandlePacket::What::Hold});
         lab.window.keeper().lab()->runTo(session.playhead() + raft::Duration(50'000));
         QTRY_COMPARE(whyNot(), QString());
         QVERIFY(lab.does("faults.healAll"));
-        QTRY_COMPARE(whyNot(), QStringLiteral("Nothing is wrong."));
+        QTRY_COMPARE(whyNot(), QStringLiteral("There are no active faults."));
     }
 
     void whoReachesIntoAScenarioBeginsABranch()
