@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/causes.h"
 
+#include "ui/narration/commandtext.h"
 #include "ui/narration/text.h"
 #include "ui/why/recovery.h"
 
@@ -21,10 +22,9 @@ bool stopsNode(const Suspect& suspect)
 
 QString withRepeat(const QString& words, const ActiveFault& active)
 {
-    if (!active.repeat || active.repeat->lasts == Duration::zero())
+    if (!active.repeat)
         return words;
-    return Tr::tr("%1, for %2 every %3", "a repeating fault")
-        .arg(words, text::duration(active.repeat->lasts), text::duration(active.repeat->every));
+    return Tr::tr("%1, %2", "a fault, how it repeats").arg(words, repeatText(*active.repeat));
 }
 
 QString rangeWords(Wait shortest, Wait longest)
@@ -34,29 +34,56 @@ QString rangeWords(Wait shortest, Wait longest)
         : waitWords(shortest);
 }
 
-// Equally slow disks get the same words, so that they are named once.
-QString slowDiskWords(const ClusterState& state, const Diagnosis& diagnosis, const fault::SlowDisk& slow)
+// The nodes that have the same fault with the same numbers. They get the same words, and so are named once.
+std::vector<const Suspect*> alikeCauses(const Diagnosis& diagnosis, const Suspect& cause)
 {
-    std::vector<NodeId> nodes;
-    Duration timeout{};
-    for (const Suspect& cause : diagnosis.causes) {
-        if (const auto* other = std::get_if<fault::SlowDisk>(&cause.fault);
-            other && other->latency == slow.latency) {
-            nodes.push_back(other->node);
-            timeout = std::max(timeout, state.tuningOf(other->node).electionTimeoutMax);
-        }
+    const auto withoutNode = [](Fault fault) {
+        std::visit(
+            [](auto& kind) {
+                if constexpr (requires { kind.node; })
+                    kind.node = {};
+            },
+            fault);
+        return fault;
+    };
+    std::vector<const Suspect*> alike;
+    for (const Suspect& other : diagnosis.causes) {
+        if ((other.healed == 0) == (cause.healed == 0)
+            && withoutNode(other.fault) == withoutNode(cause.fault))
+            alike.push_back(&other);
     }
-    const QString words = diagnosis.estimate.node && slow.latency > timeout
-        ? Tr::tr("on %1, a disk write takes %2, longer than the election timeout")
-        : Tr::tr("on %1, a disk write takes %2");
-    return words.arg(nodesInRows(nodes), text::duration(slow.latency));
+    return alike;
 }
 
-QString causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Suspect& cause)
+QString faultWords(const ClusterState& state, const Diagnosis& diagnosis,
+                   const std::vector<const Suspect*>& alike)
 {
-    const auto* slow = std::get_if<fault::SlowDisk>(&cause.fault);
-    const QString words = withRepeat(
-        slow ? slowDiskWords(evidence.state, diagnosis, *slow) : Narrator::fault(cause.fault), cause);
+    const Fault& first = alike.front()->fault;
+    std::vector<NodeId> nodes;
+    Duration timeout{};
+    for (const Suspect* each : alike) {
+        if (const auto node = targetOf(each->fault)) {
+            nodes.push_back(*node);
+            timeout = std::max(timeout, state.tuningOf(*node).electionTimeoutMax);
+        }
+    }
+    if (const auto* slow = std::get_if<fault::SlowDisk>(&first)) {
+        const QString words = diagnosis.estimate.node && slow->latency > timeout
+            ? Tr::tr("on %1, a disk write takes %2, longer than the election timeout")
+            : Tr::tr("on %1, a disk write takes %2");
+        return words.arg(nodesInRows(nodes), text::duration(slow->latency));
+    }
+    if (nodes.size() < 2)
+        return Narrator::fault(first);
+    return Tr::tr("%1 (same for %2)", "a fault of one node, other nodes")
+        .arg(Narrator::fault(first), nodesInRows({nodes.begin() + 1, nodes.end()}));
+}
+
+QString causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Suspect& any)
+{
+    const std::vector<const Suspect*> alike = alikeCauses(diagnosis, any);
+    const Suspect& cause = *alike.front();
+    QString words = withRepeat(faultWords(evidence.state, diagnosis, alike), cause);
     if (cause.healed == 0 || cause.repeat)
         return words;
     return Tr::tr("%1 (ended at %2)", "a fault, time").arg(words, text::clock(evidence.timeOf(cause.healed)));
@@ -158,7 +185,11 @@ void tellDiagnosis(const Evidence& evidence, const Diagnosis& diagnosis, Answer&
     std::vector<NodeId> stopped;
     std::size_t healable = 0;
     for (const Suspect& cause : causes) {
-        words << causeWords(evidence, diagnosis, cause);
+        const auto explains = [&](const Suspect& other) {
+            return !stopsNode(other) && targetOf(other.fault) == targetOf(cause.fault);
+        };
+        if (!stopsNode(cause) || std::none_of(causes.begin(), causes.end(), explains))
+            words << causeWords(evidence, diagnosis, cause);
         if (const auto* wipe = std::get_if<fault::Wipe>(&cause.fault); wipe && cause.healed == 0) {
             addOnce(answer.reasons, lostDisk(wipe->node));
         } else if (stopsNode(cause) && !isRunning(evidence.state.node(*targetOf(cause.fault)))) {

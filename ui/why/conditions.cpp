@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/conditions.h"
 
-#include "raftcore/cluster/packets/packetrules.h"
 #include "ui/why/recovery.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/network/packetrule.h"
+#include "raftcore/cluster/packets/packetrules.h"
 #include "ui/why/evidence.h"
 
 #include <limits>

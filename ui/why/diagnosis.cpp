@@ -19,6 +19,7 @@ std::vector<Suspect> suspectsSince(const Evidence& evidence, std::uint64_t from)
     constexpr std::size_t mostHealed = 64;
     const ClusterState& state = evidence.state;
     std::vector<Suspect> suspects;
+    suspects.reserve(state.faults.size());
     for (const ActiveFault& active : state.faults)
         suspects.push_back({active});
     const auto isKnown = [&](const Fault& fault) {
@@ -215,6 +216,14 @@ Goal replicationGoal(const Evidence& evidence, const NodeState& leader, const No
     };
 }
 
+Goal commitIndexGoal(const Evidence& evidence, const NodeState& leader, const NodeState& follower)
+{
+    return [&evidence, &leader, &follower](const Conditions& conditions) {
+        const Conditions::Leg leg = conditions.leg(leader, follower, MessageKind::Heartbeat);
+        return Estimate{leg.delay + conditions.retries(leader, leg.chance), usualReplicationTime(evidence)};
+    };
+}
+
 Goal heartbeatGoal(const NodeState& leader, const NodeState& follower)
 {
     return [&leader, &follower](const Conditions& conditions) {
@@ -222,7 +231,7 @@ Goal heartbeatGoal(const NodeState& leader, const NodeState& follower)
         const Wait interval = conditions.heartbeatInterval(leader),
                    timeout = conditions.shortestTimeout(follower);
         // A steady delay opens a single gap, when it begins, so it matters only if that gap is long enough.
-        const Wait gap = interval + leg.delay > timeout ? leg.delay : Wait();
+        const Wait gap = interval <= timeout && interval + leg.delay > timeout ? leg.delay : Wait();
         return Estimate{interval + gap + leg.jitter + conditions.retries(leader, leg.chance), timeout,
                         &follower};
     };
@@ -239,8 +248,13 @@ Diagnosis diagnose(const Evidence& evidence, const Goal& goal, const Period& per
     // Faults are only judged together if they acted together: at the end, or just before one of them was healed.
     std::vector<std::uint64_t> instants{period.to};
     for (const Suspect& suspect : suspects) {
-        if (suspect.healed != 0 && suspect.healed <= period.to)
-            instants.push_back(suspect.healed - 1);
+        if (suspect.healed == 0 || suspect.healed > period.to)
+            continue;
+        // Between commands of one instant nothing is held up, but a packet rule ends in the instant it acts.
+        const bool isRule = std::holds_alternative<fault::PacketRule>(suspect.fault);
+        const std::uint64_t end = isRule ? suspect.healed : evidence.firstAt(evidence.timeOf(suspect.healed));
+        if (end > period.from)
+            instants.push_back(end - 1);
     }
     std::sort(instants.begin(), instants.end(), std::greater());
     std::vector<double> limits{base < 1 ? 1 : 2 * base};

@@ -21,6 +21,9 @@ Goal majorityGoal(const Evidence& evidence, const raft::trace::NodeState& leader
 // One follower receives and acknowledges entries.
 Goal replicationGoal(const Evidence& evidence, const raft::trace::NodeState& leader,
                      const raft::trace::NodeState& follower);
+// The leader's commit index reaches a follower.
+Goal commitIndexGoal(const Evidence& evidence, const raft::trace::NodeState& leader,
+                     const raft::trace::NodeState& follower);
 // The next heartbeat reaches a follower.
 Goal heartbeatGoal(const raft::trace::NodeState& leader, const raft::trace::NodeState& follower);
 

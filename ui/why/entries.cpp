@@ -26,11 +26,12 @@ Period replicationPeriod(const Evidence& evidence, const NodeState& leader, Inde
     return {since, evidence.state.n, evidence.playhead - evidence.timeOf(since) > usualReplicationTime(evidence)};
 }
 
-// What keeps an entry, or the news that it is committed, from a follower.
+// What keeps an entry from a follower; for an index beyond the leader's log, what keeps the commit index from it.
 void tellLag(const Evidence& evidence, const NodeState& leader, const NodeState& follower, Index index, Answer& answer)
 {
-    const Period period = index <= leader.log.lastIndex() ? replicationPeriod(evidence, leader, index) : Period{evidence.state.n, evidence.state.n};
-    tellDiagnosis(evidence, diagnose(evidence, replicationGoal(evidence, leader, follower), period), answer);
+    if (index > leader.log.lastIndex())
+        return tellDiagnosis(evidence, diagnose(evidence, commitIndexGoal(evidence, leader, follower), {evidence.state.n, evidence.state.n}), answer);
+    tellDiagnosis(evidence, diagnose(evidence, replicationGoal(evidence, leader, follower), replicationPeriod(evidence, leader, index)), answer);
     tellLostWrites(evidence, follower, answer.reasons);
 }
 
@@ -453,6 +454,8 @@ void answerBehind(const Evidence& evidence, const NodeId& id, Answer& answer)
             answer.reasons.push_back({Tr::tr("%1 rejected AppendEntries from %2 at %3: %4. The leader retries from an earlier index.").arg(text::of(id), text::of(ignored->from), text::clock(evidence.timeOf(n)), Narrator::why(ignored->why)),
                                       ui::reasons::of(ignored->why).citation, n, NodeRef{id}, Rule::LogMatchingCheck, Weight::Plain});
     }
+    if (!lacks && node.durableIndex < leader->log.lastIndex())
+        addOnce(answer.reasons, missing(evidence, *leader, id, leader->log.lastIndex(), {}));
     answer.reasons.push_back({Tr::tr("One slow follower does not delay commits as long as a majority keeps up."), cite::paper("5.3"), 0, {}, {}, Weight::Plain});
 }
 

@@ -71,7 +71,7 @@ void tellVote(const Evidence& evidence, const trace::Event& event, const VoteDec
             return arrived && one.node == event.node && arrived->from == alive->leader;
         }, event.n - 1);
         if (n != 0)
-            reasons.push_back({Tr::tr("It last heard from %1 at %2.").arg(text::of(alive->leader), text::clock(evidence.timeOf(n))), cite::dissertation("4.2.3"), n, NodeRef{alive->leader}, {}, Weight::Plain});
+            reasons.push_back({Tr::tr("It last heard from %1 at %2.").arg(text::of(alive->leader), text::clock(evidence.timeOf(n))), cite::paper("6"), n, NodeRef{alive->leader}, {}, Weight::Plain});
     }
 }
 

@@ -246,7 +246,7 @@ std::uint64_t Evidence::causeOf(const trace::Event& event) const
 QString Evidence::whyOf(std::uint64_t n, const Why& why) const
 {
     const auto event = std::holds_alternative<raft::why::ElectionTimeout>(why) ? this->event(n) : std::nullopt;
-    return event && as<AdminGiven>(causeOf(*event)) ? Tr::tr("its election timer was fired manually") : Narrator::why(why);
+    return event && as<AdminGiven>(causeOf(*event)) ? Tr::tr("its election timer was triggered manually") : Narrator::why(why);
 }
 
 QString Evidence::limit() const

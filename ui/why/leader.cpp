@@ -142,7 +142,7 @@ void tellMinority(const Evidence& evidence, const NodeState& leader, std::vector
                                          : (heard ? Tr::tr("%1 hears only from %2, too few for a majority.") : Tr::tr("%1 reaches only %2, too few for a majority.")).arg(who, nodesInRows(others));
     reasons.push_back({words, cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
     if (!isOn(state, Rule::CheckQuorum, leader.id))
-        reasons.push_back(ruleOff(state, Rule::CheckQuorum, leader.id));
+        reasons.push_back({Tr::tr("CheckQuorum is off, so %1 remains leader until it sees a higher term.").arg(who), cite::dissertation("6.2"), 0, NodeRef{leader.id}, Rule::CheckQuorum, Weight::Plain});
     else if (leader.quorumTimer)
         reasons.push_back({Tr::tr("In %1 it checks whether a majority has replied, and steps down if not.").arg(text::duration(std::max(Duration::zero(), leader.quorumTimer->deadline - evidence.playhead))),
                            cite::dissertation("6.2"), 0, NodeRef{leader.id}, Rule::CheckQuorum, Weight::Plain});
@@ -196,7 +196,7 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
         return changed && changed->to == next && (std::holds_alternative<raft::why::ElectionTimeout>(changed->why) || std::holds_alternative<raft::why::PreVoteWon>(changed->why));
     }));
     const NodeState* challenger = began ? evidence.state.node(began->node) : nullptr;
-    if (!challenger || challenger == leader || evidence.as<AdminGiven>(evidence.causeOf(*began)))
+    if (!challenger || challenger == leader || began->n < elected || evidence.as<AdminGiven>(evidence.causeOf(*began)))
         return;
     addSentence(answer.verdict, Tr::tr("%1 started an election at %2 because it did not hear from leader %3 in time.").arg(text::of(challenger->id), text::clock(began->t), text::of(leader->id)));
     if (leader->configuration.isMember(challenger->id))
@@ -205,6 +205,17 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
         addSentence(answer.verdict, Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(text::of(challenger->id), text::of(leader->id)));
     if (higher && !isOn(evidence.state, Rule::PreVote, challenger->id))
         addOnce(answer.reasons, ruleOff(evidence.state, Rule::PreVote, challenger->id));
+}
+
+void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    if (n <= 1 || state.n - n > recentEvents || evidence.playhead - evidence.timeOf(n) > 10 * state.tuning.electionTimeoutMax)
+        return;
+    Answer before;
+    tellLeaderLoss(evidence, lastElected(evidence, n - 1), before);
+    before.help.clear();
+    continueWith(answer, before);
 }
 
 void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answer)
@@ -249,19 +260,15 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
         return event.node == id && role && role->to == Role::Leader;
     });
     const auto role = evidence.as<RoleChanged>(won);
-    answer.verdict = role ? Tr::tr("%1 won the election for term %2 at %3: %4.").arg(who, term, text::clock(evidence.timeOf(won)), Narrator::why(role->why))
+    answer.verdict = role ? Tr::tr("%1 won the election for term %2 at %3.").arg(who, term, text::clock(evidence.timeOf(won)))
                           : Tr::tr("%1 is the leader of term %2.").arg(who, term);
-    // While leaders keep changing, what matters most is what happened to the previous one.
-    if (won > 1 && state.n - won < recentEvents && evidence.playhead - leader.roleSince < 5 * state.tuning.electionTimeoutMax) {
-        Answer before;
-        tellLeaderLoss(evidence, lastElected(evidence, won - 1), before);
-        before.help.clear();
-        continueWith(answer, before);
-    }
+    tellRecentLeaderLoss(evidence, won, answer);
     if (const auto campaign = role ? lastCampaign(evidence, id, won) : std::nullopt) {
         tellBeginning(evidence, id, won, answer.reasons);
         tellBallots(evidence, *campaign, answer.reasons);
     }
+    if (role)
+        answer.reasons.push_back(eventReason(evidence, *evidence.event(won)));
     for (const NodeState& other : state.nodes) {
         if (other.up && other.role == Role::Leader && other.currentTerm > leader.currentTerm)
             answer.reasons.push_back({Tr::tr("%1 has since been elected in term %2, but %3 still acts as leader.").arg(text::of(other.id), text::of(other.currentTerm), who), cite::paper("5.1"), 0,

@@ -14,6 +14,8 @@ std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo = 0);
 std::uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons);
 // The faults, timers or rules that unseated the leader of event `elected`, if any did.
 void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer);
+// The same for the last leader before event n, if that event is recent.
+void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer);
 // Whom a leader without a majority still reaches, and whether it will step down.
 void tellMinority(const Evidence& evidence, const raft::trace::NodeState& leader, std::vector<Reason>& reasons);
 // A node follows a leader that runs, leads its term, and can be heard.

@@ -2,6 +2,7 @@
 #include "ui/narration/reasons.h"
 #include "ui/narration/text.h"
 #include "ui/why/events.h"
+#include "ui/why/leader.h"
 #include "ui/why/recovery.h"
 
 namespace ui::why {
@@ -100,6 +101,8 @@ void answerTerm(const Evidence& evidence, const NodeId& id, Answer& answer)
                 answer.reasons.push_back({Tr::tr("Trigger: %1 %2.", "who, what happened").arg(story.subject, story.sentence), story.citation, cause, EventRef{cause}, {}, Weight::Plain});
             }
         }
+        if (!higher && term == evidence.state.highestTerm)
+            tellRecentLeaderLoss(evidence, n, answer);
         if (!higher || higher->from.isEmpty() || higher->from == at)
             return;
         at = higher->from;

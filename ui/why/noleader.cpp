@@ -77,14 +77,12 @@ void tellChances(const std::vector<Chance>& chances, std::vector<Reason>& reason
             (chance.voters == std::vector{chance.candidate} ? alone : alike[chance.voters])
                 .push_back(chance.candidate);
     }
-    for (const auto& [voters, candidates] : alike)
-        reasons.push_back(
-            {Tr::tr("%1 can get votes only from %2.").arg(nodesInRows(candidates), nodesInRows(voters)),
-             {},
-             0,
-             NodeRef{candidates.front()},
-             {},
-             Weight::Plain});
+    for (const auto& [voters, candidates] : alike) {
+        const QString words = voters == candidates
+            ? Tr::tr("%1 can get votes only from each other.").arg(nodesInRows(voters))
+            : Tr::tr("%1 can get votes only from %2.").arg(nodesInRows(candidates), nodesInRows(voters));
+        reasons.push_back({words, {}, 0, NodeRef{candidates.front()}, {}, Weight::Plain});
+    }
     if (!alone.empty())
         reasons.push_back({Tr::tr("%1 cannot get a vote from any other node.").arg(nodesInRows(alone)),
                            {},
@@ -242,6 +240,13 @@ void tellElection(const Evidence& evidence, Answer& answer)
     if (const auto end = endOf(evidence, *campaign))
         answer.reasons.push_back(*end);
     tellRivals(evidence, *campaign, answer);
+    for (const Chance& chance : chancesOf(evidence)) {
+        if (chance.candidate == campaign->candidate && chance.reachesMajority && !chance.wins) {
+            addSentence(answer.verdict,
+                        Tr::tr("%1 cannot win, because its log is stale.").arg(text::of(chance.candidate)));
+            tellStaleLog(evidence, chance, answer.reasons);
+        }
+    }
 }
 
 } // namespace
@@ -281,8 +286,10 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
     // A healthy cluster rarely needs more than this, even with a split vote.
     const Time overdue = evidence.playhead - 3 * state.tuning.electionTimeoutMax;
     const bool hasFailed = !state.leader() && evidence.timeOf(since) < overdue;
+    // No election is due during the first election timeout, so a fault that ended by then did no harm.
+    const Time due = evidence.timeOf(since) + state.tuning.electionTimeoutMin;
     const Diagnosis delay = diagnose(evidence, electionGoal(evidence),
-                                     {std::max(since, evidence.firstAt(overdue)), state.n, hasFailed});
+                                     {evidence.firstAt(std::max(due, overdue)), state.n, hasFailed});
     if (delay.causes.empty()) {
         tellLeaderLoss(evidence, elected, answer);
     } else {

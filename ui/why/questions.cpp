@@ -24,6 +24,9 @@ Question make(Ask ask, Subject about, QString words)
 
 QString commitWords(const ClusterState& state, const NodeState& node, Index index)
 {
+    // Entries that were on disk when the run began may have been committed before it.
+    if (state.highestCommit.isZero() && node.log.termAt(index) != node.currentTerm)
+        return Tr::tr("Why is %1's commit index still 0?").arg(text::of(node.id));
     return index <= committedIn(state, node) ? Tr::tr("Why doesn't %1 know that entry %2 is committed?").arg(text::of(node.id), text::of(index))
                                              : Tr::tr("Why is entry %1 not committed yet?").arg(text::of(index));
 }

@@ -142,9 +142,9 @@ private Q_SLOTS:
         const NodeId leader = leaderOf(run);
         QVERIFY(!leader.isEmpty());
         const Told answer = now.ask(Ask::Leads, NodeRef{leader});
-        SAYS(answer, "votes and needed 3");
+        SAYS(answer, "it has enough votes");
         SAYS(answer, "voted for itself");
-        SAYS(answer, "no word from a leader");
+        SAYS(answer, "has not heard from a leader");
         SAYS_NOT(answer, "reaches only");
         QCOMPARE(now.questions({}).front().ask, Ask::Leads);
     }
@@ -180,7 +180,7 @@ private Q_SLOTS:
         const Told answer = now.ask(Ask::NoLeader);
         QVERIFY2(answer.verdict.contains(QStringLiteral("it takes 3 of 5 votes, and the most any node can get is 2")), qPrintable(answer.verdict));
         SAYS(answer, "Fault injected at 4.000 s: partition");
-        SAYS(answer, "a majority needs 3"); // why the last leader stepped down
+        SAYS(answer, "it heard from too few voters"); // why the last leader stepped down
         QVERIFY(ui::why::pressing({}, now.state).has_value());
     }
 
@@ -210,7 +210,7 @@ private Q_SLOTS:
         const Told leads = now.ask(Ask::Leads, NodeRef{old});
         SAYS(leads, "too few for a majority");
         SAYS(leads, "has since been elected in term");
-        SAYS(leads, "The rule “CheckQuorum” is off");
+        SAYS(leads, "CheckQuorum is off");
         const Told entry = now.ask(Ask::NotCommitted, EntryRef{old, stale.log.lastIndex()});
         QVERIFY2(entry.verdict.contains(QStringLiteral("will be overwritten: an entry from term")), qPrintable(entry.verdict));
         QVERIFY2(entry.help.isEmpty(), qPrintable(entry.help)); // to mend the links destroys it
@@ -280,7 +280,7 @@ private Q_SLOTS:
         const Run now(storeOf(t));
         const Told answer = now.ask(Ask::NoLeader);
         QVERIFY2(answer.verdict.contains(QStringLiteral("S3 is requesting votes for term 1 and has 2 of the 3 it needs")), qPrintable(answer.verdict));
-        SAYS(answer, "S1 denied the request: its own log ends at index 1 of term 1");
+        SAYS(answer, "S1 denied the request: the candidate's log (last term 0, index 0) is less up-to-date than its own (last term 1, index 1)");
         SAYS(answer, "The request from S3 to S4 was lost");
         SAYS(answer, "has not reached S5 yet");
         const auto has = [&](std::uint64_t n) { return std::any_of(answer.reasons.begin(), answer.reasons.end(), [n](const auto& reason) { return reason.event == n; }); };
@@ -321,12 +321,12 @@ private Q_SLOTS:
         const auto refusal = t.add("S2", VoteDecided{NodeId("S3"), Term(2), false, true, raft::why::LeaderAlive{NodeId("S1"), Duration(20'000), Duration(150'000)}});
         const Run now(storeOf(t));
         const Told event = now.ask(Ask::Event, EventRef{refusal});
-        SAYS(event, "it heard the leader S1 only 20 ms ago");
-        SAYS(event, "dissertation §4.2.3");
+        SAYS(event, "it heard from leader S1 only 20 ms ago");
+        SAYS(event, "(§6)");
         SAYS(event, "Leader stickiness");
         const Told here = now.ask(Ask::NoLeaderHere, NodeRef{NodeId("S3")});
         SAYS(here, "S3 is requesting pre-votes for term 2 and has 1 of the 2 it needs");
-        SAYS(here, "S2 denied the request: it heard the leader S1 only 20 ms ago");
+        SAYS(here, "S2 denied the request: it heard from leader S1 only 20 ms ago");
     }
 
     void aLeaderThatDoesNotHoldTheOthersIsNotSaidTo()
@@ -369,10 +369,10 @@ private Q_SLOTS:
         QCOMPARE(leaderOf(run), next);
         const Run now(run.trace());
         const Told leads = now.ask(Ask::Leads, NodeRef{next});
-        SAYS(leads, "starts an election for term 2: its election timer was fired by hand");
-        SAYS_NOT(leads, "no word from");
+        SAYS(leads, "starts an election for term 2: its election timer was triggered manually");
+        SAYS_NOT(leads, "has not heard from");
         SAYS(now.ask(Ask::Event, EventRef{began}), "Trigger: S");
-        SAYS(now.ask(Ask::Event, EventRef{began}), "has its election timer fired by hand");
+        SAYS(now.ask(Ask::Event, EventRef{began}), "has its election timer triggered manually");
     }
 
     void stalledDisksGiveNoVotes()
@@ -401,7 +401,7 @@ private Q_SLOTS:
         run.runUntil(Time(4'000'000));
         const Told halves = Run(run.trace()).ask(Ask::NoLeader);
         SAYS(halves, "Fault injected at 2.000 s: partition");
-        SAYS(halves, "S1–S25 can get votes only from S1–S25.");
+        SAYS(halves, "S1–S25 can get votes only from each other.");
         SAYS(halves, "was the leader of term");
         QVERIFY2(halves.reasons.size() < 8, qPrintable(halves.toText()));
     }
@@ -628,7 +628,7 @@ private Q_SLOTS:
         QVERIFY(waits != now.state.inFlight.end());
         const Told answer = now.ask(Ask::Packet, PacketRef{waits->first});
         SAYS(answer, "which is still busy with earlier work");
-        SAYS(answer, "takes 200 ms to handle a thing since 4.000 s");
+        SAYS(answer, "takes 200 ms to handle each input");
         SAYS_NOT(answer, "paused");
     }
 
@@ -646,8 +646,8 @@ private Q_SLOTS:
         run.runUntil(Time(4'100'000));
         const Run now(run.trace());
         SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "is up, but a fault drops or delays");
-        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "100 % of packets damaged");
-        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[1]}), ": dropped since 4.000 s");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "100% of packets corrupted");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[1]}), ": dropped");
         SAYS(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "is working normally");
         SAYS_NOT(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "The opposite direction");
     }
@@ -730,7 +730,7 @@ private Q_SLOTS:
             SAYS_NOT(answer, "a majority is enough");
         }
         SAYS(now.ask(Ask::Event, EventRef{broken}), "The violation is at index 1, in term 2.");
-        SAYS(now.ask(Ask::Event, EventRef{commit}), "but entry 1 is of the older term 1, not of its own, 2");
+        SAYS(now.ask(Ask::Event, EventRef{commit}), "from term 1, not the current term 2");
     }
 
     void aRangeOfTimeIsCounted()

@@ -36,7 +36,8 @@ struct Case {
 constexpr Case cases[] = {
     {"election: slow disk", ELECT "--disk-slow S*=400ms@1s", 1500, 4000, "", "on S1, S2, S4, S5, a disk write takes 400 ms, longer than the election timeout"},
     {"election: two writes in a row", ELECT "--disk-slow S*=145ms@1s", 1500, 3000, "", "a disk write takes 145 ms|about 310 ms"},
-    {"election: stale log", "--isolate S5@1s --write x@1200ms,node=S3 --heal-at 2s --partition S5,S1|S5,S2|S5,S4@2s", 2000, 4000, "partition", "Only S5 can reach a majority, and its log is stale|§5.4.1"},
+    {"election: stale log", "--isolate S5@1s --write x@1200ms,node=S3 --heal-at 2s --partition S5,S1|S5,S2|S5,S4@2s", 2000, 4000, "", "Cause: partition: S5, S1|Only S5 can reach a majority, and its log is stale|§5.4.1"},
+    {"election: stale candidate", ELECT "--cut S3->S5@1s --write x@1200ms,node=S3 --tune election=20s-40s@900ms --time-out S5@1600ms", 1600, 2000, "", "S5 cannot win, because its log is stale"},
     {"election: cut", ELECT "--cut S1+S2->S4+S5@1s", 1500, 3000, "cut", "the most any node can get is 2"},
     {"election: hold", ELECT "--hold S1+S2->S4+S5@1s", 1500, 3000, "hold", ""},
     {"election: partition", "--partition S1,S2|S3,S4|S5@1s", 1000, 3000, "partition", "3 of 5 votes"},
@@ -51,7 +52,7 @@ constexpr Case cases[] = {
     {"election: packet rule", ELECT "--rule-packet drop,types=request_vote_res@1s", 1500, 3000, "rule", ""},
     {"election: kill", ELECT "--kill S1@1s --kill S2@1s", 1500, 3000, "", "2 of 5|S1 has been down since 1.000 s|Restart S1, S2, S3"},
     {"election: pause", ELECT "--pause-node S1@1s --pause-node S2@1s", 1500, 3000, "", "S2 has been paused since 1.000 s|Resume S1, S2"},
-    {"election: crash point", ELECT "--crash-at S*:before-vote-durable@1s", 2500, 3000, "", "crashed|vote"},
+    {"election: crash point", ELECT "--crash-at S*:before-vote-durable@1s", 2500, 3000, "", "crash point (before"},
     {"election: slow node", ELECT "--slow-node S*=200ms@1500ms", 1500, 3000, "slow-node", "200 ms"},
     {"election: drift", ELECT "--tune \"election=30ms-38ms heartbeat=5ms@1500ms\" --drift S*=200%@1500ms", 1500, 2000, "drift", "only 15 ms to 19 ms"},
     {"election: held timers", ELECT "--hold-timer S*@1s", 1500, 3000, "hold-timer", "never start one"},
@@ -63,7 +64,7 @@ constexpr Case cases[] = {
     {"election: torn write", STALE "--disk-tear S5@1s", 1700, 3000, "partition", "its log is stale|1.250 s: S5"},
     {"election: lying disk", STALE "--disk-lie S5=1s@1s", 1700, 3000, "partition", "its log is stale|1.250 s: S5"},
     {"election: rolled-back disk", STALE "--roll-back S5=1@1450ms", 1700, 3000, "partition", "its log is stale|1.450 s: S5"},
-    {"election: lost disk", ELECT "--wipe S1@1500ms --wipe S2@1500ms --restart S1@1600ms --restart S2@1600ms", 1700, 3000, "wipe", "S1 lost its disk|Restart S3."},
+    {"election: lost disk", ELECT "--wipe S1@1500ms --wipe S2@1500ms --restart S1@1600ms --restart S2@1600ms", 1700, 3000, "", "S1 was wiped (same for S2)|S1 lost its disk|Restart S3."},
     {"election: slow network", "--delay 200ms", 100, 2000, "", "about 400 ms|a message takes 200 ms"},
     {"election: equal timeouts", ELECT "--rule randomTimeouts=off@900ms --tune election=150ms-300ms@1s", 1800, 3000, "", "Randomized timeouts are off"},
     {"election: a node's timers", ELECT "--tune election=20s-30s,node=S*@1s", 1500, 3000, "", "has its own timers: election timeout 20 s to 30 s"},
@@ -71,7 +72,9 @@ constexpr Case cases[] = {
     {"election: just healed", ELECT "--loss 100%,for=1s@1500ms", 2501, 2515, "loss", "ended at 2.500 s"},
     {"leader: heartbeats dropped", "--rule-packet drop,types=append_entries@1s", 1000, 3000, "rule", ""},
     {"leader: a node's rule", "--rule preVote=on@900ms --rule preVote=off,node=S2@900ms --cut S3->S2,for=400ms,every=2s@1s", 1480, 1520, "cut", "“PreVote” is off on S2|for 400 ms every 2 s"},
-    {"commit: cut", COMMIT "--cut S*->S3@1s", 1500, 3000, "cut", "1 of 5 voters"},
+    {"leader: late heartbeats", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --link-delay 800ms,from=S3,to=S2@1s", 2000, 3000, "delay", "S2 started an election|“PreVote” is off", "S2"},
+    {"leader: a node's timers", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --tune \"election=30ms-40ms heartbeat=5ms,node=S2@1s\"", 1200, 2000, "", "about 50 ms for a heartbeat|S2 has its own timers: election timeout 30 ms to 40 ms"},
+    {"commit: cut", COMMIT "--cut S*->S3@1s", 1500, 3000, "cut", "hears from no other voter"},
     {"commit: hold", COMMIT "--hold S3->S*@1s", 1500, 3000, "hold", ""},
     {"commit: partition", COMMIT "--partition S1,S3|S2,S4,S5@1s", 1500, 3000, "partition", "S3 reaches only S1"},
     {"commit: loss", COMMIT "--loss 95%@1s", 1500, 3000, "loss", "95"},
@@ -83,9 +86,9 @@ constexpr Case cases[] = {
     {"commit: rate", COMMIT "--rate-limit 2@1s", 1500, 3000, "rate", ""},
     {"commit: packet rule", COMMIT "--rule-packet delay,delay=900ms,to=leader@1s", 1500, 2400, "rule", "900 ms"},
     {"commit: spent packet rule", COMMIT "--rule-packet drop,types=AppendEntries,count=3@1s", 1501, 1530, "rule", "ended at 1.500 s"},
-    {"commit: kill", COMMIT "--kill S*@1s", 1500, 3000, "kill", "Restart S1, S2, S4, S5"},
-    {"commit: pause", COMMIT "--pause-node S*@1s", 1500, 3000, "pause", "Resume"},
-    {"commit: crash point", COMMIT "--crash-at S*:after-append-durable@1s", 1520, 3000, "", "crashed"},
+    {"commit: kill", COMMIT "--kill S*@1s", 1500, 3000, "", "Cause: S1 is down (same for S2, S4, S5)|Restart S1, S2, S4, S5"},
+    {"commit: pause", COMMIT "--pause-node S*@1s", 1500, 3000, "", "Cause: S1 is paused (same for S2, S4, S5)|Resume"},
+    {"commit: crash point", COMMIT "--crash-at S*:after-append-durable@1s", 1520, 3000, "", "crash point ("},
     {"commit: slow node", COMMIT "--slow-node S*=300ms@1s", 1500, 3000, "slow-node", "300 ms"},
     {"commit: slow disk", COMMIT "--disk-slow S*=900ms@1s", 1500, 2400, "", "a disk write takes 900 ms"},
     {"commit: stalled disk", COMMIT "--disk-stall S*@1s", 1500, 3000, "stall-disk", ""},
@@ -169,10 +172,11 @@ private Q_SLOTS:
         QTest::addColumn<QString>("rules");
         for (int row = 0; const Case& each : cases) {
             QTest::addRow("%s", each.name) << row << QString();
-            QTest::addRow("%s (Figure 2)", each.name)
-                << row
-                << QStringLiteral("--rule preVote=off@800ms --rule checkQuorum=off@800ms --rule "
-                                  "leaderStickiness=off@800ms ");
+            if (!*each.selected) // without PreVote, a neglected follower unseats the leader
+                QTest::addRow("%s (Figure 2)", each.name)
+                    << row
+                    << QStringLiteral("--rule preVote=off@800ms --rule checkQuorum=off@800ms --rule "
+                                      "leaderStickiness=off@800ms ");
             ++row;
         }
     }
@@ -200,10 +204,9 @@ private Q_SLOTS:
         for (Time at = from; at <= to; at += (to - from) / 23) {
             const ui::why::Answer answer = firstAnswer(*store, history.stateAt(at), at, selected);
             const QString text = ui::text::clock(at) + u' ' + answer.toText();
-            if (at == from + (to - from) / 23 * 15)
-                qInfo().noquote() << text; // DUMP
+            QVERIFY2(answer.verdict.contains(guilty.value(0)), qPrintable(text));
             for (const QString& fault : guilty)
-                QVERIFY2(answer.verdict.contains(fault), qPrintable(text));
+                QVERIFY2(text.contains(fault), qPrintable(text));
             for (const QString& phrase : QString::fromUtf8(run.says).split(u'|'))
                 QVERIFY2(text.contains(phrase), qPrintable(text));
             for (const QString& fault : innocent)
@@ -219,7 +222,7 @@ private Q_SLOTS:
               "--link-delay 800ms,from=S3,to=S2@1s", "--cut S1+S2->S4+S5@1s", "--duplicate 50%@1s",
               "--rate-limit 1000@1s", "--drift S1=150%@1s", "--hold-timer S*@1s",
               "--rule-packet drop,types=request_vote@1s", "--wipe S1@1s --wipe S2@1s",
-              ELECT "--disk-slow S1=400ms@1s", ELECT "--loss 1%@1s"})
+              ELECT "--disk-slow S1=400ms@1s", ELECT "--loss 1%@1s", ELECT "--loss 100%,for=1us@1500100us"})
             QTest::newRow(options) << QString::fromUtf8(options);
     }
 
@@ -248,7 +251,39 @@ private Q_SLOTS:
             QVERIFY2(!text.contains(u"Only “Force recovery”") && !text.contains(u"No node can win"),
                      qPrintable(text));
         }
-        QVERIFY(history.current().leader());
+        QVERIFY2(history.current().leader(), qPrintable(firstAnswer(*store, history.current(), 3s).toText()));
+    }
+
+    void answersAtEveryCaption()
+    {
+        const QRegularExpression unfinished(QStringLiteral(R"(%\d|: \.|\.\.|nobody|^$)"),
+                                            QRegularExpression::MultilineOption);
+        for (const scenario::Shipped& shipped : scenario::shipped()) {
+            const auto run = scenario::run(*scenario::find(shipped.name));
+            QVERIFY(run);
+            trace::History history(run->lab->trace());
+            for (const scenario::Moment& moment : run->report.moments) {
+                if (moment.caption.empty())
+                    continue;
+                const trace::ClusterState& state = history.stateAfter(moment.n);
+                for (const trace::NodeState& node : state.nodes) {
+                    const QString text =
+                        firstAnswer(history.store(), state, state.t, ui::NodeRef{node.id}).toText();
+                    QVERIFY2(!text.contains(unfinished), qPrintable(text));
+                }
+            }
+        }
+    }
+
+    void preloadedEntriesAreNotCalledUncommitted()
+    {
+        const auto run = scenario::run(*scenario::find("07-figure-7"));
+        QVERIFY(run);
+        trace::History history(run->lab->trace());
+        for (std::uint64_t n = 1; !history.stateAfter(n).leader(); ++n)
+            QVERIFY(n < history.store().size());
+        QCOMPARE(ui::why::questionsFor({}, history.current(), history.store()).front().words,
+                 QStringLiteral("Why is S1's commit index still 0?"));
     }
 
     void figure8AsksAboutTheUncommittedEntry()
@@ -263,7 +298,6 @@ private Q_SLOTS:
         for (const std::size_t caption : {4U, 5U}) {
             const trace::ClusterState& state = history.stateAfter(captions.at(caption - 1).n);
             const ui::why::Answer answer = firstAnswer(history.store(), state, state.t);
-            qInfo().noquote() << answer.toText(); // DUMP
             QCOMPARE(answer.question.words, QStringLiteral("Why is entry 2 not committed yet?"));
             QVERIFY2(answer.verdict.contains(
                          u"from term 2. S1 can commit it only by committing an entry from its own term, 4."),
