@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 
 #include <algorithm>
+#include <csignal>
+#include <sys/resource.h>
 
 using namespace raft;
 using app::ClusterKeeper;
@@ -204,12 +206,20 @@ private Q_SLOTS:
         Stage stage;
         QVERIFY(stage.startLive());
         QSignalSpy ended(&stage.keeper, &ClusterKeeper::recordingEnded);
-        const auto started = stage.keeper.startRecording(QStringLiteral("/dev/full"));
-        QVERIFY2(started, started ? "" : started.error().message.c_str());
-        QTRY_VERIFY_WITH_TIMEOUT((stage.keeper.watchRecording(), ended.count() == 1), 20'000);
+        QVERIFY(!stage.keeper.startRecording(QStringLiteral("/dev/full")));
+        const QTemporaryDir directory;
+        { // There is room for the header, but not for the events.
+            rlimit usual{};
+            QCOMPARE(getrlimit(RLIMIT_FSIZE, &usual), 0);
+            const rlimit tight{2'048, usual.rlim_max};
+            std::signal(SIGXFSZ, SIG_IGN);
+            const auto restore = qScopeGuard([&usual] { setrlimit(RLIMIT_FSIZE, &usual); });
+            QCOMPARE(setrlimit(RLIMIT_FSIZE, &tight), 0);
+            QVERIFY(stage.keeper.startRecording(directory.filePath(QStringLiteral("cut.raftlog"))));
+            QTRY_VERIFY_WITH_TIMEOUT((stage.keeper.watchRecording(), ended.count() == 1), 20'000);
+        }
         QVERIFY(!stage.keeper.isRecording());
         QVERIFY(!ended[0][1].toString().isEmpty());
-        const QTemporaryDir directory;
         QVERIFY(stage.keeper.startRecording(directory.filePath(QStringLiteral("run.raftlog"))));
         stage.keeper.close(); // the recording ends with the cluster, and is complete
         QCOMPARE(ended.count(), 2);

@@ -45,7 +45,7 @@ struct Program {
         return names.join(' ');
     }
 
-    ui::ThemeManager themes;
+    ui::ThemeManager& themes = *new ui::ThemeManager(qApp);
     app::Languages languages;
     app::MainWindow window{themes, languages};
 };
@@ -56,6 +56,8 @@ const QString pausedLab = QStringLiteral("--lab --paused");
 
 class StartTest : public QObject {
     Q_OBJECT
+
+    QTemporaryDir m_folder;
 
 private Q_SLOTS:
     void initTestCase()
@@ -163,9 +165,6 @@ private Q_SLOTS:
         QVERIFY(program.run("view.workspace.faults"));
         QCOMPARE(program.panels(), "charts packets");
     }
-
-private:
-    QTemporaryDir m_folder;
 };
 
 QTEST_MAIN(StartTest)
