@@ -81,4 +81,4 @@ bool ModeBar::eventFilter(QObject* watched, QEvent* event)
 
 } // namespace app
 
-#include "moc_modebar.cpp"
+#include "moc_modebar.cpp" // NOLINT(bugprone-suspicious-include)

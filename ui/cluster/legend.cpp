@@ -163,4 +163,4 @@ void Legend::changeEvent(QEvent* event)
 
 } // namespace ui
 
-#include "moc_legend.cpp"
+#include "moc_legend.cpp" // NOLINT(bugprone-suspicious-include)

@@ -49,4 +49,4 @@ void RuleSetBox::changeEvent(QEvent* event)
 
 } // namespace ui
 
-#include "moc_rulesetbox.cpp"
+#include "moc_rulesetbox.cpp" // NOLINT(bugprone-suspicious-include)

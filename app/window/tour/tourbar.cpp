@@ -181,4 +181,4 @@ void TourBar::paintEvent(QPaintEvent* /*event*/)
 
 } // namespace app
 
-#include "moc_tourbar.cpp"
+#include "moc_tourbar.cpp" // NOLINT(bugprone-suspicious-include)

@@ -84,7 +84,8 @@ private Q_SLOTS:
         Program first(pausedLab);
         QVERIFY(!first.window.windowTitle().contains(u"off"));
         auto* box = first.window.findChild<ui::RuleSetBox*>();
-        QTest::keyClick(box, Qt::Key_Down);
+        QKeyEvent down(QEvent::KeyPress, Qt::Key_Down, Qt::NoModifier);
+        QCoreApplication::sendEvent(box, &down);
         QTRY_COMPARE_WITH_TIMEOUT(first.ruleSet(), "production", patience);
         QTRY_COMPARE(box->currentText(), QStringLiteral("Production"));
         QCOMPARE(Program(pausedLab).ruleSet(), "production");
