@@ -79,7 +79,7 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         nearest = file if file in flags else max(flags, key=lambda other: len(os.path.commonpath([file, other])))
         only = json.dumps([{"name": f"/{each}"} for each in sorted(includes[file].intersection(files))])
         command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--line-filter={only}", str(file),
-                   "--", "-xc++", "-w", *flags[nearest]]
+                   "--", "-xc++", "-w", "-Wno-everything", *flags[nearest]]
         digest = hashlib.sha256(repr(command).encode())
         for each in [Path(".clang-tidy"), *sorted(includes[file])]:
             digest.update(each.read_bytes())

@@ -55,8 +55,8 @@ void Raft::hearLeader(Step& step, const NodeId& from, Term term)
         follower->leader = from;
     else
         becomeFollower(step, from, why::LeaderFound{from, term}); // the vote stays given
-    m_heard = Heard{from, step.now};
     m_isForced = false;
+    m_heard = Heard{from, step.now};
     armElectionTimer(step);
 }
 

@@ -20,6 +20,8 @@ struct Shown { // a condition, and what it means
 // was whole again.
 std::vector<Shown> signsOf(const Found& found, Index committed)
 {
+    if (found.code == "lost-disks")
+        return {{"{" + quoted("violation", "liveness") + "}", {}}};
     if (found.code == "not-converged") {
         std::vector<Shown> behind;
         for (const NodeId& id : found.nodes)

@@ -35,7 +35,7 @@ MUTANTS = [
     ("who loses an election forgets its vote", C + "election.cpp",
      "        // The same term goes on, and with it the vote: clearing it would allow a second one.\n", "        m_votedFor.reset();\n"),
     ("everybody's answer counts, voter or not", C + "election.cpp",
-     "    if (!configuration().isVoter(from)) {\n        ignore(step, from, message, why::NotVoter{from});\n        return false;\n    }\n    if (ballot",
+     "    if (!isAsked(ballot, from)) {\n        ignore(step, from, message, why::NotVoter{from});\n        return false;\n    }\n    if (ballot",
      "    if (ballot"),
     ("a vote that is given does not reset the timer", C + "election.cpp",
      "    armElectionTimer(step);\n    reply(step, from, VoteAccepted{m_currentTerm, false});",

@@ -47,7 +47,7 @@ RULES = {
     "ui/dialogs": (WATCHED | SHARED | {"ui/rules", "ui/scenarios", "ui/tuning"}, WINDOW),
     "ui/export": (WATCHED | SHARED | {"ui/cluster", "ui/dialogs"}, WINDOW),
     "ui/packets": (WATCHED | SHARED | {"raftcore/wire"}, WINDOW),  # reads datagrams
-    "ui/why": (WATCHED | SHARED, WINDOW),
+    "ui/why": (WATCHED | SHARED | {"raftcore/network"}, WINDOW),  # reads link conditions
     "ui/alight": (WATCHED | SHARED, WINDOW),
     "ui/machines": (WATCHED | SHARED, WINDOW),
     "ui/*": (WATCHED | SHARED, WINDOW),
