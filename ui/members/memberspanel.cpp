@@ -107,7 +107,7 @@ void MembersPanel::retranslate()
     m_single->setText(tr("Single-server change"));
     m_discard->setText(tr("Discard"));
     m_discard->setToolTip(tr("Discard the draft and show the current configuration"));
-    m_abort->setText(tr("Abort change"));
+    m_abort->setText(tr("Cancel change"));
     refresh();
 }
 
