@@ -4,24 +4,24 @@
 <context>
     <name>Scenario</name>
     <message numerus="yes">
-        <source>As far as the run went: %n entries of clients committed.</source>
+        <source>The original run ended here, with %n client entries committed.</source>
         <translation>
-            <numerusform>As far as the run went: %n entry of clients committed.</numerusform>
-            <numerusform>As far as the run went: %n entries of clients committed.</numerusform>
+            <numerusform>The original run ended here, with %n client entry committed.</numerusform>
+            <numerusform>The original run ended here, with %n client entries committed.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>A run with %n nodes and what was done to it, each command at its exact place.</source>
+        <source>Repeats a run with %n nodes exactly.</source>
         <translation>
-            <numerusform>A run with %n node and what was done to it, each command at its exact place.</numerusform>
-            <numerusform>A run with %n nodes and what was done to it, each command at its exact place.</numerusform>
+            <numerusform>Repeats a run with %n node exactly.</numerusform>
+            <numerusform>Repeats a run with %n nodes exactly.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>A run with %n nodes and what was done to it, each command at its time; a command to the leader goes to whoever leads then.</source>
+        <source>Repeats the commands of a run with %n nodes at their original times. Commands for the leader go to the current leader.</source>
         <translation>
-            <numerusform>A run with %n node and what was done to it, each command at its time; a command to the leader goes to whoever leads then.</numerusform>
-            <numerusform>A run with %n nodes and what was done to it, each command at its time; a command to the leader goes to whoever leads then.</numerusform>
+            <numerusform>Repeats the commands of a run with %n node at their original times. Commands for the leader go to the current leader.</numerusform>
+            <numerusform>Repeats the commands of a run with %n nodes at their original times. Commands for the leader go to the current leader.</numerusform>
         </translation>
     </message>
 </context>
@@ -66,27 +66,27 @@
 <context>
     <name>app::StatusLine</name>
     <message numerus="yes">
-        <source>%n datagrams refused</source>
+        <source>%n packets rejected</source>
         <translation>
-            <numerusform>%n datagram refused</numerusform>
-            <numerusform>%n datagrams refused</numerusform>
+            <numerusform>%n packet rejected</numerusform>
+            <numerusform>%n packets rejected</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>cli::lab</name>
     <message numerus="yes">
-        <source>%n commands of the schedule were refused; the last one: %1</source>
+        <source>%n commands will be skipped, because the run ends at %1</source>
         <translation>
-            <numerusform>%n command of the schedule was refused: %1</numerusform>
-            <numerusform>%n commands of the schedule were refused; the last one: %1</numerusform>
+            <numerusform>%n command will be skipped, because the run ends at %1</numerusform>
+            <numerusform>%n commands will be skipped, because the run ends at %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n commands come after the end of the run, at %1, and are not given</source>
+        <source>%n scheduled commands were rejected; the last reason: %1</source>
         <translation>
-            <numerusform>%n command comes after the end of the run, at %1, and is not given</numerusform>
-            <numerusform>%n commands come after the end of the run, at %1, and are not given</numerusform>
+            <numerusform>%n scheduled command was rejected: %1</numerusform>
+            <numerusform>%n scheduled commands were rejected; the last reason: %1</numerusform>
         </translation>
     </message>
 </context>
@@ -100,17 +100,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>An assumption was broken: %n properties did not hold after something outside of Raft&apos;s model.</source>
-        <translation>
-            <numerusform>An assumption was broken: %n property did not hold after something outside of Raft&apos;s model.</numerusform>
-            <numerusform>An assumption was broken: %n properties did not hold after something outside of Raft&apos;s model.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Cluster time %1, %2 events, term %3, leader %4, %Ln entries committed, %5 disk writes</source>
         <translation>
             <numerusform>Cluster time %1, %2 events, term %3, leader %4, %Ln entry committed, %5 disk writes</numerusform>
             <numerusform>Cluster time %1, %2 events, term %3, leader %4, %Ln entries committed, %5 disk writes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>An assumption was broken: %n violations follow from a fault or command outside Raft&apos;s model.</source>
+        <translation>
+            <numerusform>An assumption was broken: %n violation follows from a fault or command outside Raft&apos;s model.</numerusform>
+            <numerusform>An assumption was broken: %n violations follow from a fault or command outside Raft&apos;s model.</numerusform>
         </translation>
     </message>
 </context>
@@ -135,24 +135,24 @@
 <context>
     <name>cli::stats</name>
     <message numerus="yes">
-        <source>%Ln candidacies (%1 by a transfer), %2 won, %3 failed, %4 of them by a split vote</source>
+        <source>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</source>
         <translation>
-            <numerusform>%Ln candidacy (%1 by a transfer), %2 won, %3 failed, %4 of them by a split vote</numerusform>
-            <numerusform>%Ln candidacies (%1 by a transfer), %2 won, %3 failed, %4 of them by a split vote</numerusform>
+            <numerusform>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</numerusform>
+            <numerusform>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 in all, %2 at most, %Ln times</source>
+        <source>%Ln times, %1 in total, longest %2</source>
         <translation>
-            <numerusform>%1 in all, %2 at most, %Ln time</numerusform>
-            <numerusform>%1 in all, %2 at most, %Ln times</numerusform>
+            <numerusform>%Ln time, %1 in total, longest %2</numerusform>
+            <numerusform>%Ln times, %1 in total, longest %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entries, %1 a second</source>
+        <source>%Ln entries, %1 per second</source>
         <translation>
-            <numerusform>%Ln entry, %1 a second</numerusform>
-            <numerusform>%Ln entries, %1 a second</numerusform>
+            <numerusform>%Ln entry, %1 per second</numerusform>
+            <numerusform>%Ln entries, %1 per second</numerusform>
         </translation>
     </message>
 </context>
@@ -186,41 +186,20 @@
 <context>
     <name>ui::HistoryView</name>
     <message numerus="yes">
-        <source>? Not decided for %n keys: looking for an order of their requests would take too long. For all others there is one.</source>
+        <source>? Undecided for %n keys: the check would take too long. All other keys are linearizable.</source>
         <translation>
-            <numerusform>? Not decided for %n key: looking for an order of its requests would take too long. For all others there is one.</numerusform>
-            <numerusform>? Not decided for %n keys: looking for an order of their requests would take too long. For all others there is one.</numerusform>
+            <numerusform>? Undecided for %n key: the check would take too long. All other keys are linearizable.</numerusform>
+            <numerusform>? Undecided for %n keys: the check would take too long. All other keys are linearizable.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ui::Narrator</name>
     <message numerus="yes">
-        <source>%1 · term %2 · %n entries after %3 of term %4 · commit %5</source>
-        <translation>
-            <numerusform>%1 · term %2 · %n entry after %3 of term %4 · commit %5</numerusform>
-            <numerusform>%1 · term %2 · %n entries after %3 of term %4 · commit %5</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 · %n entries</source>
         <translation>
             <numerusform>%1 · %n entry</numerusform>
             <numerusform>%1 · %n entries</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>gets a request from “%1”: append %n entries</source>
-        <translation>
-            <numerusform>gets a request from “%1”: append %n entry</numerusform>
-            <numerusform>gets a request from “%1”: append %n entries</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>disk of %1 was rolled back by %n write(s)</source>
-        <translation>
-            <numerusform>disk of %1 was rolled back by %n write</numerusform>
-            <numerusform>disk of %1 was rolled back by %n writes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -240,59 +219,42 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>finds a snapshot on its disk: the state after entry %1, with %n keys</source>
+        <source>the disk of %1 was rolled back by %n write(s)</source>
         <translation>
-            <numerusform>finds a snapshot on its disk: the state after entry %1, with %n key</numerusform>
-            <numerusform>finds a snapshot on its disk: the state after entry %1, with %n keys</numerusform>
+            <numerusform>the disk of %1 was rolled back by %n write</numerusform>
+            <numerusform>the disk of %1 was rolled back by %n writes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n votes, a majority needs %1</source>
+        <source>%1 · term %2 · %n entries after index %3 (term %4) · commit %5</source>
         <translation>
-            <numerusform>%n vote, a majority needs %1</numerusform>
-            <numerusform>%n votes, a majority needs %1</numerusform>
+            <numerusform>%1 · term %2 · %n entry after index %3 (term %4) · commit %5</numerusform>
+            <numerusform>%1 · term %2 · %n entries after index %3 (term %4) · commit %5</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n votes are promised, a majority needs %1</source>
+        <source>loads a snapshot from its disk: %n keys, up to index %1</source>
         <translation>
-            <numerusform>%n vote is promised, a majority needs %1</numerusform>
-            <numerusform>%n votes are promised, a majority needs %1</numerusform>
+            <numerusform>loads a snapshot from its disk: %n key, up to index %1</numerusform>
+            <numerusform>loads a snapshot from its disk: %n keys, up to index %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 did not catch up: after %n rounds the last one still took %2</source>
+        <source>receives a request from “%1”: append %n entries</source>
         <translation>
-            <numerusform>%1 did not catch up: its %n round still took %2</numerusform>
-            <numerusform>%1 did not catch up: after %n rounds the last one still took %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of %1 were applied since the last one</source>
-        <translation>
-            <numerusform>%n entry of %1 was applied since the last one</numerusform>
-            <numerusform>%n entries of %1 were applied since the last one</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::NewClusterDialog</name>
-    <message numerus="yes">
-        <source>One by one: %n off</source>
-        <translation>
-            <numerusform>One by one: %n off</numerusform>
-            <numerusform>One by one: %n off</numerusform>
+            <numerusform>receives a request from “%1”: append %n entry</numerusform>
+            <numerusform>receives a request from “%1”: append %n entries</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ui::OutagePlot</name>
     <message numerus="yes">
-        <source>%1 in %Ln stretch(es), at most %2</source>
+        <source>%1 in %Ln outage(s), longest %2</source>
         <comment>a duration; how often; a duration</comment>
         <translation>
-            <numerusform>%1 in %Ln stretch, at most %2</numerusform>
-            <numerusform>%1 in %Ln stretches, at most %2</numerusform>
+            <numerusform>%1 in %Ln outage, longest %2</numerusform>
+            <numerusform>%1 in %Ln outages, longest %2</numerusform>
         </translation>
     </message>
 </context>
@@ -316,10 +278,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Asked at %1, sent %n times</source>
+        <source>Sent at %1, %n attempts</source>
         <translation>
-            <numerusform>Asked at %1, sent once</numerusform>
-            <numerusform>Asked at %1, sent %n times</numerusform>
+            <numerusform>Sent at %1, %n attempt</numerusform>
+            <numerusform>Sent at %1, %n attempts</numerusform>
         </translation>
     </message>
 </context>
@@ -376,20 +338,20 @@
 <context>
     <name>ui::exports::FilmDialog</name>
     <message numerus="yes">
-        <source>%n frames, %1 of film.</source>
+        <source>%n frames, %1 of video.</source>
         <translation>
-            <numerusform>%n frame, %1 of film.</numerusform>
-            <numerusform>%n frames, %1 of film.</numerusform>
+            <numerusform>%n frame, %1 of video.</numerusform>
+            <numerusform>%n frames, %1 of video.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ui::faults</name>
     <message numerus="yes">
-        <source>It needs at least %n nodes.</source>
+        <source>This partition needs at least %n nodes.</source>
         <translation>
-            <numerusform>It needs at least %n node.</numerusform>
-            <numerusform>It needs at least %n nodes.</numerusform>
+            <numerusform>This partition needs at least %n node.</numerusform>
+            <numerusform>This partition needs at least %n nodes.</numerusform>
         </translation>
     </message>
 </context>
@@ -425,75 +387,31 @@
 <context>
     <name>ui::why</name>
     <message numerus="yes">
-        <source>%1 campaigns in %2 and has %3 of the %n votes that it needs.</source>
-        <comment>who, term 8</comment>
+        <source>%n more voters granted the request: %1.</source>
         <translation>
-            <numerusform>%1 campaigns in %2 and has %3 of the %n vote that it needs.</numerusform>
-            <numerusform>%1 campaigns in %2 and has %3 of the %n votes that it needs.</numerusform>
+            <numerusform>%n more voter granted the request: %1.</numerusform>
+            <numerusform>%n more voters granted the request: %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 campaigned in %2 and got %3 of the %n votes that it needed.</source>
-        <comment>who, term 8</comment>
+        <source>%n more voters granted the request, but their replies were not received: %1.</source>
         <translation>
-            <numerusform>%1 campaigned in %2 and got %3 of the %n vote that it needed.</numerusform>
-            <numerusform>%1 campaigned in %2 and got %3 of the %n votes that it needed.</numerusform>
+            <numerusform>%n more voter granted the request, but its reply was not received: %1.</numerusform>
+            <numerusform>%n more voters granted the request, but their replies were not received: %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 leads term %2 since %3: it got %n votes and needed %4.</source>
+        <source>%n more voters denied the request: %1.</source>
         <translation>
-            <numerusform>%1 leads term %2 since %3: it got %n vote and needed %4.</numerusform>
-            <numerusform>%1 leads term %2 since %3: it got %n votes and needed %4.</numerusform>
+            <numerusform>%n more voter denied the request: %1.</numerusform>
+            <numerusform>%n more voters denied the request: %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more voters granted their votes: %1.</source>
+        <source>%n more voters did not reply: %1.</source>
         <translation>
-            <numerusform>%n more voter granted its vote: %1.</numerusform>
-            <numerusform>%n more voters granted their votes: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters granted their votes, but no answer of theirs is there: %1.</source>
-        <translation>
-            <numerusform>%n more voter granted its vote, but its answer is not there: %1.</numerusform>
-            <numerusform>%n more voters granted their votes, but no answer of theirs is there: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters refused: %1.</source>
-        <translation>
-            <numerusform>%n more voter refused: %1.</numerusform>
-            <numerusform>%n more voters refused: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Of %n more voters no decision is known: %1.</source>
-        <translation>
-            <numerusform>Of %n more voter no decision is known: %1.</numerusform>
-            <numerusform>Of %n more voters no decision is known: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voters are down: %1.</source>
-        <translation>
-            <numerusform>%n voter is down: %1.</numerusform>
-            <numerusform>%n voters are down: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voters are paused: %1.</source>
-        <translation>
-            <numerusform>%n voter is paused: %1.</numerusform>
-            <numerusform>%n voters are paused: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voters are without its heartbeats, and may start an election: %1.</source>
-        <translation>
-            <numerusform>%n voter is without its heartbeats, and may start an election: %1.</numerusform>
-            <numerusform>%n voters are without its heartbeats, and may start an election: %1.</numerusform>
+            <numerusform>%n more voter did not reply: %1.</numerusform>
+            <numerusform>%n more voters did not reply: %1.</numerusform>
         </translation>
     </message>
 </context>
