@@ -226,6 +226,8 @@ void Replica::takeForward(Time now, const ForwardHistory::Sender& from, Incarnat
     // before this one: saying “not done” could let it be done twice, so nothing is said.
     if (isAppend && message.term <= m_termAtStart)
         return;
+    if (isAppend && m_raft.hasForgotten() && !m_raft.options().legacyRecovery)
+        return; // it does not know which terms it led
     if (isAppend) {
         switch (m_forwards.meet(from, incarnation, message.request)) {
         case ForwardHistory::Standing::New:

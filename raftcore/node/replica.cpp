@@ -92,6 +92,9 @@ void Replica::forceRecovery(Time now, ReplicaHost& host)
 void Replica::feed(Time now, const Input& input, ReplicaHost& host)
 {
     run(now, input, host);
+    // Before it lost its disk, this node may have led any term up to the one in which it is readmitted.
+    if (m_raft.hasForgotten() && !m_raft.options().legacyRecovery)
+        m_termAtStart = m_raft.currentTerm();
     if (m_repeatable > 0)
         askNewLeader();
     // A leader may have been found, lost or replaced: what waits for one is looked at again.

@@ -196,6 +196,21 @@ private Q_SLOTS:
         QCOMPARE(scene.verdict(), "");
     }
 
+    // S2 repeats a forward that S1 appended before it lost its disk. "Not done" would be false.
+    void aWipedLeaderDoesNotDenyWhatItAppended()
+    {
+        Scene scene(5);
+        scene.give(command::ConfigureClient{"sure", s2, true}, 100ms);
+        scene.give(command::Inflict{trace::fault::Cut{{}, {s2}}});
+        scene.give(command::Inflict{trace::fault::HoldTimer{s2}});
+        scene.give(command::AppendCommand{s2, "sure", {"set x 1"}, {}, {}}, 40ms);
+        scene.wipe(s1);
+        scene.give(command::CutLink{s1, s2, false});
+        scene.give(command::StartNode{s1}, 4s);
+        QCOMPARE(scene.ask(s3, "get x"), "1");
+        QCOMPARE(scene.verdict(), "");
+    }
+
     void aLostMajorityStopsUntilRecoveryIsForced()
     {
         for (const bool isFigure2 : {false, true}) {
