@@ -192,7 +192,7 @@ int runLive(const QStringList& arguments)
     run.readAll();
     summarize(run.terminal(), run.state(), std::max(now, run.state().t), leading, run.rulesOff(), [&] {
         if (refusals.total() > 0)
-            run.terminal().line(Tr::tr("Datagrams refused: %1 (%2)")
+            run.terminal().line(Tr::tr("Packets rejected: %1 (%2)")
                                     .arg(ui::text::of(refusals.total()), app::refusalLines(refusals).join(QStringLiteral(", "))));
     });
     if (recorder) {

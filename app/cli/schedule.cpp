@@ -170,7 +170,7 @@ Result<Timed> rule(const QString& text)
     if (!named)
         return named.error();
     if (state != QLatin1String("on") && state != QLatin1String("off"))
-        return error(ScheduleText::tr("“%1” says neither on nor off: expected something like preVote=off@2s").arg(moment->what));
+        return error(ScheduleText::tr("“%1” needs =on or =off, as in preVote=off@2s").arg(moment->what));
     return timed(moment->at, command::SetRule{*named, state == QLatin1String("on")});
 }
 

@@ -94,9 +94,9 @@ QString toText(const Statistics& s)
     add(StatsTr::tr("Reads"), StatsTr::tr("%1 through the log, %2 by ReadIndex, %3 by lease, %4 local")
                          .arg(reads(raft::ReadMode::Log), reads(raft::ReadMode::ReadIndex), reads(raft::ReadMode::Lease), reads(raft::ReadMode::Local)));
     add(StatsTr::tr("Pre-votes"), StatsTr::tr("%1 requested").arg(text::of(s.elections.preVotes)));
-    add(StatsTr::tr("Leadership transfers"), StatsTr::tr("%1 started, %2 completed, %3 aborted, %4 rejected")
+    add(StatsTr::tr("Leadership transfers"), StatsTr::tr("%1 started, %2 completed, %3 canceled, %4 rejected")
                              .arg(text::of(s.transfers.begun), text::of(s.transfers.done), text::of(s.transfers.givenUp), text::of(s.transfers.refused)));
-    add(StatsTr::tr("Membership changes"), StatsTr::tr("%1 completed, %2 aborted, %3 rejected")
+    add(StatsTr::tr("Membership changes"), StatsTr::tr("%1 completed, %2 canceled, %3 rejected")
                                       .arg(text::of(s.memberChanges), text::of(s.memberChangesGivenUp), text::of(s.memberChangesRefused)));
     add(StatsTr::tr("Snapshots"), StatsTr::tr("%1 taken (%2 bytes), %3 installed (%4 bytes), log compactions: %5")
                              .arg(text::of(s.snapshots.taken), text::of(s.snapshots.bytesTaken), text::of(s.snapshots.installed),

@@ -30,7 +30,7 @@ Complaint complaintAbout(Deed deed)
     case Deed::RunAgain:
         return {ComplaintTr::tr("This run cannot be repeated."), {}, ComplaintTr::tr("Start a new run in the Lab (Ctrl+N), where the same seed always gives the same run.")};
     case Deed::Record:
-        return {ComplaintTr::tr("The run could not be recorded."), {}, ComplaintTr::tr("Choose another file name or folder.")};
+        return {ComplaintTr::tr("The run could not be recorded."), {}, ComplaintTr::tr("Choose another file name or directory.")};
     case Deed::SaveCluster:
         return {ComplaintTr::tr("The cluster was not saved."), {}, ComplaintTr::tr("Choose a new directory.")};
     case Deed::KeepAsScenario:

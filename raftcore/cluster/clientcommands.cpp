@@ -12,6 +12,9 @@ namespace {
 
 constexpr std::int64_t oneRequest = 1'000'000'000; // of what a stream owes: whole numbers are the same everywhere
 
+// A stream or a client can also use any node, or whichever node leads at each request.
+bool isFixedNode(const NodeId& id) { return !id.isEmpty() && id.view() != "leader"; }
+
 // Certainly not done, but only for the moment: another node, or a later one, may do it.
 bool isForTheMoment(const Why& why)
 {
@@ -44,9 +47,11 @@ ServerNode* ClusterCore::anyUp(const NodeId& butNot)
 Result<ServerNode*> ClusterCore::nodeFor(const NodeId& named, const Client& client)
 {
     const NodeId& id = named.isEmpty() ? client.node : named;
-    if (!id.isEmpty())
+    if (isFixedNode(id))
         return find(id);
-    ServerNode* node = anyUp(NodeId());
+    ServerNode* node = id.isEmpty() ? nullptr : leader(true);
+    if (node == nullptr)
+        node = anyUp(NodeId());
     return node == nullptr ? Result<ServerNode*>(text::noNodeIsUp()) : Result<ServerNode*>(node);
 }
 
@@ -141,7 +146,7 @@ Result<Ok> ClusterCore::readState(const command::ReadState& command)
 
 Result<Ok> ClusterCore::configureClient(const command::ConfigureClient& command)
 {
-    if (!command.node.isEmpty() && !m_nodes.contains(command.node))
+    if (isFixedNode(command.node) && !m_nodes.contains(command.node))
         return text::unknownNode(command.node);
     constexpr std::uint64_t mostRetries = 1'000;
     if (command.retries > mostRetries)
@@ -325,7 +330,7 @@ Result<Ok> ClusterCore::stream(const command::AppendStream& command)
 {
     if (!(command.perSecond >= 0 && command.perSecond <= 100'000))
         return text::badStream();
-    if (!command.node.isEmpty() && !m_nodes.contains(command.node))
+    if (isFixedNode(command.node) && !m_nodes.contains(command.node))
         return text::unknownNode(command.node);
     Stream former;
     if (const auto it = m_streams.find(command.client); it != m_streams.end()) {

@@ -24,6 +24,14 @@ NodeId struckBy(const Command& given)
     return fault ? trace::targetOf(*fault).value_or(NodeId()) : NodeId();
 }
 
+// A stream or a client looks for the leader at each request.
+bool followsLeader(const Command& given)
+{
+    const auto* stream = std::get_if<command::AppendStream>(&given);
+    const auto* client = std::get_if<command::ConfigureClient>(&given);
+    return (stream != nullptr && stream->node.view() == "leader") || (client != nullptr && client->node.view() == "leader");
+}
+
 trace::Fault faultOfLinks(NodeId from, std::vector<NodeId> to, bool cut)
 {
     if (cut)
@@ -39,7 +47,7 @@ Result<Ok> ClusterCore::carryOut(const Command& command, bool mayWait)
         return Ok{}; // its driver's
     const Command named = withExactNames(command, nodeIds());
     // A fault is recorded with its selectors, because it repeats and is healed by them.
-    if (std::holds_alternative<command::Inflict>(named) || std::holds_alternative<command::HealSame>(named))
+    if (std::holds_alternative<command::Inflict>(named) || std::holds_alternative<command::HealSame>(named) || followsLeader(named))
         return carryOutResolved(named, mayWait);
     const Result<std::vector<Command>> commands = resolveSelectors(named);
     if (!commands)

@@ -54,7 +54,7 @@ std::string systemReason(int errorNumber)
     case EEXIST:
         return ErrorText::tr("File exists");
     case EISDIR:
-        return ErrorText::tr("It is a folder, not a file");
+        return ErrorText::tr("It is a directory, not a file");
     case ENOTDIR:
         return ErrorText::tr("Not a directory");
     case ENOTEMPTY:

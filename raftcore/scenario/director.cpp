@@ -185,7 +185,7 @@ void Director::refused(const std::string& reason)
     const auto before = m_scenario.steps.rend() - static_cast<std::ptrdiff_t>(m_step);
     const auto reached = std::find_if(before, m_scenario.steps.rend(), [&](const Step& step) { return isIn(step.in, m_variant); });
     if (reached != m_scenario.steps.rend() && !reached->mayBeRefused)
-        fail(reached->line, ErrorText::tr("a command was refused: %1").arg(reason));
+        fail(reached->line, ErrorText::tr("a command was rejected: %1").arg(reason));
 }
 
 raft::Time Director::wakeAt(raft::Time now) const

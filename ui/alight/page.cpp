@@ -36,7 +36,7 @@ constexpr std::array<LineInfo, lineCount> lines{{
     {Line::TimerWound, Group::Followers, QT_TRANSLATE_NOOP("ui::alight", "Reset the election timer on hearing from the current leader or granting a vote."), cite::paper("5.2"), {}, Rule::TimerOnlyForGoodReason},
     {Line::TimerRanOut, Group::Followers, QT_TRANSLATE_NOOP("ui::alight", "If the election timer expires, try to become leader."), cite::paper("5.2")},
 
-    {Line::AskFirst, Group::Candidates, QT_TRANSLATE_NOOP("ui::alight", "With PreVote, first ask whether a majority would grant its votes."), {}, cite::dissertation("9.6"), Rule::PreVote},
+    {Line::AskFirst, Group::Candidates, QT_TRANSLATE_NOOP("ui::alight", "With PreVote, first ask whether a majority would vote for you."), {}, cite::dissertation("9.6"), Rule::PreVote},
     {Line::RaiseTerm, Group::Candidates, QT_TRANSLATE_NOOP("ui::alight", "To start an election, increment the current term,"), cite::paper("5.2")},
     {Line::OwnVote, Group::Candidates, QT_TRANSLATE_NOOP("ui::alight", "cast a vote for yourself,"), cite::paper("5.2")},
     {Line::OwnTimer, Group::Candidates, QT_TRANSLATE_NOOP("ui::alight", "reset the election timer,"), cite::paper("5.2")},

@@ -44,7 +44,7 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
             lines << tr("A learner receives the log but does not vote.");
     }
     if (node->transfer && node->transfer->isUnderWay())
-        lines << tr("It is transferring leadership to %1 and accepts no new entries until then.").arg(text::of(node->transfer->to));
+        lines << tr("It is transferring leadership to %1 and accepts no new entries in the meantime.").arg(text::of(node->transfer->to));
     else if (const QString key = m_actions.shortcutText(QStringLiteral("node.transfer")); node->up && node->role == raft::Role::Leader && m_session.hasCluster())
         lines << (key.isEmpty() ? tr("To transfer leadership, drag the crown onto another node.")
                                 : tr("To transfer leadership, drag the crown onto another node, or select that node and press %1.").arg(key));

@@ -259,7 +259,7 @@ void NewClusterDialog::check()
     else if (remark.isEmpty() && m_electionMax->value() == m_electionMin->value())
         remark = tr("With a fixed election timeout, nodes time out together, so split votes are likely.");
     else if (remark.isEmpty() && m_nodes->value() % 2 == 0)
-        remark = tr("An even-sized cluster tolerates no more failures than one with a node fewer.");
+        remark = tr("A cluster with an even number of nodes tolerates no more failures than a cluster with one node fewer.");
     else if (remark.isEmpty() && !isLab() && m_keep->isChecked())
         remark = tr("If the directory contains a cluster, that cluster is reopened with its own nodes, settings and data.");
     m_remark->setText(remark);

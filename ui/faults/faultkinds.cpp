@@ -87,7 +87,7 @@ FaultKind burst()
 {
     return {QStringLiteral("burst"), Tr::tr("Burst loss"),
             Tr::tr("Drops packets in bursts. Each packet may start or end a burst (the Gilbert–Elliott model)."),
-            onLinks({share(Tr::tr("Chance to start"), 20'000), share(Tr::tr("Chance to end"), 200'000), share(Tr::tr("Loss in a burst"), 1'000'000)}),
+            onLinks({share(Tr::tr("Burst start probability"), 20'000), share(Tr::tr("Burst end probability"), 200'000), share(Tr::tr("Loss in a burst"), 1'000'000)}),
             [](const Answers& a) {
                 auto made = linksOf<fault::Burst>(a);
                 made.enterPpm = a[2].number;

@@ -59,7 +59,7 @@ QString hintFor(const ClusterState& state, bool isAlive)
     if (!leader)
         return HintTr::tr("There is no leader. The first node whose ring runs out starts an election. Press T to make the selected node time out now.");
     if (state.highestCommit.value() <= 1)
-        return HintTr::tr("Press A to append an entry. It has a dashed outline until it is committed.");
+        return HintTr::tr("Press A to append an entry. It has a dashed outline until the node knows that it is committed.");
     if (state.highestTerm.value() <= 1)
         return HintTr::tr("Press L to kill the leader %1, and watch who takes over.").arg(text::of(leader->id));
     if (running.up < running.all)

@@ -113,7 +113,7 @@ QString presetDescription(Preset preset)
     case Preset::MinorityWithLeader: return Tr::tr("The majority elects a new leader in a higher term. The old leader cannot commit anything.");
     case Preset::MinorityThird: return Tr::tr("The majority keeps working. The nodes that are cut off cannot win an election.");
     case Preset::Bridge: return Tr::tr("The cluster splits in two, and only one node can reach both sides.");
-    case Preset::MajoritiesRing: return Tr::tr("Every node reaches a majority, but no two nodes reach the same one.");
+    case Preset::MajoritiesRing: return Tr::tr("Every node reaches a majority, but no two nodes reach the same majority.");
     }
     return {};
 }

@@ -184,7 +184,7 @@ QString progress(const ClusterState& state)
     case What::Single: return Tr::tr("Entry %1 changes the configuration and needs a majority of the new voters.").arg(text::of(change.entry));
     case What::Final: return Tr::tr("Entry %1 ends joint consensus and needs a majority of the new voters.").arg(text::of(change.entry));
     case What::Done: return Tr::tr("The last change is complete: entry %1 is committed.").arg(text::of(change.entry));
-    case What::GivenUp: return Tr::tr("The last change was aborted: %1.").arg(Narrator::why(change.why)) + stillLearning(change, state);
+    case What::GivenUp: return Tr::tr("The last change was canceled: %1.").arg(Narrator::why(change.why)) + stillLearning(change, state);
     case What::Refused: return Tr::tr("The last change was rejected: %1.").arg(Narrator::why(change.why));
     }
     return {};

@@ -211,7 +211,7 @@ QString Narrator::property(trace::Property property)
     case P::Quorum: return tr("a leader needs a majority");
     case P::Terms: return tr("terms never decrease");
     case P::AppendOnly: return tr("Leader Append-Only (a leader never overwrites its log)");
-    case P::LogMatching: return tr("Log Matching (logs that share an entry match up to it)");
+    case P::LogMatching: return tr("Log Matching (logs with the same term at an index match up to that index)");
     case P::StateMachineSafety: return tr("State Machine Safety (one committed entry per index)");
     case P::LeaderCompleteness: return tr("Leader Completeness (a new leader has all committed entries)");
     case P::CommitRule: return tr("a leader counts replicas only for current-term entries");

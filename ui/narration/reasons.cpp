@@ -128,8 +128,9 @@ public:
                                "(last term %3, index %4)"),
                     w.candidateTerm, w.candidateIndex, w.ownTerm, w.ownIndex),
                 cite::paper("5.4.1"), Rule::ElectionRestriction, lineIf(!isPreVote(), Line::VoteBehind),
-                say(QT_TR_NOOP("The later last term wins; if the terms are equal, the longer log wins. This "
-                               "check ensures that a new leader has every committed entry."))};
+                say(QT_TR_NOOP(
+                    "The log with the higher last term is more up-to-date; if the terms are equal, the "
+                    "longer one is. This check ensures that a new leader has every committed entry."))};
     }
     Info operator()(const why::VoteRepeated&) const
     {
@@ -201,8 +202,8 @@ public:
                           "it heard from leader %1 only %2 ago, within the minimum election timeout of %3"),
                       w.leader, w.heardAgo, w.window),
             cite::dissertation("4.2.3"), Rule::LeaderStickiness, Line::VoteSticky,
-            say(QT_TR_NOOP("Nodes deny votes while they hear from a leader, so a node that has lost contact "
-                           "cannot depose a healthy leader."))};
+            say(QT_TR_NOOP("Nodes ignore a candidate's higher term and deny their votes while they hear from "
+                           "a leader. A vote request therefore cannot depose a healthy leader."))};
     }
     Info operator()(const why::QuorumLost& w) const
     {
@@ -220,8 +221,8 @@ public:
     {
         return {w.ownTerm == w.leaderTerm
                     ? say(QT_TR_NOOP("the message from %1 ends before index %2"), w.leader, w.index)
-                    : say(QT_TR_NOOP("its entry %1 has term %2, but that of leader %3 has term %4"), w.index,
-                          w.ownTerm, w.leader, w.leaderTerm),
+                    : say(QT_TR_NOOP("its entry %1 has term %2, but leader %3 has term %4 at that index"),
+                          w.index, w.ownTerm, w.leader, w.leaderTerm),
                 cite::paper("5.3"), Rule::TruncateOnConflictOnly, Line::AppendConflict};
     }
     Info operator()(const why::LogTooShort& w) const
@@ -273,8 +274,8 @@ public:
     }
     Info operator()(const why::LogSize& w) const
     {
-        return {say(QT_TR_NOOP("the log has reached its size limit (entries: %1, bytes: %2)"), w.entries,
-                    w.bytes),
+        return {say(QT_TR_NOOP("the log has reached its snapshot threshold (entries: %1, bytes: %2)"),
+                    w.entries, w.bytes),
                 cite::paper("7")};
     }
     Info operator()(const why::FollowerBehind& w) const

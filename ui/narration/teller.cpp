@@ -193,7 +193,7 @@ QString Teller::operator()(const PacketDuplicated& e)
 
 QString Teller::operator()(const EntryAppended& e)
 {
-    m_story.citation = cite::paper("5.3");
+    m_story.citation = e.entry->type == EntryType::NoOp ? cite::paper("8") : cite::paper("5.3");
     return tr("appends entry %1 (term %2): %3")
         .arg(text::of(e.index), text::of(e.entry->term), Narrator::entry(*e.entry));
 }

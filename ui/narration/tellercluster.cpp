@@ -283,6 +283,8 @@ QString Teller::operator()(const Noted& e)
 QString Teller::operator()(const Violated& e)
 {
     m_story.subject = e.nodes.empty() ? tr("the cluster") : text::nodes(e.nodes);
+    if (e.why.code == "lost-disks")
+        return tr("cannot vote after losing a disk, so the cluster has stopped. Force recovery (--force-recovery) restarts it, but may lose committed entries");
     m_story.citation = reasons::citationOf(e.property);
     return e.assumption ? tr("violated a property after one of Raft's assumptions was broken: %1").arg(Narrator::property(e.property))
                         : tr("violated a property: %1").arg(Narrator::property(e.property));

@@ -100,7 +100,7 @@ QString bytes(std::uint64_t count)
 
 QString standing(raft::Index index, raft::Index committed, raft::Index durable)
 {
-    return index <= committed ? Tr::tr("committed") : index <= durable ? Tr::tr("durable, not committed") : Tr::tr("written, not yet durable");
+    return index <= committed ? Tr::tr("committed") : index <= durable ? Tr::tr("durable, not known to be committed") : Tr::tr("written, not yet durable");
 }
 
 QString clock(raft::Time time)

@@ -235,7 +235,7 @@ void SpaceTimePanel::retranslate()
     name(m_more, tr("Zoom in"), tr("Show a shorter time range, down to microseconds"));
     name(m_whole, tr("Zoom to fit"), tr("Show the whole run"));
     name(m_follow, tr("Follow the playhead"), tr("Scroll to keep the playhead in view"));
-    name(m_save, tr("Export as a picture…"), tr("PNG, SVG or PDF"));
+    name(m_save, tr("Export picture…"), tr("PNG, SVG or PDF"));
     fold();
     showNow();
 }

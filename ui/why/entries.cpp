@@ -352,7 +352,7 @@ void answerRemoved(const Evidence& evidence, const EntryRef& ref, Answer& answer
     const std::uint64_t n = truncationOf(evidence, ref, &appended);
     const auto event = evidence.event(n);
     if (!event && evidence.state.node(ref.node)->log.contains(ref.index)) {
-        answer.verdict = Tr::tr("%1 has entry %2, and no earlier entry at that index was found.").arg(text::of(ref.node), text::of(ref.index));
+        answer.verdict = Tr::tr("%1 has entry %2, and there is no record that it replaced another entry.").arg(text::of(ref.node), text::of(ref.index));
         return;
     }
     if (!event)

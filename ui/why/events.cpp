@@ -305,7 +305,7 @@ void answerPacket(const Evidence& evidence, PacketId id, Answer& answer)
         else if (now.due)
             answer.verdict = Tr::tr("%1 from %2 will reach %3 in %4.").arg(what, from, to, text::duration(std::max(Duration::zero(), *now.due - evidence.playhead)));
         else
-            answer.verdict = Tr::tr("%1 from %2 is on its way to %3.").arg(what, from, to);
+            answer.verdict = Tr::tr("%1 from %2 is in flight to %3.").arg(what, from, to);
         if (const ActiveFault* block = blockOf(evidence.state, packet->from, packet->to))
             answer.reasons.push_back(blockReason(*block, packet->from, packet->to));
         else if (now.due.value_or(Time::max()) - now.sentAt > evidence.store.header().delay + evidence.store.header().jitter)

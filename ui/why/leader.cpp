@@ -89,7 +89,7 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
             reasons.push_back({Tr::tr("It sends no heartbeats while it is paused, so the other nodes may elect another leader."), cite::paper("5.2"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
     } else if (const Diagnosis lost = diagnose(evidence, majorityGoal(evidence, leader, {}), {state.n, state.n}); lost.estimate.takes > state.tuningOf(leader.id).electionTimeoutMin) {
         tellMinority(evidence, leader, reasons);
-        addSentence(answer.verdict, lost.estimate.takes == never ? Tr::tr("It no longer has a majority.") : Tr::tr("A majority takes about %1 to reply to it.").arg(waitWords(lost.estimate.takes)));
+        addSentence(answer.verdict, lost.estimate.takes == never ? Tr::tr("It no longer has a majority.") : Tr::tr("It waits about %1 for replies from a majority.").arg(waitWords(lost.estimate.takes)));
         if (Answer successor; isNewest && lost.estimate.takes == never && tellBlockedElection(evidence, successor))
             continueWith(answer, successor);
         else

@@ -66,7 +66,7 @@ Reason answerWaits(const Evidence& evidence, const NodeState& leader, const Node
     if (const QString stands = halt(evidence.state, reply.packet); !stands.isEmpty())
         return {Tr::tr("%1 has entry %2, but its reply cannot get through: %3.").arg(who, entry, stands), cite::paper("5.3"), reply.sent, PacketRef{reply.packet}, {}, Weight::Blocks};
     if (reply.fate == Trip::Fate::Flying)
-        return {Tr::tr("%1 has entry %2, and its reply is on its way to %3.").arg(who, entry, to), cite::paper("5.3"), reply.sent, PacketRef{reply.packet}, {}, Weight::Plain};
+        return {Tr::tr("%1 has entry %2, and its reply is in flight to %3.").arg(who, entry, to), cite::paper("5.3"), reply.sent, PacketRef{reply.packet}, {}, Weight::Plain};
     if (const ActiveFault* block = blockOf(evidence.state, peer.id, leader.id))
         return {Tr::tr("%1 has entry %2, but its reply cannot get through: %3.").arg(who, entry, blockWords(*block, peer.id, leader.id)), cite::paper("5.3"), block->event, LinkRef{peer.id, leader.id}, {}, Weight::Blocks};
     return {Tr::tr("%1 has entry %2, but %3 does not know that yet.").arg(who, entry, to), cite::paper("5.3"), 0, NodeRef{peer.id}, {}, Weight::Plain};
@@ -111,7 +111,7 @@ Reason entryWaits(const Evidence& evidence, const NodeState& leader, const NodeS
     if (const QString stands = halt(evidence.state, request.packet); !stands.isEmpty())
         return {Tr::tr("%1 does not have entry %2: %3.").arg(who, entry, stands), cite::paper("5.3"), request.sent, PacketRef{request.packet}, {}, Weight::Blocks};
     if (request.fate == Trip::Fate::Flying)
-        return {Tr::tr("Entry %1 is on its way to %2.").arg(entry, who), cite::paper("5.3"), request.sent, PacketRef{request.packet}, {}, Weight::Plain};
+        return {Tr::tr("Entry %1 is in flight to %2.").arg(entry, who), cite::paper("5.3"), request.sent, PacketRef{request.packet}, {}, Weight::Plain};
     const ProgressView* progress = progressOf(leader, peer.id);
     if (progress && progress->state == ProgressState::Snapshot)
         return {progress->chunks ? Tr::tr("%1 needs a snapshot first and has received %2 of %3.").arg(who, text::bytes(progress->chunks->offset), text::bytes(progress->chunks->total))

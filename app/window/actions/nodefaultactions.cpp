@@ -99,7 +99,7 @@ std::vector<NodeFault> nodeFaults(const ui::Session& session)
          QT_TRANSLATE_NOOP("app::actions", "No write becomes durable until you heal the fault."), plainFault<fault::StallDisk>},
         {"node.loseWrites", "ghost", QT_TRANSLATE_NOOP("app::actions", "Lose writes on crash"), QT_TRANSLATE_NOOP("app::actions", "Lose writes when %1 crashes"),
          QT_TRANSLATE_NOOP("app::actions", "When the node is killed, it loses all writes that are not yet durable."), plainFault<fault::LoseWrites>},
-        {"node.tearWrites", "scissors", QT_TRANSLATE_NOOP("app::actions", "Tear a write on crash"), QT_TRANSLATE_NOOP("app::actions", "Tear a write when %1 crashes"),
+        {"node.tearWrites", "scissors", QT_TRANSLATE_NOOP("app::actions", "Torn write on crash"), QT_TRANSLATE_NOOP("app::actions", "Torn write when %1 crashes"),
          QT_TRANSLATE_NOOP("app::actions", "When the node is killed, only part of its current write reaches the disk."), plainFault<fault::TearWrites>},
         {"node.fullDisk", "database", QT_TRANSLATE_NOOP("app::actions", "Fill disk"), QT_TRANSLATE_NOOP("app::actions", "Fill the disk of %1"),
          QT_TRANSLATE_NOOP("app::actions", "The next write fails because the disk is full, and the node stops."), plainFault<fault::FullDisk>},

@@ -45,7 +45,7 @@ void declareViewActions(ui::ActionRegistry& registry, const WindowDeeds& deeds)
         .words(QT_TRANSLATE_NOOP("app::actions", "Reset layout"), QT_TRANSLATE_NOOP("app::actions", "Moves all panels back to their default positions."))
         .does(deeds.resetLayout);
     menu.action("view.preferences", "settings")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Preferences…"), QT_TRANSLATE_NOOP("app::actions", "Changes the theme, font size, animations and language."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Preferences…"), QT_TRANSLATE_NOOP("app::actions", "Changes the theme, text size, animations and language."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Comma)})
         .does(deeds.preferences);
 }

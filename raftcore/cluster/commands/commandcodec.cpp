@@ -151,7 +151,7 @@ Result<Command> readTiming(const JsonLines& lines, const Json& object, Command g
         return given;
     const std::optional<trace::Fault> fault = faultBegunBy(given);
     if (!fault)
-        return lines.error(object, *first, files::ErrorText::tr("applies only to a command that begins a fault"));
+        return lines.error(object, *first, files::ErrorText::tr("applies only to a command that injects a fault"));
     command::Inflict timed{*fault};
     for (const auto& [name, out] : {std::pair("for", &timed.lasts), std::pair("lastsUs", &timed.lasts),
                                     std::pair("every", &timed.every), std::pair("everyUs", &timed.every)}) {

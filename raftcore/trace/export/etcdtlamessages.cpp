@@ -155,7 +155,7 @@ Result<> EtcdTlaExporter::takeSnapshot(Node& node, Input& input)
     Node* const leader = nodeOf(input.packet->from);
     const Index end = chunk.lastIncludedIndex;
     if (!leader || !leader->isUp || leader->state.role != etcd::Role::Leader || leader->state.term != chunk.term || leader->state.commit < end)
-        return fail(files::ErrorText::tr("a snapshot arrives after its sender has ceased to lead"));
+        return fail(files::ErrorText::tr("a snapshot arrives after its sender has stepped down"));
     Message snapshot;
     snapshot.type = Type::Snap;
     snapshot.term = chunk.term;

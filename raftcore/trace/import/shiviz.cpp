@@ -212,7 +212,7 @@ Result<Imported> importShiviz(const std::string& path, const std::string& to)
         const Happened& event = events[i];
         const auto own = event.clock.find(event.host);
         if (own == event.clock.end() || own->second == 0 || !places.emplace(std::pair(event.host, own->second), i).second)
-            return Error{files::ErrorText::tr("%1: the clock of “%2” does not count its own events one by one").arg(path, event.host.view())};
+            return Error{files::ErrorText::tr("%1: the vector clock of “%2” does not increase by 1 with each of its events").arg(path, event.host.view())};
         if (std::find(nodes.begin(), nodes.end(), event.host) == nodes.end())
             nodes.push_back(event.host);
     }

@@ -54,7 +54,7 @@ private Q_SLOTS:
         put("damaged", bytes.replace(bytes.size() - 8, 4, "crc!"));
         QCOMPARE(problem(readText("damaged", limit::MiB)),
                  "damaged: cannot be read: the gzip data is damaged");
-        QCOMPARE(problem(readText(".", limit::MiB)), ".: cannot be read: It is a folder, not a file");
+        QCOMPARE(problem(readText(".", limit::MiB)), ".: cannot be read: It is a directory, not a file");
     }
 
     void limitsHoldForEndlessAndCompressedInput()

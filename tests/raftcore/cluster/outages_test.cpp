@@ -106,6 +106,23 @@ private Q_SLOTS:
         }
     }
 
+    void aStreamFollowsTheLeader()
+    {
+        Outage run;
+        QVERIFY(run.lab.give(command::KillLeader{}));
+        QVERIFY(run.lab.give(command::ConfigureClient{"a", leader}));
+        QVERIFY(run.lab.give(command::AppendStream{leader, "stream", 50}));
+        const NodeId next = run.stateAt(1s).leader()->id;
+        std::set<NodeId> asked;
+        run.lab.setWatcher([&asked](const trace::Event& event) {
+            if (std::holds_alternative<trace::Requested>(event.body))
+                asked.insert(event.node);
+        });
+        QVERIFY(run.lab.give(command::AppendCommand{{}, "a", {"set x 1"}, {}, {}}));
+        run.verifyReproducible();
+        QVERIFY(asked == std::set{next});
+    }
+
     void eachRoundKillsTheCurrentLeader()
     {
         Outage run;
