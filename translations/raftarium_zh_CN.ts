@@ -1,5 +1,4 @@
-<?xml version="1.0" encoding="utf-8"?>
-<!DOCTYPE TS>
+<?xml version='1.0' encoding='utf-8'?>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
     <name>Cluster</name>
@@ -8,16 +7,8 @@
         <translation>此集群中没有节点 %1。</translation>
     </message>
     <message>
-        <source>%1 is running already.</source>
-        <translation>%1 已在运行。</translation>
-    </message>
-    <message>
-        <source>%1 is being started.</source>
-        <translation>%1 正在启动。</translation>
-    </message>
-    <message>
         <source>%1 is down.</source>
-        <translation>%1 已停机。</translation>
+        <translation>%1 已宕机。</translation>
     </message>
     <message>
         <source>%1 is paused.</source>
@@ -28,204 +19,28 @@
         <translation>%1 没有暂停。</translation>
     </message>
     <message>
-        <source>There is no leader at this moment.</source>
-        <translation>此刻没有领导者。</translation>
-    </message>
-    <message>
         <source>No node is running.</source>
         <translation>没有节点在运行。</translation>
-    </message>
-    <message>
-        <source>Fault %1 is healed already, or never was.</source>
-        <translation>故障 %1 已修复，或从未存在。</translation>
-    </message>
-    <message>
-        <source>Use kill or pause for a node.</source>
-        <translation>对节点请使用“杀死”或“暂停”。</translation>
-    </message>
-    <message>
-        <source>A probability lies between 0 and 100 %.</source>
-        <translation>概率必须在 0 到 100% 之间。</translation>
     </message>
     <message>
         <source>There is no link from %1 to itself.</source>
         <translation>%1 到自身没有链路。</translation>
     </message>
     <message>
-        <source>That packet is no longer on its way.</source>
-        <translation>该数据包已不在途中。</translation>
-    </message>
-    <message>
         <source>There is nothing to append.</source>
         <translation>没有可追加的内容。</translation>
     </message>
     <message>
-        <source>A stream sends between 0 and 100,000 entries a second.</source>
-        <translation>请求流每秒发送 0 到 100,000 个条目。</translation>
-    </message>
-    <message>
-        <source>The rate must lie between %1 and %2.</source>
-        <translation>速率必须在 %1 和 %2 之间。</translation>
-    </message>
-    <message>
-        <source>%1 is no loopback address: a key is needed to listen there.</source>
-        <translation>%1 不是环回地址：在该地址监听需要密钥。</translation>
-    </message>
-    <message>
-        <source>A cluster has between 1 and %1 nodes.</source>
-        <translation>集群的节点数为 1 到 %1。</translation>
-    </message>
-    <message>
-        <source>This cluster keeps its disks in memory; it cannot be saved.</source>
-        <translation>此集群的磁盘在内存中，无法保存。</translation>
-    </message>
-    <message>
-        <source>There is a node %1 already.</source>
-        <translation>节点 %1 已存在。</translation>
-    </message>
-    <message>
-        <source>Too many commands of “%1” wait for its session.</source>
-        <translation>“%1”有太多命令在等待其会话。</translation>
-    </message>
-    <message>
-        <source>A request is sent again %1 times at most.</source>
-        <translation>一个请求最多重发 %1 次。</translation>
-    </message>
-    <message>
-        <source>“%1” has no request %2 that can be sent again.</source>
-        <translation>“%1”没有可以重发的请求 %2。</translation>
-    </message>
-    <message>
-        <source>The election timeouts must be longer than 0, the largest not below the smallest, the heartbeat interval shorter than both, and no window may be 0.</source>
-        <translation>选举超时必须大于 0，最大值不得小于最小值，心跳间隔必须短于两者，且任何窗口都不得为 0。</translation>
-    </message>
-    <message>
         <source>That packet is not held.</source>
-        <translation>该数据包没有被扣留。</translation>
-    </message>
-    <message>
-        <source>What that packet said is no longer known: only the newest can be sent again.</source>
-        <translation>该数据包的内容已不可知：只有最新的数据包才能重发。</translation>
-    </message>
-    <message>
-        <source>Between 1 and %1 packets can pass another, in a time above 0 and up to one hour.</source>
-        <translation>可以有 1 到 %1 个数据包超过另一个，时限须大于 0 且不超过一小时。</translation>
-    </message>
-    <message>
-        <source>“%1” is not waiting for an answer to a request %2.</source>
-        <translation>“%1”没有在等待请求 %2 的答复。</translation>
-    </message>
-    <message>
-        <source>An election timeout lies between 1 µs and an hour.</source>
-        <translation>选举超时必须在 1 µs 到一小时之间。</translation>
-    </message>
-    <message>
-        <source>The time that it takes lies between 1 µs and an hour.</source>
-        <translation>所耗时间必须在 1 µs 到一小时之间。</translation>
-    </message>
-    <message>
-        <source>A clock runs between half as fast and twice as fast.</source>
-        <translation>时钟的速度必须在一半到两倍之间。</translation>
-    </message>
-    <message>
-        <source>A disk goes back by one write at least.</source>
-        <translation>磁盘至少回退一次写入。</translation>
-    </message>
-    <message>
-        <source>Only the last %1 writes of this disk can be taken back.</source>
-        <translation>此磁盘只能撤回最后 %1 次写入。</translation>
-    </message>
-    <message>
-        <source>Only in the Lab: a real database writes all of a transaction or nothing.</source>
-        <translation>仅限实验室：真实的数据库要么写入整个事务，要么什么都不写。</translation>
-    </message>
-    <message>
-        <source>Only in the Lab: what a real disk has said is durable cannot be taken back.</source>
-        <translation>仅限实验室：真实磁盘已报告落盘的内容无法撤回。</translation>
-    </message>
-    <message>
-        <source>Only in the Lab: nothing keeps older states of a real database.</source>
-        <translation>仅限实验室：真实数据库的旧状态没有保留。</translation>
-    </message>
-    <message>
-        <source>Only in the Lab: a database that was damaged on purpose could not be repaired.</source>
-        <translation>仅限实验室：故意损坏的数据库无法修复。</translation>
-    </message>
-    <message>
-        <source>Bursts that never begin do nothing: a share above 0 % was expected.</source>
-        <translation>从不开始的突发毫无作用：比例应大于 0%。</translation>
-    </message>
-    <message>
-        <source>A link lets between 1 and %1 packets a second pass.</source>
-        <translation>一条链路每秒可通过 1 到 %1 个数据包。</translation>
-    </message>
-    <message>
-        <source>Between 1 and %1 packets may follow each other at once.</source>
-        <translation>可以有 1 到 %1 个数据包紧接着通过。</translation>
-    </message>
-    <message>
-        <source>A queue holds between 0 and %1 packets.</source>
-        <translation>队列可容纳 0 到 %1 个数据包。</translation>
-    </message>
-    <message>
-        <source>“%1” is no type of message: expected one of %2.</source>
-        <translation>“%1”不是消息类型：应为以下之一：%2。</translation>
-    </message>
-    <message>
-        <source>The rule would end before it can act.</source>
-        <translation>该规则在起作用之前就会结束。</translation>
-    </message>
-    <message>
-        <source>A rule that delays needs a delay above 0.</source>
-        <translation>延迟规则需要大于 0 的延迟。</translation>
-    </message>
-    <message>
-        <source>A rule makes between 1 and %1 copies.</source>
-        <translation>一条规则制造 1 到 %1 个副本。</translation>
-    </message>
-    <message>
-        <source>A delay lies between 0 and one hour.</source>
-        <translation>延迟必须在 0 到一小时之间。</translation>
-    </message>
-    <message>
-        <source>Between 1 and %1 packets can pass another.</source>
-        <translation>可以有 1 到 %1 个数据包超过另一个。</translation>
-    </message>
-    <message>
-        <source>A packet that lets others pass needs a longest wait above 0.</source>
-        <translation>让其他数据包先行的数据包，其最长等待时间须大于 0。</translation>
+        <translation>该数据包没有被暂扣。</translation>
     </message>
     <message>
         <source>nothing</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>This run was recorded by another program: only runs of Raftarium&apos;s own nodes can be replayed.</source>
-        <translation>这次运行由其他程序录制：只能重放 Raftarium 自己节点的运行。</translation>
-    </message>
-    <message>
-        <source>The run was made without the rule “%1”, which this version does not know.</source>
-        <translation>这次运行关闭了规则“%1”，而本版本不认识该规则。</translation>
-    </message>
-    <message>
-        <source>The recording does not hold the commands that were given: an older version made it.</source>
-        <translation>录制文件中没有所下达的命令：它由较旧的版本生成。</translation>
-    </message>
-    <message>
-        <source>The recording leads to a cluster in which nothing ever happens.</source>
-        <translation>这份录制会得到一个永远什么都不发生的集群。</translation>
-    </message>
-    <message>
-        <source>%1 came up with entries on its disk that the recording does not hold.</source>
-        <translation>%1 启动时磁盘上有录制文件中没有的条目。</translation>
-    </message>
-    <message>
-        <source>%1 came up with another disk, and the recording does not hold what is on it.</source>
-        <translation>%1 启动时换了磁盘，而录制文件中没有其内容。</translation>
-    </message>
-    <message>
         <source>Event %1 (%2): recorded %3, replayed %4</source>
-        <translation>事件 %1（%2）：录制为 %3，重放为 %4</translation>
+        <translation>事件 %1（%2）：记录为 %3，重放为 %4</translation>
     </message>
     <message>
         <source>the cluster</source>
@@ -233,107 +48,346 @@
     </message>
     <message>
         <source>The recording ends before event %1.</source>
-        <translation>录制在事件 %1 之前结束。</translation>
+        <translation>运行记录在事件 %1 之前结束。</translation>
     </message>
     <message>
-        <source>Nobody fits this choice of nodes: a minority and a majority are there while a partition is on.</source>
-        <translation>没有节点符合这一选择：只有在存在分区时才有少数派和多数派。</translation>
+        <source>%1 is already running.</source>
+        <translation>%1 已在运行。</translation>
     </message>
     <message>
-        <source>%1 came up with a snapshot up to entry %2, and the recording does not hold what is in it: it was too long.</source>
-        <translation>%1 启动时带有截至条目 %2 的快照，而录制文件中没有其内容：它太长了。</translation>
+        <source>A node named %1 already exists.</source>
+        <translation>已存在名为 %1 的节点。</translation>
     </message>
     <message>
-        <source>Nobody can send to %1: name one of this machine&apos;s own addresses.</source>
-        <translation>没有节点能向 %1 发送：请指定本机自己的一个地址。</translation>
+        <source>%1 is still starting.</source>
+        <translation>%1 仍在启动。</translation>
     </message>
     <message>
-        <source>%1 leads, and is not handing leadership over.</source>
-        <translation>%1 是领导者，并没有在移交领导权。</translation>
+        <source>There is no leader right now.</source>
+        <translation>当前没有领导者。</translation>
     </message>
     <message>
-        <source>%1 follows nobody: it has no leader to forget.</source>
-        <translation>%1 不跟随任何节点：没有可忘记的领导者。</translation>
+        <source>The leader, %1, is not transferring leadership.</source>
+        <translation>领导者 %1 并未在转移领导权。</translation>
     </message>
     <message>
-        <source>%1 has applied nothing new: there is nothing to take a snapshot of.</source>
-        <translation>%1 没有应用任何新条目：没有可创建快照的内容。</translation>
+        <source>%1 has no leader to forget.</source>
+        <translation>%1 没有可忘记的领导者。</translation>
     </message>
     <message>
-        <source>The disk of %1 names %2 as a member, and there is no node %2 in this cluster.</source>
-        <translation>%1 的磁盘将 %2 列为成员，而此集群中没有节点 %2。</translation>
+        <source>%1 has applied no new entries, so there is nothing to snapshot.</source>
+        <translation>%1 没有应用新条目，无需创建快照。</translation>
+    </message>
+    <message>
+        <source>“Minority” and “majority” can only be chosen during a partition.</source>
+        <translation>只有在分区期间才能选择“少数派”和“多数派”。</translation>
+    </message>
+    <message>
+        <source>No node matches “%1” right now.</source>
+        <translation>当前没有与“%1”匹配的节点。</translation>
+    </message>
+    <message>
+        <source>“%1” matches several nodes, but this command takes only one.</source>
+        <translation>“%1”匹配多个节点，但此命令只接受一个。</translation>
+    </message>
+    <message>
+        <source>There is no timer or limit named “%1”.</source>
+        <translation>没有名为“%1”的定时器或上限。</translation>
+    </message>
+    <message>
+        <source>A number of rounds (“times”) also needs a repeat interval (“every”).</source>
+        <translation>指定轮数（“times”）时还需指定重复间隔（“every”）。</translation>
+    </message>
+    <message>
+        <source>The repeat interval must be between 1 ms and one hour.</source>
+        <translation>重复间隔必须在 1 ms 到一小时之间。</translation>
+    </message>
+    <message>
+        <source>A repeating fault needs a duration (“for”) that is shorter than its interval (“every”).</source>
+        <translation>重复故障的持续时间（“for”）必须短于其间隔（“every”）。</translation>
+    </message>
+    <message>
+        <source>Fault %1 is not active.</source>
+        <translation>故障 %1 当前未生效。</translation>
+    </message>
+    <message>
+        <source>Use the command “kill” or “pause-node”, or give this fault a duration.</source>
+        <translation>请使用“kill”或“pause-node”命令，或为此故障指定持续时间。</translation>
+    </message>
+    <message>
+        <source>A probability must be between 0% and 100%.</source>
+        <translation>概率必须在 0% 到 100% 之间。</translation>
+    </message>
+    <message>
+        <source>That packet is no longer in flight.</source>
+        <translation>该数据包已不在传输中。</translation>
+    </message>
+    <message>
+        <source>That packet is too old. Only recent packets can be sent again.</source>
+        <translation>该数据包太旧，只能重发最近的数据包。</translation>
+    </message>
+    <message>
+        <source>A packet can be overtaken by 1 to %1 packets, and must wait between 1 µs and one hour.</source>
+        <translation>一个数据包可被 1 到 %1 个数据包超越，等待时间必须在 1 µs 到一小时之间。</translation>
+    </message>
+    <message>
+        <source>Client “%1” has too many commands waiting for its session to open.</source>
+        <translation>客户端“%1”有太多命令在等待会话打开。</translation>
+    </message>
+    <message>
+        <source>A request can be retried at most %1 times.</source>
+        <translation>一个请求最多可重试 %1 次。</translation>
+    </message>
+    <message>
+        <source>Client “%1” has no request %2 to retry.</source>
+        <translation>客户端“%1”没有可重试的请求 %2。</translation>
+    </message>
+    <message>
+        <source>A stream can send between 0 and 100,000 entries per second.</source>
+        <translation>请求流每秒可发送 0 到 100,000 个条目。</translation>
+    </message>
+    <message>
+        <source>The rate must be between %1 and %2.</source>
+        <translation>速率必须在 %1 到 %2 之间。</translation>
+    </message>
+    <message>
+        <source>Client “%1” is not waiting for a reply to request %2.</source>
+        <translation>客户端“%1”并未在等待请求 %2 的响应。</translation>
+    </message>
+    <message>
+        <source>An election timeout must be between 1 µs and one hour.</source>
+        <translation>选举超时必须在 1 µs 到一小时之间。</translation>
+    </message>
+    <message>
+        <source>The duration must be between 1 µs and one hour.</source>
+        <translation>持续时间必须在 1 µs 到一小时之间。</translation>
+    </message>
+    <message>
+        <source>A clock rate must be between 50% and 200%.</source>
+        <translation>时钟速率必须在 50% 到 200% 之间。</translation>
+    </message>
+    <message>
+        <source>A disk must be rolled back by at least one write.</source>
+        <translation>磁盘至少要回滚一次写入。</translation>
+    </message>
+    <message>
+        <source>Only the last %1 writes of this disk can be rolled back.</source>
+        <translation>此磁盘只能回滚最近 %1 次写入。</translation>
+    </message>
+    <message>
+        <source>Only in the Lab: a real database never writes part of a transaction.</source>
+        <translation>仅限实验室：真实数据库不会只写入事务的一部分。</translation>
+    </message>
+    <message>
+        <source>Only in the Lab: a real disk cannot be made to lose durable writes.</source>
+        <translation>仅限实验室：无法让真实磁盘丢失已持久化的写入。</translation>
+    </message>
+    <message>
+        <source>Only in the Lab: a real database does not keep its earlier states.</source>
+        <translation>仅限实验室：真实数据库不保留先前的状态。</translation>
+    </message>
+    <message>
+        <source>Only in the Lab: a real database could not be repaired afterward.</source>
+        <translation>仅限实验室：真实数据库事后无法修复。</translation>
+    </message>
+    <message>
+        <source>%1 is not a loopback address, so listening on it requires a key.</source>
+        <translation>%1 不是环回地址，监听它需要密钥。</translation>
+    </message>
+    <message>
+        <source>Packets cannot be sent to %1. Use one of this machine's own addresses.</source>
+        <translation>无法向 %1 发送数据包。请使用本机的地址。</translation>
+    </message>
+    <message>
+        <source>A cluster must have between 1 and %1 nodes.</source>
+        <translation>集群必须有 1 到 %1 个节点。</translation>
+    </message>
+    <message>
+        <source>The heartbeat interval must be shorter than the minimum election timeout, which must not exceed the maximum. Timers and flow control limits must be greater than 0.</source>
+        <translation>心跳间隔必须短于最小选举超时，后者不得超过最大选举超时。定时器和流量控制上限必须大于 0。</translation>
+    </message>
+    <message>
+        <source>This cluster keeps its disks in memory, so it cannot be saved.</source>
+        <translation>此集群的磁盘位于内存中，无法保存。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 lists %2 as a member, but there is no node %2 in this cluster.</source>
+        <translation>%1 的磁盘将 %2 列为成员，但此集群中没有节点 %2。</translation>
+    </message>
+    <message>
+        <source>This run was recorded by another program. Only Raftarium's own runs can be replayed.</source>
+        <translation>此运行由其他程序记录。只能重放 Raftarium 自己的运行。</translation>
+    </message>
+    <message>
+        <source>The recording turns off the rule “%1”, which this version does not know.</source>
+        <translation>运行记录关闭了规则“%1”，但此版本不支持该规则。</translation>
+    </message>
+    <message>
+        <source>The recording was made by an older version and does not contain the commands that were given.</source>
+        <translation>运行记录由旧版本生成，不包含当时下达的命令。</translation>
+    </message>
+    <message>
+        <source>The replay is stuck: the cluster produces no more events.</source>
+        <translation>重放停滞：集群不再产生事件。</translation>
+    </message>
+    <message>
+        <source>%1 started with a snapshot up to entry %2 that was too large to record.</source>
+        <translation>%1 启动时带有截至条目 %2 的快照，该快照过大，未能记录。</translation>
+    </message>
+    <message>
+        <source>%1 started with entries on its disk that are not in the recording.</source>
+        <translation>%1 启动时磁盘上已有条目，但运行记录中没有这些条目。</translation>
+    </message>
+    <message>
+        <source>%1 started with a different disk, whose contents are not in the recording.</source>
+        <translation>%1 启动时使用了另一块磁盘，运行记录中没有其内容。</translation>
+    </message>
+    <message>
+        <source>Force recovery is not needed: a majority of the voters still have their disks.</source>
+        <translation>无需强制恢复：过半投票成员的磁盘仍在。</translation>
+    </message>
+    <message>
+        <source>Force recovery needs a majority of the voters running. Restart them first.</source>
+        <translation>强制恢复需要过半投票成员在运行。请先重启它们。</translation>
+    </message>
+    <message>
+        <source>The probability that a burst starts must be greater than 0%.</source>
+        <translation>突发丢包的开始概率必须大于 0%。</translation>
+    </message>
+    <message>
+        <source>A rate limit must be between 1 and %1 packets per second.</source>
+        <translation>限速必须在每秒 1 到 %1 个数据包之间。</translation>
+    </message>
+    <message>
+        <source>The burst size must be between 1 and %1 packets.</source>
+        <translation>突发容量必须在 1 到 %1 个数据包之间。</translation>
+    </message>
+    <message>
+        <source>The queue length must be between 0 and %1 packets.</source>
+        <translation>队列长度必须在 0 到 %1 个数据包之间。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a message type: expected one of %2.</source>
+        <translation>“%1”不是消息类型：应为 %2 之一。</translation>
+    </message>
+    <message>
+        <source>The packet rule would end before it begins.</source>
+        <translation>数据包规则的结束时间早于开始时间。</translation>
+    </message>
+    <message>
+        <source>The delay of a packet rule must be greater than 0.</source>
+        <translation>数据包规则的延迟必须大于 0。</translation>
+    </message>
+    <message>
+        <source>A packet rule can make between 1 and %1 duplicates.</source>
+        <translation>数据包规则可生成 1 到 %1 个重复包。</translation>
+    </message>
+    <message>
+        <source>A delay must be between 0 and one hour.</source>
+        <translation>延迟必须在 0 到一小时之间。</translation>
+    </message>
+    <message>
+        <source>A packet can be overtaken by 1 to %1 packets.</source>
+        <translation>一个数据包可被 1 到 %1 个数据包超越。</translation>
+    </message>
+    <message>
+        <source>The maximum wait of a reordered packet must be greater than 0.</source>
+        <translation>乱序数据包的最长等待时间必须大于 0。</translation>
     </message>
 </context>
 <context>
     <name>RaftNode</name>
     <message>
-        <source>The node&apos;s own id must be among the members.</source>
+        <source>The node's own id must be among the members.</source>
         <translation>节点自身的 ID 必须在成员之中。</translation>
-    </message>
-    <message>
-        <source>A cluster&apos;s name has 1 to 40 printable characters without blanks.</source>
-        <translation>集群名称为 1 到 40 个可打印字符，不含空格。</translation>
     </message>
     <message>
         <source>The cookie must be below 2^53.</source>
         <translation>cookie 必须小于 2^53。</translation>
     </message>
     <message>
-        <source>The timeouts do not fit each other: heartbeat interval &lt; smallest election timeout &lt;= largest election timeout.</source>
-        <translation>超时设置互相矛盾：应满足心跳间隔 &lt; 最小选举超时 &lt;= 最大选举超时。</translation>
-    </message>
-    <message>
-        <source>Beyond the loopback interface a key is needed.</source>
-        <translation>在环回接口之外使用需要密钥。</translation>
-    </message>
-    <message>
         <source>Two members have the same address.</source>
         <translation>有两个成员的地址相同。</translation>
+    </message>
+    <message>
+        <source>The cluster name must have 1 to 40 printable characters and no spaces.</source>
+        <translation>集群名称必须由 1 到 40 个可打印字符组成，且不含空格。</translation>
+    </message>
+    <message>
+        <source>The timeouts must satisfy: heartbeat interval &lt; minimum election timeout &lt;= maximum election timeout.</source>
+        <translation>超时必须满足：心跳间隔 &lt; 最小选举超时 &lt;= 最大选举超时。</translation>
+    </message>
+    <message>
+        <source>A key is required unless all addresses are loopback addresses.</source>
+        <translation>除非所有地址都是环回地址，否则必须提供密钥。</translation>
     </message>
 </context>
 <context>
     <name>Scenario</name>
     <message>
-        <source>what was broken in the run</source>
-        <translation>运行中被违反的性质</translation>
-    </message>
-    <message>
-        <source>what stood on the disks at the beginning: here they are empty</source>
-        <translation>开始时磁盘上的内容：这里磁盘为空</translation>
-    </message>
-    <message numerus="yes">
-        <source>As far as the run went: %n entries of clients committed.</source>
-        <translation>
-            <numerusform>运行到此为止：已提交 %n 个客户端条目。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>somebody leads</source>
-        <translation>有节点在领导</translation>
-    </message>
-    <message>
         <source>The end of the run.</source>
         <translation>运行结束。</translation>
     </message>
+    <message>
+        <source>Lab run with seed %1</source>
+        <translation>种子为 %1 的实验室运行</translation>
+    </message>
+    <message>
+        <source>the violation of the original run occurs</source>
+        <translation>重现原运行中违反性质的情况</translation>
+    </message>
+    <message>
+        <source>this run was recorded by another program, so its commands are unknown</source>
+        <translation>此运行由其他程序记录，其命令未知</translation>
+    </message>
+    <message>
+        <source>a scenario needs nodes named S1, S2 and so on, but this cluster uses other names</source>
+        <translation>场景要求节点名为 S1、S2 等，但此集群使用了其他名称</translation>
+    </message>
+    <message>
+        <source>the initial contents of the disks (the scenario starts with empty disks)</source>
+        <translation>磁盘的初始内容（场景从空磁盘开始）</translation>
+    </message>
     <message numerus="yes">
-        <source>A run with %n nodes and what was done to it, each command at its exact place.</source>
+        <source>The original run ended here, with %n client entries committed.</source>
         <translation>
-            <numerusform>一次有 %n 个节点的运行以及对它的操作，每条命令都在其确切位置。</numerusform>
+            <numerusform>原运行到此结束，共提交 %n 个客户端条目。</numerusform>
         </translation>
     </message>
     <message>
-        <source>What was done in a live cluster</source>
-        <translation>在实时集群中的操作</translation>
+        <source>there is a leader</source>
+        <translation>存在领导者</translation>
     </message>
     <message numerus="yes">
-        <source>A run with %n nodes and what was done to it, each command at its time; a command to the leader goes to whoever leads then.</source>
+        <source>Repeats a run with %n nodes exactly.</source>
         <translation>
-            <numerusform>一次有 %n 个节点的运行以及对它的操作，每条命令都按其时间执行；给领导者的命令发给届时的领导者。</numerusform>
+            <numerusform>精确重现一次包含 %n 个节点的运行。</numerusform>
         </translation>
     </message>
     <message>
-        <source>What was done in the Lab, seed %1</source>
-        <translation>在实验室中的操作，种子 %1</translation>
+        <source>Run of a live cluster</source>
+        <translation>实时集群的运行</translation>
+    </message>
+    <message numerus="yes">
+        <source>Repeats the commands of a run with %n nodes at their original times. Commands for the leader go to the current leader.</source>
+        <translation>
+            <numerusform>按原来的时间重复一次运行（%n 个节点）中的命令。针对领导者的命令会发给当时的领导者。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Tr</name>
+    <message>
+        <source>No leader has been elected in this run yet.</source>
+        <translation>此运行中尚未选出过领导者。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as the leader of term %2, but too many voters have moved on to a later term.</source>
+        <translation>%1 仍自认为是任期 %2 的领导者，但已有太多投票成员进入了更高的任期。</translation>
+    </message>
+    <message>
+        <source>%1 was the leader of term %2 until %3: %4.</source>
+        <translation>%1 在 %3 之前是任期 %2 的领导者：%4。</translation>
     </message>
 </context>
 <context>
@@ -353,12 +407,8 @@
 <context>
     <name>app::ClusterKeeper</name>
     <message>
-        <source>The cluster in %1 is there again with its own nodes, timers and limits, not with those that were asked for.</source>
-        <translation>%1 中的集群已重新打开，使用的是它自己的节点、定时器和上限，而不是所要求的那些。</translation>
-    </message>
-    <message>
         <source>There is nothing to record.</source>
-        <translation>没有可录制的内容。</translation>
+        <translation>没有可记录的内容。</translation>
     </message>
     <message>
         <source>Live</source>
@@ -370,65 +420,26 @@
     </message>
     <message>
         <source>Recording</source>
-        <translation>录制回放</translation>
+        <translation>运行记录</translation>
+    </message>
+    <message>
+        <source>The cluster in %1 was opened with its saved nodes, timers and limits instead of the ones you chose.</source>
+        <translation>%1 中的集群已按其保存的节点、定时器和上限打开，未采用你选择的设置。</translation>
     </message>
 </context>
 <context>
     <name>app::Comparison</name>
     <message>
-        <source>Go there</source>
-        <translation>前往该处</translation>
-    </message>
-    <message>
         <source>Moves the playhead to the first event that differs.</source>
-        <translation>将播放头移到第一个不同的事件。</translation>
-    </message>
-    <message>
-        <source>Show the other branch, and compare it with this one</source>
-        <translation>显示另一分支，并与此分支比较</translation>
-    </message>
-    <message>
-        <source>End comparing</source>
-        <translation>结束比较</translation>
-    </message>
-    <message>
-        <source>Looking for the first difference …</source>
-        <translation>正在查找第一处不同…</translation>
+        <translation>将播放位置移到第一个不同的事件。</translation>
     </message>
     <message>
         <source>No difference so far.</source>
         <translation>目前没有不同。</translation>
     </message>
     <message>
-        <source>They part at %1. Here: %2. There: %3.</source>
-        <comment>instant, what happens in one branch, in the other</comment>
-        <translation>两者在 %1 处分开。此处：%2。另一处：%3。</translation>
-    </message>
-    <message>
-        <source>The same now.</source>
-        <translation>此刻相同。</translation>
-    </message>
-    <message>
         <source>Different now: %1.</source>
         <translation>此刻不同：%1。</translation>
-    </message>
-    <message>
-        <source>The same decisions so far, at other times from %1 on.</source>
-        <translation>到目前为止决定相同，从 %1 起时刻不同。</translation>
-    </message>
-    <message>
-        <source>The same so far. Only here: %1.</source>
-        <comment>what has happened</comment>
-        <translation>到目前为止相同。仅此处：%1。</translation>
-    </message>
-    <message>
-        <source>The same so far. Only there: %1.</source>
-        <comment>what has happened</comment>
-        <translation>到目前为止相同。仅另一处：%1。</translation>
-    </message>
-    <message>
-        <source>nothing of the kind</source>
-        <translation>没有此类事件</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -439,6 +450,49 @@
         <source>at %1, %2</source>
         <comment>a later instant, what happens then</comment>
         <translation>于 %1：%2</translation>
+    </message>
+    <message>
+        <source>no such event</source>
+        <translation>无此事件</translation>
+    </message>
+    <message>
+        <source>Go to difference</source>
+        <translation>前往差异处</translation>
+    </message>
+    <message>
+        <source>Swap the two branches</source>
+        <translation>交换两个分支</translation>
+    </message>
+    <message>
+        <source>Stop comparing</source>
+        <translation>停止比较</translation>
+    </message>
+    <message>
+        <source>Looking for the first difference…</source>
+        <translation>正在查找首个差异…</translation>
+    </message>
+    <message>
+        <source>The decisions are the same so far, but their timing differs from %1 on.</source>
+        <translation>目前决策相同，但从 %1 起发生的时间不同。</translation>
+    </message>
+    <message>
+        <source>The same so far. Only on the left: %1.</source>
+        <comment>what has happened</comment>
+        <translation>此前相同。仅左侧有：%1。</translation>
+    </message>
+    <message>
+        <source>The same so far. Only on the right: %1.</source>
+        <comment>what has happened</comment>
+        <translation>此前相同。仅右侧有：%1。</translation>
+    </message>
+    <message>
+        <source>The runs diverge at %1. Left: %2. Right: %3.</source>
+        <comment>instant, what happens in one branch, in the other</comment>
+        <translation>两次运行在 %1 出现分歧。左侧：%2。右侧：%3。</translation>
+    </message>
+    <message>
+        <source>The states are the same now.</source>
+        <translation>此刻状态相同。</translation>
     </message>
 </context>
 <context>
@@ -463,28 +517,12 @@
         <translation>实验</translation>
     </message>
     <message>
-        <source>Runs of each kind</source>
-        <translation>每种的运行次数</translation>
-    </message>
-    <message>
         <source>Seed</source>
         <translation>种子</translation>
     </message>
     <message>
         <source>Progress</source>
         <translation>进度</translation>
-    </message>
-    <message>
-        <source>Figures</source>
-        <translation>数值</translation>
-    </message>
-    <message>
-        <source>Open numbers…</source>
-        <translation>打开数据…</translation>
-    </message>
-    <message>
-        <source>Save numbers…</source>
-        <translation>保存数据…</translation>
     </message>
     <message>
         <source>Save picture…</source>
@@ -498,29 +536,16 @@
         <source>Mean</source>
         <translation>平均值</translation>
     </message>
-    <message>
-        <source>None</source>
-        <translation>未达到</translation>
-    </message>
-    <message>
-        <source>Runs in which it did not come to that within a limit. They count as the largest.</source>
-        <translation>在限度内未达到的运行。它们按最大值计。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln run(s) each</source>
         <translation>
-            <numerusform>每种 %Ln 次运行</numerusform>
+            <numerusform>每组 %Ln 次运行</numerusform>
         </translation>
     </message>
     <message>
         <source>%1, seed %2</source>
         <comment>1,000 runs each</comment>
         <translation>%1，种子 %2</translation>
-    </message>
-    <message>
-        <source>%1, seed %2, cancelled before the end</source>
-        <comment>1,000 runs each</comment>
-        <translation>%1，种子 %2，中途取消</translation>
     </message>
     <message>
         <source>%1 of %2 runs</source>
@@ -535,30 +560,6 @@
         <translation>运行</translation>
     </message>
     <message>
-        <source>So far; seed %1</source>
-        <translation>目前为止；种子 %1</translation>
-    </message>
-    <message>
-        <source>The first runs are under way …</source>
-        <translation>最初的运行正在进行…</translation>
-    </message>
-    <message>
-        <source>Nothing has been measured yet. Press “Run”; or open the numbers that “raftarium-cli experiment” wrote.</source>
-        <translation>尚未测量任何内容。请按“运行”；或打开“raftarium-cli experiment”写出的数据。</translation>
-    </message>
-    <message>
-        <source>The numbers could not be opened</source>
-        <translation>无法打开数据</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>无法读取 %1：%2</translation>
-    </message>
-    <message>
-        <source>%1 is larger than 64 MB: no experiment writes that much.</source>
-        <translation>%1 大于 64 MB：没有实验会写这么多。</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <comment>a file, what is wrong in which line</comment>
         <translation>%1，%2</translation>
@@ -568,36 +569,8 @@
         <translation>来自 %1</translation>
     </message>
     <message>
-        <source>The numbers were not saved</source>
-        <translation>数据未保存</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
         <source>The picture was not saved</source>
         <translation>图片未保存</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written. Choose another place.</source>
-        <translation>无法写入 %1。请选择别处。</translation>
-    </message>
-    <message>
-        <source>Open numbers</source>
-        <translation>打开数据</translation>
-    </message>
-    <message>
-        <source>Numbers (*.csv);;All files (*)</source>
-        <translation>数据 (*.csv);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Save numbers</source>
-        <translation>保存数据</translation>
-    </message>
-    <message>
-        <source>Numbers (*.csv)</source>
-        <translation>数据 (*.csv)</translation>
     </message>
     <message>
         <source>Save picture</source>
@@ -606,6 +579,75 @@
     <message>
         <source>Pictures (*.png)</source>
         <translation>图片 (*.png)</translation>
+    </message>
+    <message>
+        <source>Runs per group</source>
+        <translation>每组运行次数</translation>
+    </message>
+    <message>
+        <source>Statistics</source>
+        <translation>统计</translation>
+    </message>
+    <message>
+        <source>Open results…</source>
+        <translation>打开结果…</translation>
+    </message>
+    <message>
+        <source>Save results…</source>
+        <translation>保存结果…</translation>
+    </message>
+    <message>
+        <source>Timed out</source>
+        <translation>已超时</translation>
+    </message>
+    <message>
+        <source>Runs that reached the time limit without a result. They count as the largest values.</source>
+        <translation>到达时限仍无结果的运行，按最大值计。</translation>
+    </message>
+    <message>
+        <source>%1, seed %2, canceled</source>
+        <comment>1,000 runs each</comment>
+        <translation>%1，种子 %2，已取消</translation>
+    </message>
+    <message>
+        <source>Partial results, seed %1</source>
+        <translation>部分结果，种子 %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the first results…</source>
+        <translation>正在等待首批结果…</translation>
+    </message>
+    <message>
+        <source>No results yet. Press Run, or open a table written by “raftarium-cli experiment”.</source>
+        <translation>暂无结果。请点击“运行”，或打开“raftarium-cli experiment”生成的表格。</translation>
+    </message>
+    <message>
+        <source>The results could not be opened</source>
+        <translation>无法打开结果</translation>
+    </message>
+    <message>
+        <source>The results were not saved</source>
+        <translation>结果未保存</translation>
+    </message>
+    <message>
+        <source>There is not enough memory for this picture.</source>
+        <translation>内存不足，无法生成此图片。</translation>
+    </message>
+    <message>
+        <source>Open results</source>
+        <translation>打开结果</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv);;All files (*)</source>
+        <translation>表格 (*.csv);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Save results</source>
+        <translation>保存结果</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv)</source>
+        <translation>表格 (*.csv)</translation>
     </message>
 </context>
 <context>
@@ -629,10 +671,6 @@
     <message>
         <source>Pictures (*.png)</source>
         <translation>图片 (*.png)</translation>
-    </message>
-    <message>
-        <source>Scalable pictures (*.svg)</source>
-        <translation>可缩放图片 (*.svg)</translation>
     </message>
     <message>
         <source>Documents (*.pdf)</source>
@@ -663,58 +701,18 @@
         <translation>文本 (*.txt)</translation>
     </message>
     <message>
-        <source>Writing the run down…</source>
-        <translation>正在将运行写成文字…</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written: %2. Choose another place.</source>
-        <translation>无法写入 %1：%2。请选择别处。</translation>
-    </message>
-    <message>
-        <source>The transcript is in %1; it tells of %2 events.</source>
-        <translation>文字记录已保存到 %1；其中讲述了 %2 个事件。</translation>
-    </message>
-    <message>
         <source>The transcript was not exported</source>
         <translation>文字记录未导出</translation>
     </message>
     <message>
-        <source>Save what I did as a scenario</source>
-        <translation>将我的操作保存为场景</translation>
-    </message>
-    <message>
-        <source>Playing it again…</source>
-        <translation>正在重新播放…</translation>
-    </message>
-    <message>
         <source>There is nothing to save yet</source>
         <translation>还没有可保存的内容</translation>
-    </message>
-    <message>
-        <source>A scenario holds what you do: append something, kill a node, cut a link. Then save it.</source>
-        <translation>场景记录你所做的事：追加内容、杀死节点、切断链路。之后再保存。</translation>
-    </message>
-    <message>
-        <source>These things no scenario can say; they are left out:</source>
-        <translation>以下内容场景无法表达，将略去：</translation>
     </message>
     <message numerus="yes">
         <source>… and %n more.</source>
         <translation>
             <numerusform>……还有 %n 项。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Played in the Lab it does not come to the same end:</source>
-        <translation>在实验室中播放时，结局不同：</translation>
-    </message>
-    <message>
-        <source>Not everything can be kept</source>
-        <translation>无法全部保留</translation>
-    </message>
-    <message>
-        <source>Save the rest…</source>
-        <translation>保存其余部分…</translation>
     </message>
     <message>
         <source>Scenarios (*.json)</source>
@@ -725,82 +723,134 @@
         <translation>场景未保存</translation>
     </message>
     <message>
-        <source>The scenario is in %1; Ctrl+E plays it.</source>
-        <translation>场景已保存到 %1；按 Ctrl+E 播放。</translation>
-    </message>
-    <message>
-        <source>Moving pictures (*.gif)</source>
-        <translation>动图 (*.gif)</translation>
-    </message>
-    <message>
-        <source>Films (*.mp4)</source>
-        <translation>影片 (*.mp4)</translation>
-    </message>
-    <message>
-        <source>Films (*.webm)</source>
-        <translation>影片 (*.webm)</translation>
-    </message>
-    <message>
-        <source>Export film</source>
-        <translation>导出影片</translation>
-    </message>
-    <message>
-        <source>Drawing the film, frame by frame…</source>
-        <translation>正在逐帧绘制影片…</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>The film was given up; there is no file.</source>
-        <translation>影片已放弃；没有生成文件。</translation>
-    </message>
-    <message>
-        <source>The film is in %1.</source>
-        <translation>影片已保存到 %1。</translation>
-    </message>
-    <message>
-        <source>The film was not exported</source>
-        <translation>影片未导出</translation>
     </message>
     <message>
         <source>Rules off: %1</source>
         <translation>已关闭规则：%1</translation>
     </message>
     <message>
-        <source>Another export is under way</source>
+        <source>Wait until it is done, or cancel it.</source>
+        <translation>请等待其完成，或取消它。</translation>
+    </message>
+    <message>
+        <source>Vector graphics (*.svg)</source>
+        <translation>矢量图 (*.svg)</translation>
+    </message>
+    <message>
+        <source>Writing the transcript…</source>
+        <translation>正在写入文字记录…</translation>
+    </message>
+    <message>
+        <source>Saved the transcript to %1 (events: %2).</source>
+        <translation>文字记录已保存到 %1（%2 个事件）。</translation>
+    </message>
+    <message>
+        <source>Export as %1</source>
+        <translation>导出为 %1</translation>
+    </message>
+    <message>
+        <source>Exporting the run…</source>
+        <translation>正在导出运行…</translation>
+    </message>
+    <message>
+        <source>The run was not exported</source>
+        <translation>运行未导出</translation>
+    </message>
+    <message>
+        <source>Exported with a warning</source>
+        <translation>已导出，但有警告</translation>
+    </message>
+    <message>
+        <source>Save as scenario</source>
+        <translation>另存为场景</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>正在重放运行…</translation>
+    </message>
+    <message>
+        <source>A scenario stores your commands. First append an entry, kill a node or cut a link.</source>
+        <translation>场景保存的是你的命令。请先追加条目、终止节点或切断链路。</translation>
+    </message>
+    <message>
+        <source>A scenario cannot express these commands, so they are left out:</source>
+        <translation>场景无法表达以下命令，因此将其省略：</translation>
+    </message>
+    <message>
+        <source>The scenario ends differently when it runs in the Lab:</source>
+        <translation>此场景在实验室中运行的结果有所不同：</translation>
+    </message>
+    <message>
+        <source>The scenario differs from the run</source>
+        <translation>场景与运行不一致</translation>
+    </message>
+    <message>
+        <source>Save anyway…</source>
+        <translation>仍然保存…</translation>
+    </message>
+    <message>
+        <source>Saved the scenario to %1. Press Ctrl+E to open it.</source>
+        <translation>场景已保存到 %1。按 Ctrl+E 可打开。</translation>
+    </message>
+    <message>
+        <source>Another export is running</source>
         <translation>另一项导出正在进行</translation>
     </message>
     <message>
-        <source>Wait until it is done, or cancel it.</source>
-        <translation>请等待其完成，或取消它。</translation>
+        <source>Animations (*.gif)</source>
+        <translation>动画 (*.gif)</translation>
+    </message>
+    <message>
+        <source>Videos (*.mp4)</source>
+        <translation>视频 (*.mp4)</translation>
+    </message>
+    <message>
+        <source>Videos (*.webm)</source>
+        <translation>视频 (*.webm)</translation>
+    </message>
+    <message>
+        <source>Export video</source>
+        <translation>导出视频</translation>
+    </message>
+    <message>
+        <source>Rendering the video…</source>
+        <translation>正在渲染视频…</translation>
+    </message>
+    <message>
+        <source>The export was canceled. Nothing was saved.</source>
+        <translation>导出已取消，未保存任何内容。</translation>
+    </message>
+    <message>
+        <source>Saved the video to %1.</source>
+        <translation>视频已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>The video was not exported</source>
+        <translation>视频未导出</translation>
     </message>
 </context>
 <context>
     <name>app::Forker</name>
     <message>
-        <source>Running again up to this instant …</source>
-        <translation>正在重新运行到此时刻…</translation>
+        <source>Fork</source>
+        <translation>分叉</translation>
     </message>
     <message>
-        <source>Fork</source>
-        <translation>创建分支</translation>
+        <source>Replaying the run up to the playhead…</source>
+        <translation>正在重放至播放位置…</translation>
     </message>
 </context>
 <context>
     <name>app::Languages</name>
     <message>
-        <source>As the system</source>
+        <source>System default</source>
         <translation>跟随系统</translation>
     </message>
 </context>
 <context>
     <name>app::MainWindow</name>
-    <message>
-        <source>The cluster is saved in %1.</source>
-        <translation>集群已保存到 %1。</translation>
-    </message>
     <message>
         <source>Elections</source>
         <translation>选举</translation>
@@ -816,10 +866,6 @@
     <message>
         <source>Clients</source>
         <translation>客户端</translation>
-    </message>
-    <message>
-        <source>World</source>
-        <translation>环境</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -844,44 +890,28 @@
         </translation>
     </message>
     <message>
-        <source>link %1 ± %2</source>
-        <translation>链路 %1 ± %2</translation>
-    </message>
-    <message>
-        <source>disk + %1</source>
-        <translation>磁盘 + %1</translation>
-    </message>
-    <message>
         <source>temporary disks</source>
         <translation>临时磁盘</translation>
     </message>
     <message>
         <source>● recording to %1</source>
-        <translation>● 正在录制到 %1</translation>
+        <translation>● 正在记录到 %1</translation>
     </message>
     <message>
         <source>Open recording</source>
-        <translation>打开录制文件</translation>
+        <translation>打开运行记录</translation>
     </message>
     <message>
         <source>Recordings (*.raftlog *.raftlog.gz);;All files (*)</source>
-        <translation>录制文件 (*.raftlog *.raftlog.gz);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Save cluster: name of a new directory</source>
-        <translation>保存集群：新目录的名称</translation>
+        <translation>运行记录 (*.raftlog *.raftlog.gz);;所有文件 (*)</translation>
     </message>
     <message>
         <source>Recorded to %1.</source>
-        <translation>已录制到 %1。</translation>
-    </message>
-    <message>
-        <source>Record to</source>
-        <translation>录制到</translation>
+        <translation>已记录到 %1。</translation>
     </message>
     <message>
         <source>Recordings (*.raftlog *.raftlog.gz)</source>
-        <translation>录制文件 (*.raftlog *.raftlog.gz)</translation>
+        <translation>运行记录 (*.raftlog *.raftlog.gz)</translation>
     </message>
     <message>
         <source>Keyboard shortcuts</source>
@@ -890,22 +920,6 @@
     <message>
         <source>Point at a node, a message, a link or an entry, and press F1.</source>
         <translation>指向节点、消息、链路或条目，然后按 F1。</translation>
-    </message>
-    <message>
-        <source>You are looking back</source>
-        <translation>你正在回看</translation>
-    </message>
-    <message>
-        <source>The picture shows an earlier instant. The cluster itself has gone on. Do this now, in the present?</source>
-        <translation>画面显示的是较早的时刻，而集群本身已经继续运行。要在现在这一刻执行此操作吗？</translation>
-    </message>
-    <message>
-        <source>Back to now, and do it</source>
-        <translation>回到现在并执行</translation>
-    </message>
-    <message>
-        <source>The disks of this cluster are temporary</source>
-        <translation>此集群的磁盘是临时的</translation>
     </message>
     <message>
         <source>Save…</source>
@@ -932,10 +946,6 @@
         <translation>规则</translation>
     </message>
     <message>
-        <source>Without: %1</source>
-        <translation>缺少：%1</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>事件</translation>
     </message>
@@ -960,7 +970,7 @@
     </message>
     <message>
         <source>Recording – Raftarium</source>
-        <translation>录制回放 – Raftarium</translation>
+        <translation>运行记录 – Raftarium</translation>
     </message>
     <message>
         <source>There is no run yet.</source>
@@ -969,20 +979,6 @@
     <message>
         <source>Nothing has happened yet.</source>
         <translation>还没有发生任何事。</translation>
-    </message>
-    <message>
-        <source>%1 begins at %2. The former course is kept.</source>
-        <comment>a branch, an instant</comment>
-        <translation>%1 始于 %2。原来的进程会保留。</translation>
-    </message>
-    <message>
-        <source>There is nothing to undo: nobody has reached into this run.</source>
-        <translation>没有可撤销的操作：没有人干预过此次运行。</translation>
-    </message>
-    <message>
-        <source>Back before what was done at %1. Redo goes to the other branch.</source>
-        <comment>an instant</comment>
-        <translation>已回到 %1 的操作之前。“重做”可转到另一分支。</translation>
     </message>
     <message>
         <source>Rename branch</source>
@@ -997,16 +993,8 @@
         <translation>删除分支</translation>
     </message>
     <message>
-        <source>Delete “%1” and all that happened in it alone?</source>
-        <translation>删除“%1”以及仅在其中发生的一切？</translation>
-    </message>
-    <message>
         <source>Show this branch</source>
         <translation>显示此分支</translation>
-    </message>
-    <message>
-        <source>Compare with the one shown</source>
-        <translation>与当前显示的分支比较</translation>
     </message>
     <message>
         <source>Rename…</source>
@@ -1030,18 +1018,6 @@
         <translation>书签：%1</translation>
     </message>
     <message>
-        <source>No bookmark follows here.</source>
-        <translation>此后没有书签。</translation>
-    </message>
-    <message>
-        <source>No bookmark comes before this.</source>
-        <translation>此前没有书签。</translation>
-    </message>
-    <message>
-        <source>Go there</source>
-        <translation>前往该处</translation>
-    </message>
-    <message>
         <source>Rename bookmark</source>
         <translation>重命名书签</translation>
     </message>
@@ -1052,10 +1028,6 @@
     <message>
         <source>Next election timeout</source>
         <translation>下一次选举超时</translation>
-    </message>
-    <message>
-        <source>Milliseconds that %1 waits the next time</source>
-        <translation>%1 下一次等待的毫秒数</translation>
     </message>
     <message>
         <source>Open scenario</source>
@@ -1070,42 +1042,12 @@
         <translation>场景</translation>
     </message>
     <message>
-        <source>Preparing “%1” …</source>
-        <translation>正在准备“%1”…</translation>
-    </message>
-    <message>
         <source>Space-time</source>
         <translation>时空图</translation>
     </message>
     <message>
         <source>Lab, forked from a live run – Raftarium</source>
-        <translation>实验室，由实时运行分出 – Raftarium</translation>
-    </message>
-    <message>
-        <source>The recording to %1 ends here.</source>
-        <translation>写入 %1 的录制到此结束。</translation>
-    </message>
-    <message>
-        <source>%1 begins at %2, in the Lab. The live cluster waits meanwhile, as the branch “%3”.</source>
-        <comment>a branch, an instant, a branch</comment>
-        <translation>%1 从 %2 开始，在实验室中。实时集群在此期间作为分支“%3”等待。</translation>
-    </message>
-    <message>
-        <source>%1 begins at %2, in the Lab. What was recorded is kept as the branch “%3”.</source>
-        <comment>a branch, an instant, a branch</comment>
-        <translation>%1 从 %2 开始，在实验室中。录制的内容保留为分支“%3”。</translation>
-    </message>
-    <message>
-        <source>Or in a fork: from this instant the nodes go on in the Lab, and the live cluster waits meanwhile, as a branch.</source>
-        <translation>或在新分支中进行：从此刻起，节点在实验室中继续运行，实时集群在此期间作为分支等待。</translation>
-    </message>
-    <message>
-        <source>Do it in a fork</source>
-        <translation>在新分支中进行</translation>
-    </message>
-    <message>
-        <source>Delete “%1” and all that happened in it alone? The live cluster is closed with it.</source>
-        <translation>删除“%1”以及仅在其中发生的一切？实时集群将随之关闭。</translation>
+        <translation>实验室，由实时运行分叉 – Raftarium</translation>
     </message>
     <message>
         <source>Why</source>
@@ -1124,77 +1066,213 @@
         <translation>一页看懂 Raft</translation>
     </message>
     <message>
-        <source>Those were the first five things. Ctrl+K finds all others, W tells why.</source>
-        <translation>以上就是最初的五件事。其余操作用 Ctrl+K 查找，按 W 询问原因。</translation>
-    </message>
-    <message>
         <source>In the Lab</source>
         <translation>实验室中</translation>
     </message>
     <message>
-        <source>On the right the same run: %1.</source>
-        <comment>a difference</comment>
-        <translation>右侧是同一次运行：%1。</translation>
-    </message>
-    <message>
         <source>Compare with a recording</source>
-        <translation>与录制文件比较</translation>
-    </message>
-    <message>
-        <source>The cluster runs on until that happens. Space stops it.</source>
-        <translation>集群会一直运行到那一刻。按空格键可以停下。</translation>
-    </message>
-    <message>
-        <source>The nodes stand where they stood before. Redo moves them again.</source>
-        <translation>节点已回到原来的位置。“重做”会再次移动它们。</translation>
-    </message>
-    <message>
-        <source>The nodes are moved again.</source>
-        <translation>节点已再次移动。</translation>
-    </message>
-    <message>
-        <source>The cluster is being saved. Then the window can be closed.</source>
-        <translation>正在保存集群。保存后即可关闭窗口。</translation>
-    </message>
-    <message>
-        <source>What was appended is lost with them. Save the cluster first?</source>
-        <translation>追加的内容会随之丢失。要先保存集群吗？</translation>
+        <translation>与运行记录比较</translation>
     </message>
     <message>
         <source>Save cluster</source>
         <translation>保存集群</translation>
     </message>
     <message>
-        <source>Copying the disks of all nodes …</source>
-        <translation>正在复制所有节点的磁盘……</translation>
-    </message>
-    <message>
-        <source>An export is under way. Wait until it is done, or cancel it; then the window can be closed.</source>
-        <translation>导出正在进行。请等待其完成或取消它；之后才能关闭窗口。</translation>
-    </message>
-    <message>
-        <source>This is the log of another program: it says too little for the nodes to go on from it.</source>
-        <translation>这是另一个程序的日志：信息太少，节点无法由此继续运行。</translation>
-    </message>
-    <message>
-        <source>What was undone is done again.</source>
-        <translation>已重做撤销的操作。</translation>
-    </message>
-    <message>
         <source>Open cluster</source>
         <translation>打开集群</translation>
     </message>
     <message>
-        <source>Reading the logs of all nodes in %1 …</source>
-        <translation>正在读取 %1 中所有节点的日志…</translation>
+        <source>The cluster is running until the next such event. Space stops it.</source>
+        <translation>集群将运行到下一个此类事件。按空格键停止。</translation>
     </message>
     <message>
-        <source>The cluster is being saved already.</source>
-        <translation>集群正在保存中。</translation>
+        <source>Use %1 rules</source>
+        <comment>a rule set</comment>
+        <translation>使用“%1”规则集</translation>
     </message>
     <message>
-        <source>What you did to single packets is left out there: its packets are others.</source>
-        <translation>对单个数据包的操作在那里被略去：那里的数据包不同。</translation>
+        <source>link delay %1 ± %2</source>
+        <translation>链路延迟 %1 ± %2</translation>
+    </message>
+    <message>
+        <source>disk latency %1</source>
+        <translation>磁盘延迟 %1</translation>
+    </message>
+    <message>
+        <source>Rules off: %1</source>
+        <translation>已关闭规则：%1</translation>
+    </message>
+    <message>
+        <source>The cluster is being saved. Close the window when that has finished.</source>
+        <translation>正在保存集群。请在完成后关闭窗口。</translation>
+    </message>
+    <message>
+        <source>An export is in progress. Wait for it or cancel it before you close the window.</source>
+        <translation>正在导出。请等待完成或取消导出后再关闭窗口。</translation>
+    </message>
+    <message>
+        <source>Reading the logs in %1…</source>
+        <translation>正在读取 %1 中的日志…</translation>
+    </message>
+    <message>
+        <source>Unsaved cluster</source>
+        <translation>集群尚未保存</translation>
+    </message>
+    <message>
+        <source>This cluster has temporary disks, so its entries will be lost. Save it first?</source>
+        <translation>此集群使用临时磁盘，其条目将会丢失。要先保存吗？</translation>
+    </message>
+    <message>
+        <source>The cluster is already being saved.</source>
+        <translation>集群已在保存中。</translation>
+    </message>
+    <message>
+        <source>Save cluster to a new directory</source>
+        <translation>将集群保存到新目录</translation>
+    </message>
+    <message>
+        <source>Copying the nodes' disks…</source>
+        <translation>正在复制各节点的磁盘…</translation>
+    </message>
+    <message>
+        <source>Saved the cluster to %1.</source>
+        <translation>集群已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>Record to a file</source>
+        <translation>记录到文件</translation>
+    </message>
+    <message>
+        <source>Next election timeout of %1, in milliseconds:</source>
+        <translation>%1 的下一次选举超时（毫秒）：</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons.</source>
+        <translation>导览到此结束。可拖动时间线回顾，或按 Ctrl+E 查看课程。</translation>
+    </message>
+    <message>
+        <source>End the lesson first.</source>
+        <translation>请先结束课程。</translation>
+    </message>
+    <message>
+        <source>Preparing “%1”…</source>
+        <translation>正在准备“%1”…</translation>
+    </message>
+    <message>
+        <source>An imported log has too little detail to continue the run.</source>
+        <translation>导入的日志信息不足，无法继续运行。</translation>
+    </message>
+    <message>
+        <source>Stopped recording to %1.</source>
+        <translation>已停止记录到 %1。</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2. The original branch is kept.</source>
+        <comment>a branch, an instant</comment>
+        <translation>%1 从 %2 开始。原分支已保留。</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2 in the Lab. The live cluster is paused and kept as the branch “%3”.</source>
+        <comment>a branch, an instant, a branch</comment>
+        <translation>%1 在实验室中从 %2 开始。实时集群已暂停，保留为分支“%3”。</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.</source>
+        <comment>a branch, an instant, a branch</comment>
+        <translation>%1 在实验室中从 %2 开始。运行记录保留为分支“%3”。</translation>
+    </message>
+    <message>
+        <source>Moved the nodes back.</source>
+        <translation>已将节点移回。</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo in this run.</source>
+        <translation>此运行中没有可撤销的操作。</translation>
+    </message>
+    <message>
+        <source>Undid your command at %1. Redo returns to the original branch.</source>
+        <comment>an instant</comment>
+        <translation>已撤销你在 %1 下达的命令。“重做”可返回原分支。</translation>
+    </message>
+    <message>
+        <source>Redid your command.</source>
+        <translation>已重做你的命令。</translation>
+    </message>
+    <message>
+        <source>Moved the nodes again.</source>
+        <translation>已重新移动节点。</translation>
+    </message>
+    <message>
+        <source>The playhead is in the past</source>
+        <translation>播放位置处于过去</translation>
+    </message>
+    <message>
+        <source>The picture shows an earlier point in the run. Apply this command to the cluster as it is now?</source>
+        <translation>图中显示的是较早的时刻。要对现在的集群执行此命令吗？</translation>
+    </message>
+    <message>
+        <source>You can also fork the run at the playhead and apply the command in the Lab. This pauses the live cluster.</source>
+        <translation>也可以在播放位置分叉，并在实验室中执行此命令。这会暂停实时集群。</translation>
+    </message>
+    <message>
+        <source>Apply now</source>
+        <translation>立即执行</translation>
+    </message>
+    <message>
+        <source>Apply in a fork</source>
+        <translation>分叉后执行</translation>
+    </message>
+    <message>
+        <source>Delete the branch “%1”? This also closes the live cluster.</source>
+        <translation>删除分支“%1”？这也会关闭实时集群。</translation>
+    </message>
+    <message>
+        <source>Delete the branch “%1”?</source>
+        <translation>删除分支“%1”？</translation>
+    </message>
+    <message>
+        <source>Compare with current branch</source>
+        <translation>与当前分支比较</translation>
+    </message>
+    <message>
+        <source>There is no later bookmark.</source>
+        <translation>之后没有书签。</translation>
+    </message>
+    <message>
+        <source>There is no earlier bookmark.</source>
+        <translation>之前没有书签。</translation>
+    </message>
+    <message>
+        <source>Go to bookmark</source>
+        <translation>前往书签</translation>
+    </message>
+    <message>
+        <source>The run on the right has one change (%1).</source>
+        <comment>a difference</comment>
+        <translation>右侧的运行有一处改动（%1）。</translation>
+    </message>
+    <message>
+        <source>It omits your commands on single packets, because its packets differ.</source>
+        <translation>由于数据包不同，其中省略了针对单个数据包的命令。</translation>
+    </message>
+    <message>
+        <source>Leave presenter mode first.</source>
+        <translation>请先退出演示模式。</translation>
+    </message>
+</context>
+<context>
+    <name>app::ModeBar</name>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
     </message>
 </context>
 <context>
@@ -1204,61 +1282,61 @@
         <translation>已添加断点：%1</translation>
     </message>
     <message>
-        <source>Time stands. Breakpoint: %1</source>
-        <translation>时间已停止。断点：%1</translation>
+        <source>Paused at a breakpoint: %1</source>
+        <translation>已在断点处暂停：%1</translation>
     </message>
 </context>
 <context>
     <name>app::Presenter</name>
     <message>
-        <source>The screen is black: B shows the picture again.</source>
-        <translation>屏幕为黑色：按 B 重新显示画面。</translation>
-    </message>
-    <message>
-        <source>→  next
-←  back
-B  black
-Esc  leave</source>
-        <translation>→  下一步
-←  上一步
+        <source>→  Next
+←  Back
+B  Blank screen
+Esc  Exit</source>
+        <translation>→  前进
+←  后退
 B  黑屏
 Esc  退出</translation>
+    </message>
+    <message>
+        <source>The screen is blank. Press B to continue.</source>
+        <translation>已黑屏。按 B 继续。</translation>
     </message>
 </context>
 <context>
     <name>app::RecordingOpener</name>
     <message>
-        <source>Reading %1 …</source>
-        <translation>正在读取 %1…</translation>
+        <source>Open recording</source>
+        <translation>打开运行记录</translation>
     </message>
     <message>
-        <source>Open recording</source>
-        <translation>打开录制文件</translation>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
     </message>
 </context>
 <context>
     <name>app::StatusLine</name>
-    <message numerus="yes">
-        <source>%n datagrams refused</source>
-        <translation>
-            <numerusform>已拒收 %n 个数据报</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>These came to the sockets and were no packet of this cluster:</source>
-        <translation>以下数据报到达了套接字，但不是此集群的数据包：</translation>
-    </message>
     <message>
         <source>Failed: %1</source>
         <comment>nodes</comment>
         <translation>出错：%1</translation>
     </message>
+    <message numerus="yes">
+        <source>%n packets rejected</source>
+        <translation>
+            <numerusform>已拒收 %n 个数据包</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These packets arrived but are not valid for this cluster:</source>
+        <translation>以下数据包已到达，但对此集群无效：</translation>
+    </message>
 </context>
 <context>
     <name>app::StoryTeller</name>
     <message>
-        <source>No property of Raft is broken until the end of this scenario.</source>
-        <translation>直到此场景结束，没有 Raft 性质被破坏。</translation>
+        <source>The rest of this scenario has no violation.</source>
+        <translation>此场景的后续部分没有违反任何性质。</translation>
     </message>
 </context>
 <context>
@@ -1270,14 +1348,6 @@ Esc  退出</translation>
     <message>
         <source>Entry to append</source>
         <translation>要追加的条目</translation>
-    </message>
-    <message>
-        <source>Node to ask</source>
-        <translation>请求的节点</translation>
-    </message>
-    <message>
-        <source>Which node the client asks; any node takes any request</source>
-        <translation>客户端向哪个节点提出请求；任何节点都接受任何请求</translation>
     </message>
     <message>
         <source>LEADER</source>
@@ -1296,14 +1366,6 @@ Esc  退出</translation>
         <translation>安全性</translation>
     </message>
     <message>
-        <source>Find any action</source>
-        <translation>查找任意操作</translation>
-    </message>
-    <message>
-        <source>Find any action by its name (Ctrl+K)</source>
-        <translation>按名称查找任意操作（Ctrl+K）</translation>
-    </message>
-    <message>
         <source>to any node</source>
         <translation>发往任意节点</translation>
     </message>
@@ -1316,16 +1378,8 @@ Esc  退出</translation>
         <translation>✓ 成立</translation>
     </message>
     <message>
-        <source>✕ broken</source>
-        <translation>✕ 被破坏</translation>
-    </message>
-    <message>
         <source>Recording</source>
-        <translation>录制回放</translation>
-    </message>
-    <message>
-        <source>Live UDP · looking back</source>
-        <translation>实时 UDP · 正在回看</translation>
+        <translation>运行记录</translation>
     </message>
     <message>
         <source>● Live UDP</source>
@@ -1336,52 +1390,207 @@ Esc  退出</translation>
         <translation>– 假设被打破</translation>
     </message>
     <message>
-        <source>Lab · looking back</source>
-        <translation>实验室 · 正在回看</translation>
-    </message>
-    <message>
         <source>◆ Lab · seed %1</source>
         <translation>◆ 实验室 · 种子 %1</translation>
-    </message>
-    <message>
-        <source>The Lab: virtual time and simulated disks. Seed %1 gives this same run again.</source>
-        <translation>实验室：虚拟时间和模拟磁盘。种子 %1 会再次得到完全相同的运行。</translation>
-    </message>
-    <message>
-        <source>Live: real UDP sockets, real disks, the clock on the wall.</source>
-        <translation>实时：真实的 UDP 套接字、真实的磁盘、真实的时钟。</translation>
     </message>
     <message>
         <source>No cluster</source>
         <translation>没有集群</translation>
     </message>
     <message>
-        <source>◆ Lab · from Live</source>
-        <translation>◆ 实验室 · 源自实时</translation>
+        <source>Type a command and press Return to append it. Examples: set x 3, get x, del x, cas x 3 4.</source>
+        <translation>输入命令并按回车键追加。例如：set x 3、get x、del x、cas x 3 4。</translation>
     </message>
     <message>
-        <source>Nothing runs and nothing is open: start a cluster, play a scenario, or open a recording.</source>
-        <translation>没有运行或打开任何内容：请启动集群、播放场景或打开录制文件。</translation>
+        <source>Target node</source>
+        <translation>目标节点</translation>
     </message>
     <message>
-        <source>A recorded run: it can be looked at, but not changed. A fork of it goes on in the Lab.</source>
-        <translation>录制的运行：可以查看，但不能更改。由它分出的分支在实验室中继续。</translation>
+        <source>The node that receives the request. A follower forwards it to the leader.</source>
+        <translation>接收请求的节点。跟随者会将请求转发给领导者。</translation>
     </message>
     <message>
-        <source>The Lab: virtual time and simulated disks. It was forked from a live run, whose nodes were made again from what they were given.</source>
-        <translation>实验室：虚拟时间和模拟磁盘。它由一次实时运行分出，其节点依据当时收到的输入重新构造。</translation>
+        <source>Find action</source>
+        <translation>查找操作</translation>
     </message>
     <message>
-        <source>This recording is being judged: every property, at every event.</source>
-        <translation>正在检查这份记录：每个事件上的每条性质。</translation>
+        <source>Find any action by name (Ctrl+K)</source>
+        <translation>按名称查找任意操作（Ctrl+K）</translation>
     </message>
     <message>
-        <source>The log of another program says too little to judge it. No term had two leaders: that much it proves.</source>
-        <translation>另一个程序的日志所述太少，无法全面检查。没有任何任期出现两个领导者：它只能证明这一点。</translation>
+        <source>✕ violated</source>
+        <translation>✕ 已违反</translation>
     </message>
     <message>
-        <source>What the state machine understands: set x 3, get x, del x, cas x 3 4. Return appends it. Escape goes back to the picture, where keys such as L and Space act again.</source>
-        <translation>状态机能理解的命令：set x 3、get x、del x、cas x 3 4。按回车追加。按 Esc 回到图中，L 和空格等按键随即恢复作用。</translation>
+        <source>The safety monitor is checking this recording.</source>
+        <translation>安全性监视器正在检查此运行记录。</translation>
+    </message>
+    <message>
+        <source>An imported log has too little detail for a full check. It only shows that no term had two leaders.</source>
+        <translation>导入的日志信息不足，无法全面检查，只能表明没有任期出现两个领导者。</translation>
+    </message>
+    <message>
+        <source>Lab · rewound</source>
+        <translation>实验室 · 回看</translation>
+    </message>
+    <message>
+        <source>◆ Lab · fork</source>
+        <translation>◆ 实验室 · 分叉</translation>
+    </message>
+    <message>
+        <source>Live UDP · rewound</source>
+        <translation>实时 UDP · 回看</translation>
+    </message>
+    <message>
+        <source>Start a cluster, play a lesson or open a recording.</source>
+        <translation>请启动集群、播放课程或打开运行记录。</translation>
+    </message>
+    <message>
+        <source>A recording cannot be changed. Fork it to continue the run in the Lab.</source>
+        <translation>运行记录无法修改。分叉后可在实验室中继续运行。</translation>
+    </message>
+    <message>
+        <source>The Lab uses virtual time and simulated disks. This run was forked from a live cluster.</source>
+        <translation>实验室使用虚拟时间和模拟磁盘。此运行分叉自实时集群。</translation>
+    </message>
+    <message>
+        <source>The Lab uses virtual time and simulated disks. Seed %1 reproduces this run.</source>
+        <translation>实验室使用虚拟时间和模拟磁盘。用种子 %1 可重现此运行。</translation>
+    </message>
+    <message>
+        <source>A live cluster uses real UDP sockets, real disks and the system clock.</source>
+        <translation>实时集群使用真实的 UDP 套接字、真实磁盘和系统时钟。</translation>
+    </message>
+</context>
+<context>
+    <name>app::Tour</name>
+    <message>
+        <source>An active fault is holding up this step. Heal all faults to continue.</source>
+        <translation>有故障阻碍了这一步。请点击“全部恢复”以继续。</translation>
+    </message>
+    <message>
+        <source>The rest of the tour needs a cluster of at least three nodes.</source>
+        <translation>接下来的导览需要至少三个节点的集群。</translation>
+    </message>
+    <message>
+        <source>No node can reach a majority, so the cluster is stuck. Heal all faults to continue.</source>
+        <translation>没有节点能联系到多数派，集群陷入停滞。请点击“全部恢复”以继续。</translation>
+    </message>
+    <message>
+        <source>The leader replicates the entry and commits it once a majority has it on disk.</source>
+        <translation>领导者复制该条目，待多数派将其写入磁盘后提交。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader. Append an entry and watch it reach every log.</source>
+        <translation>%1 是领导者。追加一个条目，看它如何进入每份日志。</translation>
+    </message>
+    <message>
+        <source>Your entry is committed. Now kill the leader, %1.</source>
+        <translation>你的条目已提交。现在终止领导者 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is the new leader. Heal the cluster to restart %2, which then catches up.</source>
+        <translation>%1 是新的领导者。恢复集群以重启 %2，它随后会追赶日志。</translation>
+    </message>
+    <message>
+        <source>An election has started. A candidate needs votes from a majority to become the leader.</source>
+        <translation>选举已开始。候选者需要获得多数选票才能成为领导者。</translation>
+    </message>
+    <message>
+        <source>There is no leader. Watch the rings: the first node whose timer runs out starts an election.</source>
+        <translation>当前没有领导者。注意圆环：最先超时的节点会发起选举。</translation>
+    </message>
+    <message>
+        <source>With CheckQuorum, a leader that is cut off steps down. Switch to Figure 2 to see two leaders.</source>
+        <translation>启用 CheckQuorum 时，被隔离的领导者会退位。切换到“图 2”即可看到两个领导者。</translation>
+    </message>
+    <message>
+        <source>A rule that Raft needs is off. Switch to Figure 2 to continue.</source>
+        <translation>Raft 必需的一条规则已关闭。请切换到“图 2”以继续。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach a majority. Wait for the other side to elect its own leader.</source>
+        <translation>%1 联系不到多数派。等待另一侧选出自己的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is down. Heal the cluster before you partition it.</source>
+        <translation>%1 已宕机。请先恢复集群再分区。</translation>
+    </message>
+    <message>
+        <source>%1 still reaches a majority. Heal, then draw a line that leaves the leader on the smaller side.</source>
+        <translation>%1 仍能联系到多数派。请先恢复，再画一条线，把领导者划到节点较少的一侧。</translation>
+    </message>
+    <message>
+        <source>Drag a line across the picture that leaves the leader, %1, on the smaller side.</source>
+        <translation>在图中拖出一条线，把领导者 %1 划到节点较少的一侧。</translation>
+    </message>
+    <message>
+        <source>Now right-click the old leader, %1, and append an entry there too.</source>
+        <translation>现在右键点击旧领导者 %1，也在它上面追加一个条目。</translation>
+    </message>
+    <message>
+        <source>There are two leaders, in terms %1 and %2. Right-click the new one, %3, and append an entry.</source>
+        <translation>现在有两个领导者，分属任期 %1 和 %2。右键点击新领导者 %3 并追加一个条目。</translation>
+    </message>
+    <message>
+        <source>Entry %2 on %1 was overwritten and its request rejected. Pause the cluster to review the run.</source>
+        <translation>%1 上的条目 %2 已被覆盖，其请求被拒绝。暂停集群以回顾此运行。</translation>
+    </message>
+    <message>
+        <source>Entry %2 on %1 was overwritten and never took effect. Pause the cluster to review the run.</source>
+        <translation>%1 上的条目 %2 已被覆盖，从未生效。暂停集群以回顾此运行。</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit entry %2 without a majority. Heal the partition and watch its log.</source>
+        <translation>没有多数派，%1 无法提交条目 %2。解除分区并观察它的日志。</translation>
+    </message>
+    <message>
+        <source>The new leader has no entry %1 yet. Append an entry to fill that index.</source>
+        <translation>新领导者还没有条目 %1。追加一个条目来填上该索引。</translation>
+    </message>
+    <message>
+        <source>%1 sees the higher term and steps down. Watch entry %2 in its log.</source>
+        <translation>%1 发现更高的任期后退位。注意它日志中的条目 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>app::TourBar</name>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>an action, its key</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. Return to the present to continue the tour.</source>
+        <translation>你正在回看过去。请回到现在以继续导览。</translation>
+    </message>
+    <message>
+        <source>Every node begins as a follower. Start the cluster and watch it elect a leader.</source>
+        <translation>每个节点最初都是跟随者。启动集群，看它如何选出领导者。</translation>
+    </message>
+    <message>
+        <source>The cluster is paused. Resume it to see what happens next.</source>
+        <translation>集群已暂停。继续运行，看看接下来会发生什么。</translation>
+    </message>
+    <message>
+        <source>Start the cluster</source>
+        <translation>启动集群</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Close the tour. You can restart it from the Help menu.</source>
+        <translation>关闭导览。可从“帮助”菜单重新开始。</translation>
     </message>
 </context>
 <context>
@@ -1395,28 +1604,12 @@ Esc  退出</translation>
         <translation>新建集群…</translation>
     </message>
     <message>
-        <source>Starts a cluster with as many nodes, and such timings, as you choose.</source>
-        <translation>按你选择的节点数和时间参数启动集群。</translation>
-    </message>
-    <message>
         <source>Open recording…</source>
-        <translation>打开录制文件…</translation>
-    </message>
-    <message>
-        <source>Opens a .raftlog file and shows it in the same views.</source>
-        <translation>打开 .raftlog 文件，并在相同的视图中显示。</translation>
+        <translation>打开运行记录…</translation>
     </message>
     <message>
         <source>Save cluster…</source>
         <translation>保存集群…</translation>
-    </message>
-    <message>
-        <source>Copies the disks of all nodes to a directory that can be opened again.</source>
-        <translation>将所有节点的磁盘复制到一个可再次打开的目录。</translation>
-    </message>
-    <message>
-        <source>Record to a file…</source>
-        <translation>录制到文件…</translation>
     </message>
     <message>
         <source>Writes every event since the start to a .raftlog file.</source>
@@ -1431,20 +1624,8 @@ Esc  退出</translation>
         <translation>追加请求流…</translation>
     </message>
     <message>
-        <source>Sends so many requests a second until it is ended.</source>
-        <translation>每秒发送指定数量的请求，直到结束为止。</translation>
-    </message>
-    <message>
         <source>Kill leader</source>
-        <translation>杀死领导者</translation>
-    </message>
-    <message>
-        <source>Kills the leader: all that it had in memory is gone.</source>
-        <translation>杀死领导者：它内存中的一切都会丢失。</translation>
-    </message>
-    <message>
-        <source>There is no leader at this instant.</source>
-        <translation>此刻没有领导者。</translation>
+        <translation>终止领导者</translation>
     </message>
     <message>
         <source>Quit</source>
@@ -1459,28 +1640,12 @@ Esc  退出</translation>
         <translation>分区…</translation>
     </message>
     <message>
-        <source>Parts the nodes into groups that cannot hear each other.</source>
-        <translation>将节点分成互相听不到的若干组。</translation>
-    </message>
-    <message>
         <source>Heal all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
-        <source>Nothing is wrong.</source>
-        <translation>没有故障。</translation>
-    </message>
-    <message>
-        <source>Choose a node first.</source>
-        <translation>请先选择一个节点。</translation>
+        <translation>全部恢复</translation>
     </message>
     <message>
         <source>%1 is down.</source>
-        <translation>%1 已停机。</translation>
-    </message>
-    <message>
-        <source>%1 is up.</source>
-        <translation>%1 正在运行。</translation>
+        <translation>%1 已宕机。</translation>
     </message>
     <message>
         <source>%1 is paused.</source>
@@ -1503,32 +1668,12 @@ Esc  退出</translation>
         <translation>在 %1 追加</translation>
     </message>
     <message>
-        <source>The client asks this node; it finds the leader by itself.</source>
-        <translation>客户端请求此节点；它会自行找到领导者。</translation>
-    </message>
-    <message>
         <source>Kill node</source>
-        <translation>杀死节点</translation>
+        <translation>终止节点</translation>
     </message>
     <message>
         <source>Kill %1</source>
-        <translation>杀死 %1</translation>
-    </message>
-    <message>
-        <source>All that it has in memory is gone; what is durable stays.</source>
-        <translation>它内存中的一切都会丢失；已落盘的会保留。</translation>
-    </message>
-    <message>
-        <source>Start node</source>
-        <translation>启动节点</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>启动 %1</translation>
-    </message>
-    <message>
-        <source>It comes up with what its disk holds.</source>
-        <translation>它带着磁盘上保存的内容启动。</translation>
+        <translation>终止 %1</translation>
     </message>
     <message>
         <source>Pause node</source>
@@ -1539,80 +1684,16 @@ Esc  退出</translation>
         <translation>暂停 %1</translation>
     </message>
     <message>
-        <source>None of its code runs; packets wait in its inbox.</source>
-        <translation>它的代码完全不运行；数据包在收件箱中等待。</translation>
-    </message>
-    <message>
         <source>Resume node</source>
-        <translation>恢复节点</translation>
+        <translation>继续运行节点</translation>
     </message>
     <message>
         <source>Resume %1</source>
-        <translation>恢复 %1</translation>
-    </message>
-    <message>
-        <source>It goes on with what waited in its inbox.</source>
-        <translation>它从收件箱中等待的数据包继续处理。</translation>
-    </message>
-    <message>
-        <source>Fire election timer</source>
-        <translation>触发选举定时器</translation>
-    </message>
-    <message>
-        <source>Fire the election timer of %1</source>
-        <translation>触发 %1 的选举定时器</translation>
-    </message>
-    <message>
-        <source>It starts an election now.</source>
-        <translation>它立即发起选举。</translation>
+        <translation>继续运行 %1</translation>
     </message>
     <message>
         <source>Isolate node</source>
         <translation>隔离节点</translation>
-    </message>
-    <message>
-        <source>Cut %1 off from the rest</source>
-        <translation>将 %1 与其余节点隔离</translation>
-    </message>
-    <message>
-        <source>Cuts all links to and from it.</source>
-        <translation>切断进出它的所有链路。</translation>
-    </message>
-    <message>
-        <source>Make deaf</source>
-        <translation>使其失聪</translation>
-    </message>
-    <message>
-        <source>Let %1 hear nobody</source>
-        <translation>让 %1 听不到任何节点</translation>
-    </message>
-    <message>
-        <source>Cuts the links to it; what it sends still arrives.</source>
-        <translation>切断通向它的链路；它发送的内容仍可到达。</translation>
-    </message>
-    <message>
-        <source>Make mute</source>
-        <translation>使其失声</translation>
-    </message>
-    <message>
-        <source>Let nobody hear %1</source>
-        <translation>让任何节点都听不到 %1</translation>
-    </message>
-    <message>
-        <source>Cuts the links from it; it still hears the others.</source>
-        <translation>切断从它发出的链路；它仍能听到其他节点。</translation>
-    </message>
-    <message>
-        <source>Slow its disk down</source>
-        <translation>减慢其磁盘</translation>
-    </message>
-    <message>
-        <source>Slow the disk of %1 down</source>
-        <translation>减慢 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>Each write takes 40 ms.</source>
-        <translation>每次写入耗时 40 ms。</translation>
     </message>
     <message>
         <source>Inspect</source>
@@ -1621,10 +1702,6 @@ Esc  退出</translation>
     <message>
         <source>Inspect %1</source>
         <translation>检查 %1</translation>
-    </message>
-    <message>
-        <source>Shows all of its state.</source>
-        <translation>显示它的全部状态。</translation>
     </message>
     <message>
         <source>Select node %1</source>
@@ -1639,16 +1716,8 @@ Esc  退出</translation>
         <translation>运行(&amp;R)</translation>
     </message>
     <message>
-        <source>This is the beginning.</source>
-        <translation>这里是开头。</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>暂停</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>运行</translation>
     </message>
     <message>
         <source>Step</source>
@@ -1657,38 +1726,6 @@ Esc  退出</translation>
     <message>
         <source>Step back</source>
         <translation>后退一步</translation>
-    </message>
-    <message>
-        <source>Until a message reaches a node.</source>
-        <translation>直到有消息到达某个节点。</translation>
-    </message>
-    <message>
-        <source>Until a node becomes a candidate.</source>
-        <translation>直到有节点成为候选者。</translation>
-    </message>
-    <message>
-        <source>Until a candidate has won.</source>
-        <translation>直到有候选者胜出。</translation>
-    </message>
-    <message>
-        <source>Until a leader commits an entry.</source>
-        <translation>直到领导者提交一个条目。</translation>
-    </message>
-    <message>
-        <source>Look at the beginning</source>
-        <translation>查看开头</translation>
-    </message>
-    <message>
-        <source>Moves the playhead to the start of the trace.</source>
-        <translation>将播放头移到轨迹的开头。</translation>
-    </message>
-    <message>
-        <source>Back to now</source>
-        <translation>回到现在</translation>
-    </message>
-    <message>
-        <source>Follows the cluster again.</source>
-        <translation>重新跟随集群。</translation>
     </message>
     <message>
         <source>Slower</source>
@@ -1711,64 +1748,20 @@ Esc  退出</translation>
         <translation>教学速度（1/25）</translation>
     </message>
     <message>
-        <source>Messages can be watched.</source>
-        <translation>可以看清每条消息。</translation>
-    </message>
-    <message>
-        <source>True speed (1×)</source>
-        <translation>真实速度（1×）</translation>
-    </message>
-    <message>
-        <source>A second of the cluster takes a second.</source>
-        <translation>集群的一秒就是真实的一秒。</translation>
-    </message>
-    <message>
         <source>&amp;View</source>
         <translation>视图(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Find any action…</source>
-        <translation>查找任意操作…</translation>
-    </message>
-    <message>
-        <source>Type a few letters of what you want to do.</source>
-        <translation>输入几个字，说明你想做什么。</translation>
-    </message>
-    <message>
-        <source>Search the events</source>
-        <translation>搜索事件</translation>
-    </message>
-    <message>
-        <source>Finds sentences by their words.</source>
-        <translation>按字词查找事件描述。</translation>
     </message>
     <message>
         <source>Full screen</source>
         <translation>全屏</translation>
     </message>
     <message>
-        <source>Fills the whole screen, or leaves it again.</source>
-        <translation>占满整个屏幕，或退出全屏。</translation>
-    </message>
-    <message>
         <source>Reset layout</source>
         <translation>重置布局</translation>
     </message>
     <message>
-        <source>Brings every dock back to its first place.</source>
-        <translation>将每个面板恢复到最初的位置。</translation>
-    </message>
-    <message>
-        <source>Put the nodes back on the ring</source>
-        <translation>将节点放回圆环</translation>
-    </message>
-    <message>
         <source>Preferences…</source>
         <translation>偏好设置…</translation>
-    </message>
-    <message>
-        <source>Theme, font size, motion, language and shortcuts.</source>
-        <translation>主题、字号、动画、语言和快捷键。</translation>
     </message>
     <message>
         <source>&amp;Help</source>
@@ -1787,384 +1780,52 @@ Esc  退出</translation>
         <translation>键盘快捷键…</translation>
     </message>
     <message>
-        <source>All shortcuts, to read and to change.</source>
-        <translation>查看和更改所有快捷键。</translation>
-    </message>
-    <message>
         <source>About Raftarium…</source>
         <translation>关于 Raftarium…</translation>
-    </message>
-    <message>
-        <source>Version and licences.</source>
-        <translation>版本和许可证。</translation>
     </message>
     <message>
         <source>Messages in the picture</source>
         <translation>图中的消息</translation>
     </message>
     <message>
-        <source>Docks</source>
-        <translation>面板</translation>
-    </message>
-    <message>
-        <source>There is no leader.</source>
-        <translation>没有领导者。</translation>
-    </message>
-    <message>
-        <source>%1 is a voter already.</source>
-        <translation>%1 已是投票者。</translation>
-    </message>
-    <message>
-        <source>%1 is a learner already.</source>
-        <translation>%1 已是学习者。</translation>
-    </message>
-    <message>
-        <source>%1 is no member.</source>
-        <translation>%1 不是成员。</translation>
-    </message>
-    <message>
-        <source>Make leader</source>
-        <translation>设为领导者</translation>
-    </message>
-    <message>
-        <source>Make %1 the leader</source>
-        <translation>将 %1 设为领导者</translation>
-    </message>
-    <message>
-        <source>The leader brings it up to date and tells it to start an election at once.</source>
-        <translation>领导者先让它的日志追上，再通知它立即发起选举。</translation>
-    </message>
-    <message>
-        <source>%1 leads already.</source>
-        <translation>%1 已是领导者。</translation>
-    </message>
-    <message>
-        <source>%1 has no vote.</source>
-        <translation>%1 没有投票权。</translation>
-    </message>
-    <message>
-        <source>Make a voter</source>
-        <translation>设为投票者</translation>
-    </message>
-    <message>
         <source>Make %1 a voter</source>
-        <translation>将 %1 设为投票者</translation>
-    </message>
-    <message>
-        <source>Adds it to the voters, or promotes it from learner, as a single-server change.</source>
-        <translation>以单节点变更的方式将其加入投票者，或由学习者提升。</translation>
-    </message>
-    <message>
-        <source>Make a learner</source>
-        <translation>设为学习者</translation>
+        <translation>将 %1 设为投票成员</translation>
     </message>
     <message>
         <source>Make %1 a learner</source>
         <translation>将 %1 设为学习者</translation>
     </message>
     <message>
-        <source>It receives the log and has no vote.</source>
-        <translation>它接收日志，但没有投票权。</translation>
-    </message>
-    <message>
-        <source>Remove from the cluster</source>
-        <translation>移出集群</translation>
-    </message>
-    <message>
         <source>Remove %1 from the cluster</source>
         <translation>将 %1 移出集群</translation>
-    </message>
-    <message>
-        <source>A single-server change: it goes on running and is no member any more.</source>
-        <translation>单节点变更：它继续运行，但不再是成员。</translation>
     </message>
     <message>
         <source>Take a snapshot</source>
         <translation>创建快照</translation>
     </message>
     <message>
-        <source>Take a snapshot at %1</source>
-        <translation>在 %1 创建快照</translation>
-    </message>
-    <message>
-        <source>Its state is saved in place of the log up to what is applied.</source>
-        <translation>保存其状态，以取代已应用部分的日志。</translation>
-    </message>
-    <message>
         <source>Forget the leader</source>
         <translation>忘记领导者</translation>
     </message>
     <message>
-        <source>Let %1 forget the leader</source>
-        <translation>让 %1 忘记领导者</translation>
-    </message>
-    <message>
-        <source>It may vote for others at once, without waiting for its timer.</source>
-        <translation>它可以立即投票给其他节点，不必等待定时器。</translation>
-    </message>
-    <message>
-        <source>Add a server</source>
-        <translation>添加服务器</translation>
-    </message>
-    <message>
-        <source>Starts an empty server on its own socket and disk; it is no member yet.</source>
-        <translation>启动一台空服务器，有自己的套接字和磁盘；它还不是成员。</translation>
-    </message>
-    <message>
-        <source>Give up the change of members</source>
-        <translation>放弃成员变更</translation>
-    </message>
-    <message>
-        <source>As long as its entry is not in the log.</source>
-        <translation>只要其条目尚未写入日志。</translation>
-    </message>
-    <message>
-        <source>No change of members is under way.</source>
-        <translation>没有正在进行的成员变更。</translation>
-    </message>
-    <message>
-        <source>Keep the leader after all</source>
-        <translation>仍保留领导者</translation>
-    </message>
-    <message>
-        <source>Gives up handing leadership over.</source>
-        <translation>放弃移交领导权。</translation>
-    </message>
-    <message>
-        <source>Leadership is not being handed over.</source>
-        <translation>没有正在移交的领导权。</translation>
-    </message>
-    <message>
-        <source>The disks of a Lab are simulated. Record the run instead: its seed gives it again.</source>
-        <translation>实验室的磁盘是模拟的。请改为录制此次运行：它的种子可以重现它。</translation>
-    </message>
-    <message>
-        <source>That is so already; heal it first.</source>
-        <translation>已经如此；请先修复。</translation>
-    </message>
-    <message>
-        <source>Faults of a node</source>
-        <translation>节点故障</translation>
-    </message>
-    <message>
-        <source>Hold its election timer</source>
-        <translation>停住其选举定时器</translation>
-    </message>
-    <message>
         <source>Hold the election timer of %1</source>
-        <translation>停住 %1 的选举定时器</translation>
-    </message>
-    <message>
-        <source>It does not run out until the fault is healed.</source>
-        <translation>在故障修复之前不会到时。</translation>
-    </message>
-    <message>
-        <source>Let its clock run fast</source>
-        <translation>使其时钟变快</translation>
-    </message>
-    <message>
-        <source>Let the clock of %1 run fast</source>
-        <translation>使 %1 的时钟变快</translation>
-    </message>
-    <message>
-        <source>Its timers run at 150 %: it campaigns too soon, and a lease is shorter than the others believe.</source>
-        <translation>它的定时器以 150% 的速度运行：参选过早，租约也比其他节点以为的短。</translation>
-    </message>
-    <message>
-        <source>Let its clock run slow</source>
-        <translation>使其时钟变慢</translation>
-    </message>
-    <message>
-        <source>Let the clock of %1 run slow</source>
-        <translation>使 %1 的时钟变慢</translation>
-    </message>
-    <message>
-        <source>Its timers run at 50 %: a leader believes in its lease for too long.</source>
-        <translation>它的定时器以 50% 的速度运行：领导者相信自己租约的时间过长。</translation>
-    </message>
-    <message>
-        <source>Slow the node down</source>
-        <translation>减慢节点</translation>
-    </message>
-    <message>
-        <source>Slow %1 down</source>
-        <translation>减慢 %1</translation>
-    </message>
-    <message>
-        <source>Handling a message, a timer or a request takes it 20 ms; packets wait in its inbox.</source>
-        <translation>处理一条消息、一个定时器或一个请求耗时 20 ms；数据包在收件箱中等待。</translation>
-    </message>
-    <message>
-        <source>Stall its disk</source>
-        <translation>使其磁盘卡住</translation>
+        <translation>冻结 %1 的选举定时器</translation>
     </message>
     <message>
         <source>Stall the disk of %1</source>
         <translation>使 %1 的磁盘卡住</translation>
     </message>
     <message>
-        <source>Nothing becomes durable until the fault is healed.</source>
-        <translation>在故障修复之前，什么都不会落盘。</translation>
-    </message>
-    <message>
-        <source>Lose writes at a crash</source>
-        <translation>崩溃时丢失写入</translation>
-    </message>
-    <message>
-        <source>Let a crash of %1 lose writes</source>
-        <translation>使 %1 崩溃时丢失写入</translation>
-    </message>
-    <message>
-        <source>When it is killed, what is not durable is gone.</source>
-        <translation>它被杀死时，尚未落盘的内容会丢失。</translation>
-    </message>
-    <message>
-        <source>Tear a write at a crash</source>
-        <translation>崩溃时撕裂写入</translation>
-    </message>
-    <message>
-        <source>Let a crash of %1 tear a write</source>
-        <translation>使 %1 崩溃时撕裂写入</translation>
-    </message>
-    <message>
-        <source>When it is killed, a part of the write under way is on its disk. Only in the Lab.</source>
-        <translation>它被杀死时，正在进行的写入只有一部分落盘。仅限实验室。</translation>
-    </message>
-    <message>
-        <source>Fill its disk</source>
-        <translation>填满其磁盘</translation>
-    </message>
-    <message>
         <source>Fill the disk of %1</source>
         <translation>填满 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>Its next write fails, and it stops.</source>
-        <translation>它的下一次写入失败，随后停止。</translation>
-    </message>
-    <message>
-        <source>Let its disk lie</source>
-        <translation>让其磁盘谎报</translation>
-    </message>
-    <message>
-        <source>Let the disk of %1 lie</source>
-        <translation>让 %1 的磁盘谎报</translation>
-    </message>
-    <message>
-        <source>It says durable at once, and loses the last second at a crash. Outside of Raft&apos;s model; only in the Lab.</source>
-        <translation>磁盘立即报告已落盘，崩溃时却丢失最后一秒的内容。超出 Raft 的模型；仅限实验室。</translation>
-    </message>
-    <message>
-        <source>Roll its disk back</source>
-        <translation>回退其磁盘</translation>
-    </message>
-    <message>
-        <source>Roll the disk of %1 back</source>
-        <translation>回退 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>The node is killed, and its disk is as it was ten writes ago. Outside of Raft&apos;s model; only in the Lab.</source>
-        <translation>节点被杀死，其磁盘回到十次写入之前的样子。超出 Raft 的模型；仅限实验室。</translation>
-    </message>
-    <message>
-        <source>Wipe its disk</source>
-        <translation>清空其磁盘</translation>
     </message>
     <message>
         <source>Wipe the disk of %1</source>
         <translation>清空 %1 的磁盘</translation>
     </message>
     <message>
-        <source>The node is killed, and its disk is empty: it forgets its votes and all it acknowledged. Outside of Raft&apos;s model.</source>
-        <translation>节点被杀死，其磁盘被清空：它忘记自己投过的票和确认过的一切。超出 Raft 的模型。</translation>
-    </message>
-    <message>
-        <source>Let it crash…</source>
-        <translation>让它崩溃…</translation>
-    </message>
-    <message>
         <source>Crash: %1</source>
         <translation>崩溃：%1</translation>
-    </message>
-    <message>
-        <source>The node crashes when it comes to this point of its work, once.</source>
-        <translation>节点在工作进行到此处时崩溃，仅一次。</translation>
-    </message>
-    <message>
-        <source>To the next message</source>
-        <translation>到下一条消息</translation>
-    </message>
-    <message>
-        <source>Back to the message before</source>
-        <translation>回到上一条消息</translation>
-    </message>
-    <message>
-        <source>To the next term</source>
-        <translation>到下一个任期</translation>
-    </message>
-    <message>
-        <source>Until a node comes to a term in which nobody has been.</source>
-        <translation>直到有节点进入谁都未曾到过的任期。</translation>
-    </message>
-    <message>
-        <source>Back to the beginning of a term</source>
-        <translation>回到任期的开头</translation>
-    </message>
-    <message>
-        <source>To the next election</source>
-        <translation>到下一次选举</translation>
-    </message>
-    <message>
-        <source>Back to the election before</source>
-        <translation>回到上一次选举</translation>
-    </message>
-    <message>
-        <source>To where a leader is elected</source>
-        <translation>到选出领导者之处</translation>
-    </message>
-    <message>
-        <source>Back to where a leader was elected</source>
-        <translation>回到选出领导者之处</translation>
-    </message>
-    <message>
-        <source>To the next commit</source>
-        <translation>到下一次提交</translation>
-    </message>
-    <message>
-        <source>Back to the commit before</source>
-        <translation>回到上一次提交</translation>
-    </message>
-    <message>
-        <source>To the next fault</source>
-        <translation>到下一个故障</translation>
-    </message>
-    <message>
-        <source>To where a fault begins or is healed.</source>
-        <translation>到故障开始或修复之处。</translation>
-    </message>
-    <message>
-        <source>Back to the fault before</source>
-        <translation>回到上一个故障</translation>
-    </message>
-    <message>
-        <source>To the next violation</source>
-        <translation>到下一处违例</translation>
-    </message>
-    <message>
-        <source>Until a property of Raft is broken.</source>
-        <translation>直到有 Raft 性质被破坏。</translation>
-    </message>
-    <message>
-        <source>Back to the violation before</source>
-        <translation>回到上一处违例</translation>
-    </message>
-    <message>
-        <source>To the next event, message, term …: what is chosen beside the button. At the newest instant the cluster goes on until then.</source>
-        <translation>到下一个事件、消息、任期…：以按钮旁所选为准。在最新时刻，集群会一直运行到那时。</translation>
-    </message>
-    <message>
-        <source>Looks at the instant of the last such event before; a live cluster goes on living, a Lab waits.</source>
-        <translation>查看此前最近一次此类事件的时刻；实时集群继续运行，实验室则等待。</translation>
     </message>
     <message>
         <source>Forward</source>
@@ -2175,80 +1836,20 @@ Esc  退出</translation>
         <translation>后退</translation>
     </message>
     <message>
-        <source>Stops the cluster&apos;s time, or lets it run; in the past, plays on from there.</source>
-        <translation>停止集群时间，或让它继续；在过去的时刻则从那里开始播放。</translation>
-    </message>
-    <message>
-        <source>Play backwards</source>
-        <translation>倒放</translation>
-    </message>
-    <message>
-        <source>From where the playhead stands to the beginning, at the same speed.</source>
-        <translation>从播放头所在处以相同速度播放到开头。</translation>
-    </message>
-    <message>
         <source>As fast as possible</source>
         <translation>尽可能快</translation>
-    </message>
-    <message>
-        <source>Virtual time runs as fast as the machine and this window allow.</source>
-        <translation>虚拟时间以机器和此窗口所允许的最快速度运行。</translation>
-    </message>
-    <message>
-        <source>Only a Lab has a time of its own: a live cluster goes by the clock on the wall.</source>
-        <translation>只有实验室有自己的时间：实时集群按真实时钟运行。</translation>
-    </message>
-    <message>
-        <source>There is one branch only: fork the run first.</source>
-        <translation>只有一个分支：请先为运行创建分支。</translation>
     </message>
     <message>
         <source>Compare branches side by side</source>
         <translation>并排比较分支</translation>
     </message>
     <message>
-        <source>Two pictures at the same instant, and where the two branches part.</source>
-        <translation>同一时刻的两幅图，以及两个分支在何处分开。</translation>
-    </message>
-    <message>
-        <source>Go to the first difference</source>
-        <translation>前往第一处不同</translation>
-    </message>
-    <message>
-        <source>Of the two branches that are compared.</source>
-        <translation>所比较的两个分支的第一处不同。</translation>
-    </message>
-    <message>
         <source>Compare two branches first.</source>
         <translation>请先比较两个分支。</translation>
     </message>
     <message>
-        <source>Show the branch above</source>
-        <translation>显示上方的分支</translation>
-    </message>
-    <message>
-        <source>Show the branch below</source>
-        <translation>显示下方的分支</translation>
-    </message>
-    <message>
-        <source>Rename this branch…</source>
-        <translation>重命名此分支…</translation>
-    </message>
-    <message>
-        <source>Delete this branch…</source>
-        <translation>删除此分支…</translation>
-    </message>
-    <message>
-        <source>There is no bookmark yet.</source>
-        <translation>还没有书签。</translation>
-    </message>
-    <message>
         <source>Add bookmark</source>
         <translation>添加书签</translation>
-    </message>
-    <message>
-        <source>Marks the instant that is shown, to find it again.</source>
-        <translation>标记所显示的时刻，以便再次找到。</translation>
     </message>
     <message>
         <source>There is no run yet.</source>
@@ -2279,152 +1880,36 @@ Esc  退出</translation>
         <translation>重做</translation>
     </message>
     <message>
-        <source>Nothing was undone.</source>
-        <translation>没有撤销过任何操作。</translation>
-    </message>
-    <message>
         <source>&amp;Time</source>
         <translation>时间(&amp;T)</translation>
     </message>
     <message>
         <source>Fork here</source>
-        <translation>在此创建分支</translation>
-    </message>
-    <message>
-        <source>The run takes another course from the instant that is shown; this one is kept as a branch.</source>
-        <translation>运行从所显示的时刻起走另一条进程；当前进程作为分支保留。</translation>
-    </message>
-    <message>
-        <source>No scenario is being played.</source>
-        <translation>没有正在播放的场景。</translation>
-    </message>
-    <message>
-        <source>Scenarios…</source>
-        <translation>场景…</translation>
-    </message>
-    <message>
-        <source>Plays a small story about Raft in the Lab, with captions: elections, the paper&apos;s figures, what goes wrong without a rule.</source>
-        <translation>在实验室中播放一个带说明文字的 Raft 小故事：选举、论文中的图、缺少某条规则会出什么错。</translation>
+        <translation>在此分叉</translation>
     </message>
     <message>
         <source>Next caption</source>
-        <translation>下一条说明</translation>
-    </message>
-    <message>
-        <source>Straight to the next caption of the scenario.</source>
-        <translation>直接跳到场景的下一条说明。</translation>
-    </message>
-    <message>
-        <source>Caption before</source>
-        <translation>上一条说明</translation>
-    </message>
-    <message>
-        <source>Back to the caption before.</source>
-        <translation>回到上一条说明。</translation>
-    </message>
-    <message>
-        <source>End the scenario</source>
-        <translation>结束场景</translation>
-    </message>
-    <message>
-        <source>The captions go, the cluster stays.</source>
-        <translation>说明消失，集群保留。</translation>
-    </message>
-    <message>
-        <source>Set its next election timeout…</source>
-        <translation>设定其下一次选举超时…</translation>
-    </message>
-    <message>
-        <source>The next one that it draws is not random: it is what you say.</source>
-        <translation>它下一次抽取的不再随机：就是您所说的值。</translation>
+        <translation>下一条解说</translation>
     </message>
     <message>
         <source>Set the next election timeout of %1…</source>
         <translation>设定 %1 的下一次选举超时…</translation>
     </message>
     <message>
-        <source>This is a recording: nothing in it can be changed. Fork it, and the nodes go on in the Lab.</source>
-        <translation>这是录制文件：其中的内容无法更改。为它创建分支，节点便在实验室中继续运行。</translation>
-    </message>
-    <message>
-        <source>There is no cluster here yet.</source>
-        <translation>这里还没有集群。</translation>
-    </message>
-    <message>
         <source>Experiments…</source>
         <translation>实验…</translation>
-    </message>
-    <message>
-        <source>Many runs in the Lab that differ in one thing, and curves of what they come to: elections as in the paper&apos;s Figure 16, latency, throughput, pre-vote.</source>
-        <translation>在实验室中进行许多只有一处不同的运行，并画出结果曲线：如论文图 16 的选举、延迟、吞吐量、预投票。</translation>
-    </message>
-    <message>
-        <source>Ask why about this node</source>
-        <translation>询问此节点的原因</translation>
-    </message>
-    <message>
-        <source>Why it is as it is: who blocks whom, with the numbers and the paper&apos;s section.</source>
-        <translation>它为何如此：谁阻碍了谁，附具体数值和论文章节。</translation>
-    </message>
-    <message>
-        <source>Ask why about %1</source>
-        <translation>询问 %1 的原因</translation>
     </message>
     <message>
         <source>Ask why</source>
         <translation>询问原因</translation>
     </message>
     <message>
-        <source>Why and why not, about what is selected: who blocks whom, with the numbers and the paper&apos;s section.</source>
-        <translation>关于所选内容的为何与为何不：谁阻碍了谁，附具体数值和论文章节。</translation>
-    </message>
-    <message>
-        <source>There is no run yet: start a cluster, or open a recording.</source>
-        <translation>还没有运行：请启动集群或打开录制文件。</translation>
-    </message>
-    <message>
         <source>Export picture…</source>
         <translation>导出图片…</translation>
     </message>
     <message>
-        <source>The cluster, the space-time diagram, the logs or the charts as PNG, SVG or PDF, for slides and print.</source>
-        <translation>将集群、时空图、日志或图表导出为 PNG、SVG 或 PDF，用于幻灯片和印刷。</translation>
-    </message>
-    <message>
-        <source>Export film…</source>
-        <translation>导出影片…</translation>
-    </message>
-    <message>
-        <source>The run as a GIF, MP4 or WebM, drawn frame by frame, so that it is smooth on a slow machine too.</source>
-        <translation>将运行导出为 GIF、MP4 或 WebM，逐帧绘制，因此在慢速机器上也很流畅。</translation>
-    </message>
-    <message>
         <source>Export transcript…</source>
         <translation>导出文字记录…</translation>
-    </message>
-    <message>
-        <source>The run in sentences with their times, as text or Markdown.</source>
-        <translation>用带时间的语句记述运行，存为文本或 Markdown。</translation>
-    </message>
-    <message>
-        <source>Save what I did as a scenario…</source>
-        <translation>将我的操作保存为场景…</translation>
-    </message>
-    <message>
-        <source>Your commands and when you gave them, as a scenario that plays them again.</source>
-        <translation>将你的命令及其下达时刻保存为可重新播放的场景。</translation>
-    </message>
-    <message>
-        <source>Nothing to change: it arrives so anyway, or it is held and arrives when you release it.</source>
-        <translation>无需更改：它本来就会如此到达，或已被扣留，放行后才到达。</translation>
-    </message>
-    <message>
-        <source>Choose a packet on its way first, or point at one.</source>
-        <translation>请先选择一个在途的数据包，或指向一个。</translation>
-    </message>
-    <message>
-        <source>It has arrived: it waits in the inbox of a paused node.</source>
-        <translation>它已到达：正在已暂停节点的收件箱中等待。</translation>
     </message>
     <message>
         <source>Packets</source>
@@ -2432,67 +1917,19 @@ Esc  退出</translation>
     </message>
     <message>
         <source>Deliver this packet now</source>
-        <translation>立即送达此数据包</translation>
-    </message>
-    <message>
-        <source>Past delays, holds and all others of its link.</source>
-        <translation>越过延迟、扣留以及同一链路上的所有其他数据包。</translation>
+        <translation>立即投递此数据包</translation>
     </message>
     <message>
         <source>Drop this packet</source>
         <translation>丢弃此数据包</translation>
     </message>
     <message>
-        <source>It is lost by hand.</source>
-        <translation>手动使其丢失。</translation>
-    </message>
-    <message>
         <source>Duplicate this packet</source>
-        <translation>复制此数据包</translation>
-    </message>
-    <message>
-        <source>A copy of it sets out.</source>
-        <translation>它的一个副本随即出发。</translation>
+        <translation>重复此数据包</translation>
     </message>
     <message>
         <source>Hold or release this packet</source>
-        <translation>扣留或放行此数据包</translation>
-    </message>
-    <message>
-        <source>Catches the chosen packet, or that under the pointer, or lets it go on.</source>
-        <translation>拦下所选的或指针所指的数据包，或让它继续前进。</translation>
-    </message>
-    <message>
-        <source>Let it arrive before the others of its link</source>
-        <translation>让它先于同一链路的其他数据包到达</translation>
-    </message>
-    <message>
-        <source>Those that would arrive earlier wait for it.</source>
-        <translation>本会更早到达的数据包要等它。</translation>
-    </message>
-    <message>
-        <source>Let it arrive behind the others of its link</source>
-        <translation>让它晚于同一链路的其他数据包到达</translation>
-    </message>
-    <message>
-        <source>It waits until all that are on this link now have passed.</source>
-        <translation>它等到目前在此链路上的数据包全部通过。</translation>
-    </message>
-    <message>
-        <source>Read its fields and bytes</source>
-        <translation>查看其字段和字节</translation>
-    </message>
-    <message>
-        <source>Shows the packets on their way, and what the chosen one says.</source>
-        <translation>显示在途的数据包，以及所选数据包的内容。</translation>
-    </message>
-    <message>
-        <source>Manual: nothing is delivered until I say so</source>
-        <translation>手动：我不下令就什么都不送达</translation>
-    </message>
-    <message>
-        <source>Every packet is held at the end of its link; deliver them one by one.</source>
-        <translation>每个数据包都被扣留在其链路末端；请逐个送达。</translation>
+        <translation>暂扣或放行此数据包</translation>
     </message>
     <message>
         <source>Breakpoints</source>
@@ -2503,88 +1940,24 @@ Esc  退出</translation>
         <translation>添加断点</translation>
     </message>
     <message>
-        <source>Stops the cluster&apos;s time before a message arrives, when a leader steps down, when an index is committed …</source>
-        <translation>在消息到达之前、领导者退位时、某个索引提交时等情形停止集群时间…</translation>
-    </message>
-    <message>
-        <source>Stop before packets like this one</source>
-        <translation>在此类数据包之前停下</translation>
-    </message>
-    <message>
-        <source>A breakpoint before the receiver gets such a message from this sender.</source>
-        <translation>在接收方从该发送方收到此类消息之前设断点。</translation>
-    </message>
-    <message>
         <source>Remove all breakpoints</source>
         <translation>移除所有断点</translation>
     </message>
     <message>
-        <source>There are none.</source>
-        <translation>没有断点。</translation>
-    </message>
-    <message>
-        <source>Presenter</source>
-        <translation>演示</translation>
-    </message>
-    <message>
-        <source>The whole screen and large type for picture, caption and timeline, and the keys of a clicker; Esc leaves it.</source>
-        <translation>整个屏幕以大字显示画面、说明和时间线，并支持翻页笔的按键；按 Esc 退出。</translation>
-    </message>
-    <message>
         <source>Compare with a recording…</source>
-        <translation>与录制文件比较…</translation>
-    </message>
-    <message>
-        <source>Another run beside this one, and the first decision in which they differ.</source>
-        <translation>将另一次运行与此次并排显示，并指出两者第一个不同的决定。</translation>
+        <translation>与运行记录比较…</translation>
     </message>
     <message>
         <source>What if…</source>
         <translation>假如…</translation>
     </message>
     <message>
-        <source>The same run again with one rule, timer or delay different, beside this one: where does it begin to matter?</source>
-        <translation>将同一次运行改动一条规则、定时器或延迟后重来，与此次并排显示：从哪里开始有影响？</translation>
-    </message>
-    <message>
         <source>Go to index…</source>
         <translation>前往索引…</translation>
     </message>
     <message>
-        <source>Shows the entries at an index in the logs.</source>
-        <translation>显示各日志中某一索引处的条目。</translation>
-    </message>
-    <message>
         <source>Zoom</source>
         <translation>缩放</translation>
-    </message>
-    <message>
-        <source>Look closer</source>
-        <translation>放大</translation>
-    </message>
-    <message>
-        <source>Towards the chosen node: from near there is more to read. The wheel does it at the pointer.</source>
-        <translation>朝所选节点放大：离得越近，能读到的越多。滚轮以指针处为中心缩放。</translation>
-    </message>
-    <message>
-        <source>Look from farther away</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>Fit the whole cluster</source>
-        <translation>显示整个集群</translation>
-    </message>
-    <message>
-        <source>Every node is in view again.</source>
-        <translation>所有节点重新可见。</translation>
-    </message>
-    <message>
-        <source>Move it in the picture</source>
-        <translation>在图中移动节点</translation>
-    </message>
-    <message>
-        <source>With the arrow keys; with the mouse: Shift and drag.</source>
-        <translation>用方向键；用鼠标则按住 Shift 拖动。</translation>
     </message>
     <message>
         <source>Move %1 in the picture</source>
@@ -2599,286 +1972,1559 @@ Esc  退出</translation>
         <translation>环形</translation>
     </message>
     <message>
-        <source>Every node sees every other one.</source>
-        <translation>每个节点都能看到其他所有节点。</translation>
-    </message>
-    <message>
         <source>Grid</source>
         <translation>网格</translation>
-    </message>
-    <message>
-        <source>In rows, with room for names and logs in a large cluster.</source>
-        <translation>按行排列，大型集群中也有空间显示名称和日志。</translation>
-    </message>
-    <message>
-        <source>Datacentres</source>
-        <translation>数据中心</translation>
-    </message>
-    <message>
-        <source>Nodes that stand together, in boxes: as you name them, or as a partition parts them.</source>
-        <translation>位于一处的节点用方框围住：按你的命名，或按分区的划分。</translation>
     </message>
     <message>
         <source>Free</source>
         <translation>自由</translation>
     </message>
     <message>
-        <source>Where you put them: Shift and drag a node.</source>
-        <translation>由你摆放：按住 Shift 拖动节点。</translation>
-    </message>
-    <message>
-        <source>Name the datacentres…</source>
-        <translation>命名数据中心…</translation>
-    </message>
-    <message>
-        <source>Says which nodes stand together, and what the place is called.</source>
-        <translation>指定哪些节点位于一处，以及该处的名称。</translation>
-    </message>
-    <message>
-        <source>Forgets where nodes were moved to, and shows all of them.</source>
-        <translation>忘记节点被移到的位置，并显示所有节点。</translation>
-    </message>
-    <message>
         <source>Links</source>
         <translation>链路</translation>
     </message>
     <message>
-        <source>Choose a link first: R goes from link to link of the chosen node.</source>
-        <translation>请先选择一条链路：按 R 在所选节点的链路间逐条切换。</translation>
-    </message>
-    <message>
-        <source>Cut or mend this link</source>
-        <translation>切断或修复此链路</translation>
-    </message>
-    <message>
-        <source>This direction of it. With the mouse: drag from node to node.</source>
-        <translation>仅此方向。用鼠标则从节点拖动到节点。</translation>
-    </message>
-    <message>
         <source>Hold or release this link</source>
-        <translation>扣留或放行此链路</translation>
-    </message>
-    <message>
-        <source>Its packets wait at a gate until you release it.</source>
-        <translation>它的数据包在闸口等待，直到你放行。</translation>
-    </message>
-    <message>
-        <source>Choose the next link</source>
-        <translation>选择下一条链路</translation>
-    </message>
-    <message>
-        <source>Of the chosen node: first those from it, then those to it.</source>
-        <translation>所选节点的链路：先是从它发出的，再是通向它的。</translation>
-    </message>
-    <message>
-        <source>Choose the previous link</source>
-        <translation>选择上一条链路</translation>
-    </message>
-    <message>
-        <source>No packet is on its way.</source>
-        <translation>没有在途的数据包。</translation>
-    </message>
-    <message>
-        <source>Choose the next packet</source>
-        <translation>选择下一个数据包</translation>
-    </message>
-    <message>
-        <source>Of those on their way, in the order of sending.</source>
-        <translation>在途的数据包，按发送顺序。</translation>
-    </message>
-    <message>
-        <source>Choose the previous packet</source>
-        <translation>选择上一个数据包</translation>
+        <translation>暂扣或放行此链路</translation>
     </message>
     <message>
         <source>Next panel</source>
         <translation>下一个面板</translation>
     </message>
     <message>
-        <source>Takes the keyboard from panel to panel.</source>
-        <translation>让键盘焦点从一个面板移到下一个面板。</translation>
-    </message>
-    <message>
         <source>Previous panel</source>
         <translation>上一个面板</translation>
-    </message>
-    <message>
-        <source>Takes the keyboard back, from panel to panel.</source>
-        <translation>让键盘焦点逐个面板往回移动。</translation>
-    </message>
-    <message>
-        <source>Only in the Lab, where a run can be run again, what was done to it can be undone.</source>
-        <translation>只有在可以重新运行的实验室中，才能撤销对运行所做的操作。</translation>
-    </message>
-    <message>
-        <source>Forks the run before the last thing that you did to it, or puts the nodes that you moved since back.</source>
-        <translation>在你上一次操作之前为运行创建分支，或将此后移动过的节点放回原处。</translation>
-    </message>
-    <message>
-        <source>Back to the branch in which it was done, or moves the nodes again.</source>
-        <translation>回到执行该操作的分支，或再次移动节点。</translation>
-    </message>
-    <message>
-        <source>Let the next packet overtake it</source>
-        <translation>让下一个数据包超过它</translation>
-    </message>
-    <message>
-        <source>It waits at the end of its link until another one has passed.</source>
-        <translation>它在链路末端等待，直到另一个数据包通过。</translation>
-    </message>
-    <message>
-        <source>Asks for what stands in the line to be appended: any node, or the one that the box beside the line names.</source>
-        <translation>请求追加输入行中的内容：可以是任一节点，或输入行旁边的框中所指定的节点。</translation>
-    </message>
-    <message>
-        <source>Mends every link, starts and resumes every node that belongs to the cluster.</source>
-        <translation>修复所有链路，启动并恢复属于集群的所有节点。</translation>
-    </message>
-    <message>
-        <source>Its entry is in the log already: it ends with it, or with another leader.</source>
-        <translation>它的条目已在日志中：变更随该条目或另一个领导者结束。</translation>
     </message>
     <message>
         <source>No difference so far.</source>
         <translation>目前没有不同。</translation>
     </message>
     <message>
-        <source>%1 is there already. Write over it?</source>
-        <translation>%1 已存在。要覆盖它吗？</translation>
+        <source>This log was imported from another program and is read-only.</source>
+        <translation>此日志导入自其他程序，是只读的。</translation>
     </message>
     <message>
-        <source>%1 leads: it has no election timer.</source>
-        <translation>%1 是领导者：它没有选举计时器。</translation>
+        <source>A recording is read-only. Fork it to continue the run in the Lab.</source>
+        <translation>运行记录是只读的。分叉后可在实验室中继续运行。</translation>
     </message>
     <message>
-        <source>%1 has no vote, and never stands for election.</source>
-        <translation>%1 没有投票权，从不参选。</translation>
+        <source>There is no cluster yet.</source>
+        <translation>还没有集群。</translation>
     </message>
     <message>
-        <source>This is the log of another program: it can only be looked at.</source>
-        <translation>这是另一个程序的日志：只能查看。</translation>
+        <source>No lesson is open.</source>
+        <translation>没有打开的课程。</translation>
+    </message>
+    <message>
+        <source>Lessons…</source>
+        <translation>课程…</translation>
+    </message>
+    <message>
+        <source>Opens the guided lessons on elections, the paper's figures, and the purpose of each rule.</source>
+        <translation>打开课程，了解选举、论文中的图示以及每条规则的作用。</translation>
+    </message>
+    <message>
+        <source>Skips to the next caption of the lesson.</source>
+        <translation>跳到课程的下一条解说。</translation>
+    </message>
+    <message>
+        <source>Previous caption</source>
+        <translation>上一条解说</translation>
+    </message>
+    <message>
+        <source>Returns to the previous caption of the lesson.</source>
+        <translation>返回课程的上一条解说。</translation>
+    </message>
+    <message>
+        <source>End lesson</source>
+        <translation>结束课程</translation>
+    </message>
+    <message>
+        <source>Closes the captions and keeps the cluster.</source>
+        <translation>关闭解说并保留集群。</translation>
+    </message>
+    <message>
+        <source>Starts a cluster with the size and timing that you choose.</source>
+        <translation>按所选的规模和时间参数启动集群。</translation>
+    </message>
+    <message>
+        <source>Varies one setting over many Lab runs and plots the results, as in the paper's Figure 16.</source>
+        <translation>在多次实验室运行中改变一项设置，并像论文图 16 那样绘制结果。</translation>
+    </message>
+    <message>
+        <source>Opens a recorded run from a .raftlog file.</source>
+        <translation>打开 .raftlog 文件中的运行记录。</translation>
+    </message>
+    <message>
+        <source>Copies the disks of all nodes to a directory that you can open later.</source>
+        <translation>将所有节点的磁盘复制到一个目录，供以后打开。</translation>
+    </message>
+    <message>
+        <source>The Lab's disks are simulated and cannot be saved. Record the run instead.</source>
+        <translation>实验室的磁盘是模拟的，无法保存。请改为记录此运行。</translation>
+    </message>
+    <message>
+        <source>Record to file…</source>
+        <translation>记录到文件…</translation>
+    </message>
+    <message>
+        <source>Sends the command in the toolbar's text field to the cluster.</source>
+        <translation>将工具栏输入框中的命令发送给集群。</translation>
+    </message>
+    <message>
+        <source>Sends requests at a steady rate until you stop the stream.</source>
+        <translation>以固定速率发送请求，直到你停止请求流。</translation>
+    </message>
+    <message>
+        <source>Crashes the leader. It loses its volatile state and keeps its disk.</source>
+        <translation>使领导者崩溃。它会丢失易失状态，但保留磁盘。</translation>
+    </message>
+    <message>
+        <source>There is no leader right now.</source>
+        <translation>当前没有领导者。</translation>
+    </message>
+    <message>
+        <source>There is no run yet. Start a cluster or open a recording.</source>
+        <translation>还没有运行。请启动集群或打开运行记录。</translation>
+    </message>
+    <message>
+        <source>Saves the cluster, space-time diagram, logs or charts as PNG, SVG or PDF.</source>
+        <translation>将集群、时空图、日志或图表保存为 PNG、SVG 或 PDF。</translation>
+    </message>
+    <message>
+        <source>Export video…</source>
+        <translation>导出视频…</translation>
+    </message>
+    <message>
+        <source>Saves the run as a GIF, MP4 or WebM video.</source>
+        <translation>将运行保存为 GIF、MP4 或 WebM 视频。</translation>
+    </message>
+    <message>
+        <source>Saves a timestamped description of the run as text or Markdown.</source>
+        <translation>将带时间戳的运行描述保存为文本或 Markdown。</translation>
+    </message>
+    <message>
+        <source>Save as scenario…</source>
+        <translation>另存为场景…</translation>
+    </message>
+    <message>
+        <source>Saves your commands and their timing as a scenario that you can replay.</source>
+        <translation>将你的命令及其时间保存为可重放的场景。</translation>
+    </message>
+    <message>
+        <source>Export etcd TLA+ trace…</source>
+        <translation>导出 etcd TLA+ 轨迹…</translation>
+    </message>
+    <message>
+        <source>Export client history…</source>
+        <translation>导出客户端历史…</translation>
+    </message>
+    <message>
+        <source>Export ShiViz log…</source>
+        <translation>导出 ShiViz 日志…</translation>
+    </message>
+    <message>
+        <source>Export Perfetto trace…</source>
+        <translation>导出 Perfetto 轨迹…</translation>
+    </message>
+    <message>
+        <source>Export Mermaid diagram…</source>
+        <translation>导出 Mermaid 图…</translation>
+    </message>
+    <message>
+        <source>Export PlantUML diagram…</source>
+        <translation>导出 PlantUML 图…</translation>
+    </message>
+    <message>
+        <source>Export for dslogs…</source>
+        <translation>导出 dslogs 日志…</translation>
+    </message>
+    <message>
+        <source>Export CSV…</source>
+        <translation>导出 CSV…</translation>
+    </message>
+    <message>
+        <source>Export Wireshark capture…</source>
+        <translation>导出 Wireshark 抓包文件…</translation>
+    </message>
+    <message>
+        <source>Export for other tools</source>
+        <translation>导出到其他工具</translation>
+    </message>
+    <message>
+        <source>Splits the nodes into groups that cannot reach each other.</source>
+        <translation>将节点分成互不连通的几组。</translation>
+    </message>
+    <message>
+        <source>Ends all faults, and restarts or resumes every member of the cluster.</source>
+        <translation>结束所有故障，并让集群的每个成员重启或继续运行。</translation>
+    </message>
+    <message>
+        <source>There are no active faults.</source>
+        <translation>当前没有故障。</translation>
+    </message>
+    <message>
+        <source>Select a node first.</source>
+        <translation>请先选择一个节点。</translation>
+    </message>
+    <message>
+        <source>%1 is already a voter.</source>
+        <translation>%1 已是投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 is already a learner.</source>
+        <translation>%1 已是学习者。</translation>
+    </message>
+    <message>
+        <source>%1 is not a member of the cluster.</source>
+        <translation>%1 不是集群成员。</translation>
+    </message>
+    <message>
+        <source>Force recovery</source>
+        <translation>强制恢复</translation>
+    </message>
+    <message>
+        <source>Force recovery and accept the loss of data?</source>
+        <translation>要强制恢复并接受数据丢失吗？</translation>
+    </message>
+    <message>
+        <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently.</source>
+        <translation>运行中日志最新的节点将成为领导者。其日志中缺少的已提交条目将永久丢失。</translation>
+    </message>
+    <message>
+        <source>Before you continue, restart and reconnect every node that still has its disk.</source>
+        <translation>继续之前，请重启并重新连接所有磁盘仍在的节点。</translation>
+    </message>
+    <message>
+        <source>Transfer leadership</source>
+        <translation>转移领导权</translation>
+    </message>
+    <message>
+        <source>Transfer leadership to %1</source>
+        <translation>将领导权转移给 %1</translation>
+    </message>
+    <message>
+        <source>The leader brings the node up to date, then tells it to start an election.</source>
+        <translation>领导者先补齐该节点的日志，再通知它发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 is already the leader.</source>
+        <translation>%1 已是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter.</source>
+        <translation>%1 不是投票成员。</translation>
+    </message>
+    <message>
+        <source>Make voter</source>
+        <translation>设为投票成员</translation>
+    </message>
+    <message>
+        <source>Adds the node to the voters with a single-server change.</source>
+        <translation>通过单节点变更将该节点加入投票成员。</translation>
+    </message>
+    <message>
+        <source>Make learner</source>
+        <translation>设为学习者</translation>
+    </message>
+    <message>
+        <source>A learner receives the log but does not vote.</source>
+        <translation>学习者接收日志，但不投票。</translation>
+    </message>
+    <message>
+        <source>Remove from cluster</source>
+        <translation>移出集群</translation>
+    </message>
+    <message>
+        <source>Removes the node from the configuration with a single-server change. The node keeps running.</source>
+        <translation>通过单节点变更将该节点移出配置。节点仍继续运行。</translation>
+    </message>
+    <message>
+        <source>Take a snapshot on %1</source>
+        <translation>在 %1 上创建快照</translation>
+    </message>
+    <message>
+        <source>Saves the node's state machine and compacts its log.</source>
+        <translation>保存节点的状态机并压缩其日志。</translation>
+    </message>
+    <message>
+        <source>Make %1 forget the leader</source>
+        <translation>让 %1 忘记领导者</translation>
+    </message>
+    <message>
+        <source>The node can then vote for a candidate without waiting for an election timeout.</source>
+        <translation>此后该节点无需等待选举超时即可投票给候选者。</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>Starts a new node with an empty log. Make it a voter or learner to add it to the configuration.</source>
+        <translation>启动一个日志为空的新节点。将其设为投票成员或学习者即可加入配置。</translation>
+    </message>
+    <message>
+        <source>Cancel membership change</source>
+        <translation>取消成员变更</translation>
+    </message>
+    <message>
+        <source>You can cancel a change until the leader appends the new configuration.</source>
+        <translation>在领导者追加新配置之前都可以取消变更。</translation>
+    </message>
+    <message>
+        <source>The leader has already appended the new configuration.</source>
+        <translation>领导者已追加新配置。</translation>
+    </message>
+    <message>
+        <source>No membership change is in progress.</source>
+        <translation>没有正在进行的成员变更。</translation>
+    </message>
+    <message>
+        <source>Cancel leadership transfer</source>
+        <translation>取消领导权转移</translation>
+    </message>
+    <message>
+        <source>The current leader remains the leader.</source>
+        <translation>当前领导者继续留任。</translation>
+    </message>
+    <message>
+        <source>No leadership transfer is in progress.</source>
+        <translation>没有正在进行的领导权转移。</translation>
+    </message>
+    <message>
+        <source>Force recovery…</source>
+        <translation>强制恢复…</translation>
+    </message>
+    <message>
+        <source>Elects a leader after too many disks were lost. Committed entries may be lost.</source>
+        <translation>在丢失过多磁盘后选出领导者。已提交的条目可能丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is already up.</source>
+        <translation>%1 已在运行。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, so it has no election timer.</source>
+        <translation>%1 是领导者，没有选举定时器。</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter, so it cannot start an election.</source>
+        <translation>%1 不是投票成员，无法发起选举。</translation>
+    </message>
+    <message>
+        <source>Sends the command to this node. A follower forwards it to the leader.</source>
+        <translation>将命令发送给此节点。跟随者会将其转发给领导者。</translation>
+    </message>
+    <message>
+        <source>Crashes the node. It loses its volatile state and keeps its disk.</source>
+        <translation>使节点崩溃。它会丢失易失状态，但保留磁盘。</translation>
+    </message>
+    <message>
+        <source>Restart node</source>
+        <translation>重启节点</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>Restarts a node that is down, using the state on its disk.</source>
+        <translation>根据磁盘上的状态重启宕机的节点。</translation>
+    </message>
+    <message>
+        <source>Freezes the node. Incoming packets wait until it resumes.</source>
+        <translation>冻结节点。收到的数据包会等到它继续运行后再处理。</translation>
+    </message>
+    <message>
+        <source>The node continues and handles the packets that arrived during the pause.</source>
+        <translation>节点继续运行，并处理暂停期间到达的数据包。</translation>
+    </message>
+    <message>
+        <source>Start election</source>
+        <translation>发起选举</translation>
+    </message>
+    <message>
+        <source>Start an election on %1</source>
+        <translation>让 %1 发起选举</translation>
+    </message>
+    <message>
+        <source>Makes the node's election timer expire now.</source>
+        <translation>让节点的选举定时器立即超时。</translation>
+    </message>
+    <message>
+        <source>Shows the node's full state in the Inspector.</source>
+        <translation>在检查器中显示节点的完整状态。</translation>
+    </message>
+    <message>
+        <source>Explain this node</source>
+        <translation>解释此节点</translation>
+    </message>
+    <message>
+        <source>Explains the node's current state in the Why panel.</source>
+        <translation>在“为什么”面板中解释节点的当前状态。</translation>
+    </message>
+    <message>
+        <source>Explain %1</source>
+        <translation>解释 %1</translation>
+    </message>
+    <message>
+        <source>Select node</source>
+        <translation>选择节点</translation>
+    </message>
+    <message>
+        <source>Select %1</source>
+        <translation>选择 %1</translation>
+    </message>
+    <message>
+        <source>This fault needs a simulated disk. Fork the run to continue in the Lab.</source>
+        <translation>此故障需要模拟磁盘。请分叉后在实验室中继续。</translation>
+    </message>
+    <message>
+        <source>This fault is already active.</source>
+        <translation>此故障已生效。</translation>
+    </message>
+    <message>
+        <source>Isolate %1</source>
+        <translation>隔离 %1</translation>
+    </message>
+    <message>
+        <source>Cuts all links to and from the node.</source>
+        <translation>切断进出该节点的所有链路。</translation>
+    </message>
+    <message>
+        <source>Cut incoming links</source>
+        <translation>切断入站链路</translation>
+    </message>
+    <message>
+        <source>Cut links to %1</source>
+        <translation>切断 %1 的入站链路</translation>
+    </message>
+    <message>
+        <source>The node can send messages but receives none.</source>
+        <translation>节点能发送消息，但收不到消息。</translation>
+    </message>
+    <message>
+        <source>Cut outgoing links</source>
+        <translation>切断出站链路</translation>
+    </message>
+    <message>
+        <source>Cut links from %1</source>
+        <translation>切断 %1 的出站链路</translation>
+    </message>
+    <message>
+        <source>The node receives messages, but its own messages are dropped.</source>
+        <translation>节点能收到消息，但发出的消息会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Slow down disk</source>
+        <translation>减慢磁盘</translation>
+    </message>
+    <message>
+        <source>Slow down the disk of %1</source>
+        <translation>减慢 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Sets how long each write and its fsync take (default: %1).</source>
+        <translation>设置每次写入及其 fsync 的耗时（默认：%1）。</translation>
+    </message>
+    <message>
+        <source>Slow down node</source>
+        <translation>减慢节点</translation>
+    </message>
+    <message>
+        <source>Slow down %1</source>
+        <translation>减慢 %1</translation>
+    </message>
+    <message>
+        <source>Sets how long the node takes to handle each message, timer or request (default: %1).</source>
+        <translation>设置节点处理每条消息、定时器或请求的耗时（默认：%1）。</translation>
+    </message>
+    <message>
+        <source>Hold election timer</source>
+        <translation>冻结选举定时器</translation>
+    </message>
+    <message>
+        <source>The timer does not expire until you heal the fault.</source>
+        <translation>故障解除前，定时器不会超时。</translation>
+    </message>
+    <message>
+        <source>Speed up clock</source>
+        <translation>加快时钟</translation>
+    </message>
+    <message>
+        <source>Speed up the clock of %1</source>
+        <translation>加快 %1 的时钟</translation>
+    </message>
+    <message>
+        <source>Clock drift: the node's timers expire early (default speed: %1).</source>
+        <translation>时钟漂移：节点的定时器提前超时（默认速度：%1）。</translation>
+    </message>
+    <message>
+        <source>Slow down clock</source>
+        <translation>减慢时钟</translation>
+    </message>
+    <message>
+        <source>Slow down the clock of %1</source>
+        <translation>减慢 %1 的时钟</translation>
+    </message>
+    <message>
+        <source>Clock drift: the node's timers and its lease expire late (default speed: %1).</source>
+        <translation>时钟漂移：节点的定时器和租约推迟到期（默认速度：%1）。</translation>
+    </message>
+    <message>
+        <source>Skew clock</source>
+        <translation>偏移时钟</translation>
+    </message>
+    <message>
+        <source>Skew the clock of %1</source>
+        <translation>偏移 %1 的时钟</translation>
+    </message>
+    <message>
+        <source>Sets the node's wall clock ahead (default: %1). Raft does not depend on wall clocks.</source>
+        <translation>拨快节点的墙上时钟（默认：%1）。Raft 不依赖墙上时钟。</translation>
+    </message>
+    <message>
+        <source>Stall disk</source>
+        <translation>使磁盘卡住</translation>
+    </message>
+    <message>
+        <source>No write becomes durable until you heal the fault.</source>
+        <translation>故障解除前，任何写入都无法持久化。</translation>
+    </message>
+    <message>
+        <source>Lose writes on crash</source>
+        <translation>崩溃时丢失写入</translation>
+    </message>
+    <message>
+        <source>Lose writes when %1 crashes</source>
+        <translation>%1 崩溃时丢失写入</translation>
+    </message>
+    <message>
+        <source>When the node is killed, it loses all writes that are not yet durable.</source>
+        <translation>节点被终止时，会丢失所有尚未持久化的写入。</translation>
+    </message>
+    <message>
+        <source>Tear a write on crash</source>
+        <translation>崩溃时部分写入</translation>
+    </message>
+    <message>
+        <source>Tear a write when %1 crashes</source>
+        <translation>%1 崩溃时部分写入</translation>
+    </message>
+    <message>
+        <source>When the node is killed, only part of its current write reaches the disk.</source>
+        <translation>节点被终止时，当前写入只有一部分落盘。</translation>
+    </message>
+    <message>
+        <source>Fill disk</source>
+        <translation>填满磁盘</translation>
+    </message>
+    <message>
+        <source>The next write fails because the disk is full, and the node stops.</source>
+        <translation>下一次写入因磁盘已满而失败，节点随即停止。</translation>
+    </message>
+    <message>
+        <source>Break disk</source>
+        <translation>使磁盘出错</translation>
+    </message>
+    <message>
+        <source>Break the disk of %1</source>
+        <translation>使 %1 的磁盘出错</translation>
+    </message>
+    <message>
+        <source>The next write fails with an I/O error, and the node stops.</source>
+        <translation>下一次写入因 I/O 错误而失败，节点随即停止。</translation>
+    </message>
+    <message>
+        <source>Corrupt disk</source>
+        <translation>损坏磁盘数据</translation>
+    </message>
+    <message>
+        <source>Corrupt the disk of %1</source>
+        <translation>损坏 %1 的磁盘数据</translation>
+    </message>
+    <message>
+        <source>The node detects the damage when it restarts, and stays down.</source>
+        <translation>节点重启时会发现数据损坏，并保持宕机。</translation>
+    </message>
+    <message>
+        <source>Make disk lie</source>
+        <translation>使磁盘谎报</translation>
+    </message>
+    <message>
+        <source>Make the disk of %1 lie</source>
+        <translation>使 %1 的磁盘谎报</translation>
+    </message>
+    <message>
+        <source>The disk reports writes as durable too early (default: %1). Raft assumes that this never happens.</source>
+        <translation>磁盘提前报告写入已持久化（默认：%1）。Raft 假设这不会发生。</translation>
+    </message>
+    <message>
+        <source>Roll back disk</source>
+        <translation>回滚磁盘</translation>
+    </message>
+    <message>
+        <source>Roll back the disk of %1</source>
+        <translation>回滚 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Kills the node and undoes its last writes (default: %1). Raft assumes that this never happens.</source>
+        <translation>终止节点并撤销其最近的写入（默认：%1）。Raft 假设这不会发生。</translation>
+    </message>
+    <message>
+        <source>Wipe disk</source>
+        <translation>清空磁盘</translation>
+    </message>
+    <message>
+        <source>Kills the node and erases its disk. After a restart, it cannot vote until it has recovered.</source>
+        <translation>终止节点并清空其磁盘。重启后，它在完成恢复前不能投票。</translation>
+    </message>
+    <message>
+        <source>More faults</source>
+        <translation>更多故障</translation>
+    </message>
+    <message>
+        <source>Set next election timeout…</source>
+        <translation>设定下一次选举超时…</translation>
+    </message>
+    <message>
+        <source>Replaces the node's next random timeout with a value that you choose.</source>
+        <translation>用你指定的值代替节点的下一次随机超时。</translation>
+    </message>
+    <message>
+        <source>Crash points</source>
+        <translation>崩溃点</translation>
+    </message>
+    <message>
+        <source>Crash %1: %2</source>
+        <comment>node, when</comment>
+        <translation>使 %1 崩溃：%2</translation>
+    </message>
+    <message>
+        <source>The node crashes the next time it reaches this point.</source>
+        <translation>节点下次执行到此处时崩溃。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid value.</source>
+        <translation>“%1”不是有效值。</translation>
+    </message>
+    <message>
+        <source>No such fault is active.</source>
+        <translation>当前没有此类故障。</translation>
+    </message>
+    <message>
+        <source>A fault must end before it repeats, as in “for 200ms every 1s”.</source>
+        <translation>故障必须先结束再重复，例如“for 200ms every 1s”。</translation>
+    </message>
+    <message>
+        <source>Heal “%1”</source>
+        <translation>解除“%1”</translation>
+    </message>
+    <message>
+        <source>Heal “%1” on %2</source>
+        <comment>fault, nodes</comment>
+        <translation>解除 %2 的“%1”</translation>
+    </message>
+    <message>
+        <source>Cut link</source>
+        <translation>切断链路</translation>
+    </message>
+    <message>
+        <source>Drops all packets between two nodes. “S1 -&gt; S2” cuts one direction only.</source>
+        <translation>丢弃两个节点间的所有数据包。“S1 -&gt; S2”只切断一个方向。</translation>
+    </message>
+    <message>
+        <source>Flap link</source>
+        <translation>使链路时断时续</translation>
+    </message>
+    <message>
+        <source>Cuts and restores a link repeatedly. The default is “for 500ms every 1s”.</source>
+        <translation>反复切断并恢复链路。默认为“for 500ms every 1s”。</translation>
+    </message>
+    <message>
+        <source>Hold link</source>
+        <translation>暂扣链路</translation>
+    </message>
+    <message>
+        <source>Packets between two nodes wait until you release the link.</source>
+        <translation>两个节点间的数据包会一直等待，直到你放行链路。</translation>
+    </message>
+    <message>
+        <source>Set network delay</source>
+        <translation>设置网络延迟</translation>
+    </message>
+    <message>
+        <source>The time that a packet takes to arrive. Name nodes to change only their links.</source>
+        <translation>数据包到达所需的时间。指定节点可只更改其链路。</translation>
+    </message>
+    <message>
+        <source>Set jitter</source>
+        <translation>设置抖动</translation>
+    </message>
+    <message>
+        <source>How much the delay varies from packet to packet.</source>
+        <translation>各数据包延迟的波动幅度。</translation>
+    </message>
+    <message>
+        <source>Add extra delay</source>
+        <translation>增加额外延迟</translation>
+    </message>
+    <message>
+        <source>Adds a fixed time to the current delay.</source>
+        <translation>在当前延迟上增加固定时长。</translation>
+    </message>
+    <message>
+        <source>Set packet loss</source>
+        <translation>设置丢包率</translation>
+    </message>
+    <message>
+        <source>The probability that a packet is dropped.</source>
+        <translation>数据包被丢弃的概率。</translation>
+    </message>
+    <message>
+        <source>Set burst loss</source>
+        <translation>设置突发丢包</translation>
+    </message>
+    <message>
+        <source>The probability that a packet starts a burst of about five dropped packets.</source>
+        <translation>从某个数据包起连续丢弃约五个数据包的概率。</translation>
+    </message>
+    <message>
+        <source>Duplicate packets</source>
+        <translation>重复数据包</translation>
+    </message>
+    <message>
+        <source>The probability that a packet is duplicated.</source>
+        <translation>数据包重复的概率。</translation>
+    </message>
+    <message>
+        <source>Reorder packets</source>
+        <translation>使数据包乱序</translation>
+    </message>
+    <message>
+        <source>The probability that a packet is overtaken by the next one.</source>
+        <translation>数据包被下一个数据包超越的概率。</translation>
+    </message>
+    <message>
+        <source>Corrupt packets</source>
+        <translation>损坏数据包</translation>
+    </message>
+    <message>
+        <source>The probability that a packet is damaged and fails its checksum.</source>
+        <translation>数据包损坏而无法通过校验的概率。</translation>
+    </message>
+    <message>
+        <source>Limit bandwidth</source>
+        <translation>限制带宽</translation>
+    </message>
+    <message>
+        <source>The number of packets per second that a link can carry.</source>
+        <translation>链路每秒可传输的数据包数。</translation>
+    </message>
+    <message>
+        <source>A probability cannot exceed 100%.</source>
+        <translation>概率不能超过 100%。</translation>
+    </message>
+    <message>
+        <source>A link needs two different nodes.</source>
+        <translation>链路需要两个不同的节点。</translation>
+    </message>
+    <message>
+        <source>No such link is cut or held.</source>
+        <translation>没有符合条件的链路被切断或暂扣。</translation>
+    </message>
+    <message>
+        <source>A partition needs two groups, as in “S1 S2 | S3”.</source>
+        <translation>分区需要两组节点，例如“S1 S2 | S3”。</translation>
+    </message>
+    <message>
+        <source>Restore links</source>
+        <translation>恢复链路</translation>
+    </message>
+    <message>
+        <source>Restores cut links and releases held links. Name nodes to restore only their links.</source>
+        <translation>恢复切断的链路并放行暂扣的链路。指定节点可只恢复其链路。</translation>
+    </message>
+    <message>
+        <source>Heal node</source>
+        <translation>恢复节点</translation>
+    </message>
+    <message>
+        <source>Ends all faults of one node.</source>
+        <translation>结束一个节点的所有故障。</translation>
+    </message>
+    <message>
+        <source>This rule is already on.</source>
+        <translation>此规则已启用。</translation>
+    </message>
+    <message>
+        <source>This rule is already off.</source>
+        <translation>此规则已关闭。</translation>
+    </message>
+    <message>
+        <source>Turn on “%1”</source>
+        <translation>启用“%1”</translation>
+    </message>
+    <message>
+        <source>Turn off “%1”</source>
+        <translation>关闭“%1”</translation>
+    </message>
+    <message>
+        <source>Turn on “%1” for %2</source>
+        <translation>为 %2 启用“%1”</translation>
+    </message>
+    <message>
+        <source>Turn off “%1” for %2</source>
+        <translation>为 %2 关闭“%1”</translation>
+    </message>
+    <message>
+        <source>Set election timeout</source>
+        <translation>设置选举超时</translation>
+    </message>
+    <message>
+        <source>Enter a range such as 150-300ms. A single value sets the minimum, and the maximum is twice as long.</source>
+        <translation>输入范围，如 150-300ms。只输入一个值时，它是最小值，最大值为其两倍。</translation>
+    </message>
+    <message>
+        <source>Set minimum election timeout</source>
+        <translation>设置最小选举超时</translation>
+    </message>
+    <message>
+        <source>Set maximum election timeout</source>
+        <translation>设置最大选举超时</translation>
+    </message>
+    <message>
+        <source>Set heartbeat interval</source>
+        <translation>设置心跳间隔</translation>
+    </message>
+    <message>
+        <source>Limit messages in flight</source>
+        <translation>限制在途消息数</translation>
+    </message>
+    <message>
+        <source>Limit bytes in flight</source>
+        <translation>限制在途字节数</translation>
+    </message>
+    <message>
+        <source>Limit uncommitted bytes</source>
+        <translation>限制未提交字节数</translation>
+    </message>
+    <message>
+        <source>Limit pending reads</source>
+        <translation>限制待处理读取数</translation>
+    </message>
+    <message>
+        <source>Set snapshot entry threshold</source>
+        <translation>设置快照条目数阈值</translation>
+    </message>
+    <message>
+        <source>Set snapshot size threshold</source>
+        <translation>设置快照大小阈值</translation>
+    </message>
+    <message>
+        <source>Set entries kept after a snapshot</source>
+        <translation>设置快照后保留的条目数</translation>
+    </message>
+    <message>
+        <source>Limit snapshot chunks in flight</source>
+        <translation>限制在途快照块数</translation>
+    </message>
+    <message>
+        <source>Set speed</source>
+        <translation>设置速度</translation>
+    </message>
+    <message>
+        <source>1x is real time.</source>
+        <translation>1x 为真实速度。</translation>
+    </message>
+    <message>
+        <source>The speed must be between %1x and %2x.</source>
+        <translation>速度必须在 %1x 到 %2x 之间。</translation>
+    </message>
+    <message>
+        <source>Sends this command to any node.</source>
+        <translation>将此命令发送给任意节点。</translation>
+    </message>
+    <message>
+        <source>Read key</source>
+        <translation>读取键</translation>
+    </message>
+    <message>
+        <source>Reads the key with ReadIndex. The reply appears in the Clients panel.</source>
+        <translation>用 ReadIndex 读取该键。响应显示在“客户端”面板中。</translation>
+    </message>
+    <message>
+        <source>Stop the stream of requests</source>
+        <translation>停止请求流</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Timers</source>
+        <translation>定时器</translation>
+    </message>
+    <message>
+        <source>Limits</source>
+        <translation>上限</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Lesson %1: %2</source>
+        <translation>第 %1 课：%2</translation>
+    </message>
+    <message>
+        <source>Dark theme</source>
+        <translation>深色主题</translation>
+    </message>
+    <message>
+        <source>Light theme</source>
+        <translation>浅色主题</translation>
+    </message>
+    <message>
+        <source>High-contrast theme</source>
+        <translation>高对比度主题</translation>
+    </message>
+    <message>
+        <source>Language: %1</source>
+        <translation>语言：%1</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Show panel: %1</source>
+        <translation>显示面板：%1</translation>
+    </message>
+    <message>
+        <source>Hide panel: %1</source>
+        <translation>隐藏面板：%1</translation>
+    </message>
+    <message>
+        <source>Add packet rule…</source>
+        <translation>添加数据包规则…</translation>
+    </message>
+    <message>
+        <source>Drops, delays or duplicates only certain messages, such as the next AppendEntries.</source>
+        <translation>只丢弃、延迟或重复特定消息，例如下一条 AppendEntries。</translation>
+    </message>
+    <message>
+        <source>Next message</source>
+        <translation>下一条消息</translation>
+    </message>
+    <message>
+        <source>Runs until a message reaches a node.</source>
+        <translation>运行到有消息到达节点。</translation>
+    </message>
+    <message>
+        <source>Previous message</source>
+        <translation>上一条消息</translation>
+    </message>
+    <message>
+        <source>Next term</source>
+        <translation>下一个任期</translation>
+    </message>
+    <message>
+        <source>Runs until a new term begins.</source>
+        <translation>运行到新任期开始。</translation>
+    </message>
+    <message>
+        <source>Previous term</source>
+        <translation>上一个任期</translation>
+    </message>
+    <message>
+        <source>Next election</source>
+        <translation>下一次选举</translation>
+    </message>
+    <message>
+        <source>Runs until a node starts an election.</source>
+        <translation>运行到有节点发起选举。</translation>
+    </message>
+    <message>
+        <source>Previous election</source>
+        <translation>上一次选举</translation>
+    </message>
+    <message>
+        <source>Next leader</source>
+        <translation>下一任领导者</translation>
+    </message>
+    <message>
+        <source>Runs until a candidate wins an election.</source>
+        <translation>运行到有候选者赢得选举。</translation>
+    </message>
+    <message>
+        <source>Previous leader</source>
+        <translation>上一任领导者</translation>
+    </message>
+    <message>
+        <source>Next commit</source>
+        <translation>下一次提交</translation>
+    </message>
+    <message>
+        <source>Runs until a leader commits an entry.</source>
+        <translation>运行到领导者提交条目。</translation>
+    </message>
+    <message>
+        <source>Previous commit</source>
+        <translation>上一次提交</translation>
+    </message>
+    <message>
+        <source>Next fault</source>
+        <translation>下一个故障</translation>
+    </message>
+    <message>
+        <source>Goes to the next point where a fault begins or ends.</source>
+        <translation>前往下一处故障开始或结束的位置。</translation>
+    </message>
+    <message>
+        <source>Previous fault</source>
+        <translation>上一个故障</translation>
+    </message>
+    <message>
+        <source>Next violation</source>
+        <translation>下一处违反</translation>
+    </message>
+    <message>
+        <source>Runs until one of Raft's properties is violated.</source>
+        <translation>运行到 Raft 的某条性质被违反。</translation>
+    </message>
+    <message>
+        <source>Previous violation</source>
+        <translation>上一处违反</translation>
+    </message>
+    <message>
+        <source>The playhead is at the start of the run.</source>
+        <translation>播放位置已在运行的起点。</translation>
+    </message>
+    <message>
+        <source>Advances by one step. The box next to the button sets the step size.</source>
+        <translation>前进一步。可在按钮旁的选择框中设置步进单位。</translation>
+    </message>
+    <message>
+        <source>Goes back one step. A live cluster keeps running while you look back; the Lab waits.</source>
+        <translation>后退一步。回看时实时集群继续运行，实验室则会等待。</translation>
+    </message>
+    <message>
+        <source>Pauses the run, or plays it from the playhead.</source>
+        <translation>暂停运行，或从播放位置开始播放。</translation>
+    </message>
+    <message>
+        <source>Play backward</source>
+        <translation>倒放</translation>
+    </message>
+    <message>
+        <source>Plays the run in reverse at the current speed.</source>
+        <translation>以当前速度倒放。</translation>
+    </message>
+    <message>
+        <source>Go to start</source>
+        <translation>回到起点</translation>
+    </message>
+    <message>
+        <source>Moves the playhead to the start of the run.</source>
+        <translation>将播放位置移到运行的起点。</translation>
+    </message>
+    <message>
+        <source>Go to now</source>
+        <translation>回到现在</translation>
+    </message>
+    <message>
+        <source>Moves the playhead to the latest event and follows the run.</source>
+        <translation>将播放位置移到最新事件并跟随运行。</translation>
+    </message>
+    <message>
+        <source>Runs slowly enough for you to follow each message.</source>
+        <translation>慢速运行，让你看清每条消息。</translation>
+    </message>
+    <message>
+        <source>Real time (1×)</source>
+        <translation>真实速度（1×）</translation>
+    </message>
+    <message>
+        <source>One second in the cluster takes one real second.</source>
+        <translation>集群中的一秒等于现实中的一秒。</translation>
+    </message>
+    <message>
+        <source>Runs as fast as your computer allows.</source>
+        <translation>以计算机能达到的最快速度运行。</translation>
+    </message>
+    <message>
+        <source>This speed is only available in the Lab and for recordings.</source>
+        <translation>此速度仅适用于实验室和运行记录。</translation>
+    </message>
+    <message>
+        <source>There is only one branch. Fork the run first.</source>
+        <translation>只有一个分支。请先分叉。</translation>
+    </message>
+    <message>
+        <source>Shows two branches at the same point in time and finds where they diverge.</source>
+        <translation>显示两个分支的同一时刻，并找出分歧之处。</translation>
+    </message>
+    <message>
+        <source>Shows a recording next to this run and finds the first decision that differs.</source>
+        <translation>将运行记录与此运行并排显示，并找出首个不同的决策。</translation>
+    </message>
+    <message>
+        <source>Go to first difference</source>
+        <translation>前往首个差异</translation>
+    </message>
+    <message>
+        <source>Moves the playhead to the point where the two branches diverge.</source>
+        <translation>将播放位置移到两个分支的分歧处。</translation>
+    </message>
+    <message>
+        <source>Previous branch</source>
+        <translation>上一个分支</translation>
+    </message>
+    <message>
+        <source>Next branch</source>
+        <translation>下一个分支</translation>
+    </message>
+    <message>
+        <source>Rename branch…</source>
+        <translation>重命名分支…</translation>
+    </message>
+    <message>
+        <source>Delete branch…</source>
+        <translation>删除分支…</translation>
+    </message>
+    <message>
+        <source>There are no bookmarks yet.</source>
+        <translation>还没有书签。</translation>
+    </message>
+    <message>
+        <source>Marks the position of the playhead so that you can return to it.</source>
+        <translation>标记播放位置，以便稍后返回。</translation>
+    </message>
+    <message>
+        <source>Commands can only be undone in the Lab.</source>
+        <translation>只能在实验室中撤销命令。</translation>
+    </message>
+    <message>
+        <source>Undoes your last command by forking the run, or moves a dragged node back.</source>
+        <translation>通过分叉撤销上一条命令，或将拖动过的节点移回。</translation>
+    </message>
+    <message>
+        <source>Restores what you last undid.</source>
+        <translation>重做上次撤销的操作。</translation>
+    </message>
+    <message>
+        <source>There is nothing to redo.</source>
+        <translation>没有可重做的操作。</translation>
+    </message>
+    <message>
+        <source>Starts a new branch at the playhead and keeps the current one.</source>
+        <translation>在播放位置创建新分支，并保留当前分支。</translation>
+    </message>
+    <message>
+        <source>Repeats the run with a different rule, timer or delay, and compares the two runs.</source>
+        <translation>更改一条规则、定时器或延迟后重新运行，并比较两次运行。</translation>
+    </message>
+    <message>
+        <source>Find action…</source>
+        <translation>查找操作…</translation>
+    </message>
+    <message>
+        <source>Searches all actions, faults, rules, settings and lessons.</source>
+        <translation>搜索所有操作、故障、规则、设置和课程。</translation>
+    </message>
+    <message>
+        <source>Search events</source>
+        <translation>搜索事件</translation>
+    </message>
+    <message>
+        <source>Filters the event list by text.</source>
+        <translation>按文本筛选事件列表。</translation>
+    </message>
+    <message>
+        <source>Scrolls the logs to an index.</source>
+        <translation>将日志滚动到指定索引。</translation>
+    </message>
+    <message>
+        <source>Explains the selected item, or what is blocking the cluster.</source>
+        <translation>解释所选对象，或集群受阻的原因。</translation>
+    </message>
+    <message>
+        <source>Moves the keyboard focus to the next panel.</source>
+        <translation>将键盘焦点移到下一个面板。</translation>
+    </message>
+    <message>
+        <source>Moves the keyboard focus to the previous panel.</source>
+        <translation>将键盘焦点移到上一个面板。</translation>
+    </message>
+    <message>
+        <source>Enters or leaves full-screen mode.</source>
+        <translation>进入或退出全屏模式。</translation>
+    </message>
+    <message>
+        <source>Moves all panels back to their default positions.</source>
+        <translation>将所有面板移回默认位置。</translation>
+    </message>
+    <message>
+        <source>Changes the theme, font size, animations and language.</source>
+        <translation>更改主题、字号、动画和语言。</translation>
+    </message>
+    <message>
+        <source>Lists all keyboard shortcuts and lets you change them.</source>
+        <translation>查看和修改所有键盘快捷键。</translation>
+    </message>
+    <message>
+        <source>Shows the version and licenses.</source>
+        <translation>显示版本和许可证。</translation>
+    </message>
+    <message>
+        <source>Rule set</source>
+        <translation>规则集</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Nothing changed: the packet is held, or it already arrives in that order.</source>
+        <translation>没有变化：数据包已被暂扣，或本来就按此顺序到达。</translation>
+    </message>
+    <message>
+        <source>Select or point at a packet in flight first.</source>
+        <translation>请先选择或指向一个在途数据包。</translation>
+    </message>
+    <message>
+        <source>Already delivered: the packet is waiting in the inbox of a paused node.</source>
+        <translation>已送达：数据包正在已暂停节点的收件箱中等待。</translation>
+    </message>
+    <message>
+        <source>Delivers the packet at once, even if it is delayed or held.</source>
+        <translation>立即送达数据包，即使它被延迟或暂扣。</translation>
+    </message>
+    <message>
+        <source>The packet never arrives.</source>
+        <translation>该数据包永远不会到达。</translation>
+    </message>
+    <message>
+        <source>Sends a second copy of the packet.</source>
+        <translation>再发送一份该数据包的副本。</translation>
+    </message>
+    <message>
+        <source>Holds the packet that you selected or are pointing at, or releases it.</source>
+        <translation>暂扣或放行所选或所指的数据包。</translation>
+    </message>
+    <message>
+        <source>Swap with the next packet</source>
+        <translation>与下一个数据包交换</translation>
+    </message>
+    <message>
+        <source>The packet waits until another packet on its link has arrived.</source>
+        <translation>该数据包会等待同一链路上的另一个数据包先到达。</translation>
+    </message>
+    <message>
+        <source>Deliver first on its link</source>
+        <translation>在其链路上最先送达</translation>
+    </message>
+    <message>
+        <source>The other packets on the link wait for this one.</source>
+        <translation>链路上的其他数据包会等它先到达。</translation>
+    </message>
+    <message>
+        <source>Deliver last on its link</source>
+        <translation>在其链路上最后送达</translation>
+    </message>
+    <message>
+        <source>The packet waits for all other packets that are on the link now.</source>
+        <translation>该数据包会等待链路上现有的其他数据包全部到达。</translation>
+    </message>
+    <message>
+        <source>Inspect this packet</source>
+        <translation>检查此数据包</translation>
+    </message>
+    <message>
+        <source>Shows the fields and bytes of the selected packet.</source>
+        <translation>显示所选数据包的字段和字节。</translation>
+    </message>
+    <message>
+        <source>Manual delivery</source>
+        <translation>手动投递</translation>
+    </message>
+    <message>
+        <source>Holds every packet until you deliver it.</source>
+        <translation>暂扣每个数据包，直到你手动投递。</translation>
+    </message>
+    <message>
+        <source>Pauses the cluster at an event, such as a message arriving or a leader stepping down.</source>
+        <translation>在消息到达、领导者退位等事件发生时暂停集群。</translation>
+    </message>
+    <message>
+        <source>Break on similar packets</source>
+        <translation>为同类数据包设断点</translation>
+    </message>
+    <message>
+        <source>Pauses before this receiver gets the same type of message from this sender.</source>
+        <translation>在此接收方收到此发送方的同类消息之前暂停。</translation>
+    </message>
+    <message>
+        <source>There are no breakpoints.</source>
+        <translation>没有断点。</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Replace it?</source>
+        <translation>%1 已存在。要替换吗？</translation>
+    </message>
+    <message>
+        <source>Start the tour</source>
+        <translation>开始导览</translation>
+    </message>
+    <message>
+        <source>Guides you through the first steps: an election, a crash and a partition.</source>
+        <translation>带你入门，体验选举、崩溃和分区。</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Zooms in on the selected node to show more detail. You can also use the mouse wheel.</source>
+        <translation>放大所选节点以显示更多细节。也可使用鼠标滚轮。</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Zoom to fit</source>
+        <translation>适应窗口</translation>
+    </message>
+    <message>
+        <source>Shows the whole cluster.</source>
+        <translation>显示整个集群。</translation>
+    </message>
+    <message>
+        <source>Move node in the picture</source>
+        <translation>在图中移动节点</translation>
+    </message>
+    <message>
+        <source>Use the arrow keys, or hold Shift and drag the node.</source>
+        <translation>使用方向键，或按住 Shift 拖动节点。</translation>
+    </message>
+    <message>
+        <source>Arranges the nodes in a circle.</source>
+        <translation>将节点排成一圈。</translation>
+    </message>
+    <message>
+        <source>Arranges the nodes in rows, which suits large clusters.</source>
+        <translation>将节点按行排列，适合大型集群。</translation>
+    </message>
+    <message>
+        <source>Data centers</source>
+        <translation>数据中心</translation>
+    </message>
+    <message>
+        <source>Groups the nodes by data center, or by their side of a partition.</source>
+        <translation>按数据中心或所在分区将节点分组。</translation>
+    </message>
+    <message>
+        <source>Keeps the nodes where you put them. Hold Shift and drag to move one.</source>
+        <translation>节点停留在你放置的位置。按住 Shift 拖动即可移动。</translation>
+    </message>
+    <message>
+        <source>Edit data centers…</source>
+        <translation>编辑数据中心…</translation>
+    </message>
+    <message>
+        <source>Names the data centers and assigns nodes to them.</source>
+        <translation>为数据中心命名并分配节点。</translation>
+    </message>
+    <message>
+        <source>No cluster is open.</source>
+        <translation>没有打开的集群。</translation>
+    </message>
+    <message>
+        <source>Reset node positions</source>
+        <translation>重置节点位置</translation>
+    </message>
+    <message>
+        <source>Puts all nodes back on the ring.</source>
+        <translation>将所有节点放回环上。</translation>
+    </message>
+    <message>
+        <source>Select a link first: R steps through the links of the selected node.</source>
+        <translation>请先选择链路：按 R 可依次选择所选节点的链路。</translation>
+    </message>
+    <message>
+        <source>Cut or restore this link</source>
+        <translation>切断或恢复此链路</translation>
+    </message>
+    <message>
+        <source>Affects one direction only. You can also drag from one node to another.</source>
+        <translation>只影响一个方向。也可从一个节点拖到另一个节点。</translation>
+    </message>
+    <message>
+        <source>Packets wait on the link until you release it.</source>
+        <translation>数据包在链路上等待，直到你放行。</translation>
+    </message>
+    <message>
+        <source>Select next link</source>
+        <translation>选择下一条链路</translation>
+    </message>
+    <message>
+        <source>Steps through the outgoing and then the incoming links of the selected node.</source>
+        <translation>依次选择所选节点的出站链路和入站链路。</translation>
+    </message>
+    <message>
+        <source>Select previous link</source>
+        <translation>选择上一条链路</translation>
+    </message>
+    <message>
+        <source>No packet is in flight.</source>
+        <translation>没有在途数据包。</translation>
+    </message>
+    <message>
+        <source>Select next packet</source>
+        <translation>选择下一个数据包</translation>
+    </message>
+    <message>
+        <source>Steps through the packets in flight, oldest first.</source>
+        <translation>从最早的开始，依次选择在途数据包。</translation>
+    </message>
+    <message>
+        <source>Select previous packet</source>
+        <translation>选择上一个数据包</translation>
+    </message>
+    <message>
+        <source>Presenter mode</source>
+        <translation>演示模式</translation>
+    </message>
+    <message>
+        <source>Show the cluster, caption and timeline full screen in large type. Works with a presentation remote; Esc exits.</source>
+        <translation>以大字号全屏显示集群、解说和时间线。支持翻页笔；按 Esc 退出。</translation>
+    </message>
+    <message>
+        <source>Workspace</source>
+        <translation>工作区</translation>
+    </message>
+    <message>
+        <source>Learn</source>
+        <translation>学习</translation>
+    </message>
+    <message>
+        <source>Shows a large picture with the logs and a legend.</source>
+        <translation>显示大幅集群图、日志和图例。</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Shows the controls for faults, members, timers and rules.</source>
+        <translation>显示故障、成员、定时器和规则的控件。</translation>
+    </message>
+    <message>
+        <source>Analyze</source>
+        <translation>分析</translation>
+    </message>
+    <message>
+        <source>Shows the events, the inspector, charts and the space-time diagram.</source>
+        <translation>显示事件、检查器、图表和时空图。</translation>
     </message>
 </context>
 <context>
     <name>app::complaints</name>
     <message>
         <source>This recording cannot be opened.</source>
-        <translation>无法打开此录制文件。</translation>
+        <translation>无法打开此运行记录。</translation>
     </message>
     <message>
         <source>Choose another file: recordings end in .raftlog or .raftlog.gz.</source>
-        <translation>请选择其他文件：录制文件以 .raftlog 或 .raftlog.gz 结尾。</translation>
+        <translation>请选择其他文件：运行记录以 .raftlog 或 .raftlog.gz 结尾。</translation>
     </message>
     <message>
         <source>This scenario cannot be opened.</source>
         <translation>无法打开此场景。</translation>
     </message>
     <message>
-        <source>Choose another one, or mend the file where it says so.</source>
-        <translation>请选择其他场景，或在所指位置修正该文件。</translation>
-    </message>
-    <message>
-        <source>This scenario is told in English.</source>
-        <translation>此场景将以英文讲述。</translation>
-    </message>
-    <message>
-        <source>Mend its translation where it says so, and open the scenario again.</source>
-        <translation>请在所指位置修正其译文，然后重新打开该场景。</translation>
-    </message>
-    <message>
         <source>The cluster could not start.</source>
         <translation>集群无法启动。</translation>
-    </message>
-    <message>
-        <source>Begin a new one with other choices (Ctrl+N).</source>
-        <translation>请用其他设置新建一个（Ctrl+N）。</translation>
     </message>
     <message>
         <source>The Lab could not start.</source>
         <translation>实验室无法启动。</translation>
     </message>
     <message>
-        <source>From this instant the run cannot be forked.</source>
-        <translation>无法从此刻为该运行创建分支。</translation>
-    </message>
-    <message>
-        <source>Try another instant, or begin a new Lab (Ctrl+N).</source>
-        <translation>请尝试其他时刻，或新建一个实验室（Ctrl+N）。</translation>
-    </message>
-    <message>
-        <source>This run cannot be run again.</source>
-        <translation>此运行无法重新运行。</translation>
-    </message>
-    <message>
-        <source>Begin a new Lab (Ctrl+N) and ask there: the same seed gives the same run.</source>
-        <translation>请新建一个实验室（Ctrl+N）并在其中提问：相同的种子得到相同的运行。</translation>
-    </message>
-    <message>
         <source>The run could not be recorded.</source>
-        <translation>无法录制此运行。</translation>
+        <translation>无法记录此运行。</translation>
     </message>
     <message>
         <source>The cluster was not saved.</source>
         <translation>集群未保存。</translation>
     </message>
     <message>
-        <source>No scenario can be made of this run.</source>
-        <translation>无法将此运行制成场景。</translation>
-    </message>
-    <message>
         <source>Record it to a file instead: a recording keeps everything.</source>
-        <translation>请改为录制到文件：录制会保留一切。</translation>
-    </message>
-    <message>
-        <source>The reason: %1</source>
-        <comment>the text that follows is in English</comment>
-        <translation>原因（英文）：%1</translation>
-    </message>
-    <message>
-        <source>Choose another place for the file.</source>
-        <translation>请为文件选择其他位置。</translation>
+        <translation>请改为记录到文件：运行记录会保留一切。</translation>
     </message>
     <message>
         <source>Choose a new directory.</source>
         <translation>请选择一个新目录。</translation>
     </message>
+    <message>
+        <source>Correct the file or choose another scenario.</source>
+        <translation>请修正文件或选择其他场景。</translation>
+    </message>
+    <message>
+        <source>This scenario is shown in English.</source>
+        <translation>此场景将以英文显示。</translation>
+    </message>
+    <message>
+        <source>Correct its translation and open the scenario again.</source>
+        <translation>请修正其翻译后重新打开场景。</translation>
+    </message>
+    <message>
+        <source>Try again with different settings (Ctrl+N).</source>
+        <translation>请更改设置后重试（Ctrl+N）。</translation>
+    </message>
+    <message>
+        <source>The run cannot be forked here.</source>
+        <translation>无法在此处分叉。</translation>
+    </message>
+    <message>
+        <source>Move the playhead, or start a new run in the Lab (Ctrl+N).</source>
+        <translation>请移动播放位置，或在实验室中开始新的运行（Ctrl+N）。</translation>
+    </message>
+    <message>
+        <source>This run cannot be repeated.</source>
+        <translation>无法重现此运行。</translation>
+    </message>
+    <message>
+        <source>Start a new run in the Lab (Ctrl+N), where the same seed always gives the same run.</source>
+        <translation>请在实验室中开始新的运行（Ctrl+N），在那里相同的种子总能得到相同的运行。</translation>
+    </message>
+    <message>
+        <source>Choose another file name or folder.</source>
+        <translation>请选择其他文件名或文件夹。</translation>
+    </message>
+    <message>
+        <source>This run cannot be saved as a scenario.</source>
+        <translation>此运行无法保存为场景。</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>原因：%1</translation>
+    </message>
 </context>
 <context>
     <name>app::experiments</name>
-    <message>
-        <source>Share of the runs in %</source>
-        <translation>运行所占比例（%）</translation>
-    </message>
     <message>
         <source>%1
 %2 % of the runs: at most %3 ms</source>
         <comment>a group; a share; a time</comment>
         <translation>%1
 %2% 的运行：至多 %3 ms</translation>
-    </message>
-    <message>
-        <source>How much chance is needed</source>
-        <translation>需要多少随机性</translation>
-    </message>
-    <message>
-        <source>How short timeouts may be</source>
-        <translation>超时可以多短</translation>
-    </message>
-    <message>
-        <source>Packets lost in %</source>
-        <translation>丢包率（%）</translation>
-    </message>
-    <message>
-        <source>the slowest</source>
-        <translation>最慢</translation>
-    </message>
-    <message>
-        <source>95 % are faster</source>
-        <translation>95% 比它快</translation>
-    </message>
-    <message>
-        <source>half are faster</source>
-        <translation>一半比它快</translation>
     </message>
     <message>
         <source>%1
@@ -2889,42 +3535,15 @@ Esc  退出</translation>
     </message>
     <message>
         <source>Voters</source>
-        <translation>投票者</translation>
-    </message>
-    <message>
-        <source>the most</source>
-        <translation>最多</translation>
-    </message>
-    <message>
-        <source>the median</source>
-        <translation>中位数</translation>
-    </message>
-    <message>
-        <source>the least</source>
-        <translation>最少</translation>
-    </message>
-    <message>
-        <source>%1
-%2 voters: %3 entries a second</source>
-        <comment>a curve; a number; a rate</comment>
-        <translation>%1
-%2 个投票者：每秒 %3 个条目</translation>
+        <translation>投票成员</translation>
     </message>
     <message>
         <source>Elections</source>
         <translation>选举</translation>
     </message>
     <message>
-        <source>The leader of five crashes: how long is there none? One curve for each range of election timeouts, as in Figure 16 of the paper (§9.3). A broadcast takes 15 ms, and two of the four that are left cannot be elected.</source>
-        <translation>五个节点的领导者崩溃：会有多久没有领导者？每个选举超时范围一条曲线，如论文图 16（§9.3）。一次广播需 15 ms，其余四个中有两个无法当选。</translation>
-    </message>
-    <message>
         <source>Timeouts</source>
         <translation>超时</translation>
-    </message>
-    <message>
-        <source>Time without a leader in ms</source>
-        <translation>没有领导者的时间（ms）</translation>
     </message>
     <message>
         <source>Longest</source>
@@ -2935,16 +3554,8 @@ Esc  退出</translation>
         <translation>丢包与提交延迟</translation>
     </message>
     <message>
-        <source>Five nodes, links of 5 ± 2 ms, some of all packets get lost: how long does it take until an entry is committed?</source>
-        <translation>五个节点，链路延迟 5 ± 2 ms，部分数据包丢失：一个条目要多久才能提交？</translation>
-    </message>
-    <message>
         <source>Loss</source>
         <translation>丢包</translation>
-    </message>
-    <message>
-        <source>Commit latency in ms</source>
-        <translation>提交延迟（ms）</translation>
     </message>
     <message>
         <source>Slowest</source>
@@ -2953,22 +3564,6 @@ Esc  退出</translation>
     <message>
         <source>Size and throughput</source>
         <translation>规模与吞吐量</translation>
-    </message>
-    <message>
-        <source>64 requests are outstanding all the time: how many entries does a cluster of so many voters commit in a second?</source>
-        <translation>始终有 64 个请求未完成：有这么多投票者的集群每秒提交多少条目？</translation>
-    </message>
-    <message>
-        <source>Entries committed a second</source>
-        <translation>每秒提交的条目数</translation>
-    </message>
-    <message>
-        <source>Least</source>
-        <translation>最少</translation>
-    </message>
-    <message>
-        <source>Pre-vote and a flapping node</source>
-        <translation>预投票与时断时续的节点</translation>
     </message>
     <message>
         <source>%1–%2 ms</source>
@@ -2985,16 +3580,87 @@ Esc  退出</translation>
         <translation>集群</translation>
     </message>
     <message>
-        <source>with pre-vote</source>
-        <translation>启用预投票</translation>
+        <source>Cumulative percent of runs</source>
+        <translation>运行的累计百分比</translation>
     </message>
     <message>
-        <source>without pre-vote</source>
-        <translation>不启用预投票</translation>
+        <source>Effect of randomness</source>
+        <translation>随机性的影响</translation>
     </message>
     <message>
-        <source>One of five nodes is cut off for 700 ms in every second of a minute: how long is there no leader, with pre-vote (dissertation §9.6) and without?</source>
-        <translation>五个节点之一在一分钟内每秒被隔离 700 ms：有预投票（博士论文 §9.6）和没有时，各有多久没有领导者？</translation>
+        <source>Effect of shorter timeouts</source>
+        <translation>缩短超时的影响</translation>
+    </message>
+    <message>
+        <source>Packet loss (%)</source>
+        <translation>丢包率（%）</translation>
+    </message>
+    <message>
+        <source>maximum</source>
+        <translation>最大值</translation>
+    </message>
+    <message>
+        <source>95th percentile</source>
+        <translation>第 95 百分位数</translation>
+    </message>
+    <message>
+        <source>median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>minimum</source>
+        <translation>最小值</translation>
+    </message>
+    <message>
+        <source>%1
+%2 voters: %3 entries per second</source>
+        <comment>a curve; a number; a rate</comment>
+        <translation>%1
+%2 个投票成员：每秒 %3 个条目</translation>
+    </message>
+    <message>
+        <source>How long are five nodes without a leader after the leader crashes? Each curve shows one range of election timeouts, as in Figure 16 of the paper (§9.3). A broadcast takes 15 ms, and two of the four remaining nodes cannot be elected.</source>
+        <translation>领导者崩溃后，五节点集群会有多久没有领导者？与论文图 16（§9.3）一样，每条曲线对应一个选举超时范围。一次广播耗时 15 ms，其余四个节点中有两个无法当选。</translation>
+    </message>
+    <message>
+        <source>Time without a leader (ms)</source>
+        <translation>无领导者时长（ms）</translation>
+    </message>
+    <message>
+        <source>How long does it take to commit an entry when packets are dropped? The cluster has five nodes and a link delay of 5 ± 2 ms.</source>
+        <translation>丢包时提交一个条目需要多久？集群有五个节点，链路延迟为 5 ± 2 ms。</translation>
+    </message>
+    <message>
+        <source>Commit latency (ms)</source>
+        <translation>提交延迟（ms）</translation>
+    </message>
+    <message>
+        <source>How does the number of voters affect throughput? Clients keep 64 requests outstanding at all times.</source>
+        <translation>投票成员的数量如何影响吞吐量？客户端始终保持 64 个未完成的请求。</translation>
+    </message>
+    <message>
+        <source>Entries committed per second</source>
+        <translation>每秒提交的条目数</translation>
+    </message>
+    <message>
+        <source>Lowest</source>
+        <translation>最低</translation>
+    </message>
+    <message>
+        <source>PreVote and a flapping node</source>
+        <translation>PreVote 与时断时续的节点</translation>
+    </message>
+    <message>
+        <source>For one minute, one of five nodes is isolated for 700 ms of every second. How long is there no leader, with and without PreVote (dissertation §9.6)?</source>
+        <translation>在一分钟内，五个节点中的一个每秒被隔离 700 ms。启用和关闭 PreVote 时，各有多久没有领导者（博士论文 §9.6）？</translation>
+    </message>
+    <message>
+        <source>with PreVote</source>
+        <translation>启用 PreVote</translation>
+    </message>
+    <message>
+        <source>without PreVote</source>
+        <translation>关闭 PreVote</translation>
     </message>
 </context>
 <context>
@@ -3025,31 +3691,15 @@ Esc  退出</translation>
     </message>
     <message>
         <source>down</source>
-        <translation>停机</translation>
+        <translation>宕机</translation>
     </message>
     <message>
         <source>term %1</source>
         <translation>任期 %1</translation>
     </message>
     <message>
-        <source>an empty log</source>
-        <translation>空日志</translation>
-    </message>
-    <message>
-        <source>log of the terms %1</source>
-        <translation>日志的任期为 %1</translation>
-    </message>
-    <message>
-        <source>last entry %1</source>
-        <translation>最后条目 %1</translation>
-    </message>
-    <message>
         <source>durable up to %1</source>
         <translation>已持久化到 %1</translation>
-    </message>
-    <message>
-        <source>committed up to %1</source>
-        <translation>已提交到 %1</translation>
     </message>
     <message>
         <source>applied up to %1</source>
@@ -3060,16 +3710,8 @@ Esc  退出</translation>
         <translation>快照到 %1</translation>
     </message>
     <message>
-        <source>voted for nobody</source>
-        <translation>未投票</translation>
-    </message>
-    <message>
         <source>voted for %1</source>
         <translation>已投票给 %1</translation>
-    </message>
-    <message>
-        <source>follows nobody</source>
-        <translation>不跟随任何节点</translation>
     </message>
     <message>
         <source>follows %1</source>
@@ -3081,13 +3723,8 @@ Esc  退出</translation>
         <translation>%1 = %2</translation>
     </message>
     <message>
-        <source>no %1</source>
-        <comment>a key</comment>
-        <translation>没有 %1</translation>
-    </message>
-    <message>
         <source>voters %1</source>
-        <translation>投票者 %1</translation>
+        <translation>投票成员 %1</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -3099,20 +3736,8 @@ Esc  退出</translation>
         <translation>领导者：%1</translation>
     </message>
     <message>
-        <source>committed anywhere up to %1</source>
-        <translation>任一节点已提交到 %1</translation>
-    </message>
-    <message>
         <source>highest term %1</source>
         <translation>最高任期 %1</translation>
-    </message>
-    <message>
-        <source>a property of Raft is broken</source>
-        <translation>Raft 的某条性质被破坏</translation>
-    </message>
-    <message>
-        <source>broken: %1</source>
-        <translation>被破坏：%1</translation>
     </message>
     <message>
         <source>at %1</source>
@@ -3121,10 +3746,6 @@ Esc  退出</translation>
     <message>
         <source>%1 later</source>
         <translation>%1 之后</translation>
-    </message>
-    <message>
-        <source>nothing is on its way</source>
-        <translation>没有在途的数据包</translation>
     </message>
     <message>
         <source> or </source>
@@ -3136,29 +3757,20 @@ Esc  退出</translation>
         <translation>并非：%1</translation>
     </message>
     <message>
-        <source>in the trace: %1, times: %2</source>
-        <comment>an event, how often</comment>
-        <translation>轨迹中：%1，次数：%2</translation>
-    </message>
-    <message>
         <source>%1 without a leader</source>
         <translation>%1 没有领导者</translation>
     </message>
     <message>
         <source>split votes in a row: %1</source>
-        <translation>连续的瓜分选票：%1</translation>
+        <translation>连续的选票瓜分：%1</translation>
     </message>
     <message>
         <source>all nodes</source>
         <translation>所有节点</translation>
     </message>
     <message>
-        <source>all that run</source>
-        <translation>所有运行中的节点</translation>
-    </message>
-    <message>
         <source>the followers</source>
-        <translation>跟随者们</translation>
+        <translation>跟随者</translation>
     </message>
     <message>
         <source>the others</source>
@@ -3172,6 +3784,61 @@ Esc  退出</translation>
         <source>the candidate</source>
         <translation>候选者</translation>
     </message>
+    <message>
+        <source>all running nodes</source>
+        <translation>所有运行中的节点</translation>
+    </message>
+    <message>
+        <source>empty log</source>
+        <translation>日志为空</translation>
+    </message>
+    <message>
+        <source>log terms %1</source>
+        <translation>日志任期 %1</translation>
+    </message>
+    <message>
+        <source>last index %1</source>
+        <translation>最后索引 %1</translation>
+    </message>
+    <message>
+        <source>commit index %1</source>
+        <translation>提交索引 %1</translation>
+    </message>
+    <message>
+        <source>has not voted</source>
+        <translation>尚未投票</translation>
+    </message>
+    <message>
+        <source>knows no leader</source>
+        <translation>不知道领导者是谁</translation>
+    </message>
+    <message>
+        <source>%1 is not set</source>
+        <comment>a key</comment>
+        <translation>%1 未设置</translation>
+    </message>
+    <message>
+        <source>highest commit index %1</source>
+        <translation>最高提交索引 %1</translation>
+    </message>
+    <message>
+        <source>violations: %1</source>
+        <translation>违反次数：%1</translation>
+    </message>
+    <message>
+        <source>violations of %1: %2</source>
+        <comment>a property, how many</comment>
+        <translation>违反“%1”的次数：%2</translation>
+    </message>
+    <message>
+        <source>no packets in flight and no pending disk writes</source>
+        <translation>没有在途数据包，也没有待完成的磁盘写入</translation>
+    </message>
+    <message>
+        <source>number of “%1” events: %2</source>
+        <comment>an event, how often</comment>
+        <translation>“%1”事件数：%2</translation>
+    </message>
 </context>
 <context>
     <name>app::start</name>
@@ -3184,32 +3851,8 @@ Esc  退出</translation>
         <translation>要打开的 .raftlog 文件，代替实时集群。</translation>
     </message>
     <message>
-        <source>How many nodes, 1 to 50.</source>
-        <translation>节点数，1 到 50。</translation>
-    </message>
-    <message>
-        <source>Keep the disks in this directory (made if missing, reopened if there).</source>
-        <translation>将磁盘保存在此目录（不存在则创建，存在则重新打开）。</translation>
-    </message>
-    <message>
-        <source>Start with the cluster&apos;s time standing still.</source>
-        <translation>启动时集群时间静止不动。</translation>
-    </message>
-    <message>
         <source>Bind to this address instead of loopback; needs --key-file.</source>
         <translation>绑定到此地址而非环回地址；需要 --key-file。</translation>
-    </message>
-    <message>
-        <source>dark, light, high-contrast or system.</source>
-        <translation>dark、light、high-contrast 或 system。</translation>
-    </message>
-    <message>
-        <source>0.8 to 2.0.</source>
-        <translation>0.8 到 2.0。</translation>
-    </message>
-    <message>
-        <source>en, de, zh_CN.</source>
-        <translation>en、de、zh_CN。</translation>
     </message>
     <message>
         <source>Size of the window, such as 1440x900.</source>
@@ -3245,90 +3888,110 @@ Esc  退出</translation>
     </message>
     <message>
         <source>Only one recording can be opened at a time.</source>
-        <translation>一次只能打开一个录制文件。</translation>
-    </message>
-    <message>
-        <source>File with the key that seals every datagram, 16 bytes at least.</source>
-        <translation>密钥文件，用于封装每个数据报，至少 16 字节。</translation>
-    </message>
-    <message>
-        <source>Start a Lab: virtual time, simulated disks, the same run for the same seed.</source>
-        <translation>启动实验室：虚拟时间、模拟磁盘，相同的种子得到相同的运行。</translation>
-    </message>
-    <message>
-        <source>Cluster seconds a second, 0.001 to 10; in a Lab any number from 0.001, or max.</source>
-        <translation>真实时间每秒对应的集群秒数，0.001 到 10；在实验室中为不小于 0.001 的任意数字，或 max。</translation>
-    </message>
-    <message>
-        <source>Seed of the timeouts and the network&apos;s coins; in a Lab 1 where none is given.</source>
-        <translation>随机超时和网络随机事件的种子；在实验室中未给出时为 1。</translation>
+        <translation>一次只能打开一个运行记录。</translation>
     </message>
     <message>
         <source>--rate: expected a number from 0.001 to 100000, or max</source>
         <translation>--rate：应为 0.001 到 100000 的数字，或 max</translation>
     </message>
     <message>
-        <source>--data: a Lab has no disks to keep</source>
-        <translation>--data：实验室没有可保存的磁盘</translation>
-    </message>
-    <message>
-        <source>Play a scenario in the Lab: a file, or the name or number of one that comes with the program.</source>
-        <translation>在实验室中播放场景：一个文件，或随程序提供的场景的名称或编号。</translation>
-    </message>
-    <message>
         <source>The variant of the scenario, such as one with a rule off.</source>
         <translation>场景的变体，例如关闭某条规则的变体。</translation>
-    </message>
-    <message>
-        <source>--scenario: expected a file, or the name of a scenario</source>
-        <translation>--scenario：应为文件或场景名称</translation>
     </message>
     <message>
         <source>--variant: needs --scenario</source>
         <translation>--variant：需要 --scenario</translation>
     </message>
     <message>
-        <source>There is no display to open a window on. In a terminal, raftarium-cli live shows the same cluster.</source>
-        <translation>没有可以打开窗口的显示器。在终端中，raftarium-cli live 会显示同样的集群。</translation>
-    </message>
-    <message>
         <source>--seed: expected a whole number up to 9007199254740991</source>
         <translation>--seed：应为不超过 9007199254740991 的整数</translation>
     </message>
     <message>
-        <source>Either a scenario or a recording, not both.</source>
-        <translation>只能指定场景或录制文件之一。</translation>
+        <source>There is no display for the window. Use raftarium-cli live to run the same cluster in a terminal.</source>
+        <translation>没有可用于显示窗口的图形环境。可用 raftarium-cli live 在终端中运行同样的集群。</translation>
     </message>
     <message>
-        <source>--%1: it is for a new cluster, not for a scenario or a recording</source>
-        <translation>--%1：用于新集群，不用于场景或录制文件</translation>
+        <source>Run in the Lab, with virtual time and simulated disks. The same seed gives the same run.</source>
+        <translation>在实验室中运行，使用虚拟时间和模拟磁盘。相同的种子得到相同的运行。</translation>
     </message>
     <message>
-        <source>--listen: a Lab has no sockets</source>
-        <translation>--listen：实验室没有套接字</translation>
+        <source>Number of nodes, 1 to 50.</source>
+        <translation>节点数，1 到 50。</translation>
+    </message>
+    <message>
+        <source>Store the nodes' disks in this directory. If it contains a cluster, reopen that cluster.</source>
+        <translation>将节点的磁盘存放在此目录。若其中已有集群，则重新打开该集群。</translation>
+    </message>
+    <message>
+        <source>Speed relative to real time, 0.001 to 10. The Lab also accepts higher speeds, or max.</source>
+        <translation>相对于真实时间的速度，0.001 到 10。实验室还接受更高的速度或 max。</translation>
+    </message>
+    <message>
+        <source>Random seed for timeouts and the network. The default is random, or 1 in the Lab.</source>
+        <translation>超时和网络的随机种子。默认随机选取，在实验室中默认为 1。</translation>
+    </message>
+    <message>
+        <source>Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed.</source>
+        <translation>规则集：figure-2 或 production。默认为上次在窗口中的选择（最初为 figure-2）；指定 --seed 时默认为 production。</translation>
+    </message>
+    <message>
+        <source>Start paused.</source>
+        <translation>以暂停状态启动。</translation>
+    </message>
+    <message>
+        <source>File with the key that authenticates every packet (at least 16 bytes).</source>
+        <translation>用于认证每个数据包的密钥文件（至少 16 字节）。</translation>
+    </message>
+    <message>
+        <source>Play a scenario in the Lab: a file, or the name or number of a lesson.</source>
+        <translation>在实验室中播放场景：可指定文件、课程名称或课程编号。</translation>
+    </message>
+    <message>
+        <source>Color theme: dark, light, high-contrast or system.</source>
+        <translation>颜色主题：dark、light、high-contrast 或 system。</translation>
+    </message>
+    <message>
+        <source>Text size, 0.8 to 2.0.</source>
+        <translation>文字大小，0.8 到 2.0。</translation>
+    </message>
+    <message>
+        <source>Language: en, de or zh_CN.</source>
+        <translation>语言：en、de 或 zh_CN。</translation>
+    </message>
+    <message>
+        <source>--rules: expected figure-2 or production</source>
+        <translation>--rules：应为 figure-2 或 production</translation>
+    </message>
+    <message>
+        <source>--data: cannot be used with --lab, whose disks are simulated</source>
+        <translation>--data：不能与 --lab 同用，实验室的磁盘是模拟的</translation>
+    </message>
+    <message>
+        <source>Open either a scenario or a recording, not both.</source>
+        <translation>不能同时打开场景和运行记录。</translation>
+    </message>
+    <message>
+        <source>--%1: applies only to a new cluster, not to a scenario or a recording</source>
+        <translation>--%1：仅适用于新集群，不适用于场景或运行记录</translation>
+    </message>
+    <message>
+        <source>--listen: cannot be used with --lab, whose network is simulated</source>
+        <translation>--listen：不能与 --lab 同用，实验室的网络是模拟的</translation>
+    </message>
+    <message>
+        <source>--scenario: expected a file or the name of a lesson</source>
+        <translation>--scenario：应为文件或课程名称</translation>
     </message>
 </context>
 <context>
     <name>app::support</name>
     <message>
-        <source>the key file %1 cannot be read: %2</source>
-        <translation>无法读取密钥文件 %1：%2</translation>
-    </message>
-    <message>
-        <source>the key file %1 holds %2 bytes: a key has at least %3</source>
-        <translation>密钥文件 %1 只有 %2 字节：密钥至少为 %3 字节</translation>
-    </message>
-    <message>
         <source>empty</source>
         <translation>空</translation>
     </message>
     <message>
-        <source>larger than this cluster&apos;s limit</source>
+        <source>larger than this cluster's limit</source>
         <translation>超过此集群的大小上限</translation>
-    </message>
-    <message>
-        <source>from an address that is not the sender&apos;s</source>
-        <translation>来源地址不是发送方的地址</translation>
     </message>
     <message>
         <source>not JSON</source>
@@ -3339,144 +4002,255 @@ Esc  退出</translation>
         <translation>校验和有误</translation>
     </message>
     <message>
-        <source>sealed with another key, or not at all</source>
-        <translation>用其他密钥封装，或根本未封装</translation>
-    </message>
-    <message>
-        <source>no envelope of this protocol</source>
-        <translation>不是此协议的信封</translation>
-    </message>
-    <message>
-        <source>another version of the protocol</source>
-        <translation>协议版本不同</translation>
-    </message>
-    <message>
-        <source>of another cluster</source>
-        <translation>来自其他集群</translation>
-    </message>
-    <message>
-        <source>of an earlier run of this cluster</source>
-        <translation>来自此集群之前的运行</translation>
-    </message>
-    <message>
-        <source>addressed to somebody else</source>
-        <translation>发给别的接收方</translation>
-    </message>
-    <message>
-        <source>claims to come from its receiver</source>
-        <translation>自称来自其接收方</translation>
-    </message>
-    <message>
-        <source>from nobody of this cluster</source>
-        <translation>发送方不属于此集群</translation>
-    </message>
-    <message>
-        <source>no known message</source>
-        <translation>未知的消息</translation>
-    </message>
-    <message>
-        <source>a message that this program does not carry out</source>
-        <translation>此程序不执行的消息</translation>
-    </message>
-    <message>
-        <source>a field is missing or out of range</source>
-        <translation>有字段缺失或超出范围</translation>
-    </message>
-    <message>
-        <source>a term too high to be true</source>
-        <translation>任期高得不可能属实</translation>
-    </message>
-    <message>
-        <source>indexes that cannot be</source>
-        <translation>不可能存在的索引</translation>
-    </message>
-    <message>
-        <source>entries that do not follow each other</source>
-        <translation>条目不连续</translation>
-    </message>
-    <message>
         <source>%1 × %2</source>
         <comment>how many, why</comment>
         <translation>%1 × %2</translation>
     </message>
     <message>
-        <source>too late, or sent again by somebody</source>
-        <translation>太迟，或被人重复发送</translation>
+        <source>the key in %3 has %1 bytes; it needs at least %2</source>
+        <translation>%3 中的密钥只有 %1 字节，至少需要 %2 字节</translation>
+    </message>
+    <message>
+        <source>wrong source address</source>
+        <translation>源地址错误</translation>
+    </message>
+    <message>
+        <source>missing or wrong authentication code</source>
+        <translation>认证码缺失或错误</translation>
+    </message>
+    <message>
+        <source>invalid envelope</source>
+        <translation>消息封装无效</translation>
+    </message>
+    <message>
+        <source>unsupported protocol version</source>
+        <translation>不支持的协议版本</translation>
+    </message>
+    <message>
+        <source>from another cluster</source>
+        <translation>来自其他集群</translation>
+    </message>
+    <message>
+        <source>from an earlier run of this cluster</source>
+        <translation>来自此集群先前的运行</translation>
+    </message>
+    <message>
+        <source>addressed to another node</source>
+        <translation>发往其他节点</translation>
+    </message>
+    <message>
+        <source>same sender and receiver</source>
+        <translation>发送方与接收方相同</translation>
+    </message>
+    <message>
+        <source>unknown sender</source>
+        <translation>未知的发送方</translation>
+    </message>
+    <message>
+        <source>unknown message type</source>
+        <translation>未知的消息类型</translation>
+    </message>
+    <message>
+        <source>unsupported message type</source>
+        <translation>不支持的消息类型</translation>
+    </message>
+    <message>
+        <source>missing or out-of-range field</source>
+        <translation>字段缺失或超出范围</translation>
+    </message>
+    <message>
+        <source>implausibly high term</source>
+        <translation>任期异常偏高</translation>
+    </message>
+    <message>
+        <source>invalid index</source>
+        <translation>索引无效</translation>
+    </message>
+    <message>
+        <source>non-consecutive entries</source>
+        <translation>条目不连续</translation>
+    </message>
+    <message>
+        <source>late or replayed</source>
+        <translation>迟到或被重放</translation>
+    </message>
+</context>
+<context>
+    <name>app::synonyms</name>
+    <message>
+        <source>node server peer replica machine host instance process</source>
+        <translation>节点 结点 服务器 副本 机器 主机 实例 进程</translation>
+    </message>
+    <message>
+        <source>leader leadership primary master</source>
+        <translation>领导者 领导权 领导人 主节点</translation>
+    </message>
+    <message>
+        <source>kill crash terminate shutdown destroy die sigkill murder nuke death poweroff</source>
+        <translation>终止 崩溃 杀死 杀掉 宕机 关机 断电</translation>
+    </message>
+    <message>
+        <source>restart reboot revive resurrect respawn relaunch</source>
+        <translation>重启 重新启动 复活 拉起</translation>
+    </message>
+    <message>
+        <source>pause suspend</source>
+        <translation>暂停 挂起</translation>
+    </message>
+    <message>
+        <source>resume unpause</source>
+        <translation>继续 唤醒</translation>
+    </message>
+    <message>
+        <source>freeze frozen hang hung stall stuck</source>
+        <translation>冻结 卡住 卡死 停滞</translation>
+    </message>
+    <message>
+        <source>fail failure</source>
+        <translation>失败 失效 出错</translation>
+    </message>
+    <message>
+        <source>isolate isolation quarantine detach</source>
+        <translation>隔离 孤立</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>分区 脑裂</translation>
+    </message>
+    <message>
+        <source>cut sever block unlink snip</source>
+        <translation>切断 断开 阻断</translation>
+    </message>
+    <message>
+        <source>heal repair fix mend cure</source>
+        <translation>恢复 修复 解除</translation>
+    </message>
+    <message>
+        <source>link connection cable wire channel</source>
+        <translation>链路 连接 网线 信道</translation>
+    </message>
+    <message>
+        <source>packet message rpc datagram msg</source>
+        <translation>数据包 消息 报文 数据报</translation>
+    </message>
+    <message>
+        <source>delay latency lag laggy late</source>
+        <translation>延迟 时延 延时</translation>
+    </message>
+    <message>
+        <source>loss lose lost discard</source>
+        <translation>丢包 丢失 丢弃</translation>
+    </message>
+    <message>
+        <source>duplicate duplication dup dupe</source>
+        <translation>重复 重复包</translation>
+    </message>
+    <message>
+        <source>reorder shuffle scramble misorder</source>
+        <translation>乱序 重排 打乱</translation>
+    </message>
+    <message>
+        <source>corrupt corruption damage garble mangle tamper</source>
+        <translation>损坏 破坏 篡改</translation>
+    </message>
+    <message>
+        <source>disk storage drive ssd disc wal</source>
+        <translation>磁盘 硬盘 存储</translation>
+    </message>
+    <message>
+        <source>wipe erase purge</source>
+        <translation>清空 擦除 抹除</translation>
+    </message>
+    <message>
+        <source>slow sluggish slowdown</source>
+        <translation>减慢 变慢 缓慢</translation>
+    </message>
+    <message>
+        <source>clock</source>
+        <translation>时钟</translation>
+    </message>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>remove delete eject expel</source>
+        <translation>移除 移出 删除 剔除</translation>
+    </message>
+    <message>
+        <source>cancel abort</source>
+        <translation>取消 中止</translation>
+    </message>
+    <message>
+        <source>persist persistent persistence durable durability</source>
+        <translation>持久化 落盘 刷盘</translation>
+    </message>
+    <message>
+        <source>lesson scenario example demo exercise</source>
+        <translation>课程 场景 示例 教程 练习</translation>
+    </message>
+    <message>
+        <source>figure fig</source>
+        <translation>图示 插图</translation>
+    </message>
+    <message>
+        <source>picture image screenshot</source>
+        <translation>图片 图像 截图</translation>
+    </message>
+    <message>
+        <source>video film movie animation</source>
+        <translation>视频 影片 动画</translation>
+    </message>
+    <message>
+        <source>panel dock pane tab</source>
+        <translation>面板 窗格 标签页</translation>
+    </message>
+    <message>
+        <source>search find</source>
+        <translation>搜索 查找</translation>
+    </message>
+    <message>
+        <source>back previous prev backward</source>
+        <translation>后退 上一个 返回</translation>
+    </message>
+    <message>
+        <source>max maximum longest</source>
+        <translation>最大 最长</translation>
+    </message>
+    <message>
+        <source>min minimum shortest</source>
+        <translation>最小 最短</translation>
+    </message>
+    <message>
+        <source>quit exit</source>
+        <translation>退出 离开</translation>
     </message>
 </context>
 <context>
     <name>app::units</name>
     <message>
-        <source>“%1” is no duration: expected a number with a unit, such as 250us, 12ms, 3s, 2min or 1h</source>
-        <translation>“%1”不是时长：应为带单位的数字，例如 250us、12ms、3s、2min 或 1h</translation>
+        <source>“%1” is not a duration: expected a number with a unit, such as 250us, 12ms, 3s, 2min or 1h</source>
+        <translation>“%1”不是时长：应为带单位的数字，如 250us、12ms、3s、2min 或 1h</translation>
     </message>
     <message>
-        <source>“%1” is no range of durations: expected the shorter and the longer one, such as 150ms-300ms</source>
-        <translation>“%1”不是时长范围：应为较短和较长的时长，例如 150ms-300ms</translation>
+        <source>“%1” is not a range of durations: expected a minimum and a maximum, such as 150ms-300ms</source>
+        <translation>“%1”不是时长范围：应为最小值和最大值，如 150ms-300ms</translation>
     </message>
     <message>
-        <source>“%1” is no share: expected 0% to 100%, or 0 to 1</source>
-        <translation>“%1”不是比例：应为 0% 到 100%，或 0 到 1</translation>
+        <source>“%1” is not a probability: expected 0% to 100%, or 0 to 1</source>
+        <translation>“%1”不是概率：应为 0% 到 100%，或 0 到 1</translation>
     </message>
     <message>
-        <source>“%1” is no rate: expected a number of requests a second, such as 20/s</source>
-        <translation>“%1”不是速率：应为每秒请求数，例如 20/s</translation>
+        <source>“%1” is not a size: expected a number of bytes, such as 65536, 64KiB or 16MiB, up to 1024GiB</source>
+        <translation>“%1”不是有效的大小：应为字节数，如 65536、64KiB 或 16MiB，最大 1024GiB</translation>
     </message>
     <message>
-        <source>“%1” is no size: expected a number of bytes, such as 65536, 64KiB or 16MiB, up to 1024GiB</source>
-        <translation>“%1”不是大小：应为字节数，例如 65536、64KiB 或 16MiB，最大 1024GiB</translation>
+        <source>“%1” is not a rate: expected requests per second, such as 20/s</source>
+        <translation>“%1”不是速率：应为每秒请求数，如 20/s</translation>
     </message>
 </context>
 <context>
     <name>cli</name>
-    <message>
-        <source>Usage: raftarium-cli COMMAND [options]
-
-  live           run a real Raft cluster over UDP, and tell what happens
-  lab            the same in virtual time: seeded, repeatable, as fast as the machine goes
-  soak           many seeds with random faults; what breaks is made small
-  search GOAL    a run that shows something, such as &quot;two leaders at once&quot;
-  scenario       run lessons as tests: list, run, check
-  experiment     many runs and a number from each, such as the paper&apos;s Figure 16
-  trace check    check a recorded run: is every property of Raft kept?
-  trace stats    count what happened in a recorded run
-  trace export   write a recorded run for another tool: Wireshark, ShiViz, TLA+ …
-  trace import   read another program&apos;s log as a recorded run
-  trace replay   feed fresh nodes with the inputs of a recorded run, and compare
-
-  --help         this text; COMMAND --help tells all about a command
-  --version      the version
-
-Examples:
-  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
-  raftarium-cli trace check run.raftlog
-</source>
-        <translation>用法：raftarium-cli 命令 [选项]
-
-  live           通过 UDP 运行真实的 Raft 集群，并讲述所发生的事
-  lab            同上，但使用虚拟时间：由种子决定，可重复，以机器所能达到的最快速度运行
-  soak           用许多种子加随机故障运行；出问题的运行会被缩小
-  search 目标    能展示某种情形的运行，例如 &quot;two leaders at once&quot;
-  scenario       将课程作为测试运行：list、run、check
-  experiment     多次运行，每次得到一个数字，例如论文图 16
-  trace check    检查录制的运行：Raft 的每条性质是否都成立？
-  trace stats    统计录制的运行中发生的事
-  trace export   将录制的运行写成其他工具的格式：Wireshark、ShiViz、TLA+ …
-  trace import   将其他程序的日志读取为录制的运行
-  trace replay   用录制的运行的输入驱动全新的节点并比较
-
-  --help         本说明；命令 --help 显示该命令的全部说明
-  --version      版本
-
-示例：
-  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
-  raftarium-cli trace check run.raftlog
-</translation>
-    </message>
-    <message>
-        <source>This help.</source>
-        <translation>本帮助。</translation>
-    </message>
     <message>
         <source>there is no command “%1”; raftarium-cli --help lists them</source>
         <translation>没有命令“%1”；raftarium-cli --help 会列出所有命令</translation>
@@ -3485,13 +4259,62 @@ Examples:
         <source>standard output cannot be written: %1</source>
         <translation>无法写入标准输出：%1</translation>
     </message>
+    <message>
+        <source>Show this help.</source>
+        <translation>显示此帮助。</translation>
+    </message>
+    <message>
+        <source>Usage: raftarium-cli COMMAND [options]
+
+  live           run a real Raft cluster over UDP and describe what happens
+  lab            run a cluster in virtual time: fast, and repeatable from a seed
+  soak           test many seeds with random faults and shrink the first failure
+  search GOAL    find a run that reaches a goal, such as "two leaders at once"
+  scenario       list, run or check lessons and other scenarios
+  experiment     measure many runs, as in the paper's Figure 16
+  trace check    check a recording for violations of Raft's properties
+  trace stats    print statistics about a recording
+  trace export   convert a recording for another tool: Wireshark, ShiViz, TLA+ …
+  trace import   convert another program's log to a recording
+  trace replay   replay a recording on fresh nodes and compare the results
+
+  --help         show this help; COMMAND --help describes a command
+  --version      show the version
+
+Examples:
+  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
+  raftarium-cli trace check run.raftlog
+</source>
+        <translation>用法：raftarium-cli 命令 [选项]
+
+  live           通过 UDP 运行真实的 Raft 集群并描述其过程
+  lab            在虚拟时间中运行集群：速度快，可用种子重现
+  soak           用随机故障测试大量种子，并精简首个失败的运行
+  search 目标    查找达到目标的运行，如 "two leaders at once"
+  scenario       列出、运行或检查课程及其他场景
+  experiment     像论文图 16 那样测量多次运行
+  trace check    检查运行记录是否违反 Raft 的性质
+  trace stats    输出运行记录的统计信息
+  trace export   转换运行记录，供 Wireshark、ShiViz、TLA+ 等工具使用
+  trace import   将其他程序的日志转换为运行记录
+  trace replay   在全新节点上重放运行记录并比较结果
+
+  --help         显示此帮助；“命令 --help”显示该命令的说明
+  --version      显示版本
+
+示例：
+  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
+  raftarium-cli trace check run.raftlog
+</translation>
+    </message>
+    <message>
+        <source>[%1 more like this since %2] %3</source>
+        <comment>count, time, an event</comment>
+        <translation>[自 %2 起另有 %1 个类似事件] %3</translation>
+    </message>
 </context>
 <context>
     <name>cli::banner</name>
-    <message>
-        <source>*** Rules of Raft are off: this run may break what Raft promises ***</source>
-        <translation>*** 有 Raft 规则已关闭：此次运行可能违反 Raft 的承诺 ***</translation>
-    </message>
     <message>
         <source>    %1 (%2): %3</source>
         <translation>    %1（%2）：%3</translation>
@@ -3501,41 +4324,23 @@ Examples:
         <translation>    %1</translation>
     </message>
     <message>
-        <source>*** Rules of Raft were off in this run: it may have broken what Raft promises ***</source>
-        <translation>*** 此次运行中有 Raft 规则曾关闭：可能已违反 Raft 的承诺 ***</translation>
+        <source>Rule set: Figure 2 (without %1)</source>
+        <translation>规则集：图 2（不含 %1）</translation>
+    </message>
+    <message>
+        <source>*** Rules of Raft are off: this run may violate Raft's guarantees ***</source>
+        <translation>*** Raft 的部分规则已关闭：此运行可能违反 Raft 的保证 ***</translation>
+    </message>
+    <message>
+        <source>*** Rules of Raft were off in this run: it may have violated Raft's guarantees ***</source>
+        <translation>*** 此运行关闭过 Raft 的部分规则：可能已违反 Raft 的保证 ***</translation>
     </message>
 </context>
 <context>
     <name>cli::experiment</name>
     <message>
-        <source>Many runs in the Lab that differ in one thing, and a number from each. The same arguments give the same numbers.
-Experiments:</source>
-        <translation>在实验室中多次运行，只有一处不同，每次得到一个数字。相同的参数得到相同的数字。
-实验：</translation>
-    </message>
-    <message>
-        <source>Which one.</source>
-        <translation>哪一个。</translation>
-    </message>
-    <message>
-        <source>which experiment? There are:</source>
-        <translation>哪个实验？可选：</translation>
-    </message>
-    <message>
-        <source>there is no experiment “%1”. There are:</source>
-        <translation>没有实验“%1”。可选：</translation>
-    </message>
-    <message>
-        <source>“%1” is no group of this experiment</source>
-        <translation>“%1”不是此实验的分组</translation>
-    </message>
-    <message>
         <source>interrupted</source>
         <translation>已中断</translation>
-    </message>
-    <message>
-        <source>least</source>
-        <translation>最小</translation>
     </message>
     <message>
         <source>median</source>
@@ -3546,20 +4351,46 @@ Experiments:</source>
         <translation>平均</translation>
     </message>
     <message>
-        <source>most</source>
+        <source>Written to %1</source>
+        <translation>已写入 %1</translation>
+    </message>
+    <message>
+        <source>Varies one setting over many runs in the Lab and measures each run. The same arguments give the same results.
+Experiments:</source>
+        <translation>在多次实验室运行中改变一项设置，并测量每次运行。相同的参数得到相同的结果。
+实验：</translation>
+    </message>
+    <message>
+        <source>The experiment to run.</source>
+        <translation>要运行的实验。</translation>
+    </message>
+    <message>
+        <source>expected one of these experiments:</source>
+        <translation>应为以下实验之一：</translation>
+    </message>
+    <message>
+        <source>there is no experiment “%1”. Choose one of:</source>
+        <translation>没有实验“%1”。请选择以下之一：</translation>
+    </message>
+    <message>
+        <source>“%1” is not a group of this experiment</source>
+        <translation>“%1”不是此实验中的组</translation>
+    </message>
+    <message>
+        <source>min</source>
+        <translation>最小</translation>
+    </message>
+    <message>
+        <source>max</source>
         <translation>最大</translation>
     </message>
     <message>
-        <source>none</source>
-        <translation>无</translation>
+        <source>missing</source>
+        <translation>缺失</translation>
     </message>
     <message>
-        <source>%1 runs each, of %2, in %3 s</source>
-        <translation>每组 %1 次运行，测量：%2，用时 %3 s</translation>
-    </message>
-    <message>
-        <source>Written to %1</source>
-        <translation>已写入 %1</translation>
+        <source>Measured %2 in %3 s; runs per group: %1</source>
+        <translation>已测量 %2，用时 %3 s；每组运行 %1 次</translation>
     </message>
 </context>
 <context>
@@ -3567,16 +4398,6 @@ Experiments:</source>
     <message>
         <source>--to is before --from</source>
         <translation>--to 早于 --from</translation>
-    </message>
-    <message>
-        <source>Writes a recorded run in the format of another tool: %1.
-docs/exports.md says what each is for, and what stands in it.</source>
-        <translation>将录制的运行写成其他工具的格式：%1。
-docs/exports.md 说明各格式的用途和内容。</translation>
-    </message>
-    <message>
-        <source>A .raftlog or .raftlog.gz file</source>
-        <translation>.raftlog 或 .raftlog.gz 文件</translation>
     </message>
     <message>
         <source>The format.</source>
@@ -3587,20 +4408,8 @@ docs/exports.md 说明各格式的用途和内容。</translation>
         <translation>名称</translation>
     </message>
     <message>
-        <source>Leave out what was before this time, such as 2s.</source>
-        <translation>略去此时间之前的内容，例如 2s。</translation>
-    </message>
-    <message>
         <source>time</source>
         <translation>时间</translation>
-    </message>
-    <message>
-        <source>Leave out what was after it.</source>
-        <translation>略去此后的内容。</translation>
-    </message>
-    <message>
-        <source>Where to write; - is standard output, as without it.</source>
-        <translation>写到哪里；- 表示标准输出，不给出此选项时也一样。</translation>
     </message>
     <message>
         <source>file</source>
@@ -3615,108 +4424,126 @@ docs/exports.md 说明各格式的用途和内容。</translation>
         <translation>--format：应为以下之一：%1</translation>
     </message>
     <message>
-        <source>the output would overwrite the recording</source>
-        <translation>输出会覆盖录制文件</translation>
-    </message>
-    <message>
-        <source>Reads another program&apos;s log as a recorded run: %1.
-What the log does not say stays unknown. docs/exports.md tells what is understood.</source>
-        <translation>将其他程序的日志读取为录制的运行：%1。
-日志没有说明的内容仍为未知。docs/exports.md 说明可识别的内容。</translation>
-    </message>
-    <message>
-        <source>The log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>The .raftlog or .raftlog.gz file to write.</source>
-        <translation>要写入的 .raftlog 或 .raftlog.gz 文件。</translation>
-    </message>
-    <message>
         <source>expected “trace import --format NAME FILE -o OUT.raftlog”</source>
         <translation>应为“trace import --format 名称 文件 -o 输出.raftlog”</translation>
     </message>
     <message>
-        <source>the output would overwrite the log</source>
-        <translation>输出会覆盖日志</translation>
+        <source>Converts a recording for another tool. Formats: %1.
+docs/exports.md describes each format.</source>
+        <translation>转换运行记录，供其他工具使用。格式：%1。
+各格式的说明见 docs/exports.md。</translation>
     </message>
     <message>
-        <source>%1 lines are not of the format; they were left out</source>
-        <translation>%1 行不符合格式，已略去</translation>
+        <source>The recording; - is standard input.</source>
+        <translation>运行记录；- 表示标准输入。</translation>
+    </message>
+    <message>
+        <source>Omit events before this time, such as 2s.</source>
+        <translation>省略此时间（如 2s）之前的事件。</translation>
+    </message>
+    <message>
+        <source>Omit events after this time.</source>
+        <translation>省略此时间之后的事件。</translation>
+    </message>
+    <message>
+        <source>The file to write; - is standard output (the default).</source>
+        <translation>要写入的文件；- 表示标准输出（默认）。</translation>
+    </message>
+    <message>
+        <source>Converts another program's log to a recording. Formats: %1.
+docs/exports.md lists the lines that are recognized.</source>
+        <translation>将其他程序的日志转换为运行记录。格式：%1。
+可识别的行见 docs/exports.md。</translation>
+    </message>
+    <message>
+        <source>The log; - is standard input.</source>
+        <translation>日志；- 表示标准输入。</translation>
+    </message>
+    <message>
+        <source>The .raftlog or .raftlog.gz file to write; - is standard output.</source>
+        <translation>要写入的 .raftlog 或 .raftlog.gz 文件；- 表示标准输出。</translation>
+    </message>
+    <message>
+        <source>lines shortened to the limit of %1: %2</source>
+        <translation>因超过上限 %1 而截短的行数：%2</translation>
+    </message>
+    <message>
+        <source>lines skipped because they do not match the format: %1</source>
+        <translation>因格式不符而跳过的行数：%1</translation>
     </message>
 </context>
 <context>
     <name>cli::lab</name>
     <message>
-        <source>Runs a Raft cluster in virtual time, as fast as the machine goes. The same arguments give the same run,
-event by event: the event hash at the end says so.
-Exit code: 0 = every property held, 1 = one broke, 2 = wrong arguments, 3 = it could not run.</source>
-        <translation>以虚拟时间运行 Raft 集群，速度为机器所能达到的最快。相同的参数得到相同的运行，
-每个事件都一致：末尾的事件哈希可以证明。
-退出码：0 = 所有性质均成立，1 = 有性质被破坏，2 = 参数错误，3 = 无法运行。</translation>
-    </message>
-    <message>
-        <source>Give the commands of a file, each at its place (docs/scenarios.md).</source>
-        <translation>执行文件中的命令，每条在其指定位置（docs/scenarios.md）。</translation>
-    </message>
-    <message>
-        <source>Write all commands that were given to a file: with it the run can be had again.</source>
-        <translation>将所有执行过的命令写入文件：用它可以重现此次运行。</translation>
-    </message>
-    <message>
-        <source>“%1” was not expected; raftarium-cli lab --help lists what is</source>
-        <translation>意外的参数“%1”；raftarium-cli lab --help 列出可用参数</translation>
-    </message>
-    <message>
         <source>Event hash %1</source>
         <translation>事件哈希 %1</translation>
     </message>
     <message>
-        <source>Speed: %1 events a second, %2 times real time</source>
+        <source>Recorded to %1</source>
+        <translation>已记录到 %1</translation>
+    </message>
+    <message>
+        <source>Runs a Raft cluster in virtual time, as fast as possible. The same arguments always give the same run
+and the same event hash.
+Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the run failed.</source>
+        <translation>在虚拟时间中尽快运行 Raft 集群。相同的参数总能得到相同的运行
+和相同的事件哈希。
+退出码：0 = 所有性质均成立，1 = 有性质被违反，2 = 参数无效，3 = 运行失败。</translation>
+    </message>
+    <message>
+        <source>Inject the random faults that “soak” uses for this seed. All are within Raft's fault model.</source>
+        <translation>注入“soak”对此种子使用的随机故障。这些故障都在 Raft 的故障模型之内。</translation>
+    </message>
+    <message>
+        <source>With --chaos: also inject faults outside Raft's fault model.</source>
+        <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
+    </message>
+    <message>
+        <source>Run the timed commands in this file (docs/scenarios.md).</source>
+        <translation>执行此文件中的定时命令（docs/scenarios.md）。</translation>
+    </message>
+    <message>
+        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
+        <translation>将所有命令保存到此文件，以便用 --schedule 重现运行。</translation>
+    </message>
+    <message>
+        <source>unexpected argument “%1”; see raftarium-cli lab --help</source>
+        <translation>多余的参数“%1”；参见 raftarium-cli lab --help</translation>
+    </message>
+    <message>
+        <source>--beyond-model requires --chaos</source>
+        <translation>--beyond-model 需要 --chaos</translation>
+    </message>
+    <message>
+        <source>Speed: %1 events per second, %2 times real time</source>
         <translation>速度：每秒 %1 个事件，为真实时间的 %2 倍</translation>
     </message>
-    <message>
-        <source>Recorded to %1</source>
-        <translation>已录制到 %1</translation>
-    </message>
-    <message>
-        <source>Faults at random, drawn from the seed as “soak” draws them; all are within Raft&apos;s model.</source>
-        <translation>随机故障，像“soak”那样由种子抽取；全部在 Raft 的模型之内。</translation>
-    </message>
-    <message>
-        <source>With --chaos: faults outside of Raft&apos;s model, too.</source>
-        <translation>与 --chaos 一起使用：也包括 Raft 模型之外的故障。</translation>
-    </message>
-    <message>
-        <source>--beyond-model says which faults --chaos draws: without that it means nothing</source>
-        <translation>--beyond-model 说明 --chaos 抽取哪些故障：没有它就没有意义</translation>
-    </message>
     <message numerus="yes">
-        <source>%n commands of the schedule were refused; the last one: %1</source>
+        <source>%n commands will be skipped, because the run ends at %1</source>
         <translation>
-            <numerusform>计划中的 %n 条命令被拒绝；最后一条：%1</numerusform>
+            <numerusform>运行在 %1 结束，因此将跳过 %n 条命令</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n commands come after the end of the run, at %1, and are not given</source>
+        <source>%n scheduled commands were rejected; the last reason: %1</source>
         <translation>
-            <numerusform>%n 条命令晚于运行结束（%1），不会下达</numerusform>
+            <numerusform>%n 条定时命令被拒绝；最后一条的原因：%1</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>cli::limits</name>
     <message>
-        <source>“%1” would let nothing through</source>
-        <translation>“%1”会使什么也无法通过</translation>
+        <source>“%1” is too small; the limit must be above zero</source>
+        <translation>“%1”太小；上限必须大于零</translation>
     </message>
     <message>
-        <source>“%1” sets no timer or limit: expected name=value with one of %2</source>
-        <translation>“%1”没有设置定时器或上限：应为 名称=值，名称为以下之一：%2</translation>
+        <source>“%1” is not a timer or limit; expected name=value with one of these names: %2</source>
+        <translation>“%1”不是定时器或上限；应为“名称=值”，名称为以下之一：%2</translation>
     </message>
     <message>
-        <source>nothing is set: expected something like heartbeat=30ms</source>
-        <translation>没有设置任何内容：应类似 heartbeat=30ms</translation>
+        <source>expected a setting such as heartbeat=30ms</source>
+        <translation>应为一项设置，如 heartbeat=30ms</translation>
     </message>
 </context>
 <context>
@@ -3726,128 +4553,128 @@ Exit code: 0 = every property held, 1 = one broke, 2 = wrong arguments, 3 = it c
         <translation>无</translation>
     </message>
     <message>
-        <source>Packets: %1 sent + %2 copied = %3 delivered + %4 lost + %5 in flight</source>
-        <translation>数据包：发送 %1 + 复制 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
-    </message>
-    <message>
         <source>Safety: every property held.</source>
         <translation>安全性：所有性质均成立。</translation>
     </message>
     <message numerus="yes">
         <source>Safety: %n violations!</source>
         <translation>
-            <numerusform>安全性：%n 处违例！</numerusform>
+            <numerusform>安全性：%n 处违反！</numerusform>
         </translation>
     </message>
     <message>
         <source>Recorded to %1</source>
-        <translation>已录制到 %1</translation>
-    </message>
-    <message>
-        <source>Runs a real Raft cluster over UDP, narrates it, and watches its safety.
-Exit code: 0 = every property held, 1 = one broke, 2 = wrong arguments, 3 = it could not run.</source>
-        <translation>通过 UDP 运行真实的 Raft 集群，讲述其过程，并监视其安全性。
-退出码：0 = 所有性质均成立，1 = 有性质被破坏，2 = 参数错误，3 = 无法运行。</translation>
+        <translation>已记录到 %1</translation>
     </message>
     <message>
         <source>Keep the disks in memory: nothing is durable.</source>
         <translation>将磁盘保存在内存中：不持久保存任何内容。</translation>
     </message>
     <message>
-        <source>One JSON line an event instead of sentences.</source>
-        <translation>每个事件输出一行 JSON，代替文字描述。</translation>
-    </message>
-    <message>
-        <source>No colours, also on a terminal.</source>
-        <translation>不用颜色，在终端上也一样。</translation>
-    </message>
-    <message>
-        <source>Every event, packets and timers too.</source>
-        <translation>所有事件，包括数据包和定时器。</translation>
-    </message>
-    <message>
-        <source>Only the summary at the end.</source>
-        <translation>只在最后输出摘要。</translation>
-    </message>
-    <message>
-        <source>“%1” is no rate from 0.001 to 10</source>
-        <translation>“%1”不是 0.001 到 10 之间的速率</translation>
-    </message>
-    <message>
-        <source>“%1” is no IPv4 or IPv6 address</source>
-        <translation>“%1”不是 IPv4 或 IPv6 地址</translation>
-    </message>
-    <message>
-        <source>“%1” was not expected; raftarium-cli live --help lists what is</source>
-        <translation>意外的参数“%1”；raftarium-cli live --help 列出可用参数</translation>
-    </message>
-    <message>
-        <source>--nodes %1: not taken, as the cluster in %2 has its own nodes (%3)</source>
-        <translation>--nodes %1：未采用，因为 %2 中的集群有自己的节点（%3 个）</translation>
-    </message>
-    <message>
-        <source>%1: not taken, as the cluster in %2 keeps its own timers and limits; --tune changes them while it runs</source>
-        <translation>%1：未采用，因为 %2 中的集群保留自己的定时器和上限；运行时可用 --tune 更改</translation>
-    </message>
-    <message>
-        <source>--memory and --data exclude one another</source>
-        <translation>--memory 与 --data 不能同时使用</translation>
-    </message>
-    <message>
         <source>Datagrams refused: %1 (%2)</source>
         <translation>拒收的数据报：%1（%2）</translation>
-    </message>
-    <message>
-        <source>the rule “%1” is off already: Raft does without it, so switching it off changes nothing</source>
-        <translation>规则“%1”已是关闭状态：Raft 本来就不用它，因此关闭它不会有任何改变</translation>
-    </message>
-    <message>
-        <source>--heartbeat must be more than 0, and less than the shortest --election</source>
-        <translation>--heartbeat 必须大于 0，且小于最短的 --election</translation>
-    </message>
-    <message numerus="yes">
-        <source>An assumption was broken: %n properties did not hold after something outside of Raft&apos;s model.</source>
-        <translation>
-            <numerusform>有假设被打破：在 Raft 模型之外的事情发生之后，有 %n 条性质不成立。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Safety: no bug.</source>
         <translation>安全性：没有缺陷。</translation>
     </message>
     <message>
-        <source>the file to write has no name</source>
-        <translation>要写入的文件没有名称</translation>
-    </message>
-    <message>
-        <source>%1: cannot be written: %2</source>
-        <translation>%1：无法写入：%2</translation>
-    </message>
-    <message>
-        <source>%1: cannot be created: %2</source>
-        <translation>%1：无法创建：%2</translation>
-    </message>
-    <message>
-        <source>--%1: a name was expected, and there is none</source>
-        <translation>--%1：应给出名称，但这里是空的</translation>
-    </message>
-    <message>
-        <source>the cluster in %1 goes on without these rules of Raft, as it was left: %2; --rule %3=on@0s switches one on again</source>
-        <translation>%1 中的集群按上次离开时的样子继续运行，不带这些 Raft 规则：%2；--rule %3=on@0s 可重新打开其中一条</translation>
-    </message>
-    <message>
         <source>no node could start</source>
         <translation>没有节点能够启动</translation>
-    </message>
-    <message>
-        <source>Ctrl+C ends it. For more to see, try --append 2/s --kill-leader-at 5s</source>
-        <translation>按 Ctrl+C 结束。想看到更多，可试试 --append 2/s --kill-leader-at 5s</translation>
     </message>
     <message numerus="yes">
         <source>Cluster time %1, %2 events, term %3, leader %4, %Ln entries committed, %5 disk writes</source>
         <translation>
             <numerusform>集群时间 %1，事件 %2 个，任期 %3，领导者 %4，已提交条目 %Ln 个，磁盘写入 %5 次</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>--json already uses standard output</source>
+        <translation>--json 已占用标准输出</translation>
+    </message>
+    <message>
+        <source>that would overwrite a scenario; choose another name or delete it first</source>
+        <translation>这会覆盖一个场景；请改用其他名称或先将其删除</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+C to stop. To see more, try --append 2/s --kill-leader-at 5s</source>
+        <translation>按 Ctrl+C 停止。想看到更多内容，可试试 --append 2/s --kill-leader-at 5s</translation>
+    </message>
+    <message>
+        <source>Runs a real Raft cluster over UDP, narrates it, and checks its safety.
+Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the cluster could not run.</source>
+        <translation>通过 UDP 运行真实的 Raft 集群，描述其过程并检查安全性。
+退出码：0 = 所有性质均成立，1 = 有性质被违反，2 = 参数无效，3 = 集群无法运行。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a rate from 0.001 to 10</source>
+        <translation>“%1”不是 0.001 到 10 之间的速率</translation>
+    </message>
+    <message>
+        <source>“%1” is not an IPv4 or IPv6 address</source>
+        <translation>“%1”不是 IPv4 或 IPv6 地址</translation>
+    </message>
+    <message>
+        <source>unexpected argument “%1”; see raftarium-cli live --help</source>
+        <translation>多余的参数“%1”；参见 raftarium-cli live --help</translation>
+    </message>
+    <message>
+        <source>--memory and --data cannot be used together</source>
+        <translation>--memory 和 --data 不能同时使用</translation>
+    </message>
+    <message>
+        <source>--nodes %1: ignored, because the cluster in %2 has its own nodes (%3)</source>
+        <translation>--nodes %1：已忽略，因为 %2 中的集群已有自己的节点（%3）</translation>
+    </message>
+    <message>
+        <source>the cluster in %1 was saved with these rules off, and keeps them off: %2; use --rule %3=on@0s to turn one on</source>
+        <translation>%1 中的集群保存时关闭了以下规则，现仍保持关闭：%2；可用 --rule %3=on@0s 启用其中一条</translation>
+    </message>
+    <message>
+        <source>%1: ignored, because the cluster in %2 keeps its own timers and limits; use --tune to change them</source>
+        <translation>%1：已忽略，因为 %2 中的集群沿用自己的定时器和上限；可用 --tune 更改</translation>
+    </message>
+    <message>
+        <source>--%1: a name was expected, but the value is empty</source>
+        <translation>--%1：应为名称，但值为空</translation>
+    </message>
+    <message>
+        <source>the rule “%1” is off already: it is optional, and off by default</source>
+        <translation>规则“%1”已关闭：它是可选规则，默认关闭</translation>
+    </message>
+    <message>
+        <source>“%1” is not a rule set: expected figure-2 or production</source>
+        <translation>“%1”不是规则集：应为 figure-2 或 production</translation>
+    </message>
+    <message>
+        <source>Print only the final summary.</source>
+        <translation>只输出最终摘要。</translation>
+    </message>
+    <message>
+        <source>Print one JSON line per event instead of sentences.</source>
+        <translation>每个事件输出一行 JSON，而非文字描述。</translation>
+    </message>
+    <message>
+        <source>Do not use colors, even on a terminal.</source>
+        <translation>即使在终端中也不使用颜色。</translation>
+    </message>
+    <message>
+        <source>Print every event, including packets, timers and repeats.</source>
+        <translation>输出所有事件，包括数据包、定时器和重复事件。</translation>
+    </message>
+    <message>
+        <source>--heartbeat must be greater than 0 and less than the shortest --election timeout</source>
+        <translation>--heartbeat 必须大于 0 且小于 --election 的最短超时</translation>
+    </message>
+    <message numerus="yes">
+        <source>An assumption was broken: %n violations follow from a fault or command outside Raft's model.</source>
+        <translation>
+            <numerusform>有假设被打破：%n 处违反源于 Raft 模型之外的故障或命令。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
+        <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
 </context>
 <context>
@@ -3867,10 +4694,6 @@ Exit code: 0 = every property held, 1 = one broke, 2 = wrong arguments, 3 = it c
         <translation>失败</translation>
     </message>
     <message>
-        <source>  broken: %1 (%2)</source>
-        <translation>  被破坏：%1（%2）</translation>
-    </message>
-    <message>
         <source>  %1 events, hash %2</source>
         <translation>  %1 个事件，哈希 %2</translation>
     </message>
@@ -3879,44 +4702,8 @@ Exit code: 0 = every property held, 1 = one broke, 2 = wrong arguments, 3 = it c
         <translation>第 %1 行：</translation>
     </message>
     <message>
-        <source>Scenarios: small stories about a cluster, each a lesson and a test.
-  list            those that come with the program
-  run NAME…       runs them as fast as the machine goes: names, numbers of lessons, or files; “all”
-  check FILE…     only reads files: is everything in them right?
-Exit code: 0 = all that was expected came, 1 = something else did, 2 = wrong arguments or files, 3 = it could not run.</source>
-        <translation>场景：关于集群的小故事，每个既是课程也是测试。
-  list            程序自带的场景
-  run 名称…       以机器所能达到的最快速度运行：名称、课程编号或文件；“all”表示全部
-  check 文件…     只读取文件：其中一切都正确吗？
-退出码：0 = 预期的都发生了，1 = 发生了别的情况，2 = 参数或文件错误，3 = 无法运行。</translation>
-    </message>
-    <message>
         <source>What to do.</source>
         <translation>要做什么。</translation>
-    </message>
-    <message>
-        <source>Only this variant: standard, or one that the scenario names. May be given several times.</source>
-        <translation>仅此变体：standard，或场景中指明的变体。可多次给出。</translation>
-    </message>
-    <message>
-        <source>Reports as JSON.</source>
-        <translation>以 JSON 输出报告。</translation>
-    </message>
-    <message>
-        <source>Write the reports to a file as JUnit has them.</source>
-        <translation>将报告以 JUnit 格式写入文件。</translation>
-    </message>
-    <message>
-        <source>Record the run to a file (.raftlog or .raftlog.gz); the last one, if there are several.</source>
-        <translation>将运行录制到文件（.raftlog 或 .raftlog.gz）；若有多次运行，则录制最后一次。</translation>
-    </message>
-    <message>
-        <source>Over real sockets instead of in the Lab.</source>
-        <translation>通过真实的套接字，而不是在实验室中。</translation>
-    </message>
-    <message>
-        <source>Only whether they passed, and what failed.</source>
-        <translation>只显示是否通过，以及哪些失败。</translation>
     </message>
     <message>
         <source>expected “scenario list”, “scenario run NAME” or “scenario check FILE”</source>
@@ -3934,35 +4721,59 @@ Exit code: 0 = all that was expected came, 1 = something else did, 2 = wrong arg
         <translation>没有名为“%1”的变体</translation>
     </message>
     <message>
-        <source>  an assumption was broken, no bug: %1 (%2)</source>
-        <translation>  某个前提被破坏，并非缺陷：%1（%2）</translation>
+        <source>  Takeaway: %1</source>
+        <translation>  要点：%1</translation>
+    </message>
+    <message>
+        <source>  violation (not a bug, an assumption was broken): %1 (%2)</source>
+        <translation>  违反（不是缺陷，而是假设被打破）：%1（%2）</translation>
+    </message>
+    <message>
+        <source>  violation: %1 (%2)</source>
+        <translation>  违反：%1（%2）</translation>
+    </message>
+    <message>
+        <source>A scenario is a scripted run. It serves as a lesson and as a test.
+  list            list the built-in lessons
+  run NAME…       run scenarios, given by name, lesson number or file, or “all”
+  check FILE…     check files for errors without running them
+Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
+        <translation>场景是按脚本进行的运行，既是课程，也是测试。
+  list            列出内置课程
+  run 名称…       运行场景，可指定名称、课程编号、文件或“all”
+  check 文件…     只检查文件中的错误，不运行
+退出码：0 = 全部通过，1 = 有预期未满足，2 = 参数或文件无效，3 = 运行失败。</translation>
+    </message>
+    <message>
+        <source>Run only this variant: standard, or one that the scenario defines. Can be repeated.</source>
+        <translation>只运行此变体：standard 或场景定义的变体。可多次指定。</translation>
+    </message>
+    <message>
+        <source>Print the reports as JSON.</source>
+        <translation>以 JSON 输出报告。</translation>
+    </message>
+    <message>
+        <source>Write the reports to this file as JUnit XML.</source>
+        <translation>将报告以 JUnit XML 格式写入此文件。</translation>
+    </message>
+    <message>
+        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
+        <translation>将运行记录到文件（.raftlog 或 .raftlog.gz）。若有多次运行，则记录最后一次。</translation>
+    </message>
+    <message>
+        <source>Run over real sockets instead of in the Lab.</source>
+        <translation>通过真实套接字运行，而非在实验室中。</translation>
+    </message>
+    <message>
+        <source>Print only results and failures.</source>
+        <translation>只输出结果和失败信息。</translation>
     </message>
 </context>
 <context>
     <name>cli::schedule</name>
     <message>
-        <source>“%1” names no link: expected something like S1-&gt;S2</source>
-        <translation>“%1”没有指明链路：应类似 S1-&gt;S2</translation>
-    </message>
-    <message>
-        <source>“%1” has more than one “+”: expected voters, and behind a “+” the learners, such as S1,S2,S3+S4</source>
-        <translation>“%1”中有多个“+”：应为投票者，“+”之后为学习者，例如 S1,S2,S3+S4</translation>
-    </message>
-    <message>
-        <source>%1 cannot be voter and learner at once</source>
-        <translation>%1 不能既是投票者又是学习者</translation>
-    </message>
-    <message>
         <source>“%1” says neither on nor off: expected something like preVote=off@2s</source>
         <translation>“%1”既没有写 on 也没有写 off：应类似 preVote=off@2s</translation>
-    </message>
-    <message>
-        <source>client= names nobody</source>
-        <translation>client= 没有指明任何人</translation>
-    </message>
-    <message>
-        <source>“%1” names no client: expected something like %2</source>
-        <translation>“%1”没有指明客户端：应类似 %2</translation>
     </message>
     <message>
         <source>“%1” does not say what to write: expected something like set x 3@1s</source>
@@ -3973,14 +4784,6 @@ Exit code: 0 = all that was expected came, 1 = something else did, 2 = wrong arg
         <translation>“%1”没有说明读取什么：应类似 %2</translation>
     </message>
     <message>
-        <source>“%1” is no way to read: expected log, read-index, lease or local</source>
-        <translation>“%1”不是读取方式：应为 log、read-index、lease 或 local</translation>
-    </message>
-    <message>
-        <source>“%1” names no request: expected client and serial, such as %2</source>
-        <translation>“%1”没有指明请求：应为客户端和序号，例如 %2</translation>
-    </message>
-    <message>
         <source>%1 is set twice</source>
         <translation>%1 设置了两次</translation>
     </message>
@@ -3989,85 +4792,75 @@ Exit code: 0 = all that was expected came, 1 = something else did, 2 = wrong arg
         <translation>此处不能设置“%1”：应类似 %2</translation>
     </message>
     <message>
-        <source>“%1” is no shape of a delay: expected uniform, exponential or normal</source>
-        <translation>“%1”不是延迟的分布形状：应为 uniform、exponential 或 normal</translation>
-    </message>
-    <message>
-        <source>“%1” is no whole number of packets a second from 1 to 1000000</source>
-        <translation>“%1”不是 1 到 1000000 之间的每秒数据包整数</translation>
-    </message>
-    <message>
-        <source>“%1” is nothing that a rule does: expected drop, delay, duplicate, corrupt, reorder or hold</source>
-        <translation>“%1”不是规则能做的事：应为 drop、delay、duplicate、corrupt、reorder 或 hold</translation>
-    </message>
-    <message>
-        <source>“%1” is nothing to do to a packet: expected drop, deliver, duplicate, hold, release, reorder or replay, and its number: hold:42</source>
-        <translation>“%1”不是对数据包的操作：应为 drop、deliver、duplicate、hold、release、reorder 或 replay，并加上其编号：hold:42</translation>
-    </message>
-    <message>
         <source>“%1”: expected something like %2</source>
         <translation>“%1”：应类似 %2</translation>
-    </message>
-    <message>
-        <source>“%1” is no point at which a node can crash: expected one of %2</source>
-        <translation>“%1”不是节点可以崩溃的位置：应为以下之一：%2</translation>
-    </message>
-    <message>
-        <source>“%1” is no rate of a clock: expected between 50% and 200%</source>
-        <translation>“%1”不是时钟的速度：应在 50% 到 200% 之间</translation>
     </message>
     <message>
         <source>session=%1: expected on, off, or how many sessions may be open</source>
         <translation>session=%1：应为 on、off 或允许打开的会话数</translation>
     </message>
+    <message>
+        <source>“%1” is not a link: expected something like S1-&gt;S2</source>
+        <translation>“%1”不是链路：应类似 S1-&gt;S2</translation>
+    </message>
+    <message>
+        <source>“%1” is not a delay distribution: expected uniform, exponential or normal</source>
+        <translation>“%1”不是延迟分布：应为 uniform、exponential 或 normal</translation>
+    </message>
+    <message>
+        <source>“%1” is not a whole number of packets per second from 1 to 1000000</source>
+        <translation>“%1”不是有效的每秒数据包数：应为 1 到 1000000 的整数</translation>
+    </message>
+    <message>
+        <source>“%1” is not an action of a packet rule: expected drop, delay, duplicate, corrupt, reorder or hold</source>
+        <translation>“%1”不是数据包规则的动作：应为 drop、delay、duplicate、corrupt、reorder 或 hold</translation>
+    </message>
+    <message>
+        <source>“%1” is not an action on a packet: expected drop, deliver, duplicate, hold, release, reorder or replay, then the packet's number, as in hold:42</source>
+        <translation>“%1”不是对数据包的操作：应为 drop、deliver、duplicate、hold、release、reorder 或 replay，后接数据包编号，如 hold:42</translation>
+    </message>
+    <message>
+        <source>“%1” is not a crash point: expected one of %2</source>
+        <translation>“%1”不是崩溃点：应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>“%1” is not a clock rate: expected 50% to 200%</source>
+        <translation>“%1”不是时钟速率：应为 50% 到 200%</translation>
+    </message>
+    <message>
+        <source>“%1” has more than one “+”: expected the voters, a “+” and the learners, such as S1,S2,S3+S4</source>
+        <translation>“%1”含有多个“+”：应依次为投票成员、“+”和学习者，如 S1,S2,S3+S4</translation>
+    </message>
+    <message>
+        <source>%1 cannot be both voter and learner</source>
+        <translation>%1 不能既是投票成员又是学习者</translation>
+    </message>
+    <message>
+        <source>client= needs a name</source>
+        <translation>client= 需要名称</translation>
+    </message>
+    <message>
+        <source>“%1” does not name a client: expected something like %2</source>
+        <translation>“%1”未指定客户端：应类似 %2</translation>
+    </message>
+    <message>
+        <source>“%1” is not a read mode: expected log, read-index, lease or local</source>
+        <translation>“%1”不是读取模式：应为 log、read-index、lease 或 local</translation>
+    </message>
+    <message>
+        <source>“%1” does not name a request: expected a client and a serial number, such as %2</source>
+        <translation>“%1”未指定请求：应为客户端和序列号，如 %2</translation>
+    </message>
+    <message>
+        <source>for=, every= and times= cannot be set here: they apply only to faults</source>
+        <translation>此处不能设置 for=、every= 和 times=：它们只适用于故障</translation>
+    </message>
 </context>
 <context>
     <name>cli::soak</name>
     <message>
-        <source>“%1” are no seeds: expected a number of them, or a range such as 100-199</source>
-        <translation>“%1”不是种子：应为种子个数，或范围，例如 100-199</translation>
-    </message>
-    <message>
-        <source>No changes of members, transfers and snapshots by hand.</source>
-        <translation>不做成员变更、领导权移交和手动快照。</translation>
-    </message>
-    <message>
-        <source>Leave what was found as it is.</source>
-        <translation>保持找到的运行原样，不缩小。</translation>
-    </message>
-    <message>
-        <source>Runs seeds with random faults until one shows the goal, and makes that run small.
-Exit code: 0 = found, 1 = not found, 2 = wrong arguments.
-Goals, such as:</source>
-        <translation>用随机故障逐个运行种子，直到某个运行展示出目标，然后缩小该运行。
-退出码：0 = 找到，1 = 未找到，2 = 参数错误。
-目标例如：</translation>
-    </message>
-    <message>
         <source>What to look for, in quotes.</source>
         <translation>要查找的目标，加引号。</translation>
-    </message>
-    <message>
-        <source>Runs seeds in the Lab, each with faults of its own, and checks every property at every event. Then a random majority
-is healed, all other faults stay, and a leader, commits, convergence and quiet are demanded. It stops at the first
-seed that fails, and makes that run small.
-Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</source>
-        <translation>在实验室中运行各个种子，每个都有各自的故障，并在每个事件处检查所有性质。然后修复随机选出的
-多数派，其他故障保留，并要求选出领导者、有提交、达成一致并归于平静。在第一个失败的
-种子处停止，并缩小该运行。
-退出码：0 = 一切成立，1 = 有问题，2 = 参数错误。</translation>
-    </message>
-    <message>
-        <source>what is to be looked for? One goal is expected, in quotes; raftarium-cli search --help lists some</source>
-        <translation>要查找什么？应给出一个目标，加引号；raftarium-cli search --help 列出了一些</translation>
-    </message>
-    <message>
-        <source>“%1” was not expected; --help lists what is</source>
-        <translation>意外的参数“%1”；--help 列出可用参数</translation>
-    </message>
-    <message>
-        <source>%1 seeds, %2 cluster seconds, %3 events, hash %4, in %5 s: %6 times real time, %7 events a second</source>
-        <translation>%1 个种子，集群时间 %2 秒，%3 个事件，哈希 %4，用时 %5 s：为真实时间的 %6 倍，每秒 %7 个事件</translation>
     </message>
     <message>
         <source>%1 of %2 seeds, %3 times real time</source>
@@ -4078,12 +4871,8 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
         <translation>种子 %1：%2，位于 %3，事件 %4（%5 个操作，%6 个节点）</translation>
     </message>
     <message>
-        <source>Made small in %1 runs (operations: %2, nodes: %3, cluster time: %4):</source>
-        <translation>经 %1 次运行缩小为 %2 个操作、%3 个节点、集群时间 %4：</translation>
-    </message>
-    <message>
         <source>Recorded to %1</source>
-        <translation>已录制到 %1</translation>
+        <translation>已记录到 %1</translation>
     </message>
     <message>
         <source>Not found.</source>
@@ -4094,40 +4883,86 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
         <translation>每次运行中所有性质均成立。</translation>
     </message>
     <message>
-        <source>Kept as a scenario: %1</source>
+        <source>interrupted: not all seeds were tried</source>
+        <translation>已中断：并未尝试所有种子</translation>
+    </message>
+    <message>
+        <source>expected a number of seeds or a range such as 100-199, but found “%1”</source>
+        <translation>应为种子数量或范围（如 100-199），实际为“%1”</translation>
+    </message>
+    <message>
+        <source>Do not request membership changes, leadership transfers or snapshots.</source>
+        <translation>不请求成员变更、领导权转移或快照。</translation>
+    </message>
+    <message>
+        <source>Also inject faults outside Raft's fault model, such as lying disks and large clock drift. The violations they cause are not bugs.</source>
+        <translation>也注入 Raft 故障模型之外的故障，如磁盘谎报和大幅时钟漂移。由此导致的性质违反不是缺陷。</translation>
+    </message>
+    <message>
+        <source>Wipe disks and change members together, instead of the usual faults. --for then defaults to 8s.</source>
+        <translation>同时清空磁盘和变更成员，代替常规故障。此时 --for 默认为 8s。</translation>
+    </message>
+    <message>
+        <source>Do not shrink the run that was found.</source>
+        <translation>不精简找到的运行。</translation>
+    </message>
+    <message>
+        <source>Runs seeds with random faults until one reaches the goal, then shrinks that run.
+Exit code: 0 = found, 1 = not found, 2 = invalid arguments.
+Example goals:</source>
+        <translation>用随机故障逐个运行种子，直到达到目标，然后精简该运行。
+退出码：0 = 已找到，1 = 未找到，2 = 参数无效。
+目标示例：</translation>
+    </message>
+    <message>
+        <source>Runs seeds in the Lab, each with its own random faults, and checks every property after every event.
+Each run then heals a random majority, which must elect a leader, commit, converge and become stable.
+The soak stops at the first seed that fails and shrinks that run.
+Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments.</source>
+        <translation>在实验室中逐个运行种子，各自注入随机故障，并在每个事件后检查所有性质。
+随后随机恢复一个多数派，它必须选出领导者、提交、收敛并保持稳定。
+测试在首个失败的种子处停止，并精简该运行。
+退出码：0 = 所有性质均成立，1 = 有性质被违反，2 = 参数无效。</translation>
+    </message>
+    <message>
+        <source>expected one goal, in quotes; raftarium-cli search --help shows examples</source>
+        <translation>应为一个加引号的目标；示例见 raftarium-cli search --help</translation>
+    </message>
+    <message>
+        <source>unexpected argument “%1”; see --help</source>
+        <translation>多余的参数“%1”；参见 --help</translation>
+    </message>
+    <message>
+        <source>--lost-disks cannot be combined with --beyond-model</source>
+        <translation>--lost-disks 不能与 --beyond-model 同用</translation>
+    </message>
+    <message>
+        <source>%1 seeds, %2 cluster seconds, %3 events, hash %4, in %5 s: %6 times real time, %7 events per second</source>
+        <translation>%1 个种子，集群时间 %2 秒，%3 个事件，哈希 %4，用时 %5 s：为真实时间的 %6 倍，每秒 %7 个事件</translation>
+    </message>
+    <message>
+        <source>Shrinking: %1 of at most %2 runs, operations left: %3</source>
+        <translation>正在精简：已运行 %1 次（最多 %2 次），剩余 %3 个操作</translation>
+    </message>
+    <message>
+        <source>Shrunk in %1 runs (operations: %2, nodes: %3, cluster time: %4):</source>
+        <translation>经 %1 次运行完成精简（操作：%2，节点：%3，集群时间：%4）：</translation>
+    </message>
+    <message>
+        <source>Saved as a scenario: %1</source>
         <translation>已保存为场景：%1</translation>
     </message>
     <message>
-        <source>It does not show the same again: %1</source>
-        <translation>它没有再次出现同样的情形：%1</translation>
+        <source>the scenario does not reproduce the result: %1</source>
+        <translation>场景未能重现结果：%1</translation>
     </message>
     <message>
-        <source>See it with: raftarium-cli scenario run %1, or open it in the window</source>
-        <translation>查看：raftarium-cli scenario run %1，或在窗口中打开</translation>
-    </message>
-    <message>
-        <source>Faults outside of Raft&apos;s model, too: disks that lie or forget, clocks far apart. What follows from them is no bug, but can be searched for.</source>
-        <translation>也包括 Raft 模型之外的故障：说谎或遗忘的磁盘、相差很大的时钟。由此产生的后果不是缺陷，但可以搜索。</translation>
-    </message>
-    <message>
-        <source>Making it small: %1 of at most %2 runs, operations left: %3</source>
-        <translation>正在缩小：%1 次运行（最多 %2 次），剩余操作：%3</translation>
-    </message>
-    <message>
-        <source>interrupted: not all seeds were tried</source>
-        <translation>已中断：并未尝试所有种子</translation>
+        <source>Open it in the window, or run: raftarium-cli scenario run %1</source>
+        <translation>可在窗口中打开，或运行：raftarium-cli scenario run %1</translation>
     </message>
 </context>
 <context>
     <name>cli::stats</name>
-    <message>
-        <source>p50 %1, p95 %2, p99 %3, longest %4</source>
-        <translation>p50 %1，p95 %2，p99 %3，最长 %4</translation>
-    </message>
-    <message>
-        <source>%1 sent + %2 copied = %3 delivered + %4 lost + %5 in flight</source>
-        <translation>发送 %1 + 复制 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
-    </message>
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
@@ -4169,10 +5004,6 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
         <translation>请求</translation>
     </message>
     <message>
-        <source>%1 asked: %2 ok, %3 refused, %4 unknown</source>
-        <translation>提出 %1：成功 %2，拒绝 %3，未知 %4</translation>
-    </message>
-    <message>
         <source>Request latency</source>
         <translation>请求延迟</translation>
     </message>
@@ -4194,7 +5025,7 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
     </message>
     <message>
         <source>Violations</source>
-        <translation>违例</translation>
+        <translation>违反</translation>
     </message>
     <message>
         <source>Leaders</source>
@@ -4222,31 +5053,15 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
     </message>
     <message>
         <source>%1; answered from a session: %2</source>
-        <translation>%1；由会话答复：%2</translation>
+        <translation>%1；由会话响应：%2</translation>
     </message>
     <message>
         <source>Reads</source>
         <translation>读取</translation>
     </message>
     <message>
-        <source>%1 through the log, %2 by a round of heartbeats, %3 by a lease, %4 local</source>
-        <translation>经日志 %1，经一轮心跳 %2，凭租约 %3，本地 %4</translation>
-    </message>
-    <message>
         <source>Pre-votes</source>
         <translation>预投票</translation>
-    </message>
-    <message>
-        <source>%1 asked for</source>
-        <translation>发起 %1 次</translation>
-    </message>
-    <message>
-        <source>Transfers</source>
-        <translation>领导权移交</translation>
-    </message>
-    <message>
-        <source>Changes of members</source>
-        <translation>成员变更</translation>
     </message>
     <message>
         <source>Snapshots</source>
@@ -4261,49 +5076,73 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
         <translation>打开 %1，关闭 %2</translation>
     </message>
     <message>
-        <source>%1 begun, %2 done, %3 given up, %4 refused</source>
-        <translation>开始 %1，完成 %2，放弃 %3，拒绝 %4</translation>
+        <source>p50 %1, p95 %2, p99 %3, max %4</source>
+        <translation>p50 %1，p95 %2，p99 %3，最大 %4</translation>
     </message>
     <message>
-        <source>%1 done, %2 given up, %3 refused</source>
-        <translation>完成 %1，放弃 %2，拒绝 %3</translation>
+        <source>%1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
+        <translation>发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln candidacies (%1 by a transfer), %2 won, %3 failed, %4 of them by a split vote</source>
+        <source>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</source>
         <translation>
-            <numerusform>参选 %Ln 次（其中移交 %1），胜出 %2，失败 %3，其中选票瓜分 %4</numerusform>
+            <numerusform>发起 %Ln 次（%1 次源于领导权转移），成功 %2 次，失败 %3 次（%4 次因选票瓜分）</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 in all, %2 at most, %Ln times</source>
+        <source>%Ln times, %1 in total, longest %2</source>
         <translation>
-            <numerusform>共 %1，单次最长 %2，%Ln 次</numerusform>
+            <numerusform>%Ln 次，共 %1，最长 %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entries, %1 a second</source>
+        <source>%Ln entries, %1 per second</source>
         <translation>
             <numerusform>%Ln 个条目，每秒 %1 个</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 taken (%2 bytes), %3 installed (%4 bytes), logs cut behind one: %5</source>
-        <translation>创建 %1（%2 字节），安装 %3（%4 字节），据此截短日志 %5 次</translation>
+        <source>%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown</source>
+        <translation>已发送 %1：已接受 %2，已拒绝 %3，结果未知 %4</translation>
     </message>
     <message>
-        <source>  %1: term %2, commit %3, led %4, down %5, paused %6, candidacies %7, starts %8</source>
-        <translation>  %1：任期 %2，提交 %3，领导 %4，停机 %5，暂停 %6，参选 %7 次，启动 %8 次</translation>
+        <source>%1 through the log, %2 by ReadIndex, %3 by lease, %4 local</source>
+        <translation>经日志 %1，ReadIndex %2，租约 %3，本地 %4</translation>
+    </message>
+    <message>
+        <source>%1 requested</source>
+        <translation>请求 %1 次</translation>
+    </message>
+    <message>
+        <source>Leadership transfers</source>
+        <translation>领导权转移</translation>
+    </message>
+    <message>
+        <source>%1 started, %2 completed, %3 aborted, %4 rejected</source>
+        <translation>发起 %1，完成 %2，中止 %3，拒绝 %4</translation>
+    </message>
+    <message>
+        <source>Membership changes</source>
+        <translation>成员变更</translation>
+    </message>
+    <message>
+        <source>%1 completed, %2 aborted, %3 rejected</source>
+        <translation>完成 %1，中止 %2，拒绝 %3</translation>
+    </message>
+    <message>
+        <source>%1 taken (%2 bytes), %3 installed (%4 bytes), log compactions: %5</source>
+        <translation>创建 %1 个（%2 字节），安装 %3 个（%4 字节），日志压缩 %5 次</translation>
+    </message>
+    <message>
+        <source>  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8</source>
+        <translation>  %1：任期 %2，提交索引 %3，担任领导者 %4，宕机 %5，暂停 %6，选举 %7 次，启动 %8 次</translation>
     </message>
 </context>
 <context>
     <name>cli::trace</name>
     <message>
-        <source>The recording has no end: the program that wrote it did not close it.</source>
-        <translation>录制没有结尾：写入它的程序没有将其关闭。</translation>
-    </message>
-    <message>
         <source>VIOLATION: %1 (nodes %2, index %3, term %4; %5; events %6)</source>
-        <translation>违例：%1（节点 %2，索引 %3，任期 %4；%5；事件 %6）</translation>
+        <translation>违反：%1（节点 %2，索引 %3，任期 %4；%5；事件 %6）</translation>
     </message>
     <message>
         <source>… and %1 more</source>
@@ -4313,51 +5152,15 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
         <source>Every property held.</source>
         <translation>所有性质均成立。</translation>
     </message>
-    <message>
-        <source>A .raftlog or .raftlog.gz file</source>
-        <translation>.raftlog 或 .raftlog.gz 文件</translation>
-    </message>
-    <message>
-        <source>stats as one JSON object</source>
-        <translation>将 stats 输出为一个 JSON 对象</translation>
-    </message>
     <message numerus="yes">
         <source>%n violations.</source>
         <translation>
-            <numerusform>%n 处违例。</numerusform>
+            <numerusform>%n 处违反。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Clients: %1 operations on %2 keys, %3 answered; %4 searches for an order</source>
-        <translation>客户端：对 %2 个键的 %1 个操作，已答复 %3 个；查找顺序 %4 次</translation>
-    </message>
-    <message>
-        <source>For %1 keys no order was found, and none was ruled out: the search was given up.</source>
-        <translation>有 %1 个键既未找到顺序，也未能排除：查找已放弃。</translation>
-    </message>
-    <message>
-        <source>Imported from %1: its log says too little to judge most properties. Only one is: that no term has two leaders.</source>
-        <translation>导入自 %1：其日志信息太少，无法判断大多数性质。只判断一条：任何任期都没有两位领导者。</translation>
     </message>
     <message>
         <source>AN ASSUMPTION WAS BROKEN: %1 (nodes %2, index %3, term %4; %5; events %6)</source>
         <translation>有假设被打破：%1（节点 %2，索引 %3，任期 %4；%5；事件 %6）</translation>
-    </message>
-    <message>
-        <source>No term has two leaders, as far as the log says.</source>
-        <translation>就日志所示，任何任期都没有两位领导者。</translation>
-    </message>
-    <message>
-        <source>No bug: an assumption was broken by something outside of Raft&apos;s model, and what did not hold follows from it.</source>
-        <translation>没有缺陷：Raft 模型之外的事情打破了假设，不成立的性质由此而来。</translation>
-    </message>
-    <message>
-        <source>This run was imported from %1: what its log does not say is not counted.</source>
-        <translation>此次运行导入自 %1：其日志没有说明的内容不计入。</translation>
-    </message>
-    <message>
-        <source>Replayed: fresh nodes, fed with the recorded inputs (%1), did exactly what was recorded in %2 events.</source>
-        <translation>已重放：全新的节点输入所录制的内容（%1）后，所做的与录制的 %2 个事件完全一致。</translation>
     </message>
     <message>
         <source>DIFFERENCE: %1</source>
@@ -4366,26 +5169,6 @@ Exit code: 0 = everything held, 1 = something broke, 2 = wrong arguments.</sourc
     <message>
         <source>This run cannot be replayed. %1</source>
         <translation>无法重放这次运行。%1</translation>
-    </message>
-    <message>
-        <source>Looks at a recorded run.
-
-trace check FILE   checks every property of Raft that the safety monitor knows; exit code 1 if one broke without a broken assumption
-trace stats FILE   counts elections, packets, commits, latencies, for the cluster and for each node
-trace export --format NAME FILE -o OUT   writes it for another tool; trace export --help tells more
-trace import --format NAME FILE -o OUT.raftlog   reads another program&apos;s log
-trace replay FILE  feeds fresh nodes with the recorded inputs; exit code 1 if they do anything else, 2 if it cannot be done</source>
-        <translation>查看录制的运行。
-
-trace check 文件   检查安全监视器所知的每条 Raft 性质；若在假设未被打破时有性质被破坏，退出码为 1
-trace stats 文件   统计集群和各节点的选举、数据包、提交和延迟
-trace export --format 名称 文件 -o 输出   将其写成其他工具的格式；trace export --help 有更多说明
-trace import --format 名称 文件 -o 输出.raftlog   读取其他程序的日志
-trace replay 文件  用录制的输入驱动全新的节点；若其行为有任何不同，退出码为 1；若无法进行，为 2</translation>
-    </message>
-    <message>
-        <source>--json goes with “trace stats” only</source>
-        <translation>--json 只能与“trace stats”一起使用</translation>
     </message>
     <message numerus="yes">
         <source>%1 events, %2 of cluster time, %Ln entries committed</source>
@@ -4398,20 +5181,72 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
         <translation>check、stats、export、import 或 replay</translation>
     </message>
     <message>
-        <source>expected trace and one of check, stats, export, import, replay, with a file; trace --help tells more</source>
-        <translation>应为 trace 加上 check、stats、export、import、replay 之一，以及一个文件；详见 trace --help</translation>
+        <source>Clients: %1 operations on %2 keys, %3 answered; %4 linearizability checks</source>
+        <translation>客户端：对 %2 个键执行 %1 次操作，%3 次已响应；线性一致性检查 %4 次</translation>
+    </message>
+    <message>
+        <source>Keys for which the linearizability check reached its limit without a result: %1</source>
+        <translation>线性一致性检查达到上限仍无结果的键：%1</translation>
+    </message>
+    <message>
+        <source>Imported from %1: the log has too little detail for most properties. Only Election Safety is checked.</source>
+        <translation>导入自 %1：日志信息不足以检查多数性质，只检查选举安全性。</translation>
+    </message>
+    <message>
+        <source>The recording has no end line, so it may be incomplete.</source>
+        <translation>运行记录没有结束行，可能不完整。</translation>
+    </message>
+    <message>
+        <source>No term has two leaders, as far as the log shows.</source>
+        <translation>就日志所见，没有任期出现两个领导者。</translation>
+    </message>
+    <message>
+        <source>No bug: an assumption was broken. Every violation follows from a fault outside Raft's fault model.</source>
+        <translation>不是缺陷，而是假设被打破：每处违反都源于 Raft 故障模型之外的故障。</translation>
+    </message>
+    <message>
+        <source>This run was imported from %1. Only events in that log are counted.</source>
+        <translation>此运行导入自 %1，只统计该日志中的事件。</translation>
+    </message>
+    <message>
+        <source>Replayed: given the %1 recorded inputs, fresh nodes reproduced all %2 events.</source>
+        <translation>重放完成：全新节点根据记录的 %1 个输入重现了全部 %2 个事件。</translation>
+    </message>
+    <message>
+        <source>Checks, analyzes and converts recordings.
+
+trace check FILE   runs the safety monitor; exit code 1 for a violation that no broken assumption explains
+trace stats FILE   reports elections, packets, commits and latencies for the cluster and for each node
+trace export --format NAME FILE -o OUT   converts it for another tool; see trace export --help
+trace import --format NAME FILE -o OUT.raftlog   converts another program's log to a recording
+trace replay FILE  gives the recorded inputs to fresh nodes; exit code 1 if they behave differently, 2 if replay is impossible</source>
+        <translation>检查、分析和转换运行记录。
+
+trace check 文件   运行安全性监视器；若有无法归因于假设被打破的违反，退出码为 1
+trace stats 文件   报告集群及各节点的选举、数据包、提交和延迟
+trace export --format 名称 文件 -o 输出   转换为其他工具的格式；参见 trace export --help
+trace import --format 名称 文件 -o 输出.raftlog   将其他程序的日志转换为运行记录
+trace replay 文件  将记录的输入交给全新节点；行为不同时退出码为 1，无法重放时为 2</translation>
+    </message>
+    <message>
+        <source>The recording; - is standard input.</source>
+        <translation>运行记录；- 表示标准输入。</translation>
+    </message>
+    <message>
+        <source>With stats: print one JSON object.</source>
+        <translation>与 stats 同用：输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>expected check, stats, export, import or replay, and a file; see trace --help</source>
+        <translation>应为 check、stats、export、import 或 replay，后接文件；参见 trace --help</translation>
+    </message>
+    <message>
+        <source>--json works only with “trace stats”</source>
+        <translation>--json 只适用于“trace stats”</translation>
     </message>
 </context>
 <context>
     <name>cli::values</name>
-    <message>
-        <source>“%1” is no whole number from %2 to %3</source>
-        <translation>“%1”不是 %2 到 %3 之间的整数</translation>
-    </message>
-    <message>
-        <source>“%1” is no name of a node: expected something like S3</source>
-        <translation>“%1”不是节点名称：应类似 S3</translation>
-    </message>
     <message>
         <source>%1 is named twice</source>
         <translation>%1 出现了两次</translation>
@@ -4419,10 +5254,6 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
     <message>
         <source>there is no rule “%1”; the rules are %2</source>
         <translation>没有规则“%1”；规则有 %2</translation>
-    </message>
-    <message>
-        <source>“%1” names no time: %2</source>
-        <translation>“%1”没有指明时间：%2</translation>
     </message>
     <message>
         <source>“%1” does not say when: expected something like %2</source>
@@ -4433,8 +5264,823 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
         <translation>无</translation>
     </message>
     <message>
-        <source>“%1” cannot be set here (%2 can): expected something like %3</source>
-        <translation>此处不能设置“%1”（可设置：%2）：应类似 %3</translation>
+        <source>“%1” is not a whole number from %2 to %3</source>
+        <translation>“%1”不是 %2 到 %3 之间的整数</translation>
+    </message>
+    <message>
+        <source>“%1” is not a node name: expected something like S3 or leader</source>
+        <translation>“%1”不是节点名称：应类似 S3 或 leader</translation>
+    </message>
+    <message>
+        <source>“%1” has an invalid time: %2</source>
+        <translation>“%1”中的时间无效：%2</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be set here (allowed: %2): expected something like %3</source>
+        <translation>此处不能设置“%1”（允许：%2）：应类似 %3</translation>
+    </message>
+</context>
+<context>
+    <name>raft::files</name>
+    <message>
+        <source>%1: loading was canceled</source>
+        <translation>%1：加载已取消</translation>
+    </message>
+    <message>
+        <source>applies only to a command that begins a fault</source>
+        <translation>只适用于注入故障的命令</translation>
+    </message>
+    <message>
+        <source>should be a time such as "3s" or "250ms", or a number of microseconds</source>
+        <translation>应为时间（如 "3s" 或 "250ms"）或微秒数</translation>
+    </message>
+    <message>
+        <source>a command should be an object such as %1</source>
+        <translation>命令应为对象，如 %1</translation>
+    </message>
+    <message>
+        <source>is missing: every command needs a time</source>
+        <translation>缺失：每条命令都需要时间</translation>
+    </message>
+    <message>
+        <source>names an unknown command: “%1”</source>
+        <translation>指定了未知命令：“%1”</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>a schedule should be a list of commands</source>
+        <translation>计划应为命令列表</translation>
+    </message>
+    <message>
+        <source>the schedule has more than %1 commands</source>
+        <translation>计划中的命令超过 %1 条</translation>
+    </message>
+    <message>
+        <source>No such file or directory</source>
+        <translation>没有该文件或目录</translation>
+    </message>
+    <message>
+        <source>Permission denied</source>
+        <translation>权限不足</translation>
+    </message>
+    <message>
+        <source>Operation not permitted</source>
+        <translation>不允许此操作</translation>
+    </message>
+    <message>
+        <source>File exists</source>
+        <translation>文件已存在</translation>
+    </message>
+    <message>
+        <source>It is a folder, not a file</source>
+        <translation>这是文件夹，不是文件</translation>
+    </message>
+    <message>
+        <source>Not a directory</source>
+        <translation>不是目录</translation>
+    </message>
+    <message>
+        <source>Directory not empty</source>
+        <translation>目录非空</translation>
+    </message>
+    <message>
+        <source>No space left on device</source>
+        <translation>设备上没有剩余空间</translation>
+    </message>
+    <message>
+        <source>Disk quota exceeded</source>
+        <translation>超出磁盘配额</translation>
+    </message>
+    <message>
+        <source>File too large</source>
+        <translation>文件过大</translation>
+    </message>
+    <message>
+        <source>Read-only file system</source>
+        <translation>只读文件系统</translation>
+    </message>
+    <message>
+        <source>File name too long</source>
+        <translation>文件名过长</translation>
+    </message>
+    <message>
+        <source>Too many levels of symbolic links</source>
+        <translation>符号链接层数过多</translation>
+    </message>
+    <message>
+        <source>Too many open files</source>
+        <translation>打开的文件过多</translation>
+    </message>
+    <message>
+        <source>Out of memory</source>
+        <translation>内存不足</translation>
+    </message>
+    <message>
+        <source>Device or resource busy</source>
+        <translation>设备或资源忙</translation>
+    </message>
+    <message>
+        <source>Broken pipe</source>
+        <translation>管道已断开</translation>
+    </message>
+    <message>
+        <source>Input/output error</source>
+        <translation>输入/输出错误</translation>
+    </message>
+    <message>
+        <source>System error %1 (%2)</source>
+        <translation>系统错误 %1（%2）</translation>
+    </message>
+    <message>
+        <source>%1: cannot be read: %2</source>
+        <translation>%1：无法读取：%2</translation>
+    </message>
+    <message>
+        <source>%1: cannot be written: %2</source>
+        <translation>%1：无法写入：%2</translation>
+    </message>
+    <message>
+        <source>the gzip data is incomplete</source>
+        <translation>gzip 数据不完整</translation>
+    </message>
+    <message>
+        <source>%1: line %2 is longer than %3</source>
+        <translation>%1：第 %2 行的长度超过 %3</translation>
+    </message>
+    <message>
+        <source>%1: the file is longer than %2</source>
+        <translation>%1：文件大小超过 %2</translation>
+    </message>
+    <message>
+        <source>the file has more than %1 lines</source>
+        <translation>文件超过 %1 行</translation>
+    </message>
+    <message>
+        <source>the JSON is nested too deeply</source>
+        <translation>JSON 嵌套过深</translation>
+    </message>
+    <message>
+        <source>the JSON has more than %1 values</source>
+        <translation>JSON 中的值超过 %1 个</translation>
+    </message>
+    <message>
+        <source>the gzip data is damaged</source>
+        <translation>gzip 数据已损坏</translation>
+    </message>
+    <message>
+        <source>the name of the output file is empty</source>
+        <translation>输出文件名为空</translation>
+    </message>
+    <message>
+        <source>standard output</source>
+        <translation>标准输出</translation>
+    </message>
+    <message>
+        <source>that would overwrite a file of the cluster in “%1”</source>
+        <translation>这会覆盖“%1”中集群的文件</translation>
+    </message>
+    <message>
+        <source>that would overwrite another output, “%1”</source>
+        <translation>这会覆盖另一个输出“%1”</translation>
+    </message>
+    <message>
+        <source>that would overwrite the input “%1”</source>
+        <translation>这会覆盖输入“%1”</translation>
+    </message>
+    <message>
+        <source>“cluster” should be an object</source>
+        <translation>“cluster”应为对象</translation>
+    </message>
+    <message>
+        <source>should be an integer from 0 to %1</source>
+        <translation>应为 0 到 %1 的整数</translation>
+    </message>
+    <message>
+        <source>should be a range such as “150ms-300ms”</source>
+        <translation>应为范围，如“150ms-300ms”</translation>
+    </message>
+    <message>
+        <source>should be “figure-2” or “production”</source>
+        <translation>应为“figure-2”或“production”</translation>
+    </message>
+    <message>
+        <source>should be true or false</source>
+        <translation>应为 true 或 false</translation>
+    </message>
+    <message>
+        <source>should be an object such as %1</source>
+        <translation>应为对象，如 %1</translation>
+    </message>
+    <message>
+        <source>should be a node of the cluster, with an object as its value</source>
+        <translation>应为集群中的节点，且其值为对象</translation>
+    </message>
+    <message>
+        <source>should be a list of at most %1 items</source>
+        <translation>应为最多 %1 项的列表</translation>
+    </message>
+    <message>
+        <source>should not be lower than the term of the last entry</source>
+        <translation>不应低于最后一个条目的任期</translation>
+    </message>
+    <message>
+        <source>should not be higher than the index of the last entry</source>
+        <translation>不应大于最后一个条目的索引</translation>
+    </message>
+    <message>
+        <source>should contain terms that are at least 1 and never decrease</source>
+        <translation>所含任期应至少为 1 且不递减</translation>
+    </message>
+    <message>
+        <source>no such node</source>
+        <translation>没有此节点</translation>
+    </message>
+    <message>
+        <source>a violation of %1 (%2)</source>
+        <translation>违反“%1”（%2）</translation>
+    </message>
+    <message>
+        <source>no violation</source>
+        <translation>未违反任何性质</translation>
+    </message>
+    <message>
+        <source>at most %1 without a leader</source>
+        <translation>无领导者时长最多 %1</translation>
+    </message>
+    <message>
+        <source>packets in flight: %1</source>
+        <translation>在途数据包：%1</translation>
+    </message>
+    <message>
+        <source>the negated condition holds</source>
+        <translation>被否定的条件成立</translation>
+    </message>
+    <message>
+        <source>the conditions are nested too deeply</source>
+        <translation>条件嵌套过深</translation>
+    </message>
+    <message>
+        <source>a condition should be an object such as %1</source>
+        <translation>条件应为对象，如 %1</translation>
+    </message>
+    <message>
+        <source>a condition needs one of these members: %1</source>
+        <translation>条件需要以下字段之一：%1</translation>
+    </message>
+    <message>
+        <source>should be true</source>
+        <translation>应为 true</translation>
+    </message>
+    <message>
+        <source>should contain strings, or null for a key that is not set</source>
+        <translation>应包含字符串，未设置的键用 null 表示</translation>
+    </message>
+    <message>
+        <source>should be an event kind such as “role”</source>
+        <translation>应为事件类型，如“role”</translation>
+    </message>
+    <message>
+        <source>is not a known event kind; see docs/trace-format.md</source>
+        <translation>不是已知的事件类型；参见 docs/trace-format.md</translation>
+    </message>
+    <message>
+        <source>should name a member of the event, such as “index”</source>
+        <translation>应为事件的字段名，如“index”</translation>
+    </message>
+    <message>
+        <source>should be the name of a property, or “any”</source>
+        <translation>应为性质名称或“any”</translation>
+    </message>
+    <message>
+        <source>is not a known property; see docs/correctness.md</source>
+        <translation>不是已知的性质；参见 docs/correctness.md</translation>
+    </message>
+    <message>
+        <source>should be a list of 1 to %1 conditions</source>
+        <translation>应为含 1 到 %1 个条件的列表</translation>
+    </message>
+    <message>
+        <source>should be a number, or a comparison such as “&gt;= 3”</source>
+        <translation>应为数字或比较式，如“&gt;= 3”</translation>
+    </message>
+    <message>
+        <source>should be the name of a node, or null</source>
+        <translation>应为节点名称或 null</translation>
+    </message>
+    <message>
+        <source>%1 did not happen within %2; found: %3</source>
+        <translation>%1 未在 %2 内发生；实际：%3</translation>
+    </message>
+    <message>
+        <source>no node matches “%1” at this point</source>
+        <translation>此时没有与“%1”匹配的节点</translation>
+    </message>
+    <message>
+        <source>a command was refused: %1</source>
+        <translation>命令被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>expected %1; found: %2</source>
+        <translation>预期：%1；实际：%2</translation>
+    </message>
+    <message>
+        <source>the answer “%1” is marked right, but the run contradicts it; found: %2</source>
+        <translation>答案“%1”标为正确，却与运行不符；实际：%2</translation>
+    </message>
+    <message>
+        <source>the answer “%1” is marked wrong, but the run confirms it</source>
+        <translation>答案“%1”标为错误，却与运行相符</translation>
+    </message>
+    <message>
+        <source>unexpected violation of %1 (%2)</source>
+        <translation>意外违反“%1”（%2）</translation>
+    </message>
+    <message>
+        <source>there is no scenario or file named “%1”; “raftarium-cli scenario list” shows the lessons</source>
+        <translation>没有名为“%1”的场景或文件；可用“raftarium-cli scenario list”列出课程</translation>
+    </message>
+    <message>
+        <source>this scenario needs the Lab, because it uses “disks”, “schedule”, “maxAppendBytes” or “requestTimeout”</source>
+        <translation>此场景使用了“disks”、“schedule”、“maxAppendBytes”或“requestTimeout”，只能在实验室中运行</translation>
+    </message>
+    <message>
+        <source>the scenario has no variant “%1”; its variants are: %2</source>
+        <translation>场景没有变体“%1”；其变体有：%2</translation>
+    </message>
+    <message>
+        <source>the run was canceled</source>
+        <translation>运行已取消</translation>
+    </message>
+    <message>
+        <source>the scenario did not end within %1 events</source>
+        <translation>场景未在 %1 个事件内结束</translation>
+    </message>
+    <message>
+        <source>this is not a scenario: expected a JSON object with the member “scenario”</source>
+        <translation>这不是场景：应为含“scenario”字段的 JSON 对象</translation>
+    </message>
+    <message>
+        <source>should be 1, the only format version that this program reads</source>
+        <translation>应为 1，本程序只能读取此格式版本</translation>
+    </message>
+    <message>
+        <source>should be a list of at least one step</source>
+        <translation>应为至少含一个步骤的列表</translation>
+    </message>
+    <message>
+        <source>expected an object</source>
+        <translation>应为对象</translation>
+    </message>
+    <message>
+        <source>is missing</source>
+        <translation>缺失</translation>
+    </message>
+    <message>
+        <source>should be a string of at most %1 bytes</source>
+        <translation>应为最多 %1 字节的字符串</translation>
+    </message>
+    <message>
+        <source>should contain strings of at most %1 bytes</source>
+        <translation>应包含最多 %1 字节的字符串</translation>
+    </message>
+    <message>
+        <source>is already used by another variant</source>
+        <translation>已被另一个变体使用</translation>
+    </message>
+    <message>
+        <source>should contain names of variants, or “standard”</source>
+        <translation>应包含变体名称或“standard”</translation>
+    </message>
+    <message>
+        <source>“%1” can be used only in commands</source>
+        <translation>“%1”只能用于命令</translation>
+    </message>
+    <message>
+        <source>“%1” is not a node, a selector or a name defined by an earlier step</source>
+        <translation>“%1”不是节点、选择器或先前步骤定义的名称</translation>
+    </message>
+    <message>
+        <source>should contain conditions</source>
+        <translation>应包含条件</translation>
+    </message>
+    <message>
+        <source>should be a time of at most one hour, such as “3s”</source>
+        <translation>应为不超过一小时的时间，如“3s”</translation>
+    </message>
+    <message>
+        <source>should map new names (at most 15 characters, no spaces) to nodes or selectors</source>
+        <translation>应将新名称（最多 15 个字符，不含空格）映射到节点或选择器</translation>
+    </message>
+    <message>
+        <source>should be “question”, “next-caption” or “end”</source>
+        <translation>应为“question”、“next-caption”或“end”</translation>
+    </message>
+    <message>
+        <source>should contain at least two answers</source>
+        <translation>应至少包含两个答案</translation>
+    </message>
+    <message>
+        <source>should be the position of an answer, counted from 0</source>
+        <translation>应为答案的序号，从 0 起算</translation>
+    </message>
+    <message>
+        <source>the scenario does not contain the text %1</source>
+        <translation>场景中没有文本 %1</translation>
+    </message>
+    <message>
+        <source>the translation of %1 should be a string of 1 to %2 bytes</source>
+        <translation>%1 的译文应为 1 到 %2 字节的字符串</translation>
+    </message>
+    <message>
+        <source>the translation of %1 should use the same names in braces</source>
+        <translation>%1 的译文应在花括号中使用相同的名称</translation>
+    </message>
+    <message>
+        <source>this is not a scenario translation: expected a JSON object with the member “translation”</source>
+        <translation>这不是场景翻译：应为含“translation”字段的 JSON 对象</translation>
+    </message>
+    <message>
+        <source>should be an object that maps English texts to their translations</source>
+        <translation>应为将英文文本映射到译文的对象</translation>
+    </message>
+    <message>
+        <source>%1 is translated twice</source>
+        <translation>%1 被翻译了两次</translation>
+    </message>
+    <message>
+        <source>dslogs treats words in square brackets as markup, so it will hide some of the text in this file.</source>
+        <translation>dslogs 将方括号中的词视为标记，因此会隐藏此文件中的部分文本。</translation>
+    </message>
+    <message>
+        <source>dslogs puts S10 and higher in the wrong columns. Run it without -c.</source>
+        <translation>dslogs 会把 S10 及之后的节点放错列。运行时请不要加 -c。</translation>
+    </message>
+    <message>
+        <source>event %1 cannot be expressed in etcd's specification: %2</source>
+        <translation>事件 %1 无法用 etcd 的规约表达：%2</translation>
+    </message>
+    <message>
+        <source>etcd's specification checks a run from its beginning, so --from cannot be used</source>
+        <translation>etcd 的规约从头检查运行，因此不能使用 --from</translation>
+    </message>
+    <message>
+        <source>an imported run has too little information for etcd's specification</source>
+        <translation>导入的运行缺少 etcd 规约所需的信息</translation>
+    </message>
+    <message>
+        <source>the run begins with learners or a joint configuration, but this export needs a fixed set of voters</source>
+        <translation>运行开始时有学习者或联合配置，但此导出要求投票成员固定不变</translation>
+    </message>
+    <message>
+        <source>the run has no voters</source>
+        <translation>此运行没有投票成员</translation>
+    </message>
+    <message>
+        <source>TLC may reject this run. A node that lost its disk denies votes that etcd's specification expects it to grant.</source>
+        <translation>TLC 可能不接受此运行。丢失磁盘的节点会拒绝投票，而 etcd 的规约预期它会投票。</translation>
+    </message>
+    <message>
+        <source>a leader learns a follower's match index from the reply to a snapshot chunk</source>
+        <translation>领导者从快照块的响应中得知跟随者的 matchIndex</translation>
+    </message>
+    <message>
+        <source>a node learns of a higher term from a message that is not written to the export (a pre-vote reply or a snapshot chunk), and no leader of that term could have sent it instead</source>
+        <translation>节点从未导出的消息（预投票响应或快照块）中得知更高的任期，且该任期没有领导者可代为发送</translation>
+    </message>
+    <message>
+        <source>a snapshot arrives after its sender has ceased to lead</source>
+        <translation>快照到达时，其发送方已不再是领导者</translation>
+    </message>
+    <message>
+        <source>a late part of a snapshot commits entries that the node has already acknowledged</source>
+        <translation>迟到的快照块提交了节点已确认的条目</translation>
+    </message>
+    <message>
+        <source>a node receives a snapshot but lacks the entry at its match index</source>
+        <translation>节点收到快照，但缺少其 matchIndex 处的条目</translation>
+    </message>
+    <message>
+        <source>a node begins with entries on its disk</source>
+        <translation>节点开始时磁盘上已有条目</translation>
+    </message>
+    <message>
+        <source>a disk write fails</source>
+        <translation>磁盘写入失败</translation>
+    </message>
+    <message>
+        <source>the members change, but this export needs a fixed set of voters</source>
+        <translation>成员发生变更，但此导出要求投票成员固定不变</translation>
+    </message>
+    <message>
+        <source>the run begins with a disk that is not empty</source>
+        <translation>运行开始时有磁盘非空</translation>
+    </message>
+    <message>
+        <source>a node restarts without its commit index. Record the run with --rule saveCommitIndex=on@0s</source>
+        <translation>节点重启后没有提交索引。请使用 --rule saveCommitIndex=on@0s 记录运行</translation>
+    </message>
+    <message>
+        <source>the node had stopped during an unfinished write, but the specification's writes are instantaneous</source>
+        <translation>节点在写入未完成时停止，但规约中的写入是瞬时的</translation>
+    </message>
+    <message>
+        <source>the node restarts with a different term, vote, log or commit index, for example because its disk was wiped, damaged or rolled back</source>
+        <translation>节点重启后的任期、投票、日志或提交索引发生了变化，例如磁盘被清空、损坏或回滚</translation>
+    </message>
+    <message>
+        <source>a node crashes during an unfinished write, but the specification's writes are instantaneous</source>
+        <translation>节点在写入未完成时崩溃，但规约中的写入是瞬时的</translation>
+    </message>
+    <message>
+        <source>the file cannot be written; the disk may be full</source>
+        <translation>无法写入文件；磁盘可能已满</translation>
+    </message>
+    <message>
+        <source>event %1 cannot be read from the temporary file</source>
+        <translation>无法从临时文件读取事件 %1</translation>
+    </message>
+    <message>
+        <source>Export a shorter time range with --from and --to of “raftarium-cli trace export”.</source>
+        <translation>请用“raftarium-cli trace export”的 --from 和 --to 导出较短的时间范围。</translation>
+    </message>
+    <message>
+        <source>Export a shorter time range with --from and --to of “raftarium-cli trace export”. The diagram fits with --to %1ms.</source>
+        <translation>请用“raftarium-cli trace export”的 --from 和 --to 导出较短的时间范围。使用 --to %1ms 即可不超限。</translation>
+    </message>
+    <message>
+        <source>Mermaid will not draw this diagram: it has %1 characters, and the limit is 50,000. %2</source>
+        <translation>Mermaid 无法绘制此图：它有 %1 个字符，上限为 50,000。%2</translation>
+    </message>
+    <message>
+        <source>PlantUML crops PNG images at 4,096 pixels, and this diagram is about %1 pixels high. SVG (plantuml -tsvg) has no such limit. %2</source>
+        <translation>PlantUML 会将 PNG 图片裁剪到 4,096 像素，而此图高约 %1 像素。SVG（plantuml -tsvg）没有此限制。%2</translation>
+    </message>
+    <message>
+        <source>ShiViz will reject this file because it has no events. Export a longer time range.</source>
+        <translation>此文件没有事件，ShiViz 无法接受。请导出更长的时间范围。</translation>
+    </message>
+    <message>
+        <source>%1, line %2: %3</source>
+        <translation>%1，第 %2 行：%3</translation>
+    </message>
+    <message>
+        <source>%1: this is not a recording: the file is empty</source>
+        <translation>%1：这不是运行记录：文件为空</translation>
+    </message>
+    <message>
+        <source>%1: this is not a recording: the file ends in its first line</source>
+        <translation>%1：这不是运行记录：文件在第一行中途结束</translation>
+    </message>
+    <message>
+        <source>%1: this is not a recording: its first line is too long</source>
+        <translation>%1：这不是运行记录：第一行过长</translation>
+    </message>
+    <message>
+        <source>the line is longer than %1</source>
+        <translation>该行长度超过 %1</translation>
+    </message>
+    <message>
+        <source>%1: cannot be read after line %2: %3</source>
+        <translation>%1：第 %2 行之后无法读取：%3</translation>
+    </message>
+    <message>
+        <source>nothing may follow the “end” line</source>
+        <translation>“end”行之后不能再有内容</translation>
+    </message>
+    <message>
+        <source>n is %1, but %2 was expected</source>
+        <translation>n 为 %1，但应为 %2</translation>
+    </message>
+    <message>
+        <source>the time t goes backward, from %1 to %2</source>
+        <translation>时间 t 从 %1 倒退到 %2</translation>
+    </message>
+    <message>
+        <source>The file ends in the middle of a line; it was read up to event %1.</source>
+        <translation>文件在某行中途结束；已读取到事件 %1。</translation>
+    </message>
+    <message>
+        <source>The file has no end line, so it may be incomplete. Its last event is %1.</source>
+        <translation>文件没有结束行，可能不完整。最后一个事件是 %1。</translation>
+    </message>
+    <message>
+        <source>The file was changed after it was recorded: the hash in its last line does not match its events.</source>
+        <translation>文件在记录后被修改过：最后一行的哈希与事件不符。</translation>
+    </message>
+    <message>
+        <source>Events skipped because they are unknown to this version: %1.</source>
+        <translation>因此版本无法识别而跳过的事件：%1。</translation>
+    </message>
+    <message>
+        <source>the recording has ended</source>
+        <translation>记录已结束</translation>
+    </message>
+    <message>
+        <source>%1: saving was canceled</source>
+        <translation>%1：保存已取消</translation>
+    </message>
+    <message>
+        <source>%1: no line looks like “008258 VOTE S1 …”</source>
+        <translation>%1：没有形如“008258 VOTE S1 …”的行</translation>
+    </message>
+    <message>
+        <source>%1: the file has more than %2 lines</source>
+        <translation>%1：文件超过 %2 行</translation>
+    </message>
+    <message>
+        <source>%1: the log has more than %2 nodes, the limit for a recording</source>
+        <translation>%1：日志中的节点数超过运行记录的上限 %2</translation>
+    </message>
+    <message>
+        <source>%1: the vector clocks have more than %2 entries</source>
+        <translation>%1：向量时钟的分量超过 %2 个</translation>
+    </message>
+    <message>
+        <source>%1: the clock of “%2” does not count its own events one by one</source>
+        <translation>%1：“%2”的时钟没有对自身事件逐一计数</translation>
+    </message>
+    <message>
+        <source>%1: no line looks like a host and its clock, such as %2</source>
+        <translation>%1：没有由主机及其时钟构成的行，如 %2</translation>
+    </message>
+    <message>
+        <source>%1: the clocks contradict each other: an event would be its own cause</source>
+        <translation>%1：时钟相互矛盾：某个事件会成为自身的原因</translation>
+    </message>
+    <message>
+        <source>the text is empty</source>
+        <translation>文本为空</translation>
+    </message>
+    <message>
+        <source>there is more text after the end</source>
+        <translation>结尾之后还有多余文本</translation>
+    </message>
+    <message>
+        <source>expected a value</source>
+        <translation>此处应有值</translation>
+    </message>
+    <message>
+        <source>expected a name in double quotes</source>
+        <translation>应为用双引号括起的名称</translation>
+    </message>
+    <message>
+        <source>expected a colon after the name</source>
+        <translation>名称后应有冒号</translation>
+    </message>
+    <message>
+        <source>expected a comma or “}”</source>
+        <translation>应为逗号或“}”</translation>
+    </message>
+    <message>
+        <source>expected a comma or “]”</source>
+        <translation>应为逗号或“]”</translation>
+    </message>
+    <message>
+        <source>a string contains a line break, a control character or an invalid escape</source>
+        <translation>字符串含有换行、控制字符或无效转义</translation>
+    </message>
+    <message>
+        <source>a string has no closing quote</source>
+        <translation>字符串缺少结束引号</translation>
+    </message>
+    <message>
+        <source>a string contains an invalid character; save the file as UTF-8</source>
+        <translation>字符串含有无效字符；请将文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>a number is malformed or too large</source>
+        <translation>数字格式错误或过大</translation>
+    </message>
+    <message>
+        <source>syntax error</source>
+        <translation>语法错误</translation>
+    </message>
+    <message>
+        <source>“%1” should be base64</source>
+        <translation>“%1”应为 base64</translation>
+    </message>
+    <message>
+        <source>“%1” should be 16 hexadecimal digits</source>
+        <translation>“%1”应为 16 位十六进制数字</translation>
+    </message>
+    <message>
+        <source>“%1” should be an integer from 0 to 9007199254740991</source>
+        <translation>“%1”应为 0 到 9007199254740991 的整数</translation>
+    </message>
+    <message>
+        <source>“%1” should be an object with a “code”</source>
+        <translation>“%1”应为含“code”的对象</translation>
+    </message>
+    <message>
+        <source>“%1” should be at least 1</source>
+        <translation>“%1”应至少为 1</translation>
+    </message>
+    <message>
+        <source>“%1” should be an object</source>
+        <translation>“%1”应为对象</translation>
+    </message>
+    <message>
+        <source>“%1” is nested too deeply</source>
+        <translation>“%1”嵌套过深</translation>
+    </message>
+    <message>
+        <source>“%1” should be a node's name of 1 to 15 printable characters</source>
+        <translation>“%1”应为由 1 到 15 个可打印字符组成的节点名称</translation>
+    </message>
+    <message>
+        <source>“%1” should be a packet's id, such as "42" or "42'"</source>
+        <translation>“%1”应为数据包 ID，如 "42" 或 "42'"</translation>
+    </message>
+    <message>
+        <source>“%1” should be a string</source>
+        <translation>“%1”应为字符串</translation>
+    </message>
+    <message>
+        <source>“%1” is missing</source>
+        <translation>缺少“%1”</translation>
+    </message>
+    <message>
+        <source>“%1” is missing: expected a node's name</source>
+        <translation>缺少“%1”：应为节点名称</translation>
+    </message>
+    <message>
+        <source>“%1” should be true or false</source>
+        <translation>“%1”应为 true 或 false</translation>
+    </message>
+    <message>
+        <source>“%1” should be below 4294967296</source>
+        <translation>“%1”应小于 4294967296</translation>
+    </message>
+    <message>
+        <source>“%1” should be below 256</source>
+        <translation>“%1”应小于 256</translation>
+    </message>
+    <message>
+        <source>“%1” should be a number</source>
+        <translation>“%1”应为数字</translation>
+    </message>
+    <message>
+        <source>“%1” should be a word in quotes</source>
+        <translation>“%1”应为加引号的单词</translation>
+    </message>
+    <message>
+        <source>“%1” has the unknown value “%2”</source>
+        <translation>“%1”的值“%2”无法识别</translation>
+    </message>
+    <message>
+        <source>“%1” should be a list</source>
+        <translation>“%1”应为列表</translation>
+    </message>
+    <message>
+        <source>the file is longer than %1</source>
+        <translation>文件大小超过 %1</translation>
+    </message>
+    <message>
+        <source>this is not JSON: it contains a zero byte</source>
+        <translation>这不是 JSON：含有零字节</translation>
+    </message>
+    <message>
+        <source>this is not JSON: %1</source>
+        <translation>这不是 JSON：%1</translation>
+    </message>
+    <message>
+        <source>%1 is not known</source>
+        <translation>无法识别 %1</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice</source>
+        <translation>“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>“%1” is not known here; expected one of: %2</source>
+        <translation>此处无法识别“%1”；应为以下之一：%2</translation>
+    </message>
+    <message>
+        <source>this is not JSON: %1, at byte %2</source>
+        <translation>这不是 JSON：%1，位于第 %2 字节</translation>
+    </message>
+    <message>
+        <source>expected a JSON object</source>
+        <translation>应为 JSON 对象</translation>
+    </message>
+    <message>
+        <source>this is not a recording: its first line should begin with %1</source>
+        <translation>这不是运行记录：第一行应以 %1 开头</translation>
+    </message>
+    <message>
+        <source>the recording has format version %1, but this program reads only version 1</source>
+        <translation>运行记录的格式版本为 %1，但本程序只能读取版本 1</translation>
+    </message>
+    <message>
+        <source>the recording has %1 nodes; the limit is %2</source>
+        <translation>运行记录有 %1 个节点；上限为 %2</translation>
+    </message>
+    <message>
+        <source>event “%1”: %2</source>
+        <translation>事件“%1”：%2</translation>
     </message>
 </context>
 <context>
@@ -4450,10 +6096,6 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
     <message>
         <source>it has no valid format number</source>
         <translation>它没有有效的格式编号</translation>
-    </message>
-    <message>
-        <source>its tables are not those of a node</source>
-        <translation>它的表不是节点的表</translation>
     </message>
     <message>
         <source>the checksum of its table “meta” is wrong</source>
@@ -4476,10 +6118,6 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
         <translation>其日志应止于条目 %1</translation>
     </message>
     <message>
-        <source>byte %1: %2</source>
-        <translation>第 %1 字节：%2</translation>
-    </message>
-    <message>
         <source>it was not written by this program</source>
         <translation>它不是由本程序写入的</translation>
     </message>
@@ -4500,60 +6138,12 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
         <translation>它缺少设置</translation>
     </message>
     <message>
-        <source>Nothing in it was changed. Restore it from a copy, or move it away together with the files of the same name: the node then starts with an empty disk, as a server that has forgotten what it promised.</source>
-        <translation>其中内容未作任何更改。请从副本恢复，或将它连同同名文件一起移走：此后节点将以空磁盘启动，如同忘记了自己承诺的服务器。</translation>
-    </message>
-    <message>
         <source>“%1”</source>
         <translation>“%1”</translation>
     </message>
     <message>
-        <source>%1 is not the disk of a Raft node of this program: %2. Nothing in it was changed. Move it away or choose another directory.</source>
-        <translation>%1 不是本程序 Raft 节点的磁盘：%2。其中内容未作任何更改。请将其移走或选择其他目录。</translation>
-    </message>
-    <message>
-        <source>%1 was written by a newer version of this program: its format is %2, and this version knows formats up to %3. Nothing in it was changed. Open it with the newer version.</source>
-        <translation>%1 由本程序的较新版本写入：其格式为 %2，而此版本最高只支持格式 %3。其中内容未作任何更改。请用较新的版本打开。</translation>
-    </message>
-    <message>
-        <source>%1 is the disk of node %2, but node %3 was to start on it. Nothing in it was changed. Give the file its own name back.</source>
-        <translation>%1 是节点 %2 的磁盘，但要在其上启动的是节点 %3。其中内容未作任何更改。请恢复该文件原来的名称。</translation>
-    </message>
-    <message>
-        <source>%1 belongs to another cluster (%2 instead of %3). Nothing in it was changed. Move it back to the directory that it came from.</source>
-        <translation>%1 属于另一个集群（是 %2 而非 %3）。其中内容未作任何更改。请将其移回原来的目录。</translation>
-    </message>
-    <message>
         <source>%1 is damaged: %2. %3</source>
         <translation>%1 已损坏：%2。%3</translation>
-    </message>
-    <message>
-        <source>%1 has lost writes that were durable: it holds the first %2 of at least %3. Its write-ahead log (-wal) is damaged or missing, or an older copy was put back. %4</source>
-        <translation>%1 丢失了已落盘的写入：至少应有 %3 次，却只有前 %2 次。其预写日志（-wal）已损坏或缺失，或者放回的是较旧的副本。%4</translation>
-    </message>
-    <message>
-        <source>%1 is missing, but %2 is there and says that the node has written to it. Put the file back, or remove %2 as well: the node then starts with an empty disk, as a server that has forgotten what it promised.</source>
-        <translation>%1 缺失，但 %2 存在，并表明该节点曾写入过它。请将该文件放回，或将 %2 一并移除：此后节点将以空磁盘启动，如同忘记了自己承诺的服务器。</translation>
-    </message>
-    <message>
-        <source>%1 is read-only. A node must write to its disk before it may answer. Give yourself permission to write to the file.</source>
-        <translation>%1 是只读的。节点必须先写入磁盘才能答复。请为自己授予该文件的写入权限。</translation>
-    </message>
-    <message>
-        <source>The directory %1 is read-only. A node must write to its disk before it may answer. Give yourself permission to write there, or choose another directory.</source>
-        <translation>目录 %1 是只读的。节点必须先写入磁盘才能答复。请为自己授予该目录的写入权限，或选择其他目录。</translation>
-    </message>
-    <message>
-        <source>There is no room left for %1 (%2). Free some space and start the node again: everything that it acknowledged is kept.</source>
-        <translation>%1 已没有可用空间（%2）。请腾出一些空间并重新启动节点：它确认过的一切都已保留。</translation>
-    </message>
-    <message>
-        <source>Another program is writing to %1 and does not let go. End that program and start the node again. Reading the file from outside is harmless.</source>
-        <translation>另一个程序正在写入 %1 且不肯释放。请结束该程序并重新启动节点。从外部读取该文件则没有影响。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be used: %2. Everything that the node acknowledged before is kept. Check the file system and start the node again.</source>
-        <translation>无法使用 %1：%2。节点此前确认过的一切都已保留。请检查文件系统并重新启动节点。</translation>
     </message>
     <message>
         <source>%1 is already open in this program.</source>
@@ -4568,88 +6158,160 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
         <translation>没有目录 %1。</translation>
     </message>
     <message>
-        <source>The directory %1 cannot be made. Check that the directory above it exists and that you may write there.</source>
-        <translation>无法创建目录 %1。请检查其上级目录是否存在，以及你是否有写入权限。</translation>
-    </message>
-    <message>
-        <source>%1 is not the directory of a cluster: it has no file cluster.json. Choose the directory of a saved cluster.</source>
-        <translation>%1 不是集群目录：其中没有 cluster.json 文件。请选择已保存集群的目录。</translation>
-    </message>
-    <message>
-        <source>%1 holds other files and is not the directory of a cluster. Nothing in it was changed. Choose an empty directory or a new name.</source>
-        <translation>%1 含有其他文件，不是集群目录。其中内容未作任何更改。请选择空目录或新名称。</translation>
-    </message>
-    <message>
-        <source>%1 does not describe a cluster: %2. Nothing was changed. Restore the file from a copy or choose another directory.</source>
-        <translation>%1 没有描述集群：%2。未作任何更改。请从副本恢复该文件或选择其他目录。</translation>
-    </message>
-    <message>
         <source>%1 cannot be written: %2.</source>
         <translation>无法写入 %1：%2。</translation>
-    </message>
-    <message>
-        <source>Saving to %1 was cancelled; nothing is left there.</source>
-        <translation>保存到 %1 已取消；没有留下任何内容。</translation>
-    </message>
-    <message>
-        <source>no lock file can be made</source>
-        <translation>无法创建锁文件</translation>
     </message>
     <message>
         <source>it is not a file</source>
         <translation>它不是文件</translation>
     </message>
     <message>
-        <source>%1 is damaged and was made anew; the database beside it is whole.</source>
-        <translation>%1 已损坏并已重建；旁边的数据库完好。</translation>
-    </message>
-    <message>
-        <source>%1 belonged to another disk and was made anew.</source>
-        <translation>%1 属于另一个磁盘，已重建。</translation>
-    </message>
-    <message>
-        <source>this file system cannot hold a write-ahead log</source>
-        <translation>此文件系统无法存放预写日志</translation>
-    </message>
-    <message>
         <source>it is not open</source>
         <translation>它没有打开</translation>
-    </message>
-    <message>
-        <source>the log ends at %1 and entry %2 was to follow</source>
-        <translation>日志止于 %1，而要接续的是条目 %2</translation>
-    </message>
-    <message>
-        <source>the log was to end at %1, not at %2</source>
-        <translation>日志应止于 %1，而非 %2</translation>
-    </message>
-    <message>
-        <source>it is not the copy that was made</source>
-        <translation>它不是所制作的副本</translation>
     </message>
     <message>
         <source>its snapshot is missing</source>
         <translation>其快照缺失</translation>
     </message>
     <message>
-        <source>its snapshot is not the one that it should hold</source>
-        <translation>其快照不是应当保存的那一个</translation>
-    </message>
-    <message>
         <source>the checksum of its snapshot is wrong</source>
         <translation>其快照的校验和有误</translation>
     </message>
     <message>
-        <source>%1 is a file, and a cluster is kept in a directory. The file was not changed. Choose an empty directory or a new name.</source>
-        <translation>%1 是文件，而集群保存在目录中。该文件未被更改。请选择空目录或新名称。</translation>
+        <source>it does not have the expected tables</source>
+        <translation>它缺少应有的表</translation>
     </message>
     <message>
-        <source>The cluster was not opened: that was cancelled.</source>
-        <translation>集群未打开：操作已取消。</translation>
+        <source>its snapshot does not match its state</source>
+        <translation>其快照与状态不符</translation>
     </message>
     <message>
-        <source>%1 is missing, and the node has run on it before. It starts with an empty disk, as a server that has forgotten what it promised.</source>
-        <translation>%1 缺失，而该节点曾使用过它。节点将以空磁盘启动，视为忘记了自己承诺的服务器。</translation>
+        <source>invalid JSON at byte %1</source>
+        <translation>第 %1 字节处的 JSON 无效</translation>
+    </message>
+    <message>
+        <source>The file was not changed. Restore it from a backup, or move all files of this node elsewhere. The node then starts with an empty disk and has to recover.</source>
+        <translation>文件未被修改。请从备份还原，或移走此节点的所有文件。移走后节点将以空磁盘启动，并需要恢复。</translation>
+    </message>
+    <message>
+        <source>%1 is not the disk of a Raftarium node: %2. The file was not changed. Move it elsewhere or choose another directory.</source>
+        <translation>%1 不是 Raftarium 节点的磁盘：%2。文件未被修改。请将其移走或选择其他目录。</translation>
+    </message>
+    <message>
+        <source>%1 was written by a newer version of Raftarium. It has format %2, and this version reads formats up to %3. The file was not changed. Open it with the newer version.</source>
+        <translation>%1 由较新版本的 Raftarium 写入，格式为 %2，而此版本最高支持格式 %3。文件未被修改。请用较新版本打开。</translation>
+    </message>
+    <message>
+        <source>%1 is the disk of node %2, but node %3 tried to use it. The file was not changed. Restore its original name.</source>
+        <translation>%1 是节点 %2 的磁盘，但节点 %3 试图使用它。文件未被修改。请改回原来的文件名。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster (%2 instead of %3). The file was not changed. Move it back to its own directory.</source>
+        <translation>%1 属于其他集群（%2，而非 %3）。文件未被修改。请将其移回原目录。</translation>
+    </message>
+    <message>
+        <source>%1 has lost writes that were durable: it has %2 of at least %3. Its write-ahead log (-wal) is damaged or missing, or an older copy was restored. %4</source>
+        <translation>%1 丢失了已持久化的写入：应至少有 %3 次，现只有 %2 次。其预写日志（-wal）已损坏或缺失，或者还原了旧副本。%4</translation>
+    </message>
+    <message>
+        <source>%1 is missing, but %2 shows that the node has written to it. Restore the file, or delete %2 too. Without both, the node starts with an empty disk and has to recover.</source>
+        <translation>%1 缺失，但 %2 表明节点曾写入过它。请还原该文件，或将 %2 一并删除。两者都不存在时，节点将以空磁盘启动，并需要恢复。</translation>
+    </message>
+    <message>
+        <source>%1 is missing: the node has lost its disk. It starts with an empty one and has to recover.</source>
+        <translation>%1 缺失：节点丢失了磁盘。它将以空磁盘启动，并需要恢复。</translation>
+    </message>
+    <message>
+        <source>%1 is read-only, and a node must write to its disk before it replies. Make the file writable.</source>
+        <translation>%1 是只读的，而节点必须先写入磁盘才能响应。请将文件设为可写。</translation>
+    </message>
+    <message>
+        <source>The directory %1 is read-only, and a node must write to its disk before it replies. Make the directory writable or choose another one.</source>
+        <translation>目录 %1 是只读的，而节点必须先写入磁盘才能响应。请将目录设为可写或选择其他目录。</translation>
+    </message>
+    <message>
+        <source>There is no room left for %1 (%2). Free some space and restart the node. No acknowledged write was lost.</source>
+        <translation>没有足够空间存放 %1（%2）。请释放空间后重启节点。已确认的写入均未丢失。</translation>
+    </message>
+    <message>
+        <source>Another program is writing to %1. Close that program and restart the node. Programs that only read the file do no harm.</source>
+        <translation>另一个程序正在写入 %1。请关闭该程序后重启节点。只读取该文件的程序没有影响。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used: %2. Check the file system and restart the node. No acknowledged write was lost.</source>
+        <translation>无法使用 %1：%2。请检查文件系统后重启节点。已确认的写入均未丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is already open in another program.</source>
+        <translation>%1 已在另一个程序中打开。</translation>
+    </message>
+    <message>
+        <source>The directory %1 cannot be created. Check that its parent directory exists and is writable.</source>
+        <translation>无法创建目录 %1。请检查其父目录是否存在且可写。</translation>
+    </message>
+    <message>
+        <source>%1 is not a cluster directory: it has no cluster.json. Choose the directory of a saved cluster.</source>
+        <translation>%1 不是集群目录：其中没有 cluster.json。请选择已保存集群的目录。</translation>
+    </message>
+    <message>
+        <source>%1 is a file, but a cluster needs a directory. Choose an empty directory or a new name.</source>
+        <translation>%1 是文件，而集群需要目录。请选择空目录或使用新名称。</translation>
+    </message>
+    <message>
+        <source>%1 contains other files and is not a cluster directory. Choose an empty directory or a new name.</source>
+        <translation>%1 含有其他文件，不是集群目录。请选择空目录或使用新名称。</translation>
+    </message>
+    <message>
+        <source>%1 does not describe a cluster: %2. Nothing was changed. Restore the file from a backup or choose another directory.</source>
+        <translation>%1 不是有效的集群描述：%2。未做任何修改。请从备份还原文件或选择其他目录。</translation>
+    </message>
+    <message>
+        <source>Saving to %1 was canceled. No files were left behind.</source>
+        <translation>已取消保存到 %1，未留下任何文件。</translation>
+    </message>
+    <message>
+        <source>Opening the cluster was canceled.</source>
+        <translation>已取消打开集群。</translation>
+    </message>
+    <message>
+        <source>SQLite reports that it is malformed</source>
+        <translation>SQLite 报告其格式已损坏</translation>
+    </message>
+    <message>
+        <source>the database or the disk is full</source>
+        <translation>数据库或磁盘已满</translation>
+    </message>
+    <message>
+        <source>the file is not a database</source>
+        <translation>该文件不是数据库</translation>
+    </message>
+    <message>
+        <source>SQLite cannot open it</source>
+        <translation>SQLite 无法打开它</translation>
+    </message>
+    <message>
+        <source>%1 was damaged and has been recreated. The database is intact.</source>
+        <translation>%1 已损坏，现已重建。数据库完好。</translation>
+    </message>
+    <message>
+        <source>%1 belonged to another disk and has been recreated.</source>
+        <translation>%1 属于另一块磁盘，现已重建。</translation>
+    </message>
+    <message>
+        <source>this file system does not support a write-ahead log</source>
+        <translation>此文件系统不支持预写日志</translation>
+    </message>
+    <message>
+        <source>the log ends at index %1, so entry %2 cannot be appended</source>
+        <translation>日志止于索引 %1，无法追加条目 %2</translation>
+    </message>
+    <message>
+        <source>the log should end at index %1, but ends at %2</source>
+        <translation>日志应止于索引 %1，实际止于 %2</translation>
+    </message>
+    <message>
+        <source>the copy differs from the original</source>
+        <translation>副本与原件不一致</translation>
     </message>
 </context>
 <context>
@@ -4659,33 +6321,37 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
         <translation>应为组、试验序号和数值</translation>
     </message>
     <message>
-        <source>“%1” is no group of this experiment</source>
-        <translation>“%1”不是此实验的组</translation>
-    </message>
-    <message>
-        <source>“%1” is no trial: expected a number from 1 to 1,000,000</source>
-        <translation>“%1”不是试验序号：应为 1 至 1,000,000 的数</translation>
-    </message>
-    <message>
-        <source>“%1” is no number that could have been measured</source>
-        <translation>“%1”不是可能测得的数值</translation>
-    </message>
-    <message>
-        <source>trial %1 stands behind trial %2</source>
-        <translation>试验 %1 排在试验 %2 之后</translation>
-    </message>
-    <message>
-        <source>line 1: “%1” is the first line of no experiment</source>
-        <translation>第 1 行：“%1”不是任何实验的首行</translation>
-    </message>
-    <message>
         <source>line %1: %2</source>
         <comment>a number, what is wrong</comment>
         <translation>第 %1 行：%2</translation>
     </message>
     <message>
-        <source>there is no number in it</source>
-        <translation>其中没有数值</translation>
+        <source>“%1” is not a group of this experiment</source>
+        <translation>“%1”不是此实验中的组</translation>
+    </message>
+    <message>
+        <source>“%2” is not a trial number from 1 to %L1</source>
+        <translation>“%2”不是 1 到 %L1 之间的试验序号</translation>
+    </message>
+    <message>
+        <source>trial %1 appears twice</source>
+        <translation>试验 %1 出现了两次</translation>
+    </message>
+    <message>
+        <source>expected a number of 0 or more, but found “%1”</source>
+        <translation>应为不小于 0 的数字，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>“%1” is ambiguous: use one decimal mark in all rows, and no thousands separators</source>
+        <translation>“%1”有歧义：所有行应使用同一种小数点，且不含千位分隔符</translation>
+    </message>
+    <message>
+        <source>line 1: expected the column names of an experiment, such as “%1”</source>
+        <translation>第 1 行：应为实验的列名，如“%1”</translation>
+    </message>
+    <message>
+        <source>the table has no numbers</source>
+        <translation>表格中没有数字</translation>
     </message>
 </context>
 <context>
@@ -4703,24 +6369,24 @@ trace replay 文件  用录制的输入驱动全新的节点；若其行为有�
         <translation>窗口里的真实 Raft 集群：观察它，破坏它，理解它。</translation>
     </message>
     <message>
-        <source>Licences</source>
-        <translation>许可证</translation>
-    </message>
-    <message>
-        <source>The sources of Raftarium are under the MIT licence.
+        <source>The source code of Raftarium is under the MIT license.
 
 This program uses Qt %1 under the GNU LGPL, version 3. It also uses Qt Charts, which is under the GNU GPL, version 3: the program as a whole is therefore distributed under the terms of the GPL, version 3. The command line program, raftarium-cli, does not use Qt Charts.
 
-It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib licence), giflib (MIT), and icons from Tabler Icons (MIT).
+It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).
 
-Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. The sections that this program names are those of its extended version.</source>
+Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. Section numbers refer to the extended version of that paper, unless they name Ongaro's dissertation.</source>
         <translation>Raftarium 的源代码采用 MIT 许可证。
 
-本程序使用 Qt %1，其许可证为 GNU LGPL 第 3 版。它还使用 Qt Charts，其许可证为 GNU GPL 第 3 版，因此整个程序按照 GPL 第 3 版的条款分发。命令行程序 raftarium-cli 不使用 Qt Charts。
+本程序依据 GNU LGPL 第 3 版使用 Qt %1，还使用了采用 GNU GPL 第 3 版的 Qt Charts，因此程序整体按 GPL 第 3 版的条款分发。命令行程序 raftarium-cli 不使用 Qt Charts。
 
-它还使用 SQLite（公有领域）、RapidJSON（MIT）、zlib（zlib 许可证）、giflib（MIT），以及来自 Tabler Icons（MIT）的图标。
+本程序还使用了 SQLite（公有领域）、RapidJSON（MIT）、zlib（zlib 许可证）、giflib（MIT）以及 Tabler Icons 的图标（MIT）。
 
-Raft 由 Diego Ongaro 和 John Ousterhout 设计：“In Search of an Understandable Consensus Algorithm”，2014 年。本程序所引用的章节均出自该论文的扩展版。</translation>
+Raft 由 Diego Ongaro 和 John Ousterhout 设计：“In Search of an Understandable Consensus Algorithm”，2014 年。除注明为 Ongaro 的博士论文外，章节号均指该论文的扩展版。</translation>
+    </message>
+    <message>
+        <source>Licenses</source>
+        <translation>许可证</translation>
     </message>
 </context>
 <context>
@@ -4734,8 +6400,8 @@ Raft 由 Diego Ongaro 和 John Ousterhout 设计：“In Search of an Understand
         <translation>请先选择一个节点。</translation>
     </message>
     <message>
-        <source>“%1” already belongs to “%2”.</source>
-        <translation>“%1”已被“%2”占用。</translation>
+        <source>“%1” is already assigned to “%2”.</source>
+        <translation>“%1”已分配给“%2”。</translation>
     </message>
 </context>
 <context>
@@ -4749,16 +6415,16 @@ Raft 由 Diego Ongaro 和 John Ousterhout 设计：“In Search of an Understand
         <translation>名称</translation>
     </message>
     <message>
-        <source>Instant</source>
-        <translation>时刻</translation>
-    </message>
-    <message>
-        <source>Go there</source>
-        <translation>前往该处</translation>
-    </message>
-    <message>
         <source>Delete</source>
         <translation>删除</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Go to bookmark</source>
+        <translation>前往书签</translation>
     </message>
 </context>
 <context>
@@ -4768,22 +6434,22 @@ Raft 由 Diego Ongaro 和 John Ousterhout 设计：“In Search of an Understand
         <translation>分支</translation>
     </message>
     <message>
-        <source>The courses that this run has taken. Up and down show another one.</source>
-        <translation>此次运行走过的各条进程。上下方向键显示另一条。</translation>
+        <source>The branches of this run. Press Up or Down to switch between them.</source>
+        <translation>此运行的分支。按上下方向键切换。</translation>
     </message>
     <message>
         <source>%1
-from the beginning to %2</source>
+from the start to %2</source>
         <comment>name of a branch, instant</comment>
         <translation>%1
-从开头到 %2</translation>
+从起点到 %2</translation>
     </message>
     <message>
         <source>%1
-forked from %2 at %3, goes to %4</source>
+forked from %2 at %3, ends at %4</source>
         <comment>name of a branch, of another, instants</comment>
         <translation>%1
-在 %3 处由 %2 分出，到 %4</translation>
+在 %3 从“%2”分叉，止于 %4</translation>
     </message>
 </context>
 <context>
@@ -4797,24 +6463,8 @@ forked from %2 at %3, goes to %4</source>
         <translation>消息</translation>
     </message>
     <message>
-        <source>Before %1 gets %2 from %3</source>
-        <translation>在 %2 到达之前（%3 → %1）</translation>
-    </message>
-    <message>
-        <source>Before %1 gets %2 of term %4 from %3</source>
-        <translation>在任期 %4 的 %2 到达之前（%3 → %1）</translation>
-    </message>
-    <message>
         <source>When %2 from %3 to %1 is lost</source>
         <translation>当 %2 丢失时（%3 → %1）</translation>
-    </message>
-    <message>
-        <source>When %2 of term %4 from %3 to %1 is lost</source>
-        <translation>当任期 %4 的 %2 丢失时（%3 → %1）</translation>
-    </message>
-    <message>
-        <source>When somebody becomes leader</source>
-        <translation>当有节点成为领导者时</translation>
     </message>
     <message>
         <source>When %1 becomes leader</source>
@@ -4829,14 +6479,6 @@ forked from %2 at %3, goes to %4</source>
         <translation>当领导者 %1 退位时</translation>
     </message>
     <message>
-        <source>When a commitIndex reaches %1</source>
-        <translation>当某个 commitIndex 达到 %1 时</translation>
-    </message>
-    <message>
-        <source>When the commitIndex of %1 reaches %2</source>
-        <translation>当 %1 的 commitIndex 达到 %2 时</translation>
-    </message>
-    <message>
         <source>When a node reaches term %1</source>
         <translation>当有节点到达任期 %1 时</translation>
     </message>
@@ -4846,11 +6488,11 @@ forked from %2 at %3, goes to %4</source>
     </message>
     <message>
         <source>When “%1” is violated</source>
-        <translation>当“%1”被破坏时</translation>
+        <translation>当“%1”被违反时</translation>
     </message>
     <message>
         <source>When any property is violated</source>
-        <translation>当任一性质被破坏时</translation>
+        <translation>当任一性质被违反时</translation>
     </message>
     <message>
         <source>Before a message arrives</source>
@@ -4861,16 +6503,40 @@ forked from %2 at %3, goes to %4</source>
         <translation>当消息丢失时</translation>
     </message>
     <message>
-        <source>When a commitIndex reaches …</source>
-        <translation>当某个 commitIndex 达到…时</translation>
-    </message>
-    <message>
-        <source>When a term reaches …</source>
-        <translation>当任期达到…时</translation>
-    </message>
-    <message>
         <source>When a property is violated</source>
-        <translation>当性质被破坏时</translation>
+        <translation>当性质被违反时</translation>
+    </message>
+    <message>
+        <source>Before %1 receives %2 from %3</source>
+        <translation>收到 %2 之前（%3 → %1）</translation>
+    </message>
+    <message>
+        <source>Before %1 receives %2 (term %4) from %3</source>
+        <translation>收到任期 %4 的 %2 之前（%3 → %1）</translation>
+    </message>
+    <message>
+        <source>When %2 (term %4) from %3 to %1 is lost</source>
+        <translation>当任期 %4 的 %2 丢失时（%3 → %1）</translation>
+    </message>
+    <message>
+        <source>When a node becomes leader</source>
+        <translation>当有节点成为领导者时</translation>
+    </message>
+    <message>
+        <source>When any commit index reaches %1</source>
+        <translation>当任一提交索引达到 %1 时</translation>
+    </message>
+    <message>
+        <source>When the commit index of %1 reaches %2</source>
+        <translation>当 %1 的提交索引达到 %2 时</translation>
+    </message>
+    <message>
+        <source>When a commit index reaches…</source>
+        <translation>当提交索引达到…</translation>
+    </message>
+    <message>
+        <source>When a term reaches…</source>
+        <translation>当任期达到…</translation>
     </message>
 </context>
 <context>
@@ -4927,10 +6593,6 @@ forked from %2 at %3, goes to %4</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>When to stop</source>
-        <translation>何时停下</translation>
-    </message>
-    <message>
         <source>from</source>
         <comment>node</comment>
         <translation>来自</translation>
@@ -4942,6 +6604,10 @@ forked from %2 at %3, goes to %4</source>
     <message>
         <source>Add breakpoint</source>
         <translation>添加断点</translation>
+    </message>
+    <message>
+        <source>When to pause</source>
+        <translation>暂停时机</translation>
     </message>
 </context>
 <context>
@@ -4955,8 +6621,8 @@ forked from %2 at %3, goes to %4</source>
 <context>
     <name>ui::ChartChooser</name>
     <message>
-        <source>What is shown</source>
-        <translation>显示内容</translation>
+        <source>Charts to show</source>
+        <translation>要显示的图表</translation>
     </message>
 </context>
 <context>
@@ -4969,8 +6635,8 @@ forked from %2 at %3, goes to %4</source>
 <context>
     <name>ui::ChartPane</name>
     <message>
-        <source>Left and right move the playhead, Home and End go to the ends of what is shown.</source>
-        <translation>左右方向键移动播放头，Home 和 End 跳到所显示范围的两端。</translation>
+        <source>Left and Right move the playhead. Home and End go to the start and end of the chart.</source>
+        <translation>左右方向键移动播放位置。Home 和 End 前往图表的起点和终点。</translation>
     </message>
 </context>
 <context>
@@ -4994,14 +6660,6 @@ forked from %2 at %3, goes to %4</source>
         </translation>
     </message>
     <message>
-        <source>Stretch of time to show</source>
-        <translation>要显示的时间范围</translation>
-    </message>
-    <message>
-        <source>In the cluster&apos;s time</source>
-        <translation>按集群时间</translation>
-    </message>
-    <message>
         <source>%1
 %2</source>
         <comment>instant, values</comment>
@@ -5011,19 +6669,6 @@ forked from %2 at %3, goes to %4</source>
     <message>
         <source>Why?</source>
         <translation>为什么？</translation>
-    </message>
-    <message>
-        <source>What happened in this time</source>
-        <translation>这段时间里发生了什么</translation>
-    </message>
-    <message>
-        <source>Let go of this stretch of time</source>
-        <translation>取消选取这段时间</translation>
-    </message>
-    <message>
-        <source>From %1: move on with the arrow keys, then Return</source>
-        <comment>an instant</comment>
-        <translation>从 %1 起：用方向键移动，然后按回车</translation>
     </message>
     <message>
         <source>%1 – %2 (%3)</source>
@@ -5037,10 +6682,6 @@ forked from %2 at %3, goes to %4</source>
     <message>
         <source>Commit index</source>
         <translation>提交索引</translation>
-    </message>
-    <message>
-        <source>Entries behind</source>
-        <translation>落后的条目</translation>
     </message>
     <message>
         <source>Throughput</source>
@@ -5071,10 +6712,6 @@ forked from %2 at %3, goes to %4</source>
         <translation>磁盘写入</translation>
     </message>
     <message>
-        <source>Waiting writes</source>
-        <translation>等待中的写入</translation>
-    </message>
-    <message>
         <source>Time without a leader</source>
         <translation>没有领导者的时间</translation>
     </message>
@@ -5087,63 +6724,56 @@ forked from %2 at %3, goes to %4</source>
         <translation>选择</translation>
     </message>
     <message>
-        <source>Which charts are shown</source>
-        <translation>显示哪些图表</translation>
+        <source>Commit lag</source>
+        <translation>提交滞后</translation>
     </message>
     <message>
-        <source>No chart is chosen: press “Choose”.</source>
-        <translation>没有选择图表：请按“选择”。</translation>
+        <source>Pending writes</source>
+        <translation>待完成写入</translation>
     </message>
     <message>
-        <source>Reading the run: %1 %</source>
+        <source>Explain what happened in the selected time range</source>
+        <translation>解释所选时间范围内发生了什么</translation>
+    </message>
+    <message>
+        <source>Clear the selection</source>
+        <translation>清除选择</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>The time range to show, in cluster time</source>
+        <translation>要显示的时间范围，按集群时间计</translation>
+    </message>
+    <message>
+        <source>Choose which charts to show</source>
+        <translation>选择要显示的图表</translation>
+    </message>
+    <message>
+        <source>No charts are selected. Click “Choose” to add some.</source>
+        <translation>未选择图表。点击“选择”添加。</translation>
+    </message>
+    <message>
+        <source>Reading the run: %1%</source>
         <translation>正在读取运行：%1%</translation>
+    </message>
+    <message>
+        <source>Selecting from %1: extend with the arrow keys, then press Return</source>
+        <comment>an instant</comment>
+        <translation>从 %1 开始选择：用方向键扩展，然后按回车键</translation>
     </message>
 </context>
 <context>
     <name>ui::ClientsPanel</name>
     <message>
-        <source>asks any node</source>
-        <translation>询问任意节点</translation>
-    </message>
-    <message>
-        <source>asks %1</source>
-        <translation>询问 %1</translation>
-    </message>
-    <message>
         <source>in session %1</source>
         <translation>在会话 %1 中</translation>
     </message>
     <message>
-        <source>in a session</source>
-        <translation>使用会话</translation>
-    </message>
-    <message>
-        <source>%1 ok, %2 refused, %3 unknown</source>
-        <translation>成功 %1，拒绝 %2，未知 %3</translation>
-    </message>
-    <message>
         <source>Append</source>
         <translation>追加</translation>
-    </message>
-    <message>
-        <source>A command goes through the log</source>
-        <translation>命令经由日志执行</translation>
-    </message>
-    <message>
-        <source>An entry of its own: as slow as a write, and never stale</source>
-        <translation>单独的一个条目：与写入一样慢，但绝不会过时</translation>
-    </message>
-    <message>
-        <source>The leader asks a majority whether it still leads (dissertation §6.4)</source>
-        <translation>领导者向多数派确认自己仍在领导（博士论文 §6.4）</translation>
-    </message>
-    <message>
-        <source>The leader answers alone while its lease lasts: needs clocks that run alike (§6.4.1)</source>
-        <translation>租约有效期间领导者独自答复：要求各节点时钟快慢一致（§6.4.1）</translation>
-    </message>
-    <message>
-        <source>The node answers from what it has: may be stale</source>
-        <translation>节点凭自己所有的数据答复：可能已过时</translation>
     </message>
     <message>
         <source>Read: %1</source>
@@ -5154,128 +6784,140 @@ forked from %2 at %3, goes to %4</source>
         <translation>客户端</translation>
     </message>
     <message>
-        <source>Whom it asks</source>
-        <translation>向谁请求</translation>
-    </message>
-    <message>
-        <source>What to ask</source>
-        <translation>请求什么</translation>
-    </message>
-    <message>
-        <source>Command or question</source>
-        <translation>命令或查询</translation>
-    </message>
-    <message>
-        <source>Requests of this client</source>
-        <translation>此客户端的请求</translation>
-    </message>
-    <message>
         <source>New</source>
         <translation>新建</translation>
-    </message>
-    <message>
-        <source>Another client</source>
-        <translation>再添一个客户端</translation>
-    </message>
-    <message>
-        <source>In a session a request that is sent again takes effect once (dissertation §6.3)</source>
-        <translation>在会话中，重发的请求只生效一次（博士论文 §6.3）</translation>
-    </message>
-    <message>
-        <source>tries again</source>
-        <translation>重试次数</translation>
-    </message>
-    <message>
-        <source>How often it tries again</source>
-        <translation>重试多少次</translation>
-    </message>
-    <message>
-        <source>How often a request with an unknown outcome is sent again, to another node</source>
-        <translation>结果未知的请求向另一节点重发多少次</translation>
-    </message>
-    <message>
-        <source>Ask</source>
-        <translation>发送</translation>
-    </message>
-    <message>
-        <source>Send again</source>
-        <translation>重发</translation>
-    </message>
-    <message>
-        <source>The chosen request with the same serial, to another node</source>
-        <translation>以相同序号将所选请求发往另一节点</translation>
-    </message>
-    <message>
-        <source>Intervals</source>
-        <translation>区间</translation>
-    </message>
-    <message>
-        <source>The requests of all clients as bars from question to answer, and whether one order explains them all</source>
-        <translation>将所有客户端的请求画成从请求到答复的横条，并显示是否有一种顺序能解释全部请求</translation>
-    </message>
-    <message>
-        <source>Nothing asked yet: write a command in the line, and send it.</source>
-        <translation>还没有请求：在输入行写一条命令并发送。</translation>
     </message>
     <message>
         <source>session %1 has expired</source>
         <translation>会话 %1 已过期</translation>
     </message>
     <message>
-        <source>Too many were open, and it was the one that had not been used for the longest time. The next command opens another one (dissertation §6.3).</source>
-        <translation>打开的会话太多，而它是最久未使用的。下一条命令会打开新的会话（博士论文 §6.3）。</translation>
-    </message>
-    <message>
-        <source>sessions open at most</source>
-        <translation>最多打开的会话数</translation>
-    </message>
-    <message>
-        <source>How many sessions may be open</source>
-        <translation>允许打开多少个会话</translation>
-    </message>
-    <message>
-        <source>In the whole cluster, from the moment at which this client opens one: then the one that was not used for the longest time expires</source>
-        <translation>整个集群范围内，从该客户端打开会话时起生效：届时最久未使用的会话会过期</translation>
-    </message>
-    <message>
         <source>you</source>
         <comment>a client</comment>
-        <translation>您</translation>
+        <translation>你</translation>
     </message>
     <message>
-        <source>Nothing asked yet.</source>
-        <translation>尚无请求。</translation>
+        <source>to any node</source>
+        <translation>发往任意节点</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <translation>发往 %1</translation>
+    </message>
+    <message>
+        <source>use a session</source>
+        <translation>使用会话</translation>
+    </message>
+    <message>
+        <source>Too many sessions were open, so the least recently used one expired. The next command opens a new session (%1).</source>
+        <translation>打开的会话过多，最久未使用的会话已过期。下一条命令会打开新会话（%1）。</translation>
+    </message>
+    <message>
+        <source>In a session, a retried request is applied only once (%1)</source>
+        <translation>在会话中，重试的请求只会应用一次（%1）</translation>
+    </message>
+    <message>
+        <source>%1 accepted, %2 rejected, %3 unknown</source>
+        <translation>已接受 %1，已拒绝 %2，未知 %3</translation>
+    </message>
+    <message>
+        <source>No requests yet. Type a command and click Send.</source>
+        <translation>还没有请求。请输入命令并点击“发送”。</translation>
+    </message>
+    <message>
+        <source>No requests yet.</source>
+        <translation>还没有请求。</translation>
+    </message>
+    <message>
+        <source>Append the command to the replicated log</source>
+        <translation>将命令追加到复制日志</translation>
+    </message>
+    <message>
+        <source>The read goes through the log. It is as slow as a write, but never stale.</source>
+        <translation>读取经过日志，和写入一样慢，但绝不会读到过期值。</translation>
+    </message>
+    <message>
+        <source>The leader confirms its leadership with a majority before it replies (%1)</source>
+        <translation>领导者先向多数派确认领导权，再响应（%1）</translation>
+    </message>
+    <message>
+        <source>The leader replies on its own while it holds a lease. This is safe only if clock drift is bounded (%1).</source>
+        <translation>领导者持有租约时直接响应。只有时钟漂移有界时才安全（%1）。</translation>
+    </message>
+    <message>
+        <source>The node replies from its own state machine, so the result may be stale</source>
+        <translation>节点根据自己的状态机响应，结果可能已过期</translation>
+    </message>
+    <message>
+        <source>Target node</source>
+        <translation>目标节点</translation>
+    </message>
+    <message>
+        <source>Request type</source>
+        <translation>请求类型</translation>
+    </message>
+    <message>
+        <source>Command or query</source>
+        <translation>命令或查询</translation>
+    </message>
+    <message>
+        <source>This client's requests</source>
+        <translation>此客户端的请求</translation>
+    </message>
+    <message>
+        <source>Add a client</source>
+        <translation>添加客户端</translation>
+    </message>
+    <message>
+        <source>Session limit</source>
+        <translation>会话上限</translation>
+    </message>
+    <message>
+        <source>The maximum number of sessions in the cluster. If this client opens one too many, the least recently used session expires.</source>
+        <translation>集群中的最大会话数。若此客户端打开会话时超限，最久未使用的会话就会过期。</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Number of retries</source>
+        <translation>重试次数</translation>
+    </message>
+    <message>
+        <source>How many times the client retries on another node when the outcome of a request is unknown</source>
+        <translation>请求结果未知时，客户端向其他节点重试的次数</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Show the requests of all clients on a time axis, and whether they are linearizable</source>
+        <translation>在时间轴上显示所有客户端的请求，以及是否满足线性一致性</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Send the selected request to another node with the same serial number</source>
+        <translation>以相同的序列号将所选请求发往另一个节点</translation>
     </message>
 </context>
 <context>
     <name>ui::ClusterPainter</name>
     <message>
         <source>down</source>
-        <translation>已停机</translation>
+        <translation>已宕机</translation>
     </message>
     <message>
         <source>paused</source>
         <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>lost: cut</source>
-        <translation>丢失：链路切断</translation>
-    </message>
-    <message>
-        <source>lost: cut on the way</source>
-        <translation>丢失：途中切断</translation>
-    </message>
-    <message>
-        <source>lost: by a rule</source>
-        <translation>丢失：规则丢弃</translation>
-    </message>
-    <message>
-        <source>lost: by chance</source>
-        <translation>丢失：随机丢包</translation>
-    </message>
-    <message>
-        <source>lost: corrupt</source>
-        <translation>丢失：数据损坏</translation>
     </message>
     <message>
         <source>lost: queue full</source>
@@ -5283,55 +6925,23 @@ forked from %2 at %3, goes to %4</source>
     </message>
     <message>
         <source>lost: node down</source>
-        <translation>丢失：节点停机</translation>
+        <translation>丢失：节点宕机</translation>
     </message>
     <message>
         <source>lost: inbox full</source>
         <translation>丢失：收件箱满</translation>
     </message>
     <message>
-        <source>lost: earlier disk</source>
-        <translation>丢失：旧磁盘</translation>
-    </message>
-    <message>
-        <source>lost: too big</source>
-        <translation>丢失：过大</translation>
-    </message>
-    <message>
         <source>lost: rejected</source>
         <translation>丢失：被拒收</translation>
-    </message>
-    <message>
-        <source>lost: by the system</source>
-        <translation>丢失：系统丢弃</translation>
-    </message>
-    <message>
-        <source>lost: by hand</source>
-        <translation>丢失：手动丢弃</translation>
     </message>
     <message>
         <source>Rules off: %1</source>
         <translation>已关闭规则：%1</translation>
     </message>
     <message>
-        <source>no member</source>
-        <translation>非成员</translation>
-    </message>
-    <message>
-        <source>Datacentre %1</source>
-        <translation>数据中心 %1</translation>
-    </message>
-    <message>
         <source>%1 of %2 votes</source>
         <translation>%1 / %2 票</translation>
-    </message>
-    <message>
-        <source>(empty)</source>
-        <translation>（空）</translation>
-    </message>
-    <message>
-        <source>members</source>
-        <translation>成员</translation>
     </message>
     <message>
         <source>session</source>
@@ -5340,10 +6950,6 @@ forked from %2 at %3, goes to %4</source>
     <message>
         <source>after %1, commit %2</source>
         <translation>接在 %1 之后，提交 %2</translation>
-    </message>
-    <message>
-        <source>agrees up to %1</source>
-        <translation>匹配到 %1</translation>
     </message>
     <message>
         <source>no match at %1</source>
@@ -5358,8 +6964,68 @@ forked from %2 at %3, goes to %4</source>
         <translation>任期 %1</translation>
     </message>
     <message>
-        <source>A property of Raft is broken: %1</source>
-        <translation>Raft 的一条性质被破坏：%1</translation>
+        <source>Data center %1</source>
+        <translation>数据中心 %1</translation>
+    </message>
+    <message>
+        <source>Property violated: %1</source>
+        <translation>违反性质：%1</translation>
+    </message>
+    <message>
+        <source>lost: link cut</source>
+        <translation>丢失：链路切断</translation>
+    </message>
+    <message>
+        <source>lost: cut in flight</source>
+        <translation>丢失：途中断链</translation>
+    </message>
+    <message>
+        <source>lost: packet rule</source>
+        <translation>丢失：数据包规则</translation>
+    </message>
+    <message>
+        <source>lost: random loss</source>
+        <translation>丢失：随机丢包</translation>
+    </message>
+    <message>
+        <source>lost: corrupted</source>
+        <translation>丢失：已损坏</translation>
+    </message>
+    <message>
+        <source>lost: disk replaced</source>
+        <translation>丢失：磁盘已更换</translation>
+    </message>
+    <message>
+        <source>lost: too large</source>
+        <translation>丢失：过大</translation>
+    </message>
+    <message>
+        <source>lost: dropped by OS</source>
+        <translation>丢失：系统丢弃</translation>
+    </message>
+    <message>
+        <source>lost: dropped by you</source>
+        <translation>丢失：手动丢弃</translation>
+    </message>
+    <message>
+        <source>matches up to %1</source>
+        <translation>匹配到 %1</translation>
+    </message>
+    <message>
+        <source>not a member</source>
+        <translation>非成员</translation>
+    </message>
+    <message>
+        <source>%1 of %2 pre-votes</source>
+        <translation>预投票 %1 / %2</translation>
+    </message>
+    <message>
+        <source>no-op</source>
+        <translation>空操作</translation>
+    </message>
+    <message>
+        <source>config</source>
+        <translation>配置</translation>
     </message>
 </context>
 <context>
@@ -5369,12 +7035,8 @@ forked from %2 at %3, goes to %4</source>
         <translation>集群图</translation>
     </message>
     <message>
-        <source>The nodes of the cluster and the messages between them. Left and right select a node, the menu key opens its actions.</source>
-        <translation>集群的节点以及它们之间的消息。左右方向键选择节点，菜单键打开该节点的操作。</translation>
-    </message>
-    <message>
         <source>Deliver this packet now</source>
-        <translation>立即送达此数据包</translation>
+        <translation>立即投递此数据包</translation>
     </message>
     <message>
         <source>Drop this packet</source>
@@ -5382,11 +7044,7 @@ forked from %2 at %3, goes to %4</source>
     </message>
     <message>
         <source>Duplicate this packet</source>
-        <translation>复制此数据包</translation>
-    </message>
-    <message>
-        <source>Mend %1 → %2</source>
-        <translation>修复 %1 → %2</translation>
+        <translation>重复此数据包</translation>
     </message>
     <message>
         <source>Cut %1 → %2</source>
@@ -5398,19 +7056,11 @@ forked from %2 at %3, goes to %4</source>
     </message>
     <message>
         <source>Hold %1 → %2</source>
-        <translation>扣留 %1 → %2</translation>
-    </message>
-    <message>
-        <source>%1 is down. Its disk keeps term %2 and the log up to %3.</source>
-        <translation>%1 已停机。它的磁盘保留着任期 %2 和截至 %3 的日志。</translation>
+        <translation>暂扣 %1 → %2</translation>
     </message>
     <message>
         <source>%1, %2 in term %3</source>
         <translation>%1，任期 %3 的%2</translation>
-    </message>
-    <message>
-        <source>Paused: none of its code runs, packets wait in its inbox.</source>
-        <translation>已暂停：它的代码完全不运行，数据包在收件箱中等待。</translation>
     </message>
     <message>
         <source>It follows %1.</source>
@@ -5425,14 +7075,6 @@ forked from %2 at %3, goes to %4</source>
         <translation>它在本任期尚未投票。</translation>
     </message>
     <message>
-        <source>Log up to %1, durable up to %2, committed up to %3.</source>
-        <translation>日志到 %1，已落盘到 %2，已提交到 %3。</translation>
-    </message>
-    <message>
-        <source>Without word from a leader it starts an election in %1.</source>
-        <translation>若收不到领导者的消息，它将在 %1 后发起选举。</translation>
-    </message>
-    <message>
         <source>Entry %1 of term %2 on %3: %4
 %5</source>
         <translation>%3 上任期 %2 的条目 %1：%4
@@ -5441,14 +7083,6 @@ forked from %2 at %3, goes to %4</source>
     <message>
         <source>%1 → %2</source>
         <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Held at the gate of this link.</source>
-        <translation>被扣留在此链路的闸口。</translation>
-    </message>
-    <message>
-        <source>In the inbox of the paused receiver.</source>
-        <translation>在已暂停的接收方的收件箱中。</translation>
     </message>
     <message>
         <source>Arrives in %1.</source>
@@ -5463,40 +7097,8 @@ forked from %2 at %3, goes to %4</source>
         <translation>已到达。</translation>
     </message>
     <message>
-        <source>%1 → %2 is cut: what %1 sends this way is lost.</source>
-        <translation>%1 → %2 已切断：%1 沿此方向发送的内容都会丢失。</translation>
-    </message>
-    <message>
-        <source>%1 → %2 is held: packets wait at the gate until it is released.</source>
-        <translation>%1 → %2 已扣留：数据包在闸口等待，直到放行。</translation>
-    </message>
-    <message>
         <source>%1 → %2: drag from %1 to %2 to cut this direction.</source>
         <translation>%1 → %2：从 %1 拖动到 %2 可切断此方向。</translation>
-    </message>
-    <message>
-        <source>It is no member of the cluster.</source>
-        <translation>它不是集群的成员。</translation>
-    </message>
-    <message>
-        <source>It is a learner: it receives the log and has no vote.</source>
-        <translation>它是学习者：接收日志，但没有投票权。</translation>
-    </message>
-    <message>
-        <source>It hands leadership to %1, and takes no new entries meanwhile.</source>
-        <translation>它正将领导权移交给 %1，期间不接受新条目。</translation>
-    </message>
-    <message>
-        <source>Drag its crown onto another node to hand leadership over.</source>
-        <translation>把它的王冠拖到另一节点上，即可移交领导权。</translation>
-    </message>
-    <message>
-        <source>A snapshot arrives from %1: %2 of %3.</source>
-        <translation>正从 %1 接收快照：%2 / %3。</translation>
-    </message>
-    <message>
-        <source>Send this packet once more</source>
-        <translation>再次发送此数据包</translation>
     </message>
     <message>
         <source>Release this packet</source>
@@ -5504,11 +7106,7 @@ forked from %2 at %3, goes to %4</source>
     </message>
     <message>
         <source>Hold this packet</source>
-        <translation>扣留此数据包</translation>
-    </message>
-    <message>
-        <source>Let the next packet overtake it</source>
-        <translation>让下一个数据包超过它</translation>
+        <translation>暂扣此数据包</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -5516,20 +7114,8 @@ forked from %2 at %3, goes to %4</source>
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>There is no cluster here yet.</source>
-        <translation>这里还没有集群。</translation>
-    </message>
-    <message>
         <source>Ask why</source>
         <translation>询问原因</translation>
-    </message>
-    <message>
-        <source>Fit · %1 %</source>
-        <translation>适应窗口 · %1%</translation>
-    </message>
-    <message>
-        <source>The arrow keys move %1. Return: done. Escape: back.</source>
-        <translation>用方向键移动 %1。回车：完成。Esc：取消。</translation>
     </message>
     <message>
         <source>Show the whole cluster</source>
@@ -5538,10 +7124,6 @@ forked from %2 at %3, goes to %4</source>
     <message>
         <source>%1 arrived</source>
         <translation>%1 个已到达</translation>
-    </message>
-    <message>
-        <source>%1 on the way</source>
-        <translation>%1 个在途</translation>
     </message>
     <message>
         <source>%1 lost</source>
@@ -5553,81 +7135,189 @@ forked from %2 at %3, goes to %4</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>In the last %1 of the cluster&apos;s time.</source>
-        <translation>集群时间最近 %1 内。</translation>
+        <source>Resend this packet</source>
+        <translation>重发此数据包</translation>
     </message>
     <message>
-        <source>This line parts nothing: all nodes stand on one side of it. Draw it between them.</source>
-        <translation>这条线没有分开任何节点：所有节点都在同一侧。请在节点之间画线。</translation>
+        <source>Swap with the next packet</source>
+        <translation>与下一个数据包交换</translation>
     </message>
     <message>
-        <source>To hand leadership over, drag the crown onto another node, or choose that node and press %1.</source>
-        <translation>要移交领导权，把王冠拖到另一节点上，或选中该节点并按 %1。</translation>
+        <source>Restore %1 → %2</source>
+        <translation>恢复 %1 → %2</translation>
     </message>
     <message>
-        <source>%1 leads an older term only. Drag the crown of %2, which leads term %3.</source>
-        <translation>%1 只是较旧任期的领导者。请拖动 %2 的王冠，它是任期 %3 的领导者。</translation>
+        <source>All nodes are on one side of this line. To partition the cluster, draw it between nodes.</source>
+        <translation>所有节点都在线的同一侧。要分区，请把线画在节点之间。</translation>
+    </message>
+    <message>
+        <source>To cut a link, drag onto another node. To draw a partition, start on empty space.</source>
+        <translation>要切断链路，请拖到另一个节点上。要画分区线，请从空白处开始。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of an old term. Drag the crown of %2, the leader of term %3.</source>
+        <translation>%1 是旧任期的领导者。请拖动任期 %3 的领导者 %2 的王冠。</translation>
+    </message>
+    <message>
+        <source>Shows the nodes and their messages. The arrow keys select a node, and the Menu key lists its actions.</source>
+        <translation>显示节点及其消息。方向键选择节点，菜单键列出其操作。</translation>
+    </message>
+    <message>
+        <source>Fit · %1%</source>
+        <translation>适应 · %1%</translation>
+    </message>
+    <message>
+        <source>Move %1 with the arrow keys. Return confirms, Escape cancels.</source>
+        <translation>用方向键移动 %1。回车键确认，Esc 取消。</translation>
+    </message>
+    <message>
+        <source>No cluster is open.</source>
+        <translation>没有打开的集群。</translation>
+    </message>
+    <message>
+        <source>%1 is down. Its disk holds term %2 and the log up to index %3.</source>
+        <translation>%1 已宕机。其磁盘保存着任期 %2 和截至索引 %3 的日志。</translation>
+    </message>
+    <message>
+        <source>It is not a member of the cluster.</source>
+        <translation>它不是集群成员。</translation>
+    </message>
+    <message>
+        <source>A learner receives the log but does not vote.</source>
+        <translation>学习者接收日志，但不投票。</translation>
+    </message>
+    <message>
+        <source>It is transferring leadership to %1 and accepts no new entries until then.</source>
+        <translation>它正在将领导权转移给 %1，期间不接受新条目。</translation>
+    </message>
+    <message>
+        <source>To transfer leadership, drag the crown onto another node.</source>
+        <translation>要转移领导权，请把王冠拖到另一个节点上。</translation>
+    </message>
+    <message>
+        <source>To transfer leadership, drag the crown onto another node, or select that node and press %1.</source>
+        <translation>要转移领导权，请把王冠拖到另一个节点上，或选中该节点后按 %1。</translation>
+    </message>
+    <message>
+        <source>It is receiving a snapshot from %1: %2 of %3.</source>
+        <translation>它正在接收 %1 的快照：%2 / %3。</translation>
+    </message>
+    <message>
+        <source>Differs from the cluster: %1.</source>
+        <translation>与集群设置不同：%1。</translation>
+    </message>
+    <message>
+        <source>It is paused. Packets wait in its inbox.</source>
+        <translation>它已暂停。数据包在其收件箱中等待。</translation>
+    </message>
+    <message>
+        <source>Last index %1, durable up to %2, commit index %3.</source>
+        <translation>最后索引 %1，已持久化到 %2，提交索引 %3。</translation>
+    </message>
+    <message>
+        <source>Its election timer expires in %1.</source>
+        <translation>其选举定时器将在 %1 后超时。</translation>
+    </message>
+    <message>
+        <source>Held on this link.</source>
+        <translation>暂扣在此链路上。</translation>
+    </message>
+    <message>
+        <source>Waiting in the inbox of a paused node.</source>
+        <translation>正在已暂停节点的收件箱中等待。</translation>
+    </message>
+    <message>
+        <source>Fault: %1</source>
+        <translation>故障：%1</translation>
+    </message>
+    <message>
+        <source>%1 → %2 is blocked: all packets in this direction are dropped.</source>
+        <translation>%1 → %2 已阻断：此方向的数据包全部丢弃。</translation>
+    </message>
+    <message>
+        <source>%1 → %2 is held: packets wait until you release them.</source>
+        <translation>%1 → %2 已暂扣：数据包等待你放行。</translation>
+    </message>
+    <message>
+        <source>%1 in flight</source>
+        <translation>%1 个在途</translation>
+    </message>
+    <message>
+        <source>Counted over the last %1 of cluster time.</source>
+        <translation>统计范围为最近 %1 的集群时间。</translation>
     </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
     <message>
-        <source>No action is called that. Try fewer letters.</source>
-        <translation>没有这个名称的操作，请少输入几个字试试。</translation>
-    </message>
-    <message>
-        <source>Not possible now: %1</source>
-        <translation>现在不可用：%1</translation>
-    </message>
-    <message>
         <source>Find an action</source>
         <translation>查找操作</translation>
     </message>
     <message>
-        <source>Name of the action</source>
-        <translation>操作名称</translation>
+        <source>No matching action. Try another word.</source>
+        <translation>没有匹配的操作。请换个词试试。</translation>
     </message>
     <message>
-        <source>What do you want to do?</source>
-        <translation>你想做什么？</translation>
+        <source>No exact match. Press Down to select a suggestion.</source>
+        <translation>没有完全匹配的操作。按下方向键选择建议。</translation>
     </message>
     <message>
-        <source>Actions found</source>
-        <translation>找到的操作</translation>
+        <source>Press Return to choose a node.</source>
+        <translation>按回车键选择节点。</translation>
+    </message>
+    <message>
+        <source>Press Return to enter a value.</source>
+        <translation>按回车键输入值。</translation>
+    </message>
+    <message>
+        <source>Unavailable: %1</source>
+        <translation>不可用：%1</translation>
+    </message>
+    <message>
+        <source>Action and arguments</source>
+        <translation>操作和参数</translation>
+    </message>
+    <message>
+        <source>Type an action, such as “kill s2” or “delay 100ms”</source>
+        <translation>输入操作，如“kill s2”或“delay 100ms”</translation>
+    </message>
+    <message>
+        <source>Matching actions</source>
+        <translation>匹配的操作</translation>
     </message>
 </context>
 <context>
     <name>ui::CurvesChart</name>
     <message>
-        <source>Up and down choose a curve, left and right a point of it.</source>
-        <translation>上下键选择曲线，左右键选择其上的点。</translation>
+        <source>Up and Down select a curve. Left and Right select a point on it.</source>
+        <translation>上下方向键选择曲线，左右方向键选择曲线上的点。</translation>
     </message>
 </context>
 <context>
     <name>ui::DatacentresDialog</name>
     <message>
-        <source>Datacentre %1</source>
+        <source>Data center %1</source>
         <translation>数据中心 %1</translation>
     </message>
     <message>
-        <source>Name of datacentre %1</source>
+        <source>Name of data center %1</source>
         <translation>数据中心 %1 的名称</translation>
     </message>
     <message>
-        <source>%1 into datacentre %2</source>
-        <translation>将 %1 放入数据中心 %2</translation>
+        <source>%1 in data center %2</source>
+        <translation>%1 位于数据中心 %2</translation>
     </message>
     <message>
-        <source>Datacentres</source>
+        <source>Reset</source>
+        <translation>重置</translation>
+    </message>
+    <message>
+        <source>Groups the nodes automatically: by their side of a partition, or else into three data centers.</source>
+        <translation>自动将节点分组：有分区时按分区，否则分到三个数据中心。</translation>
+    </message>
+    <message>
+        <source>Data centers</source>
         <translation>数据中心</translation>
-    </message>
-    <message>
-        <source>Forget them</source>
-        <translation>忘记这些</translation>
-    </message>
-    <message>
-        <source>The boxes follow from the cluster again: the sides of a partition, else three alike.</source>
-        <translation>方框重新由集群决定：分区的各方，否则是三个相同大小的。</translation>
     </message>
 </context>
 <context>
@@ -5642,24 +7332,8 @@ forked from %2 at %3, goes to %4</source>
         <translation>%1  %2  %3</translation>
     </message>
     <message>
-        <source>Searching …</source>
-        <translation>正在搜索…</translation>
-    </message>
-    <message>
-        <source>Nothing here yet. The chips above choose what is told.</source>
-        <translation>这里还没有内容。上方的筛选按钮决定讲述哪些事件。</translation>
-    </message>
-    <message>
-        <source>Go to this instant</source>
-        <translation>转到此刻</translation>
-    </message>
-    <message>
         <source>Copy as text</source>
         <translation>复制为文本</translation>
-    </message>
-    <message>
-        <source>The Raft paper, %1</source>
-        <translation>Raft 论文 %1</translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -5671,8 +7345,37 @@ forked from %2 at %3, goes to %4</source>
         <translation>询问原因</translation>
     </message>
     <message>
-        <source>No event up to here speaks of that.</source>
-        <translation>到此为止，没有事件提到它。</translation>
+        <source>(%1×) %2</source>
+        <comment>how often, what happened</comment>
+        <translation>（%1×）%2</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>No events yet. Use the filters above to show more.</source>
+        <translation>还没有事件。可用上方的筛选器显示更多。</translation>
+    </message>
+    <message>
+        <source>No events up to the playhead match your search.</source>
+        <translation>播放位置之前没有符合搜索条件的事件。</translation>
+    </message>
+    <message>
+        <source>Go to this event</source>
+        <translation>前往此事件</translation>
+    </message>
+    <message>
+        <source>Unfold repeats</source>
+        <translation>展开重复事件</translation>
+    </message>
+    <message>
+        <source>Fold repeats</source>
+        <translation>折叠重复事件</translation>
+    </message>
+    <message>
+        <source>Similar events are folded into this row. Right-click to unfold them.</source>
+        <translation>类似事件已折叠到此行。右键点击可展开。</translation>
     </message>
 </context>
 <context>
@@ -5686,16 +7389,16 @@ forked from %2 at %3, goes to %4</source>
         <translation>细节</translation>
     </message>
     <message>
-        <source>Search the events</source>
-        <translation>搜索事件</translation>
-    </message>
-    <message>
         <source>Filters</source>
         <translation>筛选</translation>
     </message>
     <message>
-        <source>What is told: elections, replication and so on</source>
-        <translation>讲述哪些内容：选举、复制等</translation>
+        <source>Search events</source>
+        <translation>搜索事件</translation>
+    </message>
+    <message>
+        <source>Choose which kinds of events to show</source>
+        <translation>选择要显示的事件类型</translation>
     </message>
 </context>
 <context>
@@ -5721,24 +7424,12 @@ forked from %2 at %3, goes to %4</source>
         <translation>多数派</translation>
     </message>
     <message>
-        <source> %</source>
-        <translation>%</translation>
-    </message>
-    <message>
         <source> ms</source>
         <translation> ms</translation>
     </message>
     <message>
-        <source>A recording cannot be changed.</source>
-        <translation>录制内容不能更改。</translation>
-    </message>
-    <message>
         <source>Kind of fault</source>
         <translation>故障类型</translation>
-    </message>
-    <message>
-        <source>Add this fault</source>
-        <translation>添加此故障</translation>
     </message>
     <message>
         <source>a random node</source>
@@ -5756,13 +7447,49 @@ forked from %2 at %3, goes to %4</source>
         <source>never</source>
         <translation>不自动结束</translation>
     </message>
+    <message>
+        <source>the first follower</source>
+        <translation>第一个跟随者</translation>
+    </message>
+    <message>
+        <source>the second follower</source>
+        <translation>第二个跟随者</translation>
+    </message>
+    <message>
+        <source>a candidate</source>
+        <translation>一个候选者</translation>
+    </message>
+    <message>
+        <source>%</source>
+        <translation>%</translation>
+    </message>
+    <message>
+        <source>Repeats every</source>
+        <translation>重复间隔</translation>
+    </message>
+    <message>
+        <source>no repeat</source>
+        <translation>不重复</translation>
+    </message>
+    <message>
+        <source>Rounds</source>
+        <translation>轮数</translation>
+    </message>
+    <message>
+        <source>until healed</source>
+        <translation>直到恢复</translation>
+    </message>
+    <message>
+        <source>To inject faults into a recording, fork it first.</source>
+        <translation>要向运行记录注入故障，请先分叉。</translation>
+    </message>
+    <message>
+        <source>Inject</source>
+        <translation>注入</translation>
+    </message>
 </context>
 <context>
     <name>ui::FaultsPanel</name>
-    <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
-    </message>
     <message>
         <source>Delay</source>
         <translation>延迟</translation>
@@ -5780,18 +7507,14 @@ forked from %2 at %3, goes to %4</source>
         <translation>重复</translation>
     </message>
     <message>
-        <source>%1 sent + %2 copies = %3 delivered + %4 lost + %5 on their way</source>
-        <translation>发送 %1 + 复制 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
-    </message>
-    <message>
         <source>%1
 Click to heal it.</source>
         <translation>%1
-点击即可修复。</translation>
+点击即可恢复。</translation>
     </message>
     <message>
         <source>Heal: %1</source>
-        <translation>修复：%1</translation>
+        <translation>恢复：%1</translation>
     </message>
     <message>
         <source>NETWORK</source>
@@ -5802,100 +7525,82 @@ Click to heal it.</source>
         <translation>链路  从 ↓ 到 →</translation>
     </message>
     <message>
-        <source>WRONG NOW</source>
-        <translation>当前故障</translation>
-    </message>
-    <message>
         <source>TRY THIS</source>
         <translation>试一试</translation>
-    </message>
-    <message>
-        <source>Nothing. Cut a link above, or press L to kill the leader.</source>
-        <translation>没有故障。可在上方切断一条链路，或按 L 杀死领导者。</translation>
-    </message>
-    <message>
-        <source>ADD A FAULT</source>
-        <translation>添加故障</translation>
-    </message>
-    <message>
-        <source>Play a scenario</source>
-        <translation>播放场景</translation>
-    </message>
-    <message>
-        <source>Play a scenario (%1)</source>
-        <translation>播放场景（%1）</translation>
-    </message>
-    <message>
-        <source>Nothing. This is a recording: fork it with Ctrl+B to break something.</source>
-        <translation>没有故障。这是录制：用 Ctrl+B 创建分支后即可制造故障。</translation>
-    </message>
-    <message>
-        <source>There is no cluster yet: start one with Ctrl+N.</source>
-        <translation>还没有集群：用 Ctrl+N 启动一个。</translation>
-    </message>
-    <message>
-        <source>%1
-Click to start it again.</source>
-        <translation>%1
-点击即可重新启动。</translation>
-    </message>
-    <message>
-        <source>Start again: %1</source>
-        <translation>重新启动：%1</translation>
-    </message>
-    <message>
-        <source>A scenario tells a story that somebody has prepared: Ctrl+E.</source>
-        <translation>场景会讲述事先准备好的故事：Ctrl+E。</translation>
     </message>
     <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
     <message>
-        <source>Nothing. This is the log of another program: it can only be looked at.</source>
-        <translation>没有故障。这是另一个程序的日志：只能查看。</translation>
-    </message>
-</context>
-<context>
-    <name>ui::FirstSteps</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
+        <source>%1%</source>
+        <translation>%1%</translation>
     </message>
     <message>
-        <source>Key: %1</source>
-        <translation>按键：%1</translation>
+        <source>Packets: %1 sent + %2 duplicates = %3 delivered + %4 lost + %5 in flight</source>
+        <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
     <message>
-        <source>Play a scenario</source>
-        <translation>播放场景</translation>
+        <source>None. Cut a link above, or press L to kill the leader.</source>
+        <translation>无。可在上方切断链路，或按 L 终止领导者。</translation>
     </message>
     <message>
-        <source>Play a scenario (%1)</source>
-        <translation>播放场景（%1）</translation>
+        <source>None. This log was imported from another program and is read-only.</source>
+        <translation>无。此日志导入自其他程序，是只读的。</translation>
     </message>
     <message>
-        <source>Close for good; the preferences bring it back</source>
-        <translation>永久关闭；可在偏好设置中恢复</translation>
+        <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
+        <translation>无。要向运行记录注入故障，请按 Ctrl+B 分叉。</translation>
+    </message>
+    <message>
+        <source>There is no cluster yet. Press Ctrl+N to start one.</source>
+        <translation>还没有集群。按 Ctrl+N 启动一个。</translation>
+    </message>
+    <message>
+        <source>%1 (until %2)</source>
+        <comment>a fault, the time at which it ends</comment>
+        <translation>%1（至 %2）</translation>
+    </message>
+    <message>
+        <source>%1
+Click to restart it.</source>
+        <translation>%1
+点击即可重启。</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>重启：%1</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+E to open a lesson.</source>
+        <translation>按 Ctrl+E 打开课程。</translation>
+    </message>
+    <message>
+        <source>ACTIVE FAULTS</source>
+        <translation>当前故障</translation>
+    </message>
+    <message>
+        <source>INJECT A FAULT</source>
+        <translation>注入故障</translation>
+    </message>
+    <message>
+        <source>Open a lesson</source>
+        <translation>打开课程</translation>
+    </message>
+    <message>
+        <source>Open a lesson (%1)</source>
+        <translation>打开课程（%1）</translation>
     </message>
 </context>
 <context>
     <name>ui::Headline</name>
     <message>
-        <source>The nodes wait. The first timer to run out starts an election.</source>
-        <translation>节点正在等待。最先到时的定时器将发起选举。</translation>
-    </message>
-    <message>
         <source>No cluster yet.</source>
         <translation>还没有集群。</translation>
     </message>
     <message>
-        <source>Press A to append an entry, L to kill the leader, Space to stop the time.</source>
-        <translation>按 A 追加条目，按 L 杀死领导者，按空格键停止时间。</translation>
-    </message>
-    <message>
         <source>Start one with Ctrl+N, or open a recording with Ctrl+O.</source>
-        <translation>按 Ctrl+N 启动一个集群，或按 Ctrl+O 打开录制文件。</translation>
+        <translation>按 Ctrl+N 启动一个集群，或按 Ctrl+O 打开运行记录。</translation>
     </message>
     <message>
         <source>%1 %2.</source>
@@ -5903,249 +7608,225 @@ Click to start it again.</source>
         <translation>%1 %2。</translation>
     </message>
     <message>
-        <source>Raft paper %1</source>
-        <translation>Raft 论文 %1</translation>
-    </message>
-    <message>
-        <source>A follower that hears nothing from a leader for its election timeout raises its term, votes for itself and asks the others for their votes.</source>
-        <translation>跟随者若在选举超时内没有收到领导者的消息，就提升任期、投票给自己，并向其他节点请求投票。</translation>
-    </message>
-    <message>
-        <source>From now on it alone takes new entries in this term, and its heartbeats keep the others from starting an election. Its first entry is empty: with it, it can commit what earlier leaders left.</source>
-        <translation>从此刻起，本任期只有它接受新条目，它的心跳会阻止其他节点发起选举。它的第一个条目是空的：借助这个条目，它可以提交之前的领导者留下的条目。</translation>
-    </message>
-    <message>
-        <source>Whoever sees a higher term steps down at once; terms are how old leaders find out.</source>
-        <translation>任何节点一见到更高的任期就立即退位；旧领导者正是靠任期得知自己已过时。</translation>
-    </message>
-    <message>
-        <source>A node has one vote a term, first come, first served, and writes it to its disk before it answers.</source>
-        <translation>每个节点每任期只有一票，先到先得，并且在答复之前先写入磁盘。</translation>
-    </message>
-    <message>
-        <source>An entry of the leader&apos;s own term is committed when a majority has it on disk; all before it are committed with it. The followers learn of it with the next AppendEntries.</source>
-        <translation>领导者当前任期的条目，在多数派都已落盘时即告提交；它之前的所有条目也随之提交。跟随者通过下一个 AppendEntries 得知。</translation>
-    </message>
-    <message>
-        <source>These entries were never committed: another leader&apos;s entries take their place. Their clients were never told that they are safe.</source>
-        <translation>这些条目从未提交：另一位领导者的条目取代了它们。它们的客户端从未被告知这些条目是安全的。</translation>
-    </message>
-    <message>
-        <source>Its role, its timers and its commit index were in memory only. Term, vote and log are on its disk and come back with it.</source>
-        <translation>它的角色、定时器和提交索引只存在于内存中。任期、选票和日志在磁盘上，会随它一起恢复。</translation>
-    </message>
-    <message>
-        <source>It comes back as a follower. What is committed it learns from the leader anew.</source>
-        <translation>它以跟随者身份恢复。哪些已提交，它要重新从领导者那里得知。</translation>
-    </message>
-    <message>
-        <source>A client may ask any node; a node that does not lead passes the request on to the leader.</source>
-        <translation>客户端可以向任何节点提出请求；不是领导者的节点会把请求转给领导者。</translation>
-    </message>
-    <message>
-        <source>The answer comes only when the entry is committed and applied.</source>
-        <translation>只有条目已提交并已应用，才会答复。</translation>
-    </message>
-    <message>
-        <source>It may have been done, or may still be: asking again could do it twice.</source>
-        <translation>它可能已经执行，也可能稍后才执行：再次请求可能会执行两次。</translation>
-    </message>
-    <message>
-        <source>Only a side that holds a majority of all nodes can elect a leader and commit.</source>
-        <translation>只有拥有全体节点多数派的一方才能选出领导者并提交。</translation>
-    </message>
-    <message>
-        <source>This must never happen in Raft. The events that led to it are in the inspector.</source>
-        <translation>这在 Raft 中绝不应发生。导致它的事件列在检查器中。</translation>
-    </message>
-    <message>
-        <source>A majority confirmed first that the leader still leads: the answer cannot be stale, and nothing was written.</source>
-        <translation>先由多数派确认领导者仍在领导：答复不可能过时，也没有写入任何内容。</translation>
-    </message>
-    <message>
-        <source>The leader answered alone, since a majority had heard from it a moment ago. That is right as long as the clocks run alike.</source>
-        <translation>领导者独自答复，因为片刻之前多数派还听到过它。只要各节点时钟快慢一致，这就是正确的。</translation>
-    </message>
-    <message>
-        <source>Nobody was asked: the node told what it has applied itself, and that may be old.</source>
-        <translation>没有询问任何节点：该节点只按自己已应用的内容答复，可能已经过时。</translation>
-    </message>
-    <message>
-        <source>Its election needs no timer to run out, and the others vote although they hear a leader: that is why handing over costs so little time.</source>
-        <translation>它的选举不必等定时器到时，其他节点虽然听得到领导者也会投票：因此移交耗时极短。</translation>
-    </message>
-    <message>
-        <source>An empty server that votes at once could keep entries from being committed until it holds the log.</source>
-        <translation>空服务器若立即拥有投票权，在它取得日志之前可能使条目无法提交。</translation>
-    </message>
-    <message>
-        <source>A configuration counts as soon as it is in a log. Neither the old nor the new voters decide alone, so there are never two leaders in a term.</source>
-        <translation>配置一写入日志就生效。新旧投票者都不能单独决定，因此同一任期绝不会有两位领导者。</translation>
-    </message>
-    <message>
         <source>A leader that is not among the new voters steps down when this entry is committed.</source>
-        <translation>不在新投票者之中的领导者，在此条目提交时退位。</translation>
-    </message>
-    <message>
-        <source>The entries that it lacks are no more in the leader&apos;s log: the state after them goes instead, in chunks.</source>
-        <translation>它所缺的条目已不在领导者的日志中：改为分块发送这些条目之后的状态。</translation>
-    </message>
-    <message>
-        <source>Without it: %1</source>
-        <translation>若没有它：%1</translation>
-    </message>
-    <message>
-        <source>This is no bug: a fault outside of Raft&apos;s model took away what the property rests on. The inspector has the fault and what followed.</source>
-        <translation>这不是缺陷：Raft 模型之外的故障夺走了该性质的依据。故障及其后果列在检查器中。</translation>
-    </message>
-    <message>
-        <source>Raft promises progress while a majority is healthy and messages arrive in time. The events that show it are in the inspector.</source>
-        <translation>只要多数派健康且消息及时到达，Raft 就承诺能取得进展。显示这一点的事件列在检查器中。</translation>
-    </message>
-    <message>
-        <source>An assumption was broken: %1</source>
-        <translation>有假设被打破：%1</translation>
-    </message>
-    <message>
-        <source>A property of Raft is broken: %1</source>
-        <translation>Raft 的一条性质被破坏：%1</translation>
-    </message>
-    <message>
-        <source>%1 leads in term %2.</source>
-        <translation>%1 是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 leads no more: there is no leader.</source>
-        <translation>%1 不再是领导者：现在没有领导者。</translation>
-    </message>
-    <message>
-        <source>What is sent this way is lost. The other direction is a link of its own.</source>
-        <translation>沿这个方向发送的内容会丢失。相反方向是另一条独立的链路。</translation>
-    </message>
-    <message>
-        <source>Only now does it raise its term, vote for itself and ask for real votes: who cannot win disturbs nobody.</source>
-        <translation>直到现在它才提高任期、投票给自己并请求正式选票：无法获胜者不会打扰任何节点。</translation>
-    </message>
-    <message>
-        <source>Without a majority it can commit nothing. It makes room, so that its clients look for another leader instead of waiting.</source>
-        <translation>没有多数派，它什么也提交不了。它让出位置，使客户端去寻找别的领导者，而不是一直等待。</translation>
-    </message>
-    <message>
-        <source>A leader that was removed leads on until the configuration without it is committed.</source>
-        <translation>被移除的领导者会继续领导，直到不含它的配置被提交。</translation>
-    </message>
-    <message>
-        <source>A vote goes only to a candidate whose log is at least as up to date: so whoever wins holds all that is committed.</source>
-        <translation>选票只投给日志至少同样新的候选者：因此获胜者必然持有所有已提交的条目。</translation>
-    </message>
-    <message>
-        <source>While a leader is heard, nobody else gets a vote: a server that has lost touch cannot depose a leader that works.</source>
-        <translation>只要还能听到领导者，其他节点就得不到选票：失去联系的服务器无法推翻正常工作的领导者。</translation>
-    </message>
-    <message>
-        <source>Whoever asks in an old term is told the new one, and has to begin anew in it.</source>
-        <translation>以旧任期发出请求者会得知新任期，并须在其中重新开始。</translation>
-    </message>
-    <message>
-        <source>Nobody leads. The highest term is %1.</source>
-        <translation>没有领导者。最高任期是 %1。</translation>
+        <translation>不在新投票成员之中的领导者，在此条目提交时退位。</translation>
     </message>
     <message>
         <source>Press Space to play the recording, or drag along the timeline.</source>
-        <translation>按空格键播放录制内容，或在时间线上拖动。</translation>
+        <translation>按空格键播放运行记录，或在时间线上拖动。</translation>
     </message>
     <message>
-        <source>A pre-vote promises nothing: the term stays, and a vote may still go to somebody else.</source>
-        <translation>预投票不作任何承诺：任期不变，选票仍可投给别的节点。</translation>
+        <source>A node has one vote per term: first come, first served.</source>
+        <translation>节点每个任期只有一票，先到先得。</translation>
     </message>
     <message>
-        <source>In Raft only entries that were never committed are removed. A property is broken in this run, so that need not hold here.</source>
-        <translation>在 Raft 中，只有从未提交的条目才会被移除。本次运行中有性质被破坏，因此这里未必如此。</translation>
+        <source>A node has one vote per term: first come, first served. It saves the vote to disk before it replies.</source>
+        <translation>节点每个任期只有一票，先到先得。它先将投票写入磁盘，再响应。</translation>
     </message>
     <message>
-        <source>A node has one vote a term, first come, first served.</source>
-        <translation>每个节点每任期只有一票，先到先得。</translation>
+        <source>The command may have been executed, or may be executed later. Retrying is safe: within a session, it takes effect once.</source>
+        <translation>命令可能已执行，也可能稍后执行。重试是安全的：在会话中它只生效一次。</translation>
     </message>
     <message>
-        <source>It may have been done, or may still be. Sent again with the same serial it takes effect once: its session remembers it.</source>
-        <translation>它可能已经执行，也可能稍后才执行。以相同序号重发只会生效一次：会话会记住它。</translation>
+        <source>The command may have been executed, or may be executed later. Retrying could execute it twice.</source>
+        <translation>命令可能已执行，也可能稍后执行。重试可能使其执行两次。</translation>
     </message>
     <message>
-        <source>From now on it alone takes new entries in this term, and its heartbeats keep the others from starting an election.</source>
-        <translation>从此刻起，本任期只有它接受新条目，它的心跳会阻止其他节点发起选举。</translation>
+        <source>%1 is the leader of term %2.</source>
+        <translation>%1 是任期 %2 的领导者。</translation>
     </message>
     <message>
-        <source>Refused: this try certainly did nothing. It may be asked again.</source>
-        <translation>被拒绝：这次尝试肯定没有生效，可以再次请求。</translation>
+        <source>All nodes start as followers. The first one to time out starts an election.</source>
+        <translation>所有节点最初都是跟随者。最先超时的节点发起选举。</translation>
     </message>
     <message>
-        <source>Press A to append an entry, Space to stop the time.</source>
-        <translation>按 A 追加条目，按空格键暂停时间。</translation>
+        <source>There is no leader. The highest term is %1.</source>
+        <translation>没有领导者。最高任期为 %1。</translation>
+    </message>
+    <message>
+        <source>Press A to append an entry, L to kill the leader, or Space to pause.</source>
+        <translation>按 A 追加条目，按 L 终止领导者，按空格键暂停。</translation>
+    </message>
+    <message>
+        <source>Press A to append an entry, or Space to pause.</source>
+        <translation>按 A 追加条目，按空格键暂停。</translation>
+    </message>
+    <message>
+        <source>Property violated after one of Raft's assumptions was broken: %1</source>
+        <translation>Raft 的假设被打破后，有性质被违反：%1</translation>
+    </message>
+    <message>
+        <source>Property violated: %1</source>
+        <translation>违反性质：%1</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader. There is no leader now.</source>
+        <translation>%1 不再是领导者。当前没有领导者。</translation>
+    </message>
+    <message>
+        <source>With ReadIndex, a majority first confirms the leader. This prevents stale reads without writing to the log.</source>
+        <translation>使用 ReadIndex 时，先由多数派确认领导者，无需写日志即可避免过期读。</translation>
+    </message>
+    <message>
+        <source>While it holds a lease, the leader replies without contacting other nodes. This is safe only if clock drift is bounded.</source>
+        <translation>领导者持有租约时，无需联系其他节点即可响应。只有时钟漂移有界时才安全。</translation>
+    </message>
+    <message>
+        <source>The node replied from its own state machine without contacting other nodes, so the result may be stale.</source>
+        <translation>节点未联系其他节点，直接根据自己的状态机响应，结果可能已过期。</translation>
+    </message>
+    <message>
+        <source>Only the leader accepts new entries, and its heartbeats prevent new elections.</source>
+        <translation>只有领导者接受新条目，它的心跳会阻止新的选举。</translation>
+    </message>
+    <message>
+        <source>Only the leader accepts new entries, and its heartbeats prevent new elections. Its first entry is a no-op, which lets it commit entries from earlier terms.</source>
+        <translation>只有领导者接受新条目，它的心跳会阻止新的选举。它先追加一个空操作条目，借此提交先前任期的条目。</translation>
+    </message>
+    <message>
+        <source>A pre-vote is not a promise. The node keeps its term and can still vote for another candidate.</source>
+        <translation>预投票不是承诺。节点的任期不变，仍可投票给其他候选者。</translation>
+    </message>
+    <message>
+        <source>Without this rule: %1</source>
+        <translation>若没有此规则：%1</translation>
+    </message>
+    <message>
+        <source>Raft removes only uncommitted entries. That may not hold here, because a rule is off or a property was violated.</source>
+        <translation>Raft 只删除未提交的条目。但由于有规则被关闭或性质被违反，此处未必如此。</translation>
+    </message>
+    <message>
+        <source>These entries were never committed, so no client was told that they were accepted. The current leader overwrites them.</source>
+        <translation>这些条目从未提交，因此没有客户端收到过“已接受”的响应。当前领导者会覆盖它们。</translation>
+    </message>
+    <message>
+        <source>Only what has reached its disk survives. A persistence rule is off, so it may lose votes or entries that it has acknowledged.</source>
+        <translation>只有已落盘的内容能保留。有持久化规则被关闭，它可能丢失已确认的投票或条目。</translation>
+    </message>
+    <message>
+        <source>Its term, vote and log are on disk and survive a restart. Its role and timers do not.</source>
+        <translation>其任期、投票和日志保存在磁盘上，重启后仍在；角色和定时器则不会保留。</translation>
+    </message>
+    <message>
+        <source>A node never restarts as leader. It waits to hear from one, and then catches up.</source>
+        <translation>节点绝不会以领导者身份重启。它会等待领导者的消息，然后追赶日志。</translation>
+    </message>
+    <message>
+        <source>Here, a client can contact any node, which forwards the request to the leader if needed. In the paper, the node redirects the client instead.</source>
+        <translation>在这里，客户端可联系任意节点，由节点按需将请求转发给领导者。论文中则是让客户端重定向。</translation>
+    </message>
+    <message>
+        <source>The result may be stale, because the rule “%1” is off.</source>
+        <translation>规则“%1”已关闭，结果可能已过期。</translation>
+    </message>
+    <message>
+        <source>The client gets its reply only after the entry is committed and applied.</source>
+        <translation>条目提交并应用之后，客户端才会收到响应。</translation>
+    </message>
+    <message>
+        <source>This attempt had no effect, so the client can try again.</source>
+        <translation>这次尝试没有生效，客户端可以重试。</translation>
+    </message>
+    <message>
+        <source>Only a group with a majority of the voters can elect a leader and commit.</source>
+        <translation>只有包含过半投票成员的一组才能选出领导者并提交。</translation>
+    </message>
+    <message>
+        <source>Packets in this direction are dropped. The opposite direction is a separate link.</source>
+        <translation>此方向的数据包会被丢弃。反方向是另一条链路。</translation>
+    </message>
+    <message>
+        <source>If it is still the leader, it accepts entries again. If it has already sent TimeoutNow, it holds no lease until it hears from the target.</source>
+        <translation>若它仍是领导者，就会重新接受条目。若已发出 TimeoutNow，则在收到目标节点的消息前不持有租约。</translation>
+    </message>
+    <message>
+        <source>If a node with an empty log became a voter at once, it could block commits until it had caught up.</source>
+        <translation>日志为空的节点若立即成为投票成员，在追上之前可能阻塞提交。</translation>
+    </message>
+    <message>
+        <source>A node uses a configuration as soon as it is in its log. Neither the old nor the new voters can decide alone, so they cannot elect two leaders in one term.</source>
+        <translation>配置一进入日志，节点就开始使用。新旧投票成员都无法单独决策，因此不会在同一任期选出两个领导者。</translation>
+    </message>
+    <message>
+        <source>The leader has already compacted the entries that the follower needs, so it sends its snapshot instead, in chunks.</source>
+        <translation>跟随者所需的条目已被压缩，因此领导者改为分块发送快照。</translation>
+    </message>
+    <message>
+        <source>This is not a bug: a fault or a command broke one of Raft's assumptions. The Inspector shows the consequences.</source>
+        <translation>这不是缺陷：某个故障或命令打破了 Raft 的假设。后果见检查器。</translation>
+    </message>
+    <message>
+        <source>Raft should make progress while a majority is up and messages arrive in time. The Inspector shows the relevant events.</source>
+        <translation>只要多数派在运行且消息及时到达，Raft 就应取得进展。相关事件见检查器。</translation>
+    </message>
+    <message>
+        <source>This must never happen in Raft. The Inspector shows the events that led to it.</source>
+        <translation>这在 Raft 中绝不应发生。导致它的事件见检查器。</translation>
     </message>
 </context>
 <context>
     <name>ui::HistoryView</name>
-    <message>
-        <source>Histories of the clients</source>
-        <translation>各客户端的历史</translation>
-    </message>
-    <message>
-        <source>Nothing has been asked yet. Append something, or ask “get x”: each request then stands here from question to answer.</source>
-        <translation>还没有请求。请追加内容，或查询“get x”：之后每个请求都会显示在这里，从请求到答复。</translation>
-    </message>
-    <message>
-        <source>– Not linearizable any more, after a fault that is outside of Raft&apos;s model: no order of the requests explains what the clients were told.</source>
-        <translation>– 发生超出 Raft 模型的故障之后，已不可线性化：没有任何请求顺序能解释客户端得到的答复。</translation>
-    </message>
-    <message>
-        <source>✕ Not linearizable: no order of the requests, each at an instant between its question and its answer, explains what the clients were told.</source>
-        <translation>✕ 不可线性化：把每个请求置于其请求与答复之间的某一时刻，没有任何顺序能解释客户端得到的答复。</translation>
-    </message>
-    <message>
-        <source>No answer has come yet.</source>
-        <translation>还没有答复。</translation>
-    </message>
-    <message>
-        <source>✓ Linearizable as far as judged: every request can be thought of as done at one instant of its bar.</source>
-        <translation>✓ 就已判定的部分而言可线性化：每个请求都可视为在其横条中的某一时刻执行。</translation>
-    </message>
-    <message>
-        <source>✓ Linearizable: every request can be thought of as done at one instant of its bar.</source>
-        <translation>✓ 可线性化：每个请求都可视为在其横条中的某一时刻执行。</translation>
-    </message>
     <message>
         <source>?</source>
         <comment>outcome not known</comment>
         <translation>?</translation>
     </message>
     <message>
-        <source>%1, %2: %3, asked at %4, waits for its answer</source>
-        <comment>client, serial, request, instant</comment>
-        <translation>%1，%2：%3，请求于 %4，等待答复</translation>
+        <source>Client history</source>
+        <translation>客户端历史</translation>
     </message>
     <message>
-        <source>%1, %2: %3, asked at %4; the outcome is unknown: it may have happened, or may happen yet</source>
-        <comment>client, serial, request, instant</comment>
-        <translation>%1，%2：%3，请求于 %4；结果未知：它可能已经执行，也可能稍后才执行</translation>
+        <source>No requests yet. Send “set x 3” or “get x”. Each request appears as a bar that ends when the reply arrives.</source>
+        <translation>还没有请求。试试发送“set x 3”或“get x”。每个请求显示为一个横条，在响应到达时结束。</translation>
     </message>
     <message>
-        <source>%1, %2: %3, asked at %4, after %5: %6</source>
-        <comment>client, serial, request, instant, duration, outcome</comment>
-        <translation>%1，%2：%3，请求于 %4，%5 后：%6</translation>
+        <source>– Not linearizable after a fault that Raft does not tolerate: no valid order of the requests explains the replies.</source>
+        <translation>– 发生 Raft 无法容忍的故障后，不满足线性一致性：没有任何合法的请求顺序能解释这些响应。</translation>
     </message>
     <message>
-        <source>? Not judged: the log of another program says too little of what clients asked and were told.</source>
-        <translation>？未判定：另一个程序的日志对客户端的请求和应答所述太少。</translation>
+        <source>✕ Not linearizable: these replies are impossible if each request takes effect at one instant within its bar.</source>
+        <translation>✕ 不满足线性一致性：若每个请求都在其横条内的某一瞬间生效，就不可能得到这些响应。</translation>
     </message>
     <message>
-        <source>… This recording is being judged.</source>
-        <translation>……正在检查这份记录。</translation>
+        <source>No replies yet.</source>
+        <translation>还没有响应。</translation>
+    </message>
+    <message>
+        <source>? Not checked: an imported log has too little information about requests and replies.</source>
+        <translation>? 未检查：导入的日志缺少足够的请求和响应信息。</translation>
+    </message>
+    <message>
+        <source>… Checking this recording.</source>
+        <translation>… 正在检查此运行记录。</translation>
     </message>
     <message numerus="yes">
-        <source>? Not decided for %n keys: looking for an order of their requests would take too long. For all others there is one.</source>
+        <source>? Undecided for %n keys: the check would take too long. All other keys are linearizable.</source>
         <translation>
-            <numerusform>？有 %n 个键未能判定：寻找其请求的顺序耗时过长。其余的键都存在这样的顺序。</numerusform>
+            <numerusform>? 有 %n 个键无法判定：检查耗时过长。其余键均满足线性一致性。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>✓ Linearizable as far as checked: each request appears to take effect at one instant within its bar.</source>
+        <translation>✓ 已检查部分满足线性一致性：每个请求都可视为在其横条内的某一瞬间生效。</translation>
+    </message>
+    <message>
+        <source>✓ Linearizable: each request appears to take effect at one instant within its bar.</source>
+        <translation>✓ 满足线性一致性：每个请求都可视为在其横条内的某一瞬间生效。</translation>
+    </message>
+    <message>
+        <source>%1, request %2: %3. Sent at %4, no reply yet.</source>
+        <comment>client, serial, request, instant</comment>
+        <translation>%1，请求 %2：%3。发送于 %4，尚无响应。</translation>
+    </message>
+    <message>
+        <source>%1, request %2: %3. Sent at %4, outcome unknown: it may have taken effect, or may still do so.</source>
+        <comment>client, serial, request, instant</comment>
+        <translation>%1，请求 %2：%3。发送于 %4，结果未知：可能已生效，也可能稍后生效。</translation>
+    </message>
+    <message>
+        <source>%1, request %2: %3. Sent at %4, took %5, %6</source>
+        <comment>client, serial, request, instant, duration, outcome</comment>
+        <translation>%1，请求 %2：%3。发送于 %4，耗时 %5，%6</translation>
     </message>
 </context>
 <context>
@@ -6153,10 +7834,6 @@ Click to start it again.</source>
     <message>
         <source>Inspector</source>
         <translation>检查器</translation>
-    </message>
-    <message>
-        <source>Click a node, a message, an entry or an event to see all about it.</source>
-        <translation>点击节点、消息、条目或事件，即可查看它的全部信息。</translation>
     </message>
     <message>
         <source>Copy as text</source>
@@ -6181,113 +7858,188 @@ Click to start it again.</source>
         <comment>a heading, the first line below it</comment>
         <translation>%1。%2</translation>
     </message>
+    <message>
+        <source>Click a node, message, entry or event to inspect it.</source>
+        <translation>点击节点、消息、条目或事件以查看详情。</translation>
+    </message>
 </context>
 <context>
     <name>ui::LatencyPlot</name>
-    <message>
-        <source>an answer</source>
-        <translation>一次答复</translation>
-    </message>
-    <message>
-        <source>No answers to clients yet: append something.</source>
-        <translation>还没有给客户端的答复：追加一些内容吧。</translation>
-    </message>
-    <message>
-        <source>answered at %1 after %2</source>
-        <translation>%1 得到答复，耗时 %2</translation>
-    </message>
-    <message>
-        <source>Commit latency in ms</source>
-        <translation>提交延迟（ms）</translation>
-    </message>
-    <message>
-        <source>Elections in ms</source>
-        <translation>选举耗时（ms）</translation>
-    </message>
-    <message>
-        <source>Disk writes in ms</source>
-        <translation>磁盘写入耗时（ms）</translation>
-    </message>
-    <message>
-        <source>an election</source>
-        <translation>一次选举</translation>
-    </message>
-    <message>
-        <source>a write</source>
-        <translation>一次写入</translation>
-    </message>
-    <message>
-        <source>half</source>
-        <translation>半数</translation>
-    </message>
-    <message>
-        <source>95 %</source>
-        <translation>95%</translation>
-    </message>
-    <message>
-        <source>99 %</source>
-        <translation>99%</translation>
-    </message>
-    <message>
-        <source>how often</source>
-        <translation>频次</translation>
-    </message>
     <message>
         <source>p50 %1 · p95 %2 · p99 %3</source>
         <comment>median, 95th and 99th percentile</comment>
         <translation>p50 %1 · p95 %2 · p99 %3</translation>
     </message>
     <message>
-        <source>No election yet.</source>
+        <source>Commit latency (ms)</source>
+        <translation>提交延迟（ms）</translation>
+    </message>
+    <message>
+        <source>Election duration (ms)</source>
+        <translation>选举时长（ms）</translation>
+    </message>
+    <message>
+        <source>Disk write latency (ms)</source>
+        <translation>磁盘写入延迟（ms）</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>p95</source>
+        <translation>p95</translation>
+    </message>
+    <message>
+        <source>p99</source>
+        <translation>p99</translation>
+    </message>
+    <message>
+        <source>distribution</source>
+        <translation>分布</translation>
+    </message>
+    <message>
+        <source>No requests have completed yet. Append an entry.</source>
+        <translation>还没有已完成的请求。请追加一个条目。</translation>
+    </message>
+    <message>
+        <source>No elections yet.</source>
         <translation>还没有选举。</translation>
     </message>
     <message>
-        <source>Nothing was written yet.</source>
-        <translation>还没有写入任何内容。</translation>
+        <source>No disk writes yet.</source>
+        <translation>还没有磁盘写入。</translation>
     </message>
     <message>
-        <source>decided at %1 after %2</source>
+        <source>completed at %1, took %2</source>
+        <translation>于 %1 完成，耗时 %2</translation>
+    </message>
+    <message>
+        <source>won at %1, took %2</source>
         <comment>an election</comment>
-        <translation>%1 决出，耗时 %2</translation>
+        <translation>于 %1 胜出，耗时 %2</translation>
     </message>
     <message>
-        <source>durable at %1 after %2</source>
-        <translation>%1 落盘，耗时 %2</translation>
+        <source>durable at %1, took %2</source>
+        <translation>于 %1 持久化，耗时 %2</translation>
     </message>
 </context>
 <context>
     <name>ui::LeaderPlot</name>
     <message>
-        <source>A leader that can commit</source>
-        <translation>能够提交的领导者</translation>
+        <source>Leader availability</source>
+        <translation>领导者可用性</translation>
     </message>
     <message>
-        <source>always so far</source>
-        <translation>至今一直有</translation>
+        <source>no outages</source>
+        <translation>没有中断</translation>
     </message>
     <message>
-        <source>%1 leads term %2 and reaches a majority, for %3</source>
-        <translation>%1 领导任期 %2 并能联系多数派，持续 %3</translation>
-    </message>
-    <message>
-        <source>none for %1 of %2 (%3 %)</source>
+        <source>unavailable for %1 of %2 (%3%)</source>
         <comment>unavailability</comment>
-        <translation>%2 中有 %1 没有（%3%）</translation>
+        <translation>%2 中有 %1 不可用（%3%）</translation>
     </message>
     <message>
-        <source>nobody can commit, for %1: no leader runs that reaches a majority with working disks</source>
-        <translation>已有 %1 无法提交：没有运行中的领导者能联系到磁盘正常的多数派</translation>
+        <source>%1 is the leader in term %2 and can reach a majority (%3)</source>
+        <translation>%1 是任期 %2 的领导者，能联系到多数派（%3）</translation>
+    </message>
+    <message>
+        <source>Unavailable for %1: no leader can reach a majority of nodes with working disks</source>
+        <translation>不可用 %1：没有领导者能联系到磁盘正常的多数派</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Legend</name>
+    <message>
+        <source>Numbers and colors show the term. A node's outer ring is its election timer.</source>
+        <translation>数字和颜色表示任期。节点的外环是选举定时器。</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>Candidate</source>
+        <translation>候选者</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>跟随者</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>Committed entry</source>
+        <translation>已提交条目</translation>
+    </message>
+    <message>
+        <source>Uncommitted</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
+        <source>Not yet on disk</source>
+        <translation>尚未落盘</translation>
+    </message>
+    <message>
+        <source>nextIndex</source>
+        <translation>nextIndex</translation>
+    </message>
+    <message>
+        <source>RequestVote</source>
+        <translation>RequestVote</translation>
+    </message>
+    <message>
+        <source>Vote granted</source>
+        <translation>同意投票</translation>
+    </message>
+    <message>
+        <source>AppendEntries</source>
+        <translation>AppendEntries</translation>
+    </message>
+    <message>
+        <source>Entries accepted</source>
+        <translation>接受条目</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Client request</source>
+        <translation>客户端请求</translation>
+    </message>
+    <message>
+        <source>Cut link</source>
+        <translation>切断链路</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
     </message>
 </context>
 <context>
     <name>ui::LimitsDialog</name>
     <message>
-        <source>Limits of the new cluster</source>
+        <source>Limits for the new cluster</source>
         <translation>新集群的上限</translation>
     </message>
     <message>
-        <source>As usual</source>
-        <translation>默认</translation>
+        <source>Restore defaults</source>
+        <translation>恢复默认值</translation>
     </message>
 </context>
 <context>
@@ -6297,20 +8049,20 @@ Click to start it again.</source>
         <translation>链路，从行到列</translation>
     </message>
     <message>
-        <source>%1 → %2 is cut. Click to mend it.</source>
-        <translation>%1 → %2 已切断。点击可修复。</translation>
+        <source>Arrow keys select a link. Return cuts or restores it. Ctrl+Return holds or releases its packets.</source>
+        <translation>方向键选择链路，回车键切断或恢复，Ctrl+回车键暂扣或放行其数据包。</translation>
     </message>
     <message>
-        <source>%1 → %2 is held. Ctrl and click to release it.</source>
-        <translation>%1 → %2 已扣留。按住 Ctrl 点击可放行。</translation>
+        <source>%1 → %2 is cut. Click to restore it.</source>
+        <translation>%1 → %2 已切断。点击可恢复。</translation>
     </message>
     <message>
-        <source>%1 → %2 is whole. Click to cut it, Ctrl and click to hold it.</source>
-        <translation>%1 → %2 正常。点击可切断，按住 Ctrl 点击可扣留。</translation>
+        <source>%1 → %2 is holding packets. Ctrl+click to release them.</source>
+        <translation>%1 → %2 正在暂扣数据包。按住 Ctrl 点击可放行。</translation>
     </message>
     <message>
-        <source>Arrow keys choose a link, Return cuts or mends it, Ctrl and Return holds or releases it.</source>
-        <translation>方向键选择链路，回车键切断或修复它，Ctrl 加回车键扣住或放行它。</translation>
+        <source>%1 → %2 is working. Click to cut it, or Ctrl+click to hold its packets.</source>
+        <translation>%1 → %2 正常。点击可切断，按住 Ctrl 点击可暂扣数据包。</translation>
     </message>
 </context>
 <context>
@@ -6320,24 +8072,8 @@ Click to start it again.</source>
         <translation>日志</translation>
     </message>
     <message>
-        <source>One row a node, aligned on the index. Arrow keys move from entry to entry.</source>
-        <translation>每个节点一行，按索引对齐。方向键可在条目间移动。</translation>
-    </message>
-    <message>
-        <source>%1 · entry %2 of term %3
-%4
-%5</source>
-        <translation>%1 · 任期 %3 的条目 %2
-%4
-%5</translation>
-    </message>
-    <message>
         <source>Log of %1: empty</source>
         <translation>%1 的日志：空</translation>
-    </message>
-    <message>
-        <source>Log of %1: ends at index %2 of term %3, durable up to %4, committed up to %5</source>
-        <translation>%1 的日志：止于任期 %3 的索引 %2，已落盘到 %4，已提交到 %5</translation>
     </message>
     <message>
         <source>1 in snapshot</source>
@@ -6356,33 +8092,12 @@ Click to start it again.</source>
         <translation>询问原因</translation>
     </message>
     <message>
-        <source>empty</source>
-        <comment>the entry of a new leader</comment>
-        <translation>空</translation>
-    </message>
-    <message>
-        <source>members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>会话</translation>
     </message>
     <message>
-        <source>Go to index …</source>
-        <translation>前往索引…</translation>
-    </message>
-    <message>
         <source>Go to index</source>
         <translation>前往索引</translation>
-    </message>
-    <message>
-        <source>No entries yet. A new leader writes the first one; then press A to append.</source>
-        <translation>还没有条目。新领导者会写入第一个条目；之后按 A 追加。</translation>
-    </message>
-    <message>
-        <source>No entries at this instant.</source>
-        <translation>此刻没有条目。</translation>
     </message>
     <message>
         <source>Wider cells</source>
@@ -6393,51 +8108,80 @@ Click to start it again.</source>
         <translation>收窄单元格</translation>
     </message>
     <message>
-        <source>up to %1 dropped, snapshot to %2</source>
-        <translation>%1 及之前已删除，快照到 %2</translation>
+        <source>no-op</source>
+        <comment>the entry of a new leader</comment>
+        <translation>空操作</translation>
     </message>
     <message>
-        <source>snapshot to %1: %2 %</source>
+        <source>config</source>
+        <translation>配置</translation>
+    </message>
+    <message>
+        <source>compacted up to %1, snapshot up to %2</source>
+        <translation>已压缩到 %1，快照到 %2</translation>
+    </message>
+    <message>
+        <source>snapshot up to %1: %2%</source>
         <translation>快照到 %1：%2%</translation>
     </message>
     <message>
-        <source>A snapshot arrives from %1: %2 of %3.</source>
-        <translation>正从 %1 接收快照：%2 / %3。</translation>
+        <source>One row per node and one column per index. The arrow keys move between entries.</source>
+        <translation>每个节点一行，每个索引一列。用方向键在条目间移动。</translation>
     </message>
     <message>
-        <source>The newest snapshot of %1 ends here: it holds what came of the entries up to %2.</source>
-        <translation>%1 的最新快照到此为止：它包含直到 %2 的日志条目的结果。</translation>
+        <source>Go to index…</source>
+        <translation>前往索引…</translation>
     </message>
     <message>
-        <source>The log still begins at %1: followers that lack only the last entries get them from it.</source>
-        <translation>日志仍从 %1 开始：只缺少最后几个条目的跟随者可从中获取。</translation>
+        <source>No entries yet. Once there is a leader, press A to append one.</source>
+        <translation>还没有条目。选出领导者后，按 A 追加一个。</translation>
     </message>
     <message>
-        <source>The log begins behind it.</source>
-        <translation>日志从它之后开始。</translation>
+        <source>No log entries were recognized in the imported file.</source>
+        <translation>导入的文件中未识别出日志条目。</translation>
     </message>
     <message>
-        <source>What the nodes&apos; logs hold is not known: the imported file does not say it in words that are understood.</source>
-        <translation>节点日志的内容未知：导入的文件没有用可识别的措辞说明。</translation>
+        <source>No entries at this time.</source>
+        <translation>此时没有条目。</translation>
     </message>
     <message>
-        <source>Log of %1: not known</source>
+        <source>%1 · entry %2, term %3
+%4
+%5</source>
+        <translation>%1 · 条目 %2，任期 %3
+%4
+%5</translation>
+    </message>
+    <message>
+        <source>Receiving a snapshot from %1: %2 of %3.</source>
+        <translation>正在接收 %1 的快照：%2 / %3。</translation>
+    </message>
+    <message>
+        <source>The latest snapshot on %1 covers the entries up to index %2.</source>
+        <translation>%1 的最新快照涵盖截至索引 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>The log keeps the entries from index %1, so a follower that is slightly behind needs no snapshot.</source>
+        <translation>日志保留了从索引 %1 起的条目，因此稍有落后的跟随者无需快照。</translation>
+    </message>
+    <message>
+        <source>The log starts right after the snapshot.</source>
+        <translation>日志紧接快照开始。</translation>
+    </message>
+    <message>
+        <source>Log of %1: unknown</source>
         <translation>%1 的日志：未知</translation>
+    </message>
+    <message>
+        <source>Log of %1: last index %2, last term %3, durable up to %4, committed up to %5</source>
+        <translation>%1 的日志：最后索引 %2，最后任期 %3，已持久化到 %4，已提交到 %5</translation>
     </message>
 </context>
 <context>
     <name>ui::MembersBoard</name>
     <message>
-        <source>No server stands outside.</source>
-        <translation>没有服务器在集群之外。</translation>
-    </message>
-    <message>
-        <source>Drag a server here.</source>
-        <translation>将服务器拖到这里。</translation>
-    </message>
-    <message>
         <source>down</source>
-        <translation>已停机</translation>
+        <translation>已宕机</translation>
     </message>
     <message>
         <source>round %1</source>
@@ -6448,20 +8192,8 @@ Click to start it again.</source>
         <translation>草案</translation>
     </message>
     <message>
-        <source>old half</source>
-        <translation>旧配置</translation>
-    </message>
-    <message>
-        <source>new half</source>
-        <translation>新配置</translation>
-    </message>
-    <message>
-        <source>Promote %1 to a voter</source>
-        <translation>将 %1 提升为投票者</translation>
-    </message>
-    <message>
         <source>Make %1 a voter</source>
-        <translation>将 %1 设为投票者</translation>
+        <translation>将 %1 设为投票成员</translation>
     </message>
     <message>
         <source>Make %1 a learner</source>
@@ -6472,63 +8204,83 @@ Click to start it again.</source>
         <translation>移除 %1</translation>
     </message>
     <message>
-        <source>Replace %1 by</source>
-        <translation>将 %1 替换为</translation>
+        <source>All nodes are members.</source>
+        <translation>所有节点都是成员。</translation>
     </message>
     <message>
-        <source>leaves</source>
-        <translation>离开</translation>
+        <source>Drag a node here.</source>
+        <translation>将节点拖到此处。</translation>
+    </message>
+    <message>
+        <source>leaving</source>
+        <translation>即将移出</translation>
+    </message>
+    <message>
+        <source>old only</source>
+        <translation>仅旧配置</translation>
+    </message>
+    <message>
+        <source>new only</source>
+        <translation>仅新配置</translation>
+    </message>
+    <message>
+        <source>Promote %1 to voter</source>
+        <translation>将 %1 提升为投票成员</translation>
+    </message>
+    <message>
+        <source>Replace %1 with</source>
+        <translation>将 %1 替换为</translation>
     </message>
 </context>
 <context>
     <name>ui::MembersPanel</name>
     <message>
-        <source>Both the old and the new majority agree while the members change (§6)</source>
-        <translation>成员变更期间，新旧多数派都须同意（§6）</translation>
-    </message>
-    <message>
-        <source>One entry, one voter: any old and any new majority share a server (dissertation §4.1)</source>
-        <translation>一个条目，一个投票者：任何旧多数派与新多数派都有共同的服务器（博士论文 §4.1）</translation>
-    </message>
-    <message>
-        <source>Members of the cluster</source>
-        <translation>集群成员</translation>
-    </message>
-    <message>
-        <source>Left and right choose a server. V makes it a voter, L a learner, O takes it out. The menu key opens its actions.</source>
-        <translation>左右方向键选择服务器。V 设为投票者，L 设为学习者，O 移出集群。菜单键打开其操作。</translation>
-    </message>
-    <message>
-        <source>Add a server</source>
-        <translation>添加服务器</translation>
-    </message>
-    <message>
-        <source>Starts an empty server on its own socket and disk; it is no member yet</source>
-        <translation>启动一台空服务器，有自己的套接字和磁盘；它还不是成员</translation>
-    </message>
-    <message>
-        <source>Change jointly</source>
-        <translation>联合变更</translation>
-    </message>
-    <message>
-        <source>Change one</source>
-        <translation>单个变更</translation>
-    </message>
-    <message>
         <source>Discard</source>
         <translation>丢弃</translation>
     </message>
     <message>
-        <source>Back to the members as they are</source>
-        <translation>恢复为当前的成员</translation>
+        <source>Submit the change. During joint consensus, elections and commits need majorities of both the old and the new voters (%1).</source>
+        <translation>发起变更。联合共识期间，选举和提交需要新旧投票成员各自的多数派（%1）。</translation>
     </message>
     <message>
-        <source>Give the change up</source>
-        <translation>放弃变更</translation>
+        <source>Submit the change as one entry. With one voter added or removed, the old and new majorities always overlap (%1).</source>
+        <translation>用一个条目完成变更。只增减一个投票成员时，新旧多数派必有交集（%1）。</translation>
     </message>
     <message>
-        <source>Drag servers from group to group. A server from outside that is dropped on a member takes its place. Nothing happens until the change is given.</source>
-        <translation>在各组之间拖动服务器。把集群之外的服务器放到某个成员上，即取而代之。下达变更之前，什么也不会发生。</translation>
+        <source>Drag nodes between the groups. To replace a member, drop a non-member on it. Nothing changes until you submit the draft.</source>
+        <translation>在各组间拖动节点。把非成员拖到成员上即可替换。发起变更前，草案不会生效。</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>集群成员</translation>
+    </message>
+    <message>
+        <source>Left and Right select a node. V makes it a voter, L makes it a learner, and O removes it. The Menu key shows its actions.</source>
+        <translation>左右方向键选择节点。V 设为投票成员，L 设为学习者，O 移除。菜单键显示其操作。</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>Start a new node with an empty disk. It is not a member until you add it to the configuration.</source>
+        <translation>启动一个磁盘为空的新节点。加入配置后它才是成员。</translation>
+    </message>
+    <message>
+        <source>Joint consensus</source>
+        <translation>联合共识</translation>
+    </message>
+    <message>
+        <source>Single-server change</source>
+        <translation>单节点变更</translation>
+    </message>
+    <message>
+        <source>Discard the draft and show the current configuration</source>
+        <translation>放弃草案并显示当前配置</translation>
+    </message>
+    <message>
+        <source>Cancel change</source>
+        <translation>取消变更</translation>
     </message>
 </context>
 <context>
@@ -6538,12 +8290,12 @@ Click to start it again.</source>
         <translation>所有日志的概览</translation>
     </message>
     <message>
-        <source>Left and right scroll by a page, Home and End go to the ends.</source>
-        <translation>左右方向键滚动一页，Home 和 End 键前往两端。</translation>
+        <source>Left and Right scroll by a page. Home and End go to the first and last entry.</source>
+        <translation>左右方向键翻页。Home 和 End 前往第一个和最后一个条目。</translation>
     </message>
     <message>
-        <source>All logs, one line a node. Here: index %1. Click or drag to go there.</source>
-        <translation>所有日志，每个节点一行。此处：索引 %1。点击或拖动可前往该处。</translation>
+        <source>All logs, one line per node. Click to go to index %1, or drag to scroll.</source>
+        <translation>所有日志，每个节点一行。点击前往索引 %1，拖动可滚动。</translation>
     </message>
 </context>
 <context>
@@ -6551,10 +8303,6 @@ Click to start it again.</source>
     <message>
         <source>vote granted</source>
         <translation>同意投票</translation>
-    </message>
-    <message>
-        <source>vote refused</source>
-        <translation>拒绝投票</translation>
     </message>
     <message>
         <source>heartbeat</source>
@@ -6573,38 +8321,8 @@ Click to start it again.</source>
         <translation>转发的请求</translation>
     </message>
     <message>
-        <source>answer to a forwarded request</source>
-        <translation>对转发请求的答复</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · last entry %3 of term %4</source>
-        <translation>%1 · 任期 %2 · 末条目 %3，任期 %4</translation>
-    </message>
-    <message>
         <source>%1 · term %2</source>
         <translation>%1 · 任期 %2</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · after %3 of term %4 · commit %5</source>
-        <translation>%1 · 任期 %2 · 接在任期 %4 的 %3 之后 · 提交 %5</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · one entry after %3 of term %4 · commit %5</source>
-        <translation>%1 · 任期 %2 · 1 个条目，接在任期 %4 的 %3 之后 · 提交 %5</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · term %2 · %n entries after %3 of term %4 · commit %5</source>
-        <translation>
-            <numerusform>%1 · 任期 %2 · %n 个条目，接在任期 %4 的 %3 之后 · 提交 %5</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · agrees up to %3</source>
-        <translation>%1 · 任期 %2 · 匹配到 %3</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · no match at %3, try %4</source>
-        <translation>%1 · 任期 %2 · 在 %3 处不匹配，试 %4</translation>
     </message>
     <message>
         <source>%1 · entries %2 to %3</source>
@@ -6621,64 +8339,12 @@ Click to start it again.</source>
         </translation>
     </message>
     <message>
-        <source>%1 · done, index %2</source>
-        <translation>%1 · 完成，索引 %2</translation>
-    </message>
-    <message>
         <source>%1 · outcome unknown</source>
         <translation>%1 · 结果未知</translation>
     </message>
     <message>
-        <source>%1 · refused</source>
-        <translation>%1 · 已拒绝</translation>
-    </message>
-    <message>
-        <source>the link was cut while it was on its way</source>
-        <translation>它在途中时链路被切断</translation>
-    </message>
-    <message>
-        <source>a rule for this link drops it</source>
-        <translation>此链路的一条规则将其丢弃</translation>
-    </message>
-    <message>
-        <source>the network loses some packets, and this was one</source>
-        <translation>网络会丢失部分数据包，这是其中之一</translation>
-    </message>
-    <message>
-        <source>bits were flipped on the way, the checksum noticed</source>
-        <translation>途中有比特翻转，被校验和发现</translation>
-    </message>
-    <message>
-        <source>the queue of the link is full</source>
-        <translation>链路的队列已满</translation>
-    </message>
-    <message>
-        <source>the receiver is down</source>
-        <translation>接收方已停机</translation>
-    </message>
-    <message>
-        <source>the inbox of the paused receiver is full</source>
-        <translation>已暂停的接收方收件箱已满</translation>
-    </message>
-    <message>
-        <source>it was meant for an earlier disk of that node</source>
-        <translation>它是发给该节点从前的磁盘的</translation>
-    </message>
-    <message>
-        <source>it does not fit a datagram</source>
-        <translation>数据报容纳不下</translation>
-    </message>
-    <message>
-        <source>it is malformed, or not from this cluster</source>
-        <translation>格式有误，或不属于此集群</translation>
-    </message>
-    <message>
         <source>the operating system dropped it</source>
         <translation>操作系统将其丢弃</translation>
-    </message>
-    <message>
-        <source>somebody took it out of the air</source>
-        <translation>有人在途中将其取走</translation>
     </message>
     <message>
         <source>on all links</source>
@@ -6693,12 +8359,8 @@ Click to start it again.</source>
         <translation>从 %1 发出的链路</translation>
     </message>
     <message>
-        <source>cut %1</source>
-        <translation>切断%1</translation>
-    </message>
-    <message>
         <source>packets held %1</source>
-        <translation>扣留%1上的数据包</translation>
+        <translation>暂扣%1上的数据包</translation>
     </message>
     <message>
         <source>%1 cut off from the rest</source>
@@ -6709,28 +8371,16 @@ Click to start it again.</source>
         <translation>分区：%1</translation>
     </message>
     <message>
-        <source>%1 % of packets lost %2</source>
-        <translation>%2丢失 %1% 的数据包</translation>
-    </message>
-    <message>
         <source>%1 ± %2 delay %3</source>
         <translation>%3延迟 %1 ± %2</translation>
     </message>
     <message>
-        <source>%1 % of packets doubled %2</source>
-        <translation>%2重复 %1% 的数据包</translation>
-    </message>
-    <message>
         <source>%1 is down</source>
-        <translation>%1 已停机</translation>
+        <translation>%1 已宕机</translation>
     </message>
     <message>
         <source>%1 is paused</source>
         <translation>%1 已暂停</translation>
-    </message>
-    <message>
-        <source>disk of %1 takes %2 a write</source>
-        <translation>%1 的磁盘每次写入耗时 %2</translation>
     </message>
     <message>
         <source>follower</source>
@@ -6785,80 +8435,8 @@ Click to start it again.</source>
         <translation>安全性</translation>
     </message>
     <message>
-        <source>at most one leader a term</source>
-        <translation>每任期至多一位领导者</translation>
-    </message>
-    <message>
-        <source>one vote a term</source>
-        <translation>每任期一票</translation>
-    </message>
-    <message>
-        <source>votes only for logs that are up to date</source>
-        <translation>选票只投给足够新的日志</translation>
-    </message>
-    <message>
         <source>a leader needs a majority</source>
         <translation>领导者需要多数派</translation>
-    </message>
-    <message>
-        <source>terms never fall</source>
-        <translation>任期绝不下降</translation>
-    </message>
-    <message>
-        <source>a leader only appends</source>
-        <translation>领导者只追加</translation>
-    </message>
-    <message>
-        <source>same index and term, same log</source>
-        <translation>索引和任期相同，则日志相同</translation>
-    </message>
-    <message>
-        <source>one entry committed at an index</source>
-        <translation>每个索引只提交一个条目</translation>
-    </message>
-    <message>
-        <source>a leader holds all that was committed</source>
-        <translation>领导者拥有全部已提交的条目</translation>
-    </message>
-    <message>
-        <source>a leader counts only entries of its own term</source>
-        <translation>领导者只按本任期的条目计数</translation>
-    </message>
-    <message>
-        <source>what is committed is durable on a majority</source>
-        <translation>已提交的内容在多数派上已落盘</translation>
-    </message>
-    <message>
-        <source>the commit index never falls</source>
-        <translation>提交索引绝不下降</translation>
-    </message>
-    <message>
-        <source>what a leader counts is really on that disk</source>
-        <translation>领导者计入的内容确实在该磁盘上</translation>
-    </message>
-    <message>
-        <source>entries are applied in order, once, alike everywhere</source>
-        <translation>条目按顺序应用，仅一次，处处一致</translation>
-    </message>
-    <message>
-        <source>what a client was told is kept</source>
-        <translation>对客户端的答复必须兑现</translation>
-    </message>
-    <message>
-        <source>a request takes effect once</source>
-        <translation>每个请求只生效一次</translation>
-    </message>
-    <message>
-        <source>packets add up</source>
-        <translation>数据包总数相符</translation>
-    </message>
-    <message>
-        <source>events stand in the promised order</source>
-        <translation>事件按约定的顺序排列</translation>
-    </message>
-    <message>
-        <source>the empty entry of a new leader</source>
-        <translation>新领导者的空条目</translation>
     </message>
     <message>
         <source>a configuration</source>
@@ -6886,44 +8464,8 @@ Click to start it again.</source>
         <translation>数据包 %1</translation>
     </message>
     <message>
-        <source>comes up with an empty disk</source>
-        <translation>以空磁盘启动</translation>
-    </message>
-    <message>
-        <source>nobody</source>
-        <translation>无人</translation>
-    </message>
-    <message>
-        <source>comes up again: its disk kept term %1, its vote for %2 and the log up to %3</source>
-        <translation>重新启动：它的磁盘保留了任期 %1、选票（%2）和截至 %3 的日志</translation>
-    </message>
-    <message>
-        <source>finds entry %1 on its disk: %2</source>
-        <translation>在其磁盘上找到条目 %1：%2</translation>
-    </message>
-    <message>
-        <source>stops: %1. All it had in memory is gone</source>
-        <translation>停止：%1。内存中的一切都已丢失</translation>
-    </message>
-    <message>
-        <source>is paused: none of its code runs, packets wait in its inbox</source>
-        <translation>被暂停：它的代码完全不运行，数据包在收件箱中等待</translation>
-    </message>
-    <message>
-        <source>goes on; what waited in its inbox comes first</source>
-        <translation>继续运行；先处理收件箱中等待的数据包</translation>
-    </message>
-    <message>
-        <source>sets its %1 to %2 from now</source>
-        <translation>将%1设为 %2 后到时</translation>
-    </message>
-    <message>
         <source>stops its %1</source>
         <translation>停止%1</translation>
-    </message>
-    <message>
-        <source>draws election timeout number %1: %2</source>
-        <translation>抽取第 %1 个选举超时：%2</translation>
     </message>
     <message>
         <source>moves from term %1 to term %2: %3</source>
@@ -6934,52 +8476,12 @@ Click to start it again.</source>
         <translation>发起任期 %1 的选举：%2</translation>
     </message>
     <message>
-        <source>asks whether it could win term %1: %2</source>
-        <translation>询问自己能否赢得任期 %1：%2</translation>
-    </message>
-    <message>
-        <source>is leader of term %1: %2</source>
-        <translation>成为任期 %1 的领导者：%2</translation>
-    </message>
-    <message>
-        <source>steps down, it led until now: %1</source>
-        <translation>退位，此前一直是领导者：%1</translation>
-    </message>
-    <message>
-        <source>is a follower in term %1: %2</source>
-        <translation>成为任期 %1 的跟随者：%2</translation>
-    </message>
-    <message>
         <source>votes for itself in term %1</source>
         <translation>在任期 %1 投票给自己</translation>
     </message>
     <message>
         <source>votes for %1 in term %2: %3</source>
         <translation>在任期 %2 投票给 %1：%3</translation>
-    </message>
-    <message>
-        <source>refuses %1 its vote in term %2: %3</source>
-        <translation>在任期 %2 拒绝投票给 %1：%3</translation>
-    </message>
-    <message>
-        <source>held at the gate: %1</source>
-        <translation>被扣留在闸口：%1</translation>
-    </message>
-    <message>
-        <source>waits in the inbox of a paused node: %1</source>
-        <translation>在已暂停节点的收件箱中等待：%1</translation>
-    </message>
-    <message>
-        <source>will arrive in %1: %2</source>
-        <translation>将在 %1 后到达：%2</translation>
-    </message>
-    <message>
-        <source>on its way: %1</source>
-        <translation>在途中：%1</translation>
-    </message>
-    <message>
-        <source>arrives: %1</source>
-        <translation>到达：%1</translation>
     </message>
     <message>
         <source>→ %1</source>
@@ -6989,34 +8491,6 @@ Click to start it again.</source>
     <message>
         <source>lost: %1 (%2)</source>
         <translation>丢失：%1（%2）</translation>
-    </message>
-    <message>
-        <source>gets a copy, made by the network: %1</source>
-        <translation>得到网络制造的副本：%1</translation>
-    </message>
-    <message>
-        <source>appends entry %1 of term %2: %3</source>
-        <translation>追加任期 %2 的条目 %1：%3</translation>
-    </message>
-    <message>
-        <source>removes entries from %1 on: %2</source>
-        <translation>移除从 %1 起的条目：%2</translation>
-    </message>
-    <message>
-        <source>writes to its disk: term %1, log up to %2</source>
-        <translation>写入磁盘：任期 %1，日志到 %2</translation>
-    </message>
-    <message>
-        <source>has write %1 on its disk now</source>
-        <translation>的第 %1 次写入现已落盘</translation>
-    </message>
-    <message>
-        <source>is told by its disk: %1</source>
-        <translation>的磁盘报告：%1</translation>
-    </message>
-    <message>
-        <source>believes that %1 agrees up to %2, sends it %3 next</source>
-        <translation>认为 %1 已匹配到 %2，接下来发送 %3</translation>
     </message>
     <message>
         <source>commits entry %1: %2</source>
@@ -7031,20 +8505,8 @@ Click to start it again.</source>
         <translation>将条目 %1 应用到状态机</translation>
     </message>
     <message>
-        <source>does not take a message from %1 (%2): %3</source>
-        <translation>不接受来自 %1 的消息（%2）：%3</translation>
-    </message>
-    <message>
-        <source>has its election timer fired by hand</source>
-        <translation>的选举定时器被手动触发</translation>
-    </message>
-    <message>
-        <source>is told: %1</source>
-        <translation>收到指令：%1</translation>
-    </message>
-    <message>
         <source>heal fault number %1</source>
-        <translation>修复故障 %1</translation>
+        <translation>解除故障 %1</translation>
     </message>
     <message>
         <source>note: %1</source>
@@ -7052,215 +8514,7 @@ Click to start it again.</source>
     </message>
     <message>
         <source>the recording ends</source>
-        <translation>录制结束</translation>
-    </message>
-    <message>
-        <source>it has just come up</source>
-        <translation>刚刚启动</translation>
-    </message>
-    <message>
-        <source>a message from %1 bears term %2, its own was %3</source>
-        <translation>来自 %1 的消息任期为 %2，自身任期为 %3</translation>
-    </message>
-    <message>
-        <source>no word from a leader for %1</source>
-        <translation>%1 没有收到领导者的消息</translation>
-    </message>
-    <message>
-        <source>no word from %1 for %2</source>
-        <translation>%2 没有收到 %1 的消息</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters refused, a majority is out of reach</source>
-        <translation>%2 个投票者中有 %1 个拒绝，已无法获得多数派</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 already</source>
-        <translation>%1 已是任期 %2 的领导者</translation>
-    </message>
-    <message>
-        <source>a candidate votes for itself</source>
-        <translation>候选者投票给自己</translation>
-    </message>
-    <message>
-        <source>the candidate&apos;s log ends at index %1 of term %2, its own at index %3 of term %4: up to date</source>
-        <translation>候选者的日志止于任期 %2 的索引 %1，自己的止于任期 %4 的索引 %3：足够新</translation>
-    </message>
-    <message>
-        <source>its own log ends at index %3 of term %4, the candidate&apos;s only at index %1 of term %2</source>
-        <translation>自己的日志止于任期 %4 的索引 %3，候选者的只到任期 %2 的索引 %1</translation>
-    </message>
-    <message>
-        <source>it gave it this vote before; the answer may have been lost</source>
-        <translation>之前已给过它这张选票；答复可能丢失了</translation>
-    </message>
-    <message>
-        <source>its one vote in this term went to %1</source>
-        <translation>本任期唯一的一票已投给 %1</translation>
-    </message>
-    <message>
-        <source>it bears term %1, the receiver is in term %2</source>
-        <translation>它的任期为 %1，接收方的任期为 %2</translation>
-    </message>
-    <message>
-        <source>%1 is no voter of the cluster</source>
-        <translation>%1 不是此集群的投票者</translation>
-    </message>
-    <message>
-        <source>at index %1 it held term %2, the leader %4 has term %3</source>
-        <translation>索引 %1 处它的条目属于任期 %2，领导者 %4 的属于任期 %3</translation>
-    </message>
-    <message>
-        <source>it follows index %1, but the log ends at %2</source>
-        <translation>它接在索引 %1 之后，但日志止于 %2</translation>
-    </message>
-    <message>
-        <source>at index %1 the leader has term %2, the own entry is of term %3</source>
-        <translation>索引 %1 处领导者的条目属于任期 %2，自己的属于任期 %3</translation>
-    </message>
-    <message>
-        <source>on %1 (%2, needs %3), and of its own term</source>
-        <translation>已存于 %1（有 %2 个，需要 %3 个），且属于其当前任期</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is committed, and the logs agree up to %3</source>
-        <translation>%1 表示 %2 已提交，且双方日志一致到 %3</translation>
-    </message>
-    <message>
-        <source>it answers a question about index %1, now %2 is asked</source>
-        <translation>它答复的是关于索引 %1 的询问，而现在询问的是 %2</translation>
-    </message>
-    <message>
-        <source>it means nothing to a %1</source>
-        <translation>它对%1没有意义</translation>
-    </message>
-    <message>
-        <source>%1 claims to lead term %2 too; that cannot be</source>
-        <translation>%1 也自称是任期 %2 的领导者；这不可能</translation>
-    </message>
-    <message>
-        <source>index %1 was saved on its disk</source>
-        <translation>索引 %1 已保存在其磁盘上</translation>
-    </message>
-    <message>
-        <source>while the disk worked, term %1 became term %2</source>
-        <translation>磁盘写入期间，任期已从 %1 变为 %2</translation>
-    </message>
-    <message>
-        <source>it was killed</source>
-        <translation>它被杀死</translation>
-    </message>
-    <message>
-        <source>the cluster was closed</source>
-        <translation>集群已关闭</translation>
-    </message>
-    <message>
-        <source>its disk failed: %1</source>
-        <translation>它的磁盘出错：%1</translation>
-    </message>
-    <message>
-        <source>no leader was found for %1</source>
-        <translation>%1 内没有找到领导者</translation>
-    </message>
-    <message>
-        <source>it does not lead, and knows no leader</source>
-        <translation>它不是领导者，也不知道谁是</translation>
-    </message>
-    <message>
-        <source>it does not lead, %1 does</source>
-        <translation>它不是领导者，领导者是 %1</translation>
-    </message>
-    <message>
-        <source>the log was expected to end at index %1 of term %2, it ends at index %3 of term %4</source>
-        <translation>预期日志止于任期 %2 的索引 %1，实际止于任期 %4 的索引 %3</translation>
-    </message>
-    <message>
-        <source>it takes %1 bytes, a datagram has room for %2</source>
-        <translation>它占 %1 字节，数据报只能容纳 %2 字节</translation>
-    </message>
-    <message>
-        <source>it has %1 bytes, %2 wait to be committed already, and the limit is %3</source>
-        <translation>请求有 %1 字节，已有 %2 字节等待提交，上限为 %3</translation>
-    </message>
-    <message>
-        <source>no answer for %1; it may still happen</source>
-        <translation>%1 内没有答复；它仍可能发生</translation>
-    </message>
-    <message>
-        <source>an entry of term %2 was committed at index %1 instead</source>
-        <translation>索引 %1 处提交的是任期 %2 的另一个条目</translation>
-    </message>
-    <message>
-        <source>that node is not running</source>
-        <translation>该节点没有运行</translation>
-    </message>
-    <message>
-        <source>that node stopped before it could answer</source>
-        <translation>该节点在答复之前停止了</translation>
-    </message>
-    <message>
-        <source>index %1 was asked for, only %2 is known to be committed</source>
-        <translation>请求的是索引 %1，但已知只提交到 %2</translation>
-    </message>
-    <message>
-        <source>it bears term %1, but no honest node can be beyond term %2 while this one is in term %3</source>
-        <translation>它的任期为 %1，但本节点处于任期 %3 时，诚实的节点不可能超过任期 %2</translation>
-    </message>
-    <message>
-        <source>it claims to come from %1, but it does not</source>
-        <translation>它自称来自 %1，实则不是</translation>
-    </message>
-    <message>
-        <source>no leader can send an entry of term %2 at index %1</source>
-        <translation>任何领导者都不可能在索引 %1 处发送任期 %2 的条目</translation>
-    </message>
-    <message>
-        <source>it takes no part in pre-votes</source>
-        <translation>它不参与预投票</translation>
-    </message>
-    <message>
-        <source>the answer of %1 is counted already, and a voter counts once</source>
-        <translation>%1 的答复已计入，每个投票者只计一次</translation>
-    </message>
-    <message>
-        <source>gets a request from “%1”: entries %2 to %3</source>
-        <translation>收到“%1”的请求：条目 %2 至 %3</translation>
-    </message>
-    <message>
-        <source>gets a request from “%1”: append %2</source>
-        <translation>收到“%1”的请求：追加 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>gets a request from “%1”: append %n entries</source>
-        <translation>
-            <numerusform>收到“%1”的请求：追加 %n 个条目</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>answers “%1”: done, index %2</source>
-        <translation>答复“%1”：完成，索引 %2</translation>
-    </message>
-    <message>
-        <source>answers “%1”: done, index %2, %3</source>
-        <translation>答复“%1”：完成，索引 %2，%3</translation>
-    </message>
-    <message>
-        <source>refuses the request by “%1”: %2</source>
-        <translation>拒绝“%1”的请求：%2</translation>
-    </message>
-    <message>
-        <source>answers “%1” that the outcome is unknown: %2</source>
-        <translation>答复“%1”，结果未知：%2</translation>
-    </message>
-    <message>
-        <source>cut the network %1</source>
-        <comment>you …</comment>
-        <translation>切断%1</translation>
-    </message>
-    <message>
-        <source>hold all packets back %1</source>
-        <comment>you …</comment>
-        <translation>扣留%1上的所有数据包</translation>
+        <translation>记录结束</translation>
     </message>
     <message>
         <source>cut %1 off from the rest</source>
@@ -7268,39 +8522,19 @@ Click to start it again.</source>
         <translation>将 %1 与其余节点隔离</translation>
     </message>
     <message>
-        <source>part the cluster: %1</source>
-        <comment>you …</comment>
-        <translation>将集群分区：%1</translation>
-    </message>
-    <message>
-        <source>let %1 % of packets get lost %2</source>
-        <comment>you …</comment>
-        <translation>使%2丢失 %1% 的数据包</translation>
-    </message>
-    <message>
         <source>set the delay to %1 ± %2 %3</source>
         <comment>you …</comment>
         <translation>将%3的延迟设为 %1 ± %2</translation>
     </message>
     <message>
-        <source>let %1 % of packets come twice %2</source>
-        <comment>you …</comment>
-        <translation>使%2重复 %1% 的数据包</translation>
-    </message>
-    <message>
         <source>kill %1</source>
         <comment>you …</comment>
-        <translation>杀死 %1</translation>
+        <translation>终止 %1</translation>
     </message>
     <message>
         <source>pause %1</source>
         <comment>you …</comment>
         <translation>暂停 %1</translation>
-    </message>
-    <message>
-        <source>slow the disk of %1 down: %2 a write</source>
-        <comment>you …</comment>
-        <translation>减慢 %1 的磁盘：每次写入耗时 %2</translation>
     </message>
     <message>
         <source>chunk received</source>
@@ -7311,40 +8545,12 @@ Click to start it again.</source>
         <translation>同意预投票</translation>
     </message>
     <message>
-        <source>pre-vote refused</source>
-        <translation>拒绝预投票</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · last entry %3 of term %4 · the leader asked for it</source>
-        <translation>%1 · 任期 %2 · 末条目 %3，任期 %4 · 应领导者要求</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · up to %3 of term %4 · bytes %5 to %6 of %7</source>
-        <translation>%1 · 任期 %2 · 到任期 %4 的 %3 · 字节 %5 至 %6，共 %7</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · snapshot up to %3 · holds the first %4</source>
-        <translation>%1 · 任期 %2 · 快照到 %3 · 已有前 %4</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · the log ends at %3 of term %4 · start an election at once</source>
-        <translation>%1 · 任期 %2 · 日志止于任期 %4 的 %3 · 立即发起选举</translation>
-    </message>
-    <message>
         <source>%1 · read %2 · %3</source>
         <translation>%1 · 读取 %2 · %3</translation>
     </message>
     <message>
-        <source>%1 · about a session</source>
-        <translation>%1 · 关于会话</translation>
-    </message>
-    <message>
-        <source>quorum timer</source>
-        <translation>法定人数定时器</translation>
-    </message>
-    <message>
         <source>transfer timer</source>
-        <translation>移交定时器</translation>
+        <translation>转移定时器</translation>
     </message>
     <message>
         <source>through the log</source>
@@ -7356,7 +8562,7 @@ Click to start it again.</source>
     </message>
     <message>
         <source>local, may be stale</source>
-        <translation>本地，可能过时</translation>
+        <translation>本地，可能过期</translation>
     </message>
     <message>
         <source>probing</source>
@@ -7371,22 +8577,6 @@ Click to start it again.</source>
         <translation>发送快照中</translation>
     </message>
     <message>
-        <source>both the old voters %1 and the new voters %2</source>
-        <translation>旧投票者 %1 与新投票者 %2 同时有效</translation>
-    </message>
-    <message>
-        <source>both the old voters %1 and the new voters %2; learners %3</source>
-        <translation>旧投票者 %1 与新投票者 %2 同时有效；学习者 %3</translation>
-    </message>
-    <message>
-        <source>the voters %1</source>
-        <translation>投票者 %1</translation>
-    </message>
-    <message>
-        <source>the voters %1; learners %2</source>
-        <translation>投票者 %1；学习者 %2</translation>
-    </message>
-    <message>
         <source>Members</source>
         <translation>成员</translation>
     </message>
@@ -7395,325 +8585,12 @@ Click to start it again.</source>
         <translation>快照</translation>
     </message>
     <message>
-        <source>a read sees all that was answered before it</source>
-        <translation>读取能看到此前已答复的一切</translation>
-    </message>
-    <message>
-        <source>nobody else leads while a lease lasts</source>
-        <translation>租约有效期间没有别的领导者</translation>
-    </message>
-    <message>
-        <source>a snapshot is the state of the log that it stands for</source>
-        <translation>快照即其所代表日志的状态</translation>
-    </message>
-    <message>
-        <source>members change one step at a time</source>
-        <translation>成员逐步变更，一次一步</translation>
-    </message>
-    <message>
-        <source>a configuration, %1</source>
-        <translation>一份配置：%1</translation>
-    </message>
-    <message>
-        <source>a session of “%1”</source>
-        <translation>“%1”的会话</translation>
-    </message>
-    <message>
-        <source>sees its election timer run out</source>
-        <translation>的选举定时器到时</translation>
-    </message>
-    <message>
-        <source>sees its heartbeat timer run out</source>
-        <translation>的心跳定时器到时</translation>
-    </message>
-    <message>
-        <source>asks itself whether a majority answered in the last election timeout</source>
-        <translation>检查上一个选举超时内是否有多数派答复</translation>
-    </message>
-    <message>
-        <source>has waited an election timeout for the new leader</source>
-        <translation>等待新领导者已满一个选举超时</translation>
-    </message>
-    <message>
-        <source>is a learner in term %1, it has no vote: %2</source>
-        <translation>成为任期 %1 的学习者，没有投票权：%2</translation>
-    </message>
-    <message>
-        <source>would vote for itself in term %1</source>
-        <translation>愿在任期 %1 投票给自己</translation>
-    </message>
-    <message>
-        <source>would vote for %1 in term %2: %3</source>
-        <translation>愿在任期 %2 投票给 %1：%3</translation>
-    </message>
-    <message>
-        <source>would not vote for %1 in term %2: %3</source>
-        <translation>不愿在任期 %2 投票给 %1：%3</translation>
-    </message>
-    <message>
-        <source>believes that %1 agrees up to %2 and probes from %3, one message at a time</source>
-        <translation>认为 %1 已匹配到 %2，并从 %3 起探测，每次一条消息</translation>
-    </message>
-    <message>
-        <source>sends %1 its snapshot; known to agree up to %2</source>
-        <translation>向 %1 发送快照；已知匹配到 %2</translation>
-    </message>
-    <message>
-        <source>does not carry out entry %1 again: its session has had that serial already</source>
-        <translation>不再次执行条目 %1：其会话已有过该序号</translation>
-    </message>
-    <message>
-        <source>counts from now on: %1</source>
-        <translation>从现在起的计票范围：%1</translation>
-    </message>
-    <message>
-        <source>counts from now on, by entry %1: %2</source>
-        <translation>从现在起，依条目 %1 的计票范围：%2</translation>
-    </message>
-    <message>
-        <source>gets a question by “%1”: %2 (%3)</source>
-        <translation>收到“%1”的查询：%2（%3）</translation>
-    </message>
-    <message>
-        <source>is asked by “%1” to open a session</source>
-        <translation>被“%1”请求打开会话</translation>
-    </message>
-    <message>
-        <source>is asked by “%1” to close session %2</source>
-        <translation>被“%1”请求关闭会话 %2</translation>
-    </message>
-    <message>
-        <source>gets a request from “%1”: append %2 (session %3, serial %4)</source>
-        <translation>收到“%1”的请求：追加 %2（会话 %3，序号 %4）</translation>
-    </message>
-    <message>
-        <source>answers “%1”: %2, as it was after index %3 (%4)</source>
-        <translation>答复“%1”：%2，为索引 %3 之后的状态（%4）</translation>
-    </message>
-    <message>
-        <source>is told to hand leadership to %1</source>
-        <translation>收到指令：将领导权移交给 %1</translation>
-    </message>
-    <message>
-        <source>is told to hand leadership to whoever holds most of the log</source>
-        <translation>收到指令：将领导权移交给日志最完整的节点</translation>
-    </message>
-    <message>
-        <source>is told to keep leadership after all</source>
-        <translation>收到指令：仍保留领导权</translation>
-    </message>
-    <message>
-        <source>is told to change the members, by joint consensus: %1</source>
-        <translation>收到指令：以联合共识变更成员：%1</translation>
-    </message>
-    <message>
-        <source>is told to change the members, as a single-server change: %1</source>
-        <translation>收到指令：以单节点变更方式变更成员：%1</translation>
-    </message>
-    <message>
-        <source>is told to give up the change of members</source>
-        <translation>收到指令：放弃成员变更</translation>
-    </message>
-    <message>
         <source>is told to take a snapshot</source>
         <translation>收到指令：创建快照</translation>
     </message>
     <message>
-        <source>is told to forget who leads</source>
-        <translation>收到指令：忘记谁是领导者</translation>
-    </message>
-    <message>
-        <source>is there as a new server: empty, and no member yet</source>
-        <translation>作为新服务器加入：空的，还不是成员</translation>
-    </message>
-    <message>
-        <source>is given timers and limits: election timeout %1 to %2, heartbeat every %3</source>
-        <translation>收到定时器和上限设置：选举超时 %1 至 %2，心跳间隔 %3</translation>
-    </message>
-    <message>
-        <source>switch on the rule “%1”</source>
-        <translation>启用规则“%1”</translation>
-    </message>
-    <message>
-        <source>switch off the rule “%1”</source>
-        <translation>关闭规则“%1”</translation>
-    </message>
-    <message>
-        <source>takes a snapshot of its state up to entry %1 of term %2, %3: %4</source>
-        <translation>为截至任期 %2 的条目 %1 的状态创建快照，%3：%4</translation>
-    </message>
-    <message>
-        <source>begins to send %1 its snapshot up to entry %2, %3: %4</source>
-        <translation>开始向 %1 发送截至条目 %2 的快照，%3：%4</translation>
-    </message>
-    <message>
-        <source>has brought %1 of %2 of its snapshot to %3</source>
-        <translation>已将快照 %2 中的 %1 送达 %3</translation>
-    </message>
-    <message>
-        <source>takes over the snapshot of %1 up to entry %2 of term %3, %4, in place of its log up to there</source>
-        <translation>采用 %1 的快照，截至任期 %3 的条目 %2，%4，取代自己到该处的日志</translation>
-    </message>
-    <message>
-        <source>drops its log before entry %1: the snapshot stands for it</source>
-        <translation>丢弃条目 %1 之前的日志：由快照代表</translation>
-    </message>
-    <message>
-        <source>may answer reads alone for %1 from now</source>
-        <translation>从现在起 %1 内可独自答复读取</translation>
-    </message>
-    <message>
-        <source>gives up its lease: it answers no more reads alone</source>
-        <translation>放弃租约：不再独自答复读取</translation>
-    </message>
-    <message>
-        <source>begins to hand leadership to %1, and takes no new entries meanwhile</source>
-        <translation>开始将领导权移交给 %1，期间不接受新条目</translation>
-    </message>
-    <message>
-        <source>does not hand leadership to %1: %2</source>
-        <translation>不将领导权移交给 %1：%2</translation>
-    </message>
-    <message>
-        <source>lets %1 catch up without a vote before the members change</source>
-        <translation>在成员变更之前，先让 %1 以无投票权身份追赶</translation>
-    </message>
-    <message>
-        <source>begins round %1 of bringing %2 up to date: up to entry %3</source>
-        <translation>开始让 %2 追赶的第 %1 轮：到条目 %3</translation>
-    </message>
-    <message>
-        <source>sees that %1 is up to date: %2</source>
-        <translation>确认 %1 已追上：%2</translation>
-    </message>
-    <message>
-        <source>enters joint consensus with entry %1: it takes a majority of the old and one of the new voters</source>
-        <translation>以条目 %1 进入联合共识：需要旧投票者的多数派和新投票者的多数派</translation>
-    </message>
-    <message>
-        <source>leaves joint consensus with entry %1: the new voters alone count from here</source>
-        <translation>以条目 %1 离开联合共识：从此只计新投票者</translation>
-    </message>
-    <message>
-        <source>has changed the members: entry %1 is committed</source>
-        <translation>已变更成员：条目 %1 已提交</translation>
-    </message>
-    <message>
-        <source>gives up the change of members: %1</source>
-        <translation>放弃成员变更：%1</translation>
-    </message>
-    <message>
-        <source>refuses the change of members: %1</source>
-        <translation>拒绝成员变更：%1</translation>
-    </message>
-    <message>
-        <source>%1 requests wait for their answers already, the limit is %2</source>
-        <translation>已有 %1 个请求在等待答复，上限为 %2</translation>
-    </message>
-    <message>
-        <source>it heard the leader %1 only %2 ago; for %3 after that it votes for nobody else</source>
-        <translation>它在 %2 前才收到领导者 %1 的消息；此后 %3 内不投票给别的节点</translation>
-    </message>
-    <message>
-        <source>it was asked about term %1, but is in term %2 already</source>
-        <translation>询问的是任期 %1，但它已处于任期 %2</translation>
-    </message>
-    <message>
-        <source>%1, the leader of term %2, asked it to take over</source>
-        <translation>任期 %2 的领导者 %1 请它接任</translation>
-    </message>
-    <message>
-        <source>itself included, it heard %1 of the voters in the last %3; a majority needs %2</source>
-        <translation>连同自己，最近 %3 内只听到 %1 个投票者；多数派需要 %2 个</translation>
-    </message>
-    <message>
-        <source>leadership is being handed to %1, and nothing is taken until then</source>
-        <translation>正在将领导权移交给 %1，在此之前不接受任何请求</translation>
-    </message>
-    <message>
-        <source>%1 holds the log up to %2, the leader&apos;s ends at %3</source>
-        <translation>%1 的日志到 %2，领导者的止于 %3</translation>
-    </message>
-    <message>
-        <source>%1 holds the log up to %2, and the rest, up to %3, is on its way to it</source>
-        <translation>%1 的日志到 %2 为止，其余到 %3 的条目正在送往它的途中</translation>
-    </message>
-    <message>
-        <source>it was taken back</source>
-        <translation>已被撤回</translation>
-    </message>
-    <message>
-        <source>the change of members at index %1 is not committed yet, only %2 is; one at a time</source>
-        <translation>索引 %1 处的成员变更尚未提交，只提交到 %2；一次只能一个</translation>
-    </message>
-    <message>
-        <source>no entry of term %1 is committed yet, only index %2 of an earlier one</source>
-        <translation>任期 %1 还没有条目提交，只提交到更早任期的索引 %2</translation>
-    </message>
-    <message>
-        <source>%1 caught up: round %2 took %3, less than an election timeout</source>
-        <translation>%1 已追上：第 %2 轮耗时 %3，短于选举超时</translation>
-    </message>
-    <message>
-        <source>the first configuration says so</source>
-        <translation>最初的配置如此规定</translation>
-    </message>
-    <message>
-        <source>the configuration at index %1 says so</source>
-        <translation>索引 %1 处的配置如此规定</translation>
-    </message>
-    <message>
-        <source>the configuration at index %1 is committed, and it is no voter of it</source>
-        <translation>索引 %1 处的配置已提交，而它不是其中的投票者</translation>
-    </message>
-    <message>
-        <source>somebody asked for it</source>
-        <translation>有人要求</translation>
-    </message>
-    <message>
-        <source>%1 needs entry %2, and the leader&apos;s log begins at %3: the rest is only in the snapshot</source>
-        <translation>%1 需要条目 %2，而领导者的日志始于 %3：其余只在快照中</translation>
-    </message>
-    <message>
-        <source>the snapshot up to %1 does not have the checksum that was announced</source>
-        <translation>截至 %1 的快照与所宣告的校验和不符</translation>
-    </message>
-    <message>
-        <source>nothing was applied since the snapshot up to %1</source>
-        <translation>自截至 %1 的快照以来没有应用任何条目</translation>
-    </message>
-    <message>
-        <source>its lease ran out %1 ago: another node may lead by now</source>
-        <translation>其租约已在 %1 前到期：现在可能已有别的领导者</translation>
-    </message>
-    <message>
-        <source>leadership changed to term %1 before a majority had confirmed the read</source>
-        <translation>在多数派确认此次读取之前，领导权已转到任期 %1</translation>
-    </message>
-    <message>
-        <source>the outcome was unknown, so the client asks again with the same serial: attempt %1</source>
-        <translation>结果未知，因此客户端以相同序号再次请求：第 %1 次尝试</translation>
-    </message>
-    <message>
-        <source>dissertation §%1</source>
-        <comment>Ongaro&apos;s dissertation</comment>
-        <translation>博士论文 §%1</translation>
-    </message>
-    <message>
-        <source>knows no members yet: it waits for a leader</source>
-        <translation>还不知道任何成员：正等待领导者</translation>
-    </message>
-    <message>
         <source>the cluster</source>
         <translation>集群</translation>
-    </message>
-    <message>
-        <source>broke a property of Raft: %1</source>
-        <translation>破坏了 Raft 的一条性质：%1</translation>
-    </message>
-    <message>
-        <source>anybody</source>
-        <translation>任意节点</translation>
     </message>
     <message>
         <source>the leader</source>
@@ -7748,68 +8625,24 @@ Click to start it again.</source>
         <translation>%1（每 %2 个中的一个）</translation>
     </message>
     <message>
-        <source>%1 (%2 % of them)</source>
-        <translation>%1（其中 %2%）</translation>
-    </message>
-    <message>
         <source>%1: dropped</source>
         <translation>%1：丢弃</translation>
     </message>
     <message>
-        <source>%1: %2 later</source>
-        <translation>%1：延后 %2</translation>
-    </message>
-    <message>
-        <source>%1: doubled</source>
-        <translation>%1：重复</translation>
-    </message>
-    <message>
-        <source>%1: damaged</source>
-        <translation>%1：损坏</translation>
-    </message>
-    <message>
-        <source>%1: overtaken</source>
-        <translation>%1：被超过</translation>
-    </message>
-    <message>
         <source>%1: held</source>
-        <translation>%1：扣留</translation>
+        <translation>%1：暂扣</translation>
     </message>
     <message>
         <source>before its term or vote is durable</source>
-        <translation>任期或选票落盘之前</translation>
-    </message>
-    <message>
-        <source>when its term or vote is durable, before it answers</source>
-        <translation>任期或选票已落盘、尚未答复时</translation>
+        <translation>任期或投票持久化之前</translation>
     </message>
     <message>
         <source>before its entries are durable</source>
-        <translation>条目落盘之前</translation>
-    </message>
-    <message>
-        <source>when some of its entries are durable</source>
-        <translation>部分条目已落盘时</translation>
-    </message>
-    <message>
-        <source>when its entries are durable, before it answers</source>
-        <translation>条目已落盘、尚未答复时</translation>
+        <translation>条目持久化之前</translation>
     </message>
     <message>
         <source>before its snapshot is durable</source>
-        <translation>快照落盘之前</translation>
-    </message>
-    <message>
-        <source>when its snapshot is durable</source>
-        <translation>快照已落盘时</translation>
-    </message>
-    <message>
-        <source>when it has installed a snapshot</source>
-        <translation>安装快照之后</translation>
-    </message>
-    <message>
-        <source>%1 and mostly %2 more delay %3</source>
-        <translation>%3延迟 %1，通常再加 %2</translation>
+        <translation>快照持久化之前</translation>
     </message>
     <message>
         <source>packets lost in bursts %1</source>
@@ -7820,87 +8653,8 @@ Click to start it again.</source>
         <translation>%2突发丢包，每次约 %1 个</translation>
     </message>
     <message>
-        <source>%1 more delay %2</source>
-        <translation>%2延迟增加 %1</translation>
-    </message>
-    <message>
-        <source>%1 % of packets overtaken %2</source>
-        <translation>%2有 %1% 的数据包被超过</translation>
-    </message>
-    <message>
-        <source>%1 packets a second at most %2</source>
-        <translation>%2每秒至多 %1 个数据包</translation>
-    </message>
-    <message>
-        <source>%1 % of packets damaged %2</source>
-        <translation>%2损坏 %1% 的数据包</translation>
-    </message>
-    <message>
         <source>%1 will crash %2</source>
         <translation>%1 将在%2崩溃</translation>
-    </message>
-    <message>
-        <source>%1 takes %2 to handle a thing</source>
-        <translation>%1 处理每个输入耗时 %2</translation>
-    </message>
-    <message>
-        <source>timers of %1 run at %2 %</source>
-        <translation>%1 的定时器以 %2% 的速度运行</translation>
-    </message>
-    <message>
-        <source>clock of %1 is %2 behind</source>
-        <translation>%1 的时钟慢 %2</translation>
-    </message>
-    <message>
-        <source>clock of %1 is %2 ahead</source>
-        <translation>%1 的时钟快 %2</translation>
-    </message>
-    <message>
-        <source>election timer of %1 is held</source>
-        <translation>%1 的选举定时器被停住</translation>
-    </message>
-    <message>
-        <source>disk of %1 stalls</source>
-        <translation>%1 的磁盘卡住</translation>
-    </message>
-    <message>
-        <source>a crash of %1 loses what is not durable</source>
-        <translation>%1 崩溃时会丢失尚未落盘的内容</translation>
-    </message>
-    <message>
-        <source>a crash of %1 tears the write under way</source>
-        <translation>%1 崩溃时会撕裂正在进行的写入</translation>
-    </message>
-    <message>
-        <source>disk of %1 is full</source>
-        <translation>%1 的磁盘已满</translation>
-    </message>
-    <message>
-        <source>disk of %1 fails</source>
-        <translation>%1 的磁盘出错</translation>
-    </message>
-    <message>
-        <source>disk of %1 says durable %2 too early</source>
-        <translation>%1 的磁盘提前 %2 报告已落盘</translation>
-    </message>
-    <message>
-        <source>disk of %1 was wiped</source>
-        <translation>%1 的磁盘被清空</translation>
-    </message>
-    <message numerus="yes">
-        <source>disk of %1 was rolled back by %n write(s)</source>
-        <translation>
-            <numerusform>%1 的磁盘回退了 %n 次写入</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>disk of %1 is damaged</source>
-        <translation>%1 的磁盘已损坏</translation>
-    </message>
-    <message>
-        <source>let packets get lost in bursts %1</source>
-        <comment>you …</comment>
-        <translation>使%1突发丢包</translation>
     </message>
     <message>
         <source>add a delay of %1 %2</source>
@@ -7908,69 +8662,19 @@ Click to start it again.</source>
         <translation>使%2延迟增加 %1</translation>
     </message>
     <message>
-        <source>let %1 % of packets be overtaken %2</source>
-        <comment>you …</comment>
-        <translation>使%2有 %1% 的数据包被超过</translation>
-    </message>
-    <message>
-        <source>let %1 packets a second pass %2</source>
-        <comment>you …</comment>
-        <translation>使%2每秒只通过 %1 个数据包</translation>
-    </message>
-    <message>
-        <source>damage %1 % of packets %2</source>
-        <comment>you …</comment>
-        <translation>使%2损坏 %1% 的数据包</translation>
-    </message>
-    <message>
-        <source>set a rule: %1</source>
-        <comment>you …</comment>
-        <translation>设置规则：%1</translation>
-    </message>
-    <message>
-        <source>let %1 crash %2</source>
-        <comment>you …</comment>
-        <translation>让 %1 在%2崩溃</translation>
-    </message>
-    <message>
-        <source>slow %1 down: %2 to handle a thing</source>
-        <comment>you …</comment>
-        <translation>减慢 %1：处理每个输入耗时 %2</translation>
-    </message>
-    <message>
-        <source>let the timers of %1 run at %2 %</source>
-        <comment>you …</comment>
-        <translation>使 %1 的定时器以 %2% 的速度运行</translation>
-    </message>
-    <message>
         <source>set the clock of %1 back by %2</source>
         <comment>you …</comment>
         <translation>将 %1 的时钟拨慢 %2</translation>
     </message>
     <message>
-        <source>put the clock of %1 forward by %2</source>
-        <comment>you …</comment>
-        <translation>将 %1 的时钟拨快 %2</translation>
-    </message>
-    <message>
         <source>hold the election timer of %1</source>
         <comment>you …</comment>
-        <translation>停住 %1 的选举定时器</translation>
+        <translation>冻结 %1 的选举定时器</translation>
     </message>
     <message>
         <source>stall the disk of %1</source>
         <comment>you …</comment>
         <translation>使 %1 的磁盘卡住</translation>
-    </message>
-    <message>
-        <source>let a crash of %1 lose what is not durable</source>
-        <comment>you …</comment>
-        <translation>使 %1 崩溃时丢失尚未落盘的内容</translation>
-    </message>
-    <message>
-        <source>let a crash of %1 tear the write under way</source>
-        <comment>you …</comment>
-        <translation>使 %1 崩溃时撕裂正在进行的写入</translation>
     </message>
     <message>
         <source>fill the disk of %1</source>
@@ -7983,11 +8687,6 @@ Click to start it again.</source>
         <translation>使 %1 的磁盘出错</translation>
     </message>
     <message>
-        <source>let the disk of %1 lie</source>
-        <comment>you …</comment>
-        <translation>让 %1 的磁盘谎报</translation>
-    </message>
-    <message>
         <source>wipe the disk of %1</source>
         <comment>you …</comment>
         <translation>清空 %1 的磁盘</translation>
@@ -7996,17 +8695,8 @@ Click to start it again.</source>
         <source>roll the disk of %1 back by %n write(s)</source>
         <comment>you …</comment>
         <translation>
-            <numerusform>将 %1 的磁盘回退 %n 次写入</numerusform>
+            <numerusform>将 %1 的磁盘回滚 %n 次写入</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>damage the disk of %1</source>
-        <comment>you …</comment>
-        <translation>损坏 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>clients see one order of all that was done</source>
-        <translation>客户端看到的所有操作有同一个顺序</translation>
     </message>
     <message>
         <source>a healthy majority makes progress</source>
@@ -8017,72 +8707,12 @@ Click to start it again.</source>
         <translation>相同的种子得到相同的运行</translation>
     </message>
     <message>
-        <source>lets others pass, for %1 at most: %2</source>
-        <translation>让其他数据包先行，至多 %1：%2</translation>
-    </message>
-    <message>
-        <source>an old packet is sent once more: %1</source>
-        <translation>再次发送一个旧数据包：%1</translation>
-    </message>
-    <message>
-        <source>lost what was not durable: its disk holds term %1, log up to %2</source>
-        <translation>丢失了尚未落盘的内容：其磁盘上为任期 %1，日志到 %2</translation>
-    </message>
-    <message>
-        <source>keeps a part of the write under way: its disk holds term %1, log up to %2</source>
-        <translation>保留了正在进行的写入的一部分：其磁盘上为任期 %1，日志到 %2</translation>
-    </message>
-    <message>
-        <source>lost what its disk had said was durable: it holds term %1, log up to %2</source>
-        <translation>丢失了磁盘曾报告已落盘的内容：磁盘上为任期 %1，日志到 %2</translation>
-    </message>
-    <message>
-        <source>has an empty disk now</source>
-        <translation>的磁盘现在是空的</translation>
-    </message>
-    <message>
-        <source>has a damaged disk now</source>
-        <translation>的磁盘现在已损坏</translation>
-    </message>
-    <message>
-        <source>has an older disk now: term %1, log up to %2</source>
-        <translation>的磁盘现在是较旧的：任期 %1，日志到 %2</translation>
-    </message>
-    <message>
-        <source>has its next random election timeout set by hand</source>
-        <translation>的下一个随机选举超时被手动设定</translation>
-    </message>
-    <message>
-        <source>– an assumption was broken: %1</source>
-        <translation>– 有假设被打破：%1</translation>
-    </message>
-    <message>
-        <source>it crashed, as was set up: %1</source>
-        <translation>按设定崩溃：%1</translation>
-    </message>
-    <message>
         <source>give a command: %1</source>
         <translation>下达命令：%1</translation>
     </message>
     <message>
-        <source>its disk is new, and it may have forgotten a vote and entries: until it has caught up it has no vote</source>
-        <translation>它的磁盘是新的，可能忘记了投过的票和条目：在追上之前没有投票权</translation>
-    </message>
-    <message>
-        <source>it holds everything that was committed before index %1, and has its vote again</source>
-        <translation>它已拥有索引 %1 之前提交的一切，重新获得投票权</translation>
-    </message>
-    <message>
         <source>request timer</source>
-        <translation>请求计时器</translation>
-    </message>
-    <message>
-        <source>looks at the requests that have waited for long</source>
-        <translation>检查等待已久的请求</translation>
-    </message>
-    <message>
-        <source>the reason is not known</source>
-        <translation>原因不明</translation>
+        <translation>请求定时器</translation>
     </message>
     <message>
         <source>%1 at %2</source>
@@ -8095,29 +8725,19 @@ Click to start it again.</source>
         <translation>丢弃数据包 %1</translation>
     </message>
     <message>
-        <source>deliver packet %1 at once</source>
-        <comment>you …</comment>
-        <translation>立即送达数据包 %1</translation>
-    </message>
-    <message>
         <source>duplicate packet %1</source>
         <comment>you …</comment>
-        <translation>复制数据包 %1</translation>
+        <translation>重复数据包 %1</translation>
     </message>
     <message>
         <source>hold packet %1</source>
         <comment>you …</comment>
-        <translation>扣留数据包 %1</translation>
+        <translation>暂扣数据包 %1</translation>
     </message>
     <message>
         <source>release packet %1</source>
         <comment>you …</comment>
         <translation>放行数据包 %1</translation>
-    </message>
-    <message>
-        <source>let others pass packet %1</source>
-        <comment>you …</comment>
-        <translation>让其他数据包超过数据包 %1</translation>
     </message>
     <message>
         <source>append %1</source>
@@ -8132,44 +8752,14 @@ Click to start it again.</source>
         </translation>
     </message>
     <message>
-        <source>let %1 entries a second be appended</source>
-        <comment>you …</comment>
-        <translation>开始每秒追加 %1 个条目</translation>
-    </message>
-    <message>
-        <source>end the stream of entries</source>
-        <comment>you …</comment>
-        <translation>结束请求流</translation>
-    </message>
-    <message>
-        <source>change the members: %1</source>
-        <comment>you …</comment>
-        <translation>变更成员：%1</translation>
-    </message>
-    <message>
         <source>set the timers and limits: election timeout %1 to %2, heartbeat every %3</source>
         <comment>you …</comment>
         <translation>设置定时器和上限：选举超时 %1 至 %2，心跳间隔 %3</translation>
     </message>
     <message>
-        <source>start %1</source>
-        <comment>you …</comment>
-        <translation>启动 %1</translation>
-    </message>
-    <message>
         <source>kill the leader</source>
         <comment>you …</comment>
-        <translation>杀死领导者</translation>
-    </message>
-    <message>
-        <source>let %1 go on</source>
-        <comment>you …</comment>
-        <translation>让 %1 继续运行</translation>
-    </message>
-    <message>
-        <source>fire the election timer of %1</source>
-        <comment>you …</comment>
-        <translation>触发 %1 的选举定时器</translation>
+        <translation>终止领导者</translation>
     </message>
     <message>
         <source>set the next election timeout of %1 to %2</source>
@@ -8177,94 +8767,9 @@ Click to start it again.</source>
         <translation>将 %1 的下一次选举超时设为 %2</translation>
     </message>
     <message>
-        <source>start all nodes that are down</source>
-        <comment>you …</comment>
-        <translation>启动所有已停止的节点</translation>
-    </message>
-    <message>
-        <source>heal everything</source>
-        <comment>you …</comment>
-        <translation>修复所有故障</translation>
-    </message>
-    <message>
-        <source>mend the link from %1 to %2</source>
-        <comment>you …</comment>
-        <translation>修复从 %1 到 %2 的链路</translation>
-    </message>
-    <message>
-        <source>let packets go on from %1 to %2</source>
-        <comment>you …</comment>
-        <translation>放行从 %1 到 %2 的数据包</translation>
-    </message>
-    <message>
-        <source>send packet %1 once more</source>
-        <comment>you …</comment>
-        <translation>再次发送数据包 %1</translation>
-    </message>
-    <message>
-        <source>ask for entries %1 to %2</source>
-        <comment>you …</comment>
-        <translation>查询条目 %1 至 %2</translation>
-    </message>
-    <message>
-        <source>ask %1</source>
-        <comment>you …, a question</comment>
-        <translation>查询 %1</translation>
-    </message>
-    <message>
         <source>set up the client “%1”</source>
         <comment>you …</comment>
         <translation>设置客户端“%1”</translation>
-    </message>
-    <message>
-        <source>send request %1 of “%2” again</source>
-        <comment>you …</comment>
-        <translation>再次发送“%2”的请求 %1</translation>
-    </message>
-    <message>
-        <source>let “%1” wait no longer for the answer to request %2</source>
-        <comment>you …</comment>
-        <translation>让“%1”不再等待请求 %2 的答复</translation>
-    </message>
-    <message>
-        <source>add a server</source>
-        <comment>you …</comment>
-        <translation>添加一台服务器</translation>
-    </message>
-    <message>
-        <source>add the server %1</source>
-        <comment>you …</comment>
-        <translation>添加服务器 %1</translation>
-    </message>
-    <message>
-        <source>give up the change of members</source>
-        <comment>you …</comment>
-        <translation>放弃成员变更</translation>
-    </message>
-    <message>
-        <source>hand leadership to whoever holds most of the log</source>
-        <comment>you …</comment>
-        <translation>将领导权移交给日志最完整的节点</translation>
-    </message>
-    <message>
-        <source>hand leadership to %1</source>
-        <comment>you …</comment>
-        <translation>将领导权移交给 %1</translation>
-    </message>
-    <message>
-        <source>let the leader keep leadership after all</source>
-        <comment>you …</comment>
-        <translation>让领导者仍保留领导权</translation>
-    </message>
-    <message>
-        <source>let %1 take a snapshot</source>
-        <comment>you …</comment>
-        <translation>让 %1 创建快照</translation>
-    </message>
-    <message>
-        <source>let %1 forget who leads</source>
-        <comment>you …</comment>
-        <translation>让 %1 忘记谁是领导者</translation>
     </message>
     <message>
         <source>At %1 you %2.</source>
@@ -8274,7 +8779,7 @@ Click to start it again.</source>
     <message>
         <source>on %1 → %2</source>
         <comment>links from … to …</comment>
-        <translation>在 %1 → %2 上</translation>
+        <translation>链路（%1 → %2）</translation>
     </message>
     <message>
         <source>%1 → %2 cut</source>
@@ -8287,82 +8792,14 @@ Click to start it again.</source>
         <translation>切断 %1 → %2</translation>
     </message>
     <message>
-        <source>mend the network %1</source>
-        <comment>you …</comment>
-        <translation>修复%1的网络</translation>
-    </message>
-    <message>
-        <source>mend the cut %1 → %2</source>
-        <comment>you …; links from … to …</comment>
-        <translation>修复切断的 %1 → %2</translation>
-    </message>
-    <message>
-        <source>let go what was held %1</source>
-        <comment>you …; on links</comment>
-        <translation>放行%1上扣留的数据包</translation>
-    </message>
-    <message>
-        <source>join %1 to the rest again</source>
-        <comment>you …</comment>
-        <translation>将 %1 重新与其余节点连通</translation>
-    </message>
-    <message>
         <source>heal the partition %1</source>
         <comment>you …</comment>
-        <translation>修复分区 %1</translation>
-    </message>
-    <message>
-        <source>start %1 again</source>
-        <comment>you …</comment>
-        <translation>重新启动 %1</translation>
-    </message>
-    <message>
-        <source>heal this: %1</source>
-        <comment>you …; a fault as it was</comment>
-        <translation>修复：%1</translation>
+        <translation>解除分区 %1</translation>
     </message>
     <message>
         <source>heal a fault</source>
         <comment>you …</comment>
-        <translation>修复一个故障</translation>
-    </message>
-    <message>
-        <source>is there; what was before is not known</source>
-        <translation>在运行；此前的情况未知</translation>
-    </message>
-    <message>
-        <source>on %1 (%2, needs %3), but entry %4 is of the older term %5, not of its own, %6: the rule “%7” is off</source>
-        <translation>已存于 %1（有 %2 个，需要 %3 个），但条目 %4 属于更早的任期 %5，而非其当前任期 %6：规则“%7”已关闭</translation>
-    </message>
-    <message>
-        <source>is asked by “%1” to open a session, and to let at most %2 be open</source>
-        <translation>被“%1”请求打开会话，且最多允许 %2 个会话打开</translation>
-    </message>
-    <message>
-        <source>the candidate&apos;s log ends at index %1 of term %2, its own at index %3 of term %4: behind, but the rule “%5” is off</source>
-        <translation>候选者的日志止于任期 %2 的索引 %1，自己的止于任期 %4 的索引 %3：已落后，但规则“%5”已关闭</translation>
-    </message>
-    <message>
-        <source>on %1 (%2, needs %3)</source>
-        <translation>已存于 %1（有 %2 个，需要 %3 个）</translation>
-    </message>
-    <message>
-        <source>%1 is the leader</source>
-        <translation>%1 就是领导者</translation>
-    </message>
-    <message>
-        <source>the change of members before it is still under way; one at a time</source>
-        <translation>上一次成员变更仍在进行；一次只能一个</translation>
-    </message>
-    <message numerus="yes">
-        <source>finds a snapshot on its disk: the state after entry %1, with %n keys</source>
-        <translation>
-            <numerusform>在磁盘上找到快照：条目 %1 之后的状态，共 %n 个键</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>has write %1 on its disk, and will hear of it in its turn</source>
-        <translation>写入 %1 已在磁盘上，轮到它时才会得知</translation>
+        <translation>解除一个故障</translation>
     </message>
     <message>
         <source>have wiped the disk of %1</source>
@@ -8372,120 +8809,1216 @@ Click to start it again.</source>
     <message>
         <source>have rolled the disk of %1 back</source>
         <comment>you …</comment>
-        <translation>已回退 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>you</source>
-        <comment>a client in quotes: “answers …”, “gets a request from …”</comment>
-        <translation>你</translation>
-    </message>
-    <message>
-        <source>answers “%1”: %2, index %3</source>
-        <translation>答复“%1”：%2，索引 %3</translation>
-    </message>
-    <message>
-        <source>waits no longer for the answer of %1, and will not hear what becomes of its request</source>
-        <translation>不再等待 %1 的答复，也不会得知其请求的结果</translation>
-    </message>
-    <message>
-        <source>tells %1 to start an election at once: %2</source>
-        <translation>通知 %1 立即发起选举：%2</translation>
-    </message>
-    <message>
-        <source>tells %1 to start an election at once</source>
-        <translation>通知 %1 立即发起选举</translation>
-    </message>
-    <message>
-        <source>steps down for the election of %1: %2</source>
-        <translation>为 %1 的选举而卸任：%2</translation>
-    </message>
-    <message>
-        <source>gives up handing leadership to %1: %2</source>
-        <translation>放弃将领导权移交给 %1：%2</translation>
-    </message>
-    <message>
-        <source>gives up handing leadership to %1, and takes entries again: %2; no leases until %1 has been heard again, if it was told to campaign</source>
-        <translation>放弃将领导权移交给 %1，重新接受条目：%2；如已通知 %1 参选，则在再次听到它之前没有租约</translation>
-    </message>
-    <message>
-        <source>changes the members with entry %1, in one step</source>
-        <translation>以条目 %1 一步变更成员</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes, a majority needs %1</source>
-        <translation>
-            <numerusform>得到 %n 票，多数派需要 %1 票</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n votes are promised, a majority needs %1</source>
-        <translation>
-            <numerusform>已获承诺 %n 票，多数派需要 %1 票</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>a message from %1 shows that term %2 has begun</source>
-        <translation>来自 %1 的消息表明任期 %2 已经开始</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 did not catch up: after %n rounds the last one still took %2</source>
-        <translation>
-            <numerusform>%1 没有追上：%n 轮之后，最后一轮仍耗时 %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n entries of %1 were applied since the last one</source>
-        <translation>
-            <numerusform>自上一个以来应用了 %n 个条目，共 %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>there is no session %1 (any more), so this try did nothing</source>
-        <translation>没有会话 %1（或已不存在），因此这次尝试没有生效</translation>
-    </message>
-    <message>
-        <source>set the delay to %1 and mostly %2 more %3</source>
-        <comment>you …</comment>
-        <translation>将延迟设为 %1，通常再加不超过 %2，%3</translation>
-    </message>
-    <message>
-        <source>its election timer was fired by hand</source>
-        <translation>其选举定时器被手动触发</translation>
-    </message>
-    <message>
-        <source>crashes, as was set up</source>
-        <translation>按预先设定崩溃</translation>
-    </message>
-    <message>
-        <source>a fault</source>
-        <comment>a fault is over: …</comment>
-        <translation>一个故障</translation>
-    </message>
-    <message>
-        <source>is over: %1</source>
-        <comment>a fault …; what it was</comment>
-        <translation>已结束：%1</translation>
-    </message>
-    <message>
-        <source>is over</source>
-        <comment>a fault …</comment>
-        <translation>已结束</translation>
+        <translation>已回滚 %1 的磁盘</translation>
     </message>
     <message>
         <source>the link was cut</source>
         <translation>链路当时已切断</translation>
     </message>
     <message>
-        <source>has lost its disk, and gets an empty one</source>
-        <translation>丢失了磁盘，得到一块空磁盘</translation>
+        <source>deliver packet %1 immediately</source>
+        <comment>you …</comment>
+        <translation>立即投递数据包 %1</translation>
+    </message>
+    <message>
+        <source>let other packets overtake packet %1</source>
+        <comment>you …</comment>
+        <translation>让其他数据包超越数据包 %1</translation>
+    </message>
+    <message>
+        <source>append %1 entries per second</source>
+        <comment>you …</comment>
+        <translation>每秒追加 %1 个条目</translation>
+    </message>
+    <message>
+        <source>stop the stream of entries</source>
+        <comment>you …</comment>
+        <translation>停止请求流</translation>
+    </message>
+    <message>
+        <source>change the membership: %1</source>
+        <comment>you …</comment>
+        <translation>变更成员：%1</translation>
+    </message>
+    <message>
+        <source>change the timers and limits of %1</source>
+        <comment>you …</comment>
+        <translation>更改 %1 的定时器和上限</translation>
+    </message>
+    <message>
+        <source>change the timers and limits of all nodes</source>
+        <comment>you …</comment>
+        <translation>更改所有节点的定时器和上限</translation>
+    </message>
+    <message>
+        <source>turn on the rule “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>为 %2 启用规则“%1”</translation>
+    </message>
+    <message>
+        <source>turn off the rule “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>为 %2 关闭规则“%1”</translation>
+    </message>
+    <message>
+        <source>turn on the rule “%1”</source>
+        <translation>启用规则“%1”</translation>
+    </message>
+    <message>
+        <source>turn off the rule “%1”</source>
+        <translation>关闭规则“%1”</translation>
+    </message>
+    <message>
+        <source>restart %1</source>
+        <comment>you …</comment>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <comment>you …</comment>
+        <translation>让 %1 继续运行</translation>
+    </message>
+    <message>
+        <source>make the election timer of %1 expire</source>
+        <comment>you …</comment>
+        <translation>让 %1 的选举定时器超时</translation>
+    </message>
+    <message>
+        <source>restart all nodes that are down</source>
+        <comment>you …</comment>
+        <translation>重启所有宕机的节点</translation>
+    </message>
+    <message>
+        <source>heal all faults</source>
+        <comment>you …</comment>
+        <translation>解除所有故障</translation>
+    </message>
+    <message>
+        <source>restore the link from %1 to %2</source>
+        <comment>you …</comment>
+        <translation>恢复从 %1 到 %2 的链路</translation>
+    </message>
+    <message>
+        <source>release the packets from %1 to %2</source>
+        <comment>you …</comment>
+        <translation>放行从 %1 到 %2 的数据包</translation>
+    </message>
+    <message>
+        <source>send packet %1 again</source>
+        <comment>you …</comment>
+        <translation>重发数据包 %1</translation>
+    </message>
+    <message>
+        <source>read entries %1 to %2</source>
+        <comment>you …</comment>
+        <translation>读取条目 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>send the read %1</source>
+        <comment>you …, a question</comment>
+        <translation>发送读请求 %1</translation>
+    </message>
+    <message>
+        <source>retry request %1 of “%2”</source>
+        <comment>you …</comment>
+        <translation>重试“%2”的请求 %1</translation>
+    </message>
+    <message>
+        <source>make “%1” stop waiting for the reply to request %2</source>
+        <comment>you …</comment>
+        <translation>让“%1”不再等待请求 %2 的响应</translation>
+    </message>
+    <message>
+        <source>add a node</source>
+        <comment>you …</comment>
+        <translation>添加一个节点</translation>
+    </message>
+    <message>
+        <source>add node %1</source>
+        <comment>you …</comment>
+        <translation>添加节点 %1</translation>
+    </message>
+    <message>
+        <source>cancel the membership change</source>
+        <comment>you …</comment>
+        <translation>取消成员变更</translation>
+    </message>
+    <message>
+        <source>transfer leadership to the most up-to-date voter</source>
+        <comment>you …</comment>
+        <translation>将领导权转移给日志最新的投票成员</translation>
+    </message>
+    <message>
+        <source>transfer leadership to %1</source>
+        <comment>you …</comment>
+        <translation>将领导权转移给 %1</translation>
+    </message>
+    <message>
+        <source>cancel the leadership transfer</source>
+        <comment>you …</comment>
+        <translation>取消领导权转移</translation>
+    </message>
+    <message>
+        <source>make %1 take a snapshot</source>
+        <comment>you …</comment>
+        <translation>让 %1 创建快照</translation>
+    </message>
+    <message>
+        <source>make %1 forget its leader</source>
+        <comment>you …</comment>
+        <translation>让 %1 忘记其领导者</translation>
+    </message>
+    <message>
+        <source>force recovery from the most up-to-date log, losing any committed entries that it lacks</source>
+        <comment>you …</comment>
+        <translation>以最新的日志强制恢复，其中缺少的已提交条目将丢失</translation>
+    </message>
+    <message>
+        <source>force recovery from the log of %1, losing any committed entries that it lacks</source>
+        <comment>you …</comment>
+        <translation>以 %1 的日志强制恢复，其中缺少的已提交条目将丢失</translation>
+    </message>
+    <message>
+        <source>any node</source>
+        <translation>任意节点</translation>
+    </message>
+    <message>
+        <source>packet</source>
+        <translation>数据包</translation>
+    </message>
+    <message>
+        <source>the next %1</source>
+        <comment>packet from … to …</comment>
+        <translation>下一个%1</translation>
+    </message>
+    <message>
+        <source>%1 (%2% of them)</source>
+        <translation>%1（其中 %2%）</translation>
+    </message>
+    <message>
+        <source>%1: delayed by %2</source>
+        <translation>%1：延迟 %2</translation>
+    </message>
+    <message>
+        <source>%1: duplicated</source>
+        <translation>%1：重复</translation>
+    </message>
+    <message>
+        <source>%1: corrupted</source>
+        <translation>%1：损坏</translation>
+    </message>
+    <message>
+        <source>%1: reordered</source>
+        <translation>%1：乱序</translation>
+    </message>
+    <message>
+        <source>once</source>
+        <translation>一次</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <comment>how long a fault lasts</comment>
+        <translation>持续 %1</translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <comment>how often a fault repeats</comment>
+        <translation>每 %1 一次</translation>
+    </message>
+    <message>
+        <source>for %1 every %2</source>
+        <comment>how a fault repeats</comment>
+        <translation>每 %2 一次，每次持续 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2 times</source>
+        <comment>every 1 s, 3 times</comment>
+        <translation>%1，共 %2 次</translation>
+    </message>
+    <message>
+        <source>after its term or vote is durable, before it replies</source>
+        <translation>任期或投票持久化之后、响应之前</translation>
+    </message>
+    <message>
+        <source>when only some of its entries are durable</source>
+        <translation>仅部分条目已持久化时</translation>
+    </message>
+    <message>
+        <source>after its entries are durable, before it replies</source>
+        <translation>条目持久化之后、响应之前</translation>
+    </message>
+    <message>
+        <source>after its snapshot is durable</source>
+        <translation>快照持久化之后</translation>
+    </message>
+    <message>
+        <source>after it installs a snapshot</source>
+        <translation>安装快照之后</translation>
+    </message>
+    <message>
+        <source>all packets dropped %1</source>
+        <translation>%1上的数据包全部丢弃</translation>
+    </message>
+    <message>
+        <source>%1% packet loss %2</source>
+        <translation>%2丢包 %1%</translation>
+    </message>
+    <message>
+        <source>%1 delay %2</source>
+        <translation>%2延迟 %1</translation>
+    </message>
+    <message>
+        <source>%1 delay plus an average of %2 jitter %3</source>
+        <translation>%3延迟 %1，另加平均 %2 的抖动</translation>
+    </message>
+    <message>
+        <source>%1% of packets duplicated %2</source>
+        <translation>%2上 %1% 的数据包重复</translation>
+    </message>
+    <message>
+        <source>the disk of %1 takes %2 per write</source>
+        <translation>%1 的磁盘每次写入耗时 %2</translation>
+    </message>
+    <message>
+        <source>%1 extra delay %2</source>
+        <translation>%2额外延迟 %1</translation>
+    </message>
+    <message>
+        <source>%1% of packets reordered %2</source>
+        <translation>%2上 %1% 的数据包乱序</translation>
+    </message>
+    <message>
+        <source>a limit of %1 packets per second %2</source>
+        <translation>%2限速为每秒 %1 个数据包</translation>
+    </message>
+    <message>
+        <source>%1% of packets corrupted %2</source>
+        <translation>%2上 %1% 的数据包损坏</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 to handle each input</source>
+        <translation>%1 处理每个输入耗时 %2</translation>
+    </message>
+    <message>
+        <source>the clock of %1 runs at %2% speed</source>
+        <translation>%1 的时钟以 %2% 的速度运行</translation>
+    </message>
+    <message>
+        <source>the clock of %1 is %2 behind</source>
+        <translation>%1 的时钟慢了 %2</translation>
+    </message>
+    <message>
+        <source>the clock of %1 is %2 ahead</source>
+        <translation>%1 的时钟快了 %2</translation>
+    </message>
+    <message>
+        <source>the election timer of %1 is held</source>
+        <translation>%1 的选举定时器被冻结</translation>
+    </message>
+    <message>
+        <source>the disk of %1 is stalled</source>
+        <translation>%1 的磁盘卡住</translation>
+    </message>
+    <message>
+        <source>%1 loses unsynced writes in a crash</source>
+        <translation>%1 崩溃时丢失未落盘的写入</translation>
+    </message>
+    <message>
+        <source>%1 keeps only part of a write in a crash</source>
+        <translation>%1 崩溃时只保留部分写入</translation>
+    </message>
+    <message>
+        <source>the disk of %1 is full</source>
+        <translation>%1 的磁盘已满</translation>
+    </message>
+    <message>
+        <source>the disk of %1 has I/O errors</source>
+        <translation>%1 的磁盘出现 I/O 错误</translation>
+    </message>
+    <message>
+        <source>the disk of %1 reports writes as durable %2 too early</source>
+        <translation>%1 的磁盘提前 %2 报告写入已持久化</translation>
+    </message>
+    <message>
+        <source>the disk of %1 was wiped</source>
+        <translation>%1 的磁盘已被清空</translation>
+    </message>
+    <message numerus="yes">
+        <source>the disk of %1 was rolled back by %n write(s)</source>
+        <translation>
+            <numerusform>%1 的磁盘已回滚 %n 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the disk of %1 is corrupt</source>
+        <translation>%1 的磁盘数据已损坏</translation>
+    </message>
+    <message>
+        <source>drop all packets %1</source>
+        <comment>you …</comment>
+        <translation>丢弃%1上的全部数据包</translation>
+    </message>
+    <message>
+        <source>hold all packets %1</source>
+        <comment>you …</comment>
+        <translation>暂扣%1上的全部数据包</translation>
+    </message>
+    <message>
+        <source>partition the cluster: %1</source>
+        <comment>you …</comment>
+        <translation>将集群分区：%1</translation>
+    </message>
+    <message>
+        <source>drop %1% of packets %2</source>
+        <comment>you …</comment>
+        <translation>丢弃%2上 %1% 的数据包</translation>
+    </message>
+    <message>
+        <source>set the delay to %1 %2</source>
+        <comment>you …</comment>
+        <translation>将%2的延迟设为 %1</translation>
+    </message>
+    <message>
+        <source>set the delay to %1 plus an average of %2 jitter %3</source>
+        <comment>you …</comment>
+        <translation>将%3的延迟设为 %1，另加平均 %2 的抖动</translation>
+    </message>
+    <message>
+        <source>duplicate %1% of packets %2</source>
+        <comment>you …</comment>
+        <translation>使%2上 %1% 的数据包重复</translation>
+    </message>
+    <message>
+        <source>slow the disk of %1 to %2 per write</source>
+        <comment>you …</comment>
+        <translation>将 %1 的磁盘减慢到每次写入 %2</translation>
+    </message>
+    <message>
+        <source>drop packets in bursts %1</source>
+        <comment>you …</comment>
+        <translation>使%1突发丢包</translation>
+    </message>
+    <message>
+        <source>reorder %1% of packets %2</source>
+        <comment>you …</comment>
+        <translation>使%2上 %1% 的数据包乱序</translation>
+    </message>
+    <message>
+        <source>set a limit of %1 packets per second %2</source>
+        <comment>you …</comment>
+        <translation>将%2限速为每秒 %1 个数据包</translation>
+    </message>
+    <message>
+        <source>corrupt %1% of packets %2</source>
+        <comment>you …</comment>
+        <translation>损坏%2上 %1% 的数据包</translation>
+    </message>
+    <message>
+        <source>add a packet rule (%1)</source>
+        <comment>you …</comment>
+        <translation>添加数据包规则（%1）</translation>
+    </message>
+    <message>
+        <source>set %1 to crash %2</source>
+        <comment>you …</comment>
+        <translation>让 %1 在%2崩溃</translation>
+    </message>
+    <message>
+        <source>slow %1 to %2 per input</source>
+        <comment>you …</comment>
+        <translation>将 %1 减慢到每个输入耗时 %2</translation>
+    </message>
+    <message>
+        <source>run the clock of %1 at %2% speed</source>
+        <comment>you …</comment>
+        <translation>让 %1 的时钟以 %2% 的速度运行</translation>
+    </message>
+    <message>
+        <source>set the clock of %1 ahead by %2</source>
+        <comment>you …</comment>
+        <translation>将 %1 的时钟拨快 %2</translation>
+    </message>
+    <message>
+        <source>make %1 lose unsynced writes in a crash</source>
+        <comment>you …</comment>
+        <translation>让 %1 崩溃时丢失未落盘的写入</translation>
+    </message>
+    <message>
+        <source>make %1 keep only part of a write in a crash</source>
+        <comment>you …</comment>
+        <translation>让 %1 崩溃时只保留部分写入</translation>
+    </message>
+    <message>
+        <source>make the disk of %1 lie about fsync</source>
+        <comment>you …</comment>
+        <translation>让 %1 的磁盘谎报 fsync 结果</translation>
+    </message>
+    <message>
+        <source>corrupt the disk of %1</source>
+        <comment>you …</comment>
+        <translation>损坏 %1 的磁盘数据</translation>
+    </message>
+    <message>
+        <source>restore traffic %1</source>
+        <comment>you …</comment>
+        <translation>恢复%1上的通信</translation>
+    </message>
+    <message>
+        <source>restore %1 → %2</source>
+        <comment>you …; links from … to …</comment>
+        <translation>恢复 %1 → %2</translation>
+    </message>
+    <message>
+        <source>release the packets held %1</source>
+        <comment>you …; on links</comment>
+        <translation>放行%1上暂扣的数据包</translation>
+    </message>
+    <message>
+        <source>reconnect %1</source>
+        <comment>you …</comment>
+        <translation>重新连接 %1</translation>
+    </message>
+    <message>
+        <source>heal a fault (%1)</source>
+        <comment>you …; a fault as it was</comment>
+        <translation>解除故障（%1）</translation>
+    </message>
+    <message>
+        <source>vote denied</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>pre-vote denied</source>
+        <translation>拒绝预投票</translation>
+    </message>
+    <message>
+        <source>reply to a forwarded request</source>
+        <translation>转发请求的响应</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · last entry %3 (term %4) · leadership transfer</source>
+        <translation>%1 · 任期 %2 · 最后条目 %3（任期 %4） · 领导权转移</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · last entry %3 (term %4)</source>
+        <translation>%1 · 任期 %2 · 最后条目 %3（任期 %4）</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · after index %3 (term %4) · commit %5</source>
+        <translation>%1 · 任期 %2 · 索引 %3（任期 %4）之后 · 提交 %5</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · 1 entry after index %3 (term %4) · commit %5</source>
+        <translation>%1 · 任期 %2 · 索引 %3（任期 %4）之后的 1 个条目 · 提交 %5</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · term %2 · %n entries after index %3 (term %4) · commit %5</source>
+        <translation>
+            <numerusform>%1 · 任期 %2 · 索引 %3（任期 %4）之后的 %n 个条目 · 提交 %5</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · matches up to index %3</source>
+        <translation>%1 · 任期 %2 · 匹配到索引 %3</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · no match at index %3, try %4</source>
+        <translation>%1 · 任期 %2 · 索引 %3 不匹配，请尝试 %4</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · up to index %3 (term %4) · bytes %5 to %6 of %7</source>
+        <translation>%1 · 任期 %2 · 截至索引 %3（任期 %4） · 字节 %5 至 %6，共 %7</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · snapshot up to index %3 · %4 received</source>
+        <translation>%1 · 任期 %2 · 截至索引 %3 的快照 · 已接收 %4</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · last entry %3 (term %4) · start an election now</source>
+        <translation>%1 · 任期 %2 · 最后条目 %3（任期 %4） · 立即发起选举</translation>
+    </message>
+    <message>
+        <source>%1 · session</source>
+        <translation>%1 · 会话</translation>
+    </message>
+    <message>
+        <source>%1 · accepted at index %2</source>
+        <translation>%1 · 已接受，索引 %2</translation>
+    </message>
+    <message>
+        <source>%1 · rejected</source>
+        <translation>%1 · 已拒绝</translation>
+    </message>
+    <message>
+        <source>the link was cut while the packet was in flight</source>
+        <translation>传输途中链路被切断</translation>
+    </message>
+    <message>
+        <source>a packet rule dropped it</source>
+        <translation>被数据包规则丢弃</translation>
+    </message>
+    <message>
+        <source>random packet loss</source>
+        <translation>随机丢包</translation>
+    </message>
+    <message>
+        <source>it was corrupted and failed its checksum</source>
+        <translation>数据损坏，未通过校验</translation>
+    </message>
+    <message>
+        <source>the link's queue was full</source>
+        <translation>链路队列已满</translation>
+    </message>
+    <message>
+        <source>the receiver was down</source>
+        <translation>接收方已宕机</translation>
+    </message>
+    <message>
+        <source>the paused receiver's inbox was full</source>
+        <translation>接收方已暂停且收件箱已满</translation>
+    </message>
+    <message>
+        <source>it was sent before the receiver's disk was replaced</source>
+        <translation>发送于接收方更换磁盘之前</translation>
+    </message>
+    <message>
+        <source>it was too large for a datagram</source>
+        <translation>超出数据报的大小上限</translation>
+    </message>
+    <message>
+        <source>it was malformed or from another cluster</source>
+        <translation>格式错误或来自其他集群</translation>
+    </message>
+    <message>
+        <source>it was dropped manually</source>
+        <translation>被手动丢弃</translation>
+    </message>
+    <message>
+        <source>CheckQuorum timer</source>
+        <translation>CheckQuorum 定时器</translation>
+    </message>
+    <message>
+        <source>old voters %1; new voters %2</source>
+        <translation>旧投票成员 %1；新投票成员 %2</translation>
+    </message>
+    <message>
+        <source>old voters %1; new voters %2; learners %3</source>
+        <translation>旧投票成员 %1；新投票成员 %2；学习者 %3</translation>
+    </message>
+    <message>
+        <source>no members</source>
+        <translation>没有成员</translation>
+    </message>
+    <message>
+        <source>voters %1</source>
+        <translation>投票成员 %1</translation>
+    </message>
+    <message>
+        <source>voters %1; learners %2</source>
+        <translation>投票成员 %1；学习者 %2</translation>
+    </message>
+    <message>
+        <source>Election Safety (at most one leader per term)</source>
+        <translation>选举安全性（每个任期至多一个领导者）</translation>
+    </message>
+    <message>
+        <source>one vote per term</source>
+        <translation>每任期一票</translation>
+    </message>
+    <message>
+        <source>votes go only to up-to-date logs</source>
+        <translation>只投票给日志足够新的候选者</translation>
+    </message>
+    <message>
+        <source>terms never decrease</source>
+        <translation>任期永不减小</translation>
+    </message>
+    <message>
+        <source>Leader Append-Only (a leader never overwrites its log)</source>
+        <translation>领导者只追加（领导者从不覆盖自己的日志）</translation>
+    </message>
+    <message>
+        <source>Log Matching (logs that share an entry match up to it)</source>
+        <translation>日志匹配（含有同一条目的日志，在此之前也完全相同）</translation>
+    </message>
+    <message>
+        <source>State Machine Safety (one committed entry per index)</source>
+        <translation>状态机安全性（每个索引只提交一个条目）</translation>
+    </message>
+    <message>
+        <source>Leader Completeness (a new leader has all committed entries)</source>
+        <translation>领导者完整性（新领导者拥有所有已提交条目）</translation>
+    </message>
+    <message>
+        <source>a leader counts replicas only for current-term entries</source>
+        <translation>领导者只对当前任期的条目统计副本数</translation>
+    </message>
+    <message>
+        <source>committed entries are durable on a majority</source>
+        <translation>已提交条目已在多数派上持久化</translation>
+    </message>
+    <message>
+        <source>the commit index never decreases</source>
+        <translation>提交索引永不减小</translation>
+    </message>
+    <message>
+        <source>a follower stores every entry up to its matchIndex</source>
+        <translation>跟随者存有截至其 matchIndex 的所有条目</translation>
+    </message>
+    <message>
+        <source>all nodes apply the same entries, once and in order</source>
+        <translation>所有节点按序应用相同的条目，且各应用一次</translation>
+    </message>
+    <message>
+        <source>acknowledged writes are never lost</source>
+        <translation>已确认的写入永不丢失</translation>
+    </message>
+    <message>
+        <source>a request takes effect at most once</source>
+        <translation>请求至多生效一次</translation>
+    </message>
+    <message>
+        <source>every packet is accounted for</source>
+        <translation>每个数据包都有明确去向</translation>
+    </message>
+    <message>
+        <source>events are recorded in order</source>
+        <translation>事件按顺序记录</translation>
+    </message>
+    <message>
+        <source>a read sees every write acknowledged before it</source>
+        <translation>读取能看到此前确认的所有写入</translation>
+    </message>
+    <message>
+        <source>no other leader is elected during a lease</source>
+        <translation>租约期间不会选出其他领导者</translation>
+    </message>
+    <message>
+        <source>a snapshot matches the entries that it replaces</source>
+        <translation>快照与其取代的条目一致</translation>
+    </message>
+    <message>
+        <source>membership changes one step at a time</source>
+        <translation>成员变更逐步进行</translation>
+    </message>
+    <message>
+        <source>client operations are linearizable</source>
+        <translation>客户端操作满足线性一致性</translation>
+    </message>
+    <message>
+        <source>no-op</source>
+        <translation>空操作</translation>
+    </message>
+    <message>
+        <source>a configuration with %1</source>
+        <translation>配置（%1）</translation>
+    </message>
+    <message>
+        <source>a session entry for “%1”</source>
+        <translation>“%1”的会话条目</translation>
+    </message>
+    <message>
+        <source>its election timer was triggered manually</source>
+        <translation>其选举定时器被手动触发</translation>
+    </message>
+    <message>
+        <source>appears; its earlier state is unknown</source>
+        <translation>出现；此前的状态未知</translation>
+    </message>
+    <message>
+        <source>starts with an empty disk</source>
+        <translation>以空磁盘启动</translation>
+    </message>
+    <message>
+        <source>restarts from its disk: term %1, no vote, log up to index %2</source>
+        <translation>从磁盘重启：任期 %1，未投票，日志止于索引 %2</translation>
+    </message>
+    <message>
+        <source>restarts from its disk: term %1, voted for %2, log up to index %3</source>
+        <translation>从磁盘重启：任期 %1，已投票给 %2，日志止于索引 %3</translation>
+    </message>
+    <message>
+        <source>loads entry %1 from its disk: %2</source>
+        <translation>从磁盘加载条目 %1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>loads a snapshot from its disk: %n keys, up to index %1</source>
+        <translation>
+            <numerusform>从磁盘加载快照：%n 个键，截至索引 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stops: %1. Its volatile state is lost</source>
+        <translation>停止：%1。其易失状态丢失</translation>
+    </message>
+    <message>
+        <source>is paused; incoming packets wait in its inbox</source>
+        <translation>被暂停；收到的数据包在收件箱中等待</translation>
+    </message>
+    <message>
+        <source>resumes and processes its inbox</source>
+        <translation>继续运行并处理收件箱</translation>
+    </message>
+    <message>
+        <source>sets its %1 to expire in %2</source>
+        <translation>将%1设为 %2 后超时</translation>
+    </message>
+    <message>
+        <source>picks a random election timeout of %2 (draw %1)</source>
+        <translation>随机选取选举超时 %2（第 %1 次抽取）</translation>
+    </message>
+    <message>
+        <source>reaches its election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+    <message>
+        <source>reaches the end of its heartbeat interval</source>
+        <translation>到了发送心跳的时间</translation>
+    </message>
+    <message>
+        <source>checks whether a majority has replied within the election timeout</source>
+        <translation>检查多数派是否在选举超时内作出了响应</translation>
+    </message>
+    <message>
+        <source>times out waiting for the leadership transfer</source>
+        <translation>等待领导权转移超时</translation>
+    </message>
+    <message>
+        <source>checks for overdue client requests</source>
+        <translation>检查是否有超时的客户端请求</translation>
+    </message>
+    <message>
+        <source>requests pre-votes for term %1: %2</source>
+        <translation>请求任期 %1 的预投票：%2</translation>
+    </message>
+    <message>
+        <source>becomes leader of term %1: %2</source>
+        <translation>成为任期 %1 的领导者：%2</translation>
+    </message>
+    <message>
+        <source>steps down: %1</source>
+        <translation>退位：%1</translation>
+    </message>
+    <message>
+        <source>becomes a follower in term %1: %2</source>
+        <translation>成为任期 %1 的跟随者：%2</translation>
+    </message>
+    <message>
+        <source>becomes a learner in term %1: %2</source>
+        <translation>成为任期 %1 的学习者：%2</translation>
+    </message>
+    <message>
+        <source>grants itself a pre-vote for term %1</source>
+        <translation>将任期 %1 的预投票投给自己</translation>
+    </message>
+    <message>
+        <source>grants %1 a pre-vote for term %2: %3</source>
+        <translation>同意 %1 对任期 %2 的预投票请求：%3</translation>
+    </message>
+    <message>
+        <source>denies %1 a pre-vote for term %2: %3</source>
+        <translation>拒绝 %1 对任期 %2 的预投票请求：%3</translation>
+    </message>
+    <message>
+        <source>denies %1 its vote in term %2: %3</source>
+        <translation>在任期 %2 拒绝投票给 %1：%3</translation>
+    </message>
+    <message>
+        <source>held for up to %1 so that other packets overtake it: %2</source>
+        <translation>最多暂扣 %1，让其他数据包先行：%2</translation>
+    </message>
+    <message>
+        <source>held: %1</source>
+        <translation>已暂扣：%1</translation>
+    </message>
+    <message>
+        <source>waiting in the inbox of a paused node: %1</source>
+        <translation>在已暂停节点的收件箱中等待：%1</translation>
+    </message>
+    <message>
+        <source>due in %1: %2</source>
+        <translation>%1 后到达：%2</translation>
+    </message>
+    <message>
+        <source>in flight: %1</source>
+        <translation>在途：%1</translation>
+    </message>
+    <message>
+        <source>delivered: %1</source>
+        <translation>已送达：%1</translation>
+    </message>
+    <message>
+        <source>is sent an old packet again: %1</source>
+        <translation>将收到重发的旧数据包：%1</translation>
+    </message>
+    <message>
+        <source>is sent a duplicate: %1</source>
+        <translation>将收到重复的数据包：%1</translation>
+    </message>
+    <message>
+        <source>appends entry %1 (term %2): %3</source>
+        <translation>追加条目 %1（任期 %2）：%3</translation>
+    </message>
+    <message>
+        <source>truncates its log from index %1: %2</source>
+        <translation>从索引 %1 起截断日志：%2</translation>
+    </message>
+    <message>
+        <source>writes to its disk: term %1, log up to index %2</source>
+        <translation>写入磁盘：任期 %1，日志止于索引 %2</translation>
+    </message>
+    <message>
+        <source>learns that write %1 is durable</source>
+        <translation>得知写入 %1 已持久化</translation>
+    </message>
+    <message>
+        <source>has not yet learned that write %1 is durable</source>
+        <translation>尚不知道写入 %1 已持久化</translation>
+    </message>
+    <message>
+        <source>gets a disk error: %1</source>
+        <translation>遇到磁盘错误：%1</translation>
+    </message>
+    <message>
+        <source>loses the writes that were not yet durable: its disk has term %1, log up to index %2</source>
+        <translation>丢失尚未持久化的写入：磁盘上任期为 %1，日志止于索引 %2</translation>
+    </message>
+    <message>
+        <source>keeps only part of an interrupted write: its disk has term %1, log up to index %2</source>
+        <translation>写入中断，只保留了一部分：磁盘上任期为 %1，日志止于索引 %2</translation>
+    </message>
+    <message>
+        <source>loses writes that were reported as durable: its disk has term %1, log up to index %2</source>
+        <translation>丢失曾报告为已持久化的写入：磁盘上任期为 %1，日志止于索引 %2</translation>
+    </message>
+    <message>
+        <source>now has an empty disk</source>
+        <translation>的磁盘已被清空</translation>
+    </message>
+    <message>
+        <source>now has a corrupt disk</source>
+        <translation>的磁盘数据已损坏</translation>
+    </message>
+    <message>
+        <source>has its disk rolled back to term %1, log up to index %2</source>
+        <translation>的磁盘回滚到任期 %1，日志止于索引 %2</translation>
+    </message>
+    <message>
+        <source>probes the log of %1: matchIndex %2, nextIndex %3</source>
+        <translation>探测 %1 的日志：matchIndex %2，nextIndex %3</translation>
+    </message>
+    <message>
+        <source>replicates to %1: matchIndex %2, nextIndex %3</source>
+        <translation>向 %1 复制：matchIndex %2，nextIndex %3</translation>
+    </message>
+    <message>
+        <source>sends its snapshot to %1: matchIndex %2</source>
+        <translation>向 %1 发送快照：matchIndex %2</translation>
+    </message>
+    <message>
+        <source>entry %4 is from the current term and is stored on %1 (replicas: %2, needed: %3)</source>
+        <translation>条目 %4 属于当前任期，且已存储在 %1 上（副本 %2 个，需要 %3 个）</translation>
+    </message>
+    <message>
+        <source>entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off</source>
+        <translation>条目 %4 已存储在 %1 上（副本 %2 个，需要 %3 个）。它属于任期 %5 而非当前任期 %6，但规则“%7”已关闭</translation>
+    </message>
+    <message>
+        <source>you</source>
+        <comment>a client in quotes: “replies to …”, “receives a request from …”</comment>
+        <translation>你</translation>
+    </message>
+    <message>
+        <source>skips entry %1: the session has already executed this request</source>
+        <translation>跳过条目 %1：会话已执行过此请求</translation>
+    </message>
+    <message>
+        <source>has no configuration yet and waits for a leader</source>
+        <translation>还没有配置，等待领导者</translation>
+    </message>
+    <message>
+        <source>uses the initial configuration: %1</source>
+        <translation>使用初始配置：%1</translation>
+    </message>
+    <message>
+        <source>uses the configuration in entry %1: %2</source>
+        <translation>使用条目 %1 中的配置：%2</translation>
+    </message>
+    <message>
+        <source>discards its reply to %1 (%2): %3</source>
+        <translation>丢弃给 %1 的响应（%2）：%3</translation>
+    </message>
+    <message>
+        <source>rejects a message from %1 (%2): %3</source>
+        <translation>拒绝 %1 的消息（%2）：%3</translation>
+    </message>
+    <message>
+        <source>ignores a message from %1 (%2): %3</source>
+        <translation>忽略 %1 的消息（%2）：%3</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1”: read entries %2 to %3</source>
+        <translation>收到“%1”的请求：读取条目 %2 至 %3</translation>
+    </message>
+    <message>
+        <source>receives a read from “%1”: %2 (%3)</source>
+        <translation>收到“%1”的读请求：%2（%3）</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1” to open a session</source>
+        <translation>收到“%1”打开会话的请求</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1” to open a session (session limit: %2)</source>
+        <translation>收到“%1”打开会话的请求（会话上限：%2）</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1” to close session %2</source>
+        <translation>收到“%1”关闭会话 %2 的请求</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1”: append %2</source>
+        <translation>收到“%1”的请求：追加 %2</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1”: append %2 (session %3, serial number %4)</source>
+        <translation>收到“%1”的请求：追加 %2（会话 %3，序列号 %4）</translation>
+    </message>
+    <message numerus="yes">
+        <source>receives a request from “%1”: append %n entries</source>
+        <translation>
+            <numerusform>收到“%1”的请求：追加 %n 个条目</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>replies to “%1”: %2, as of index %3 (%4)</source>
+        <translation>响应“%1”：%2，截至索引 %3（%4）</translation>
+    </message>
+    <message>
+        <source>replies to “%1”: %2, index %3</source>
+        <translation>响应“%1”：%2，索引 %3</translation>
+    </message>
+    <message>
+        <source>replies to “%1”: accepted at index %2</source>
+        <translation>响应“%1”：已接受，索引 %2</translation>
+    </message>
+    <message>
+        <source>replies to “%1”: accepted at index %2, result %3</source>
+        <translation>响应“%1”：已接受，索引 %2，结果 %3</translation>
+    </message>
+    <message>
+        <source>rejects the request from “%1”: %2</source>
+        <translation>拒绝“%1”的请求：%2</translation>
+    </message>
+    <message>
+        <source>stops waiting for a reply from %1; the outcome is unknown</source>
+        <translation>不再等待 %1 的响应；结果未知</translation>
+    </message>
+    <message>
+        <source>tells “%1” that the outcome is unknown: %2</source>
+        <translation>告知“%1”结果未知：%2</translation>
+    </message>
+    <message>
+        <source>has its election timer triggered manually</source>
+        <translation>的选举定时器被手动触发</translation>
+    </message>
+    <message>
+        <source>has its next election timeout set manually</source>
+        <translation>的下一次选举超时被手动设定</translation>
+    </message>
+    <message>
+        <source>is told to transfer leadership to %1</source>
+        <translation>收到指令：将领导权转移给 %1</translation>
+    </message>
+    <message>
+        <source>is told to transfer leadership to the most up-to-date follower</source>
+        <translation>收到指令：将领导权转移给日志最新的跟随者</translation>
+    </message>
+    <message>
+        <source>is told to cancel the leadership transfer</source>
+        <translation>收到指令：取消领导权转移</translation>
+    </message>
+    <message>
+        <source>is told to change the membership by joint consensus: %1</source>
+        <translation>收到通过联合共识变更成员的指令：%1</translation>
+    </message>
+    <message>
+        <source>is told to make a single-server change: %1</source>
+        <translation>收到单节点变更的指令：%1</translation>
+    </message>
+    <message>
+        <source>is told to cancel the membership change</source>
+        <translation>收到指令：取消成员变更</translation>
+    </message>
+    <message>
+        <source>is told to forget its leader</source>
+        <translation>收到指令：忘记领导者</translation>
+    </message>
+    <message>
+        <source>is added as a new node; it has an empty log and is not a member yet</source>
+        <translation>作为新节点加入；日志为空，尚不是成员</translation>
+    </message>
+    <message>
+        <source>is told to force recovery from its own log: committed entries that it lacks will be lost</source>
+        <translation>收到指令：以自己的日志强制恢复，其中缺少的已提交条目将丢失</translation>
+    </message>
+    <message>
+        <source>goes back to the cluster's timers and limits</source>
+        <translation>恢复使用集群的定时器和上限</translation>
+    </message>
+    <message>
+        <source>gets new timers and limits: election timeout %1 to %2, heartbeat every %3</source>
+        <translation>采用新的定时器和上限：选举超时 %1 至 %2，心跳间隔 %3</translation>
+    </message>
+    <message>
+        <source>receives a command: %1</source>
+        <translation>收到命令：%1</translation>
+    </message>
+    <message>
+        <source>a fault</source>
+        <comment>a fault ends: …</comment>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>repeats: %1</source>
+        <comment>a fault …; what it is</comment>
+        <translation>再次发生：%1</translation>
+    </message>
+    <message>
+        <source>reaches its crash point</source>
+        <translation>到达崩溃点</translation>
+    </message>
+    <message>
+        <source>has lost its disk and gets an empty one</source>
+        <translation>丢失磁盘，换上了空磁盘</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>you cut S1 → S2 (for 200 ms every 1 s)</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>stops repeating: %1</source>
+        <comment>a fault …; what it was</comment>
+        <translation>不再重复：%1</translation>
+    </message>
+    <message>
+        <source>ends: %1</source>
+        <comment>a fault …; what it was</comment>
+        <translation>结束：%1</translation>
+    </message>
+    <message>
+        <source>ends</source>
+        <comment>a fault …</comment>
+        <translation>结束</translation>
+    </message>
+    <message>
+        <source>turn on the rule “%1” for %2</source>
+        <translation>为 %2 启用规则“%1”</translation>
+    </message>
+    <message>
+        <source>turn off the rule “%1” for %2</source>
+        <translation>为 %2 关闭规则“%1”</translation>
+    </message>
+    <message>
+        <source>violated a property after one of Raft's assumptions was broken: %1</source>
+        <translation>在 Raft 的假设被打破后违反了性质：%1</translation>
+    </message>
+    <message>
+        <source>violated a property: %1</source>
+        <translation>违反了性质：%1</translation>
+    </message>
+    <message>
+        <source>takes a snapshot up to index %1 (term %2, %3): %4</source>
+        <translation>创建截至索引 %1 的快照（任期 %2，%3）：%4</translation>
+    </message>
+    <message>
+        <source>starts sending %1 its snapshot up to index %2 (%3): %4</source>
+        <translation>开始向 %1 发送截至索引 %2 的快照（%3）：%4</translation>
+    </message>
+    <message>
+        <source>continues sending its snapshot to %3: %1 of %2 done</source>
+        <translation>继续向 %3 发送快照：已完成 %1 / %2</translation>
+    </message>
+    <message>
+        <source>installs a snapshot from %1, replacing its log up to index %2 (term %3, %4)</source>
+        <translation>安装来自 %1 的快照，取代截至索引 %2 的日志（任期 %3，%4）</translation>
+    </message>
+    <message>
+        <source>compacts its log: the snapshot replaces all entries before index %1</source>
+        <translation>压缩日志：快照取代索引 %1 之前的所有条目</translation>
+    </message>
+    <message>
+        <source>holds a read lease for the next %1</source>
+        <translation>在接下来的 %1 内持有读租约</translation>
+    </message>
+    <message>
+        <source>gives up its read lease</source>
+        <translation>放弃读租约</translation>
+    </message>
+    <message>
+        <source>starts a leadership transfer to %1 and stops accepting new entries</source>
+        <translation>开始向 %1 转移领导权，并停止接受新条目</translation>
+    </message>
+    <message>
+        <source>tells %1 to start an election now: %2</source>
+        <translation>通知 %1 立即发起选举：%2</translation>
+    </message>
+    <message>
+        <source>tells %1 to start an election now</source>
+        <translation>通知 %1 立即发起选举</translation>
+    </message>
+    <message>
+        <source>steps down so that %1 can take over: %2</source>
+        <translation>退位，以便 %1 接任：%2</translation>
+    </message>
+    <message>
+        <source>cancels the leadership transfer to %1: %2</source>
+        <translation>取消向 %1 转移领导权：%2</translation>
+    </message>
+    <message>
+        <source>rejects the leadership transfer: %1</source>
+        <translation>拒绝领导权转移：%1</translation>
+    </message>
+    <message>
+        <source>lets %1 catch up as a learner before the membership change</source>
+        <translation>在成员变更前让 %1 以学习者身份追赶日志</translation>
+    </message>
+    <message>
+        <source>starts catch-up round %1 for %2, up to index %3</source>
+        <translation>开始 %2 的第 %1 轮追赶，目标索引 %3</translation>
+    </message>
+    <message>
+        <source>sees that %1 has caught up: %2</source>
+        <translation>发现 %1 已追上：%2</translation>
+    </message>
+    <message>
+        <source>enters joint consensus with entry %1: decisions now need majorities of both the old and the new voters</source>
+        <translation>通过条目 %1 进入联合共识：此后的决策需要新旧投票成员各自的多数派</translation>
+    </message>
+    <message>
+        <source>changes the membership in one step with entry %1</source>
+        <translation>通过条目 %1 一步变更成员</translation>
+    </message>
+    <message>
+        <source>leaves joint consensus with entry %1: only the new voters count from now on</source>
+        <translation>通过条目 %1 退出联合共识：此后只计新投票成员</translation>
+    </message>
+    <message>
+        <source>completes the membership change: entry %1 is committed</source>
+        <translation>完成成员变更：条目 %1 已提交</translation>
+    </message>
+    <message>
+        <source>cancels the membership change: %1</source>
+        <translation>取消成员变更：%1</translation>
+    </message>
+    <message>
+        <source>rejects the membership change: %1</source>
+        <translation>拒绝成员变更：%1</translation>
     </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
-    <message>
-        <source>Keep the disks in</source>
-        <translation>将磁盘保存在</translation>
-    </message>
     <message>
         <source>New cluster</source>
         <translation>新建集群</translation>
@@ -8520,20 +10053,8 @@ Click to start it again.</source>
         <translation>选择…</translation>
     </message>
     <message>
-        <source>Timings</source>
-        <translation>时间参数</translation>
-    </message>
-    <message>
         <source>Election timeout</source>
         <translation>选举超时</translation>
-    </message>
-    <message>
-        <source>Heartbeat every</source>
-        <translation>心跳间隔</translation>
-    </message>
-    <message>
-        <source>Delay of a link</source>
-        <translation>链路延迟</translation>
     </message>
     <message>
         <source>Jitter ±</source>
@@ -8548,82 +10069,12 @@ Click to start it again.</source>
         <translation>启动</translation>
     </message>
     <message>
-        <source>The longest election timeout is shorter than the shortest.</source>
-        <translation>最长的选举超时比最短的还短。</translation>
-    </message>
-    <message>
-        <source>Choose a directory for the disks, or do not keep them.</source>
-        <translation>请为磁盘选择一个目录，或选择不保留磁盘。</translation>
-    </message>
-    <message>
-        <source>Heartbeats can take longer than the shortest election timeout: elections will flap, and safety will hold.</source>
-        <translation>心跳可能比最短的选举超时更久：选举会反复发生，但安全性不受影响。</translation>
-    </message>
-    <message>
-        <source>Without a spread, the timers of all nodes meet: split votes again and again.</source>
-        <translation>若不留随机范围，所有节点的定时器会同时到时：选票将一再被瓜分。</translation>
-    </message>
-    <message>
-        <source>An even number of nodes bears no more failures than one node less.</source>
-        <translation>偶数个节点能承受的故障数，并不比少一个节点时更多。</translation>
-    </message>
-    <message>
         <source>Directory for the disks</source>
         <translation>磁盘目录</translation>
     </message>
     <message>
-        <source>Shortest election timeout</source>
-        <translation>最短选举超时</translation>
-    </message>
-    <message>
-        <source>Longest election timeout</source>
-        <translation>最长选举超时</translation>
-    </message>
-    <message>
         <source>Rules</source>
         <translation>规则</translation>
-    </message>
-    <message>
-        <source>Flow and snapshots</source>
-        <translation>流量和快照</translation>
-    </message>
-    <message>
-        <source>Choose the rules one by one</source>
-        <translation>逐条选择规则</translation>
-    </message>
-    <message>
-        <source>Choose the limits of flow control and snapshots</source>
-        <translation>选择流量控制和快照的上限</translation>
-    </message>
-    <message>
-        <source>All on</source>
-        <translation>全部启用</translation>
-    </message>
-    <message>
-        <source>Figure 2 of the paper alone</source>
-        <translation>仅论文图 2</translation>
-    </message>
-    <message>
-        <source>The heartbeat must come before the shortest election timeout runs out.</source>
-        <translation>心跳必须在最短选举超时到时之前到来。</translation>
-    </message>
-    <message numerus="yes">
-        <source>One by one: %n off</source>
-        <translation>
-            <numerusform>逐条选择：关闭 %n 条</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>As usual</source>
-        <translation>默认</translation>
-    </message>
-    <message>
-        <source>Changed</source>
-        <translation>已更改</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>类型</translation>
     </message>
     <message>
         <source>Seed</source>
@@ -8638,24 +10089,96 @@ Click to start it again.</source>
         <translation>实验室</translation>
     </message>
     <message>
-        <source>Another seed, by chance</source>
-        <translation>换一个随机种子</translation>
+        <source>Mode</source>
+        <translation>模式</translation>
     </message>
     <message>
-        <source>The seed is a whole number.</source>
-        <translation>种子必须是整数。</translation>
+        <source>Timing</source>
+        <translation>时间参数</translation>
     </message>
     <message>
-        <source>Virtual time and simulated disks, as fast as the machine goes. The same seed gives the same run; any instant can be forked.</source>
-        <translation>虚拟时间和模拟磁盘，以机器所能达到的最快速度运行。相同的种子得到相同的运行；任何时刻都可以创建分支。</translation>
+        <source>Heartbeat interval</source>
+        <translation>心跳间隔</translation>
     </message>
     <message>
-        <source>Real UDP sockets, real disks, the clock on the wall.</source>
-        <translation>真实的 UDP 套接字、真实的磁盘、真实的时钟。</translation>
+        <source>Link delay</source>
+        <translation>链路延迟</translation>
     </message>
     <message>
-        <source>If a cluster lives in that directory, it is opened again, with its own nodes, timers, limits and rules, and all that is durable.</source>
-        <translation>如果该目录中已有集群，则会重新打开它，连同它自己的节点、定时器、上限、规则和所有已落盘的内容。</translation>
+        <source>Limits</source>
+        <translation>上限</translation>
+    </message>
+    <message>
+        <source>Virtual time and simulated disks, at any speed. The same seed gives the same run.</source>
+        <translation>虚拟时间和模拟磁盘，速度任意。相同的种子得到相同的运行。</translation>
+    </message>
+    <message>
+        <source>Real UDP sockets, real disks and the system clock.</source>
+        <translation>真实的 UDP 套接字、真实磁盘和系统时钟。</translation>
+    </message>
+    <message>
+        <source>Pick a random seed</source>
+        <translation>随机选取种子</translation>
+    </message>
+    <message>
+        <source>Store disks in</source>
+        <translation>磁盘存放于</translation>
+    </message>
+    <message>
+        <source>Choose individual rules</source>
+        <translation>逐条选择规则</translation>
+    </message>
+    <message>
+        <source>Choose limits for flow control and snapshots</source>
+        <translation>设置流量控制和快照的上限</translation>
+    </message>
+    <message>
+        <source>Minimum election timeout</source>
+        <translation>最小选举超时</translation>
+    </message>
+    <message>
+        <source>Maximum election timeout</source>
+        <translation>最大选举超时</translation>
+    </message>
+    <message>
+        <source>The maximum election timeout must not be less than the minimum.</source>
+        <translation>最大选举超时不得小于最小选举超时。</translation>
+    </message>
+    <message>
+        <source>The heartbeat interval must be shorter than the minimum election timeout.</source>
+        <translation>心跳间隔必须短于最小选举超时。</translation>
+    </message>
+    <message>
+        <source>The seed must be a whole number up to 9007199254740991.</source>
+        <translation>种子必须是不超过 9007199254740991 的非负整数。</translation>
+    </message>
+    <message>
+        <source>Choose a directory for the disks, or clear “Store disks in”.</source>
+        <translation>请为磁盘选择目录，或取消勾选“磁盘存放于”。</translation>
+    </message>
+    <message>
+        <source>The link delay is long for this election timeout. The cluster stays safe, but it may struggle to keep a leader.</source>
+        <translation>相对于此选举超时，链路延迟偏长。集群仍然安全，但领导者可能难以稳定。</translation>
+    </message>
+    <message>
+        <source>With a fixed election timeout, nodes time out together, so split votes are likely.</source>
+        <translation>选举超时固定时，各节点会同时超时，容易出现选票瓜分。</translation>
+    </message>
+    <message>
+        <source>An even-sized cluster tolerates no more failures than one with a node fewer.</source>
+        <translation>节点数为偶数的集群，容错能力并不比少一个节点时更强。</translation>
+    </message>
+    <message>
+        <source>If the directory contains a cluster, that cluster is reopened with its own nodes, settings and data.</source>
+        <translation>若目录中已有集群，将按其原有的节点、设置和数据重新打开。</translation>
+    </message>
+    <message>
+        <source>Defaults</source>
+        <translation>默认</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>自定义</translation>
     </message>
 </context>
 <context>
@@ -8669,106 +10192,102 @@ Click to start it again.</source>
         <translation>提交索引</translation>
     </message>
     <message>
-        <source>No commits yet: append something.</source>
-        <translation>还没有提交：追加一些内容吧。</translation>
-    </message>
-    <message>
-        <source>No election yet.</source>
-        <translation>还没有选举。</translation>
-    </message>
-    <message>
         <source>term %1: %2</source>
         <translation>任期 %1：%2</translation>
-    </message>
-    <message>
-        <source>commit %1: %2</source>
-        <translation>提交 %1：%2</translation>
     </message>
     <message>
         <source>committed up to %1</source>
         <translation>已提交到 %1</translation>
     </message>
     <message>
-        <source>the newest is %1</source>
-        <translation>最新的是 %1</translation>
+        <source>Commit lag (entries)</source>
+        <translation>提交滞后（条目数）</translation>
     </message>
     <message>
-        <source>Entries behind</source>
-        <translation>落后的条目</translation>
+        <source>Pending disk writes</source>
+        <translation>待完成的磁盘写入</translation>
     </message>
     <message>
-        <source>Writes on their way to the disk</source>
-        <translation>尚未落盘的写入</translation>
+        <source>one line per node</source>
+        <translation>每个节点一条线</translation>
     </message>
     <message>
-        <source>Nobody was ever behind.</source>
-        <translation>从未有节点落后。</translation>
+        <source>No elections yet.</source>
+        <translation>还没有选举。</translation>
     </message>
     <message>
-        <source>now %1 by %2</source>
+        <source>latest term: %1</source>
+        <translation>最新任期：%1</translation>
+    </message>
+    <message>
+        <source>Nothing is committed yet. Append an entry.</source>
+        <translation>尚未提交任何内容。请追加一个条目。</translation>
+    </message>
+    <message>
+        <source>No node has fallen behind.</source>
+        <translation>没有节点落后过。</translation>
+    </message>
+    <message>
+        <source>%1 is behind by %2</source>
         <comment>a node; so many entries</comment>
-        <translation>现在 %1 落后 %2</translation>
+        <translation>%1 落后 %2</translation>
     </message>
     <message>
-        <source>now nobody</source>
-        <translation>现在没有节点落后</translation>
+        <source>no node is behind</source>
+        <translation>没有节点落后</translation>
     </message>
     <message>
-        <source>Nothing was written yet.</source>
-        <translation>还没有写入任何内容。</translation>
+        <source>No disk writes yet.</source>
+        <translation>还没有磁盘写入。</translation>
     </message>
     <message>
-        <source>now %1 at %2</source>
+        <source>%1 pending on %2</source>
         <comment>so many writes; a node</comment>
-        <translation>现在 %2 有 %1 次</translation>
+        <translation>%2 上待完成：%1</translation>
     </message>
     <message>
-        <source>now none</source>
-        <translation>现在没有</translation>
+        <source>none pending</source>
+        <translation>没有待完成的写入</translation>
     </message>
     <message>
-        <source>%1 behind: %2</source>
+        <source>commit index %1: %2</source>
+        <translation>提交索引 %1：%2</translation>
+    </message>
+    <message>
+        <source>behind by %1: %2</source>
         <comment>so many entries; nodes</comment>
         <translation>落后 %1：%2</translation>
     </message>
     <message>
-        <source>%1 on their way: %2</source>
+        <source>%1 pending: %2</source>
         <comment>so many writes; nodes</comment>
-        <translation>%1 次尚未落盘：%2</translation>
-    </message>
-    <message>
-        <source>each line is a node</source>
-        <translation>每条线是一个节点</translation>
+        <translation>待完成 %1：%2</translation>
     </message>
 </context>
 <context>
     <name>ui::OutagePlot</name>
     <message>
-        <source>Seconds without a leader, summed up</source>
-        <translation>没有领导者的累计秒数</translation>
-    </message>
-    <message>
-        <source>rises while nobody can commit</source>
-        <translation>无人能够提交时上升</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 in %Ln stretch(es), at most %2</source>
-        <comment>a duration; how often; a duration</comment>
-        <translation>
-            <numerusform>共 %1，分 %Ln 段，最长 %2</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 without a leader so far</source>
         <translation>至今共 %1 没有领导者</translation>
+    </message>
+    <message>
+        <source>Total time without a leader (s)</source>
+        <translation>累计无领导者时长（s）</translation>
+    </message>
+    <message>
+        <source>rises while no leader can commit</source>
+        <translation>没有领导者能提交时上升</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %Ln outage(s), longest %2</source>
+        <comment>a duration; how often; a duration</comment>
+        <translation>
+            <numerusform>中断 %Ln 次，共 %1，最长 %2</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>ui::PacketsModel</name>
-    <message>
-        <source>leaves</source>
-        <translation>出发</translation>
-    </message>
     <message>
         <source>in %1</source>
         <comment>arrives</comment>
@@ -8780,17 +10299,8 @@ Click to start it again.</source>
         <translation>现在</translation>
     </message>
     <message>
-        <source>waits, %1 at most</source>
-        <comment>for other packets to pass</comment>
-        <translation>等待，最多 %1</translation>
-    </message>
-    <message>
         <source>held</source>
-        <translation>已扣留</translation>
-    </message>
-    <message>
-        <source>in the inbox</source>
-        <translation>在收件箱中</translation>
+        <translation>已暂扣</translation>
     </message>
     <message>
         <source>From</source>
@@ -8809,56 +10319,41 @@ Click to start it again.</source>
         <translation>任期</translation>
     </message>
     <message>
-        <source>Fate</source>
-        <translation>去向</translation>
-    </message>
-    <message>
         <source>Age</source>
         <translation>已历时</translation>
     </message>
     <message>
-        <source>will wait</source>
+        <source>just sent</source>
+        <translation>刚发出</translation>
+    </message>
+    <message>
+        <source>to be reordered</source>
         <comment>for other packets to pass</comment>
-        <translation>将等待</translation>
+        <translation>等待乱序</translation>
+    </message>
+    <message>
+        <source>held up to %1</source>
+        <comment>for other packets to pass</comment>
+        <translation>最多暂扣 %1</translation>
+    </message>
+    <message>
+        <source>queued</source>
+        <translation>排队中</translation>
+    </message>
+    <message>
+        <source>Delivery</source>
+        <translation>送达</translation>
     </message>
 </context>
 <context>
     <name>ui::PacketsPanel</name>
-    <message>
-        <source>Nothing is on its way. Packets show here as nodes send them; slow down or pause to catch one.</source>
-        <translation>没有在途的数据包。节点发送时数据包会显示在这里；减速或暂停即可抓住一个。</translation>
-    </message>
-    <message>
-        <source>%1 on their way, %2 of them held</source>
-        <translation>%1 个在途，其中 %2 个被扣留</translation>
-    </message>
     <message>
         <source>Release</source>
         <translation>放行</translation>
     </message>
     <message>
         <source>Hold</source>
-        <translation>扣留</translation>
-    </message>
-    <message>
-        <source>Choose a packet: in the list, or with a click in the picture.</source>
-        <translation>请选择一个数据包：在列表中选择，或在图中点击。</translation>
-    </message>
-    <message>
-        <source>This message fits no datagram.</source>
-        <translation>数据报容纳不下此消息。</translation>
-    </message>
-    <message>
-        <source>%1 as the wire carries them, encoded anew: bytes are not recorded, nor is the run&apos;s cookie, which is 0 here.</source>
-        <translation>%1，即线路上传输的样子，重新编码而成：字节不会被录制，运行的 cookie 也不会，此处为 0。</translation>
-    </message>
-    <message>
-        <source>In the Lab messages are handed over in memory.</source>
-        <translation>在实验室中，消息在内存中传递。</translation>
-    </message>
-    <message>
-        <source>The chunk of the snapshot is left out.</source>
-        <translation>快照的数据块已略去。</translation>
+        <translation>暂扣</translation>
     </message>
     <message>
         <source>Breakpoints</source>
@@ -8869,68 +10364,24 @@ Click to start it again.</source>
         <translation>断点（%1）</translation>
     </message>
     <message>
-        <source>Time stands. Breakpoint: %1</source>
-        <translation>时间已停止。断点：%1</translation>
-    </message>
-    <message>
         <source>Manual</source>
         <translation>手动</translation>
     </message>
     <message>
-        <source>Manual: nothing is delivered until I say so</source>
-        <translation>手动：我不下令就什么都不送达</translation>
-    </message>
-    <message>
-        <source>Nothing is delivered until you say so.</source>
-        <translation>你不下令就什么都不送达。</translation>
-    </message>
-    <message>
-        <source>Every packet is held at the end of its link. Deliver or release them one by one; time may run meanwhile.</source>
-        <translation>每个数据包都被扣留在其链路末端。请逐个送达或放行；期间时间可以继续。</translation>
-    </message>
-    <message>
-        <source>Packets on their way and held</source>
-        <translation>在途和被扣留的数据包</translation>
-    </message>
-    <message>
-        <source>Return delivers the chosen packet now, Delete drops it.</source>
-        <translation>回车立即送达所选数据包，Delete 将其丢弃。</translation>
-    </message>
-    <message>
         <source>Deliver now</source>
-        <translation>立即送达</translation>
-    </message>
-    <message>
-        <source>Past delays, holds and all others of its link (Return)</source>
-        <translation>越过延迟、扣留以及同一链路上的所有其他数据包（回车）</translation>
+        <translation>立即投递</translation>
     </message>
     <message>
         <source>Drop</source>
         <translation>丢弃</translation>
     </message>
     <message>
-        <source>It is lost by hand (Delete)</source>
-        <translation>手动使其丢失（Delete）</translation>
-    </message>
-    <message>
         <source>Duplicate</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>A copy of it sets out</source>
-        <translation>它的一个副本随即出发</translation>
-    </message>
-    <message>
-        <source>Keeps it at the end of its link, or lets it go on</source>
-        <translation>将它留在链路末端，或让它继续前进</translation>
+        <translation>重复</translation>
     </message>
     <message>
         <source>Release all</source>
         <translation>全部放行</translation>
-    </message>
-    <message>
-        <source>Lets go on whatever is held now; links that hold stay so</source>
-        <translation>放行目前被扣留的一切；已扣留的链路保持不变</translation>
     </message>
     <message>
         <source>Fields</source>
@@ -8949,28 +10400,100 @@ Click to start it again.</source>
         <translation>值</translation>
     </message>
     <message>
-        <source>Fields of the chosen packet</source>
-        <translation>所选数据包的字段</translation>
-    </message>
-    <message>
-        <source>Bytes of the chosen packet</source>
-        <translation>所选数据包的字节</translation>
-    </message>
-    <message>
-        <source>None yet. A breakpoint stops the cluster&apos;s time where you say: choose what and when, and add it.</source>
-        <translation>还没有断点。断点会在你指定之处停止集群时间：选择内容和时机，然后添加。</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>移除</translation>
     </message>
     <message>
-        <source>Let one pass</source>
-        <translation>让一个先过</translation>
+        <source>No packets in flight. Slow down or pause to catch one.</source>
+        <translation>没有在途数据包。减速或暂停即可捕捉。</translation>
     </message>
     <message>
-        <source>It waits at the end of its link until another packet has overtaken it</source>
-        <translation>它在链路末端等待，直到另一个数据包超过它</translation>
+        <source>%1 in flight, %2 of them held</source>
+        <translation>%1 个在途，其中 %2 个被暂扣</translation>
+    </message>
+    <message>
+        <source>Select a packet in the list or in the cluster picture.</source>
+        <translation>请在列表或集群图中选择一个数据包。</translation>
+    </message>
+    <message>
+        <source>This message is too large for a datagram.</source>
+        <translation>此消息超出数据报的大小上限。</translation>
+    </message>
+    <message>
+        <source>%1, re-encoded from the recorded message. The run's cookie is not recorded and appears as 0.</source>
+        <translation>%1，由记录的消息重新编码而成。运行的 cookie 未被记录，显示为 0。</translation>
+    </message>
+    <message>
+        <source>The Lab passes messages in memory.</source>
+        <translation>实验室在内存中传递消息。</translation>
+    </message>
+    <message>
+        <source>The snapshot data is omitted.</source>
+        <translation>快照数据已省略。</translation>
+    </message>
+    <message>
+        <source>Paused at breakpoint: %1</source>
+        <translation>已在断点处暂停：%1</translation>
+    </message>
+    <message>
+        <source>Manual delivery</source>
+        <translation>手动投递</translation>
+    </message>
+    <message>
+        <source>Packets wait until you deliver them.</source>
+        <translation>数据包等待你手动投递。</translation>
+    </message>
+    <message>
+        <source>Hold every packet until you deliver or release it. Timers keep running unless you pause.</source>
+        <translation>暂扣每个数据包，直到你投递或放行。除非暂停，否则定时器照常运行。</translation>
+    </message>
+    <message>
+        <source>Packets in flight</source>
+        <translation>在途数据包</translation>
+    </message>
+    <message>
+        <source>Return delivers the selected packet now. Delete drops it.</source>
+        <translation>回车键立即投递所选数据包，Delete 将其丢弃。</translation>
+    </message>
+    <message>
+        <source>Deliver this packet immediately, even if it is delayed or held (Return)</source>
+        <translation>立即投递此数据包，即使它被延迟或暂扣（回车键）</translation>
+    </message>
+    <message>
+        <source>Drop this packet (Delete)</source>
+        <translation>丢弃此数据包（Delete）</translation>
+    </message>
+    <message>
+        <source>Send a duplicate of this packet</source>
+        <translation>重复发送此数据包</translation>
+    </message>
+    <message>
+        <source>Hold this packet on its link, or release it</source>
+        <translation>将此数据包暂扣在链路上，或将其放行</translation>
+    </message>
+    <message>
+        <source>Reorder</source>
+        <translation>乱序</translation>
+    </message>
+    <message>
+        <source>Hold this packet until another one on the same link overtakes it</source>
+        <translation>暂扣此数据包，直到同一链路上的另一个数据包超越它</translation>
+    </message>
+    <message>
+        <source>Release all held packets. Held links continue to hold new packets.</source>
+        <translation>放行所有暂扣的数据包。处于暂扣状态的链路仍会暂扣新数据包。</translation>
+    </message>
+    <message>
+        <source>Fields of the selected packet</source>
+        <translation>所选数据包的字段</translation>
+    </message>
+    <message>
+        <source>Bytes of the selected packet</source>
+        <translation>所选数据包的字节</translation>
+    </message>
+    <message>
+        <source>No breakpoints yet. Add one to pause the cluster when its condition is met.</source>
+        <translation>还没有断点。添加后，集群会在条件满足时暂停。</translation>
     </message>
 </context>
 <context>
@@ -8981,38 +10504,8 @@ Click to start it again.</source>
         <translation>%1  %2 %3</translation>
     </message>
     <message>
-        <source>It has not acted up to here.</source>
-        <translation>到此为止尚未起作用。</translation>
-    </message>
-    <message>
-        <source>The next use: %1 ›</source>
-        <comment>an instant</comment>
-        <translation>下一次起作用：%1 ›</translation>
-    </message>
-    <message>
-        <source>In the rule book: %1 ›</source>
-        <translation>规则手册：%1 ›</translation>
-    </message>
-    <message>
         <source>Raft on a page</source>
         <translation>一页看懂 Raft</translation>
-    </message>
-    <message>
-        <source>Start a cluster, or open a recording: then each rule lights up here when it acts.</source>
-        <translation>请启动集群或打开录制文件：之后每条规则起作用时会在这里亮起。</translation>
-    </message>
-    <message>
-        <source>Reading the run: %1 %</source>
-        <translation>正在读取运行：%1%</translation>
-    </message>
-    <message>
-        <source>What the paper&apos;s Figure 2 sums up, in other words, and what this program has beyond it. A rule lights up in the colour of the term when it acts; click it for its last uses.</source>
-        <translation>换一种说法讲述论文图 2 的总结，以及本程序在此之外的内容。规则起作用时以任期的颜色亮起；点击可查看它最近几次起作用的情形。</translation>
-    </message>
-    <message>
-        <source>Switched off: %1</source>
-        <comment>a rule of the rule book</comment>
-        <translation>已关闭：%1</translation>
     </message>
     <message>
         <source>%1 · not used yet</source>
@@ -9026,11 +10519,6 @@ Click to start it again.</source>
         </translation>
     </message>
     <message>
-        <source>%1 ×</source>
-        <comment>so many times</comment>
-        <translation>%1 ×</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <comment>section of the paper, how often used</comment>
         <translation>%1 · %2</translation>
@@ -9041,16 +10529,47 @@ Click to start it again.</source>
         <translation>%1 · %2 · %3</translation>
     </message>
     <message>
-        <source>acts now, term %1</source>
-        <translation>正在起作用，任期 %1</translation>
+        <source>Not used yet.</source>
+        <translation>尚未用到。</translation>
+    </message>
+    <message>
+        <source>Next use: %1 ›</source>
+        <comment>an instant</comment>
+        <translation>下次使用：%1 ›</translation>
+    </message>
+    <message>
+        <source>Show rule: %1 ›</source>
+        <translation>显示规则：%1 ›</translation>
+    </message>
+    <message>
+        <source>Start a cluster or open a recording. Each rule lights up here when a node uses it.</source>
+        <translation>请启动集群或打开运行记录。节点用到某条规则时，它会在此亮起。</translation>
+    </message>
+    <message>
+        <source>Reading the run: %1%</source>
+        <translation>正在读取运行：%1%</translation>
+    </message>
+    <message>
+        <source>The rules of the paper's Figure 2, plus extensions. A rule lights up in the term's color when a node uses it. Click a rule to see its latest uses.</source>
+        <translation>论文图 2 中的规则及其扩展。节点用到某条规则时，它会以任期的颜色亮起。点击规则可查看最近的使用情况。</translation>
+    </message>
+    <message>
+        <source>Turned off: %1</source>
+        <comment>a rule of the rule book</comment>
+        <translation>已关闭：%1</translation>
+    </message>
+    <message>
+        <source>used %1×</source>
+        <comment>so many times</comment>
+        <translation>已用 %1 次</translation>
+    </message>
+    <message>
+        <source>in use now, term %1</source>
+        <translation>正在使用，任期 %1</translation>
     </message>
 </context>
 <context>
     <name>ui::PaletteModel</name>
-    <message>
-        <source>%1, in %2, not possible now: %3</source>
-        <translation>%1，位于%2，现在不可用：%3</translation>
-    </message>
     <message>
         <source>%1, in %2, shortcut %3</source>
         <translation>%1，位于%2，快捷键 %3</translation>
@@ -9058,6 +10577,33 @@ Click to start it again.</source>
     <message>
         <source>%1, in %2</source>
         <translation>%1，位于%2</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <comment>how long a fault lasts</comment>
+        <translation>持续 %1</translation>
+    </message>
+    <message>
+        <source>every %1</source>
+        <comment>how often a fault repeats</comment>
+        <translation>每 %1 一次</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>action, arguments</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No node matches “%1” right now.</source>
+        <translation>当前没有与“%1”匹配的节点。</translation>
+    </message>
+    <message>
+        <source>This does not apply to any node right now.</source>
+        <translation>当前不适用于任何节点。</translation>
+    </message>
+    <message>
+        <source>%1, in %2, unavailable: %3</source>
+        <translation>%1，位于%2，不可用：%3</translation>
     </message>
 </context>
 <context>
@@ -9075,14 +10621,6 @@ Click to start it again.</source>
         <translation>%1（领导者）</translation>
     </message>
     <message>
-        <source>%1 into group %2</source>
-        <translation>将 %1 放入第 %2 组</translation>
-    </message>
-    <message>
-        <source>Part them</source>
-        <translation>执行分区</translation>
-    </message>
-    <message>
         <source>Put at least one node into another group.</source>
         <translation>请至少把一个节点放入另一组。</translation>
     </message>
@@ -9091,12 +10629,16 @@ Click to start it again.</source>
         <translation>有一组拥有多数派：它可以选出领导者并提交。</translation>
     </message>
     <message>
-        <source>No group has a majority: nobody can commit anything.</source>
-        <translation>没有一组拥有多数派：谁都无法提交。</translation>
+        <source>%1 in group %2</source>
+        <translation>%1 在第 %2 组</translation>
     </message>
     <message>
-        <source>One group has a majority, but too few of its nodes run: nobody can commit anything until they do.</source>
-        <translation>有一组拥有多数派，但其中运行的节点太少：在它们运行之前，谁也无法提交。</translation>
+        <source>One group has a majority, but too many of its nodes are down or paused. Nothing can be committed.</source>
+        <translation>有一组构成多数派，但其中宕机或暂停的节点过多，无法提交任何内容。</translation>
+    </message>
+    <message>
+        <source>No group has a majority, so nothing can be committed.</source>
+        <translation>没有一组构成多数派，无法提交任何内容。</translation>
     </message>
 </context>
 <context>
@@ -9106,28 +10648,12 @@ Click to start it again.</source>
         <translation>主题</translation>
     </message>
     <message>
-        <source>Size of type</source>
-        <translation>字号</translation>
-    </message>
-    <message>
-        <source>Motion</source>
-        <translation>动画</translation>
-    </message>
-    <message>
         <source>Language</source>
         <translation>语言</translation>
     </message>
     <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
-    </message>
-    <message>
         <source>Preferences</source>
         <translation>偏好设置</translation>
-    </message>
-    <message>
-        <source>As the system</source>
-        <translation>跟随系统</translation>
     </message>
     <message>
         <source>Dark</source>
@@ -9150,12 +10676,28 @@ Click to start it again.</source>
         <translation>减弱</translation>
     </message>
     <message>
-        <source>For newcomers</source>
-        <translation>新手入门</translation>
+        <source>Text size</source>
+        <translation>文字大小</translation>
     </message>
     <message>
-        <source>Say what to try first</source>
-        <translation>提示先尝试什么</translation>
+        <source>Animations</source>
+        <translation>动画</translation>
+    </message>
+    <message>
+        <source>Tour</source>
+        <translation>导览</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Show the tour</source>
+        <translation>显示导览</translation>
     </message>
 </context>
 <context>
@@ -9165,40 +10707,64 @@ Click to start it again.</source>
         <translation>速度</translation>
     </message>
     <message>
-        <source>How fast the cluster&apos;s time passes: %1</source>
-        <translation>集群时间流逝的快慢：%1</translation>
-    </message>
-    <message>
         <source>1×</source>
         <comment>real time, on the slider</comment>
         <translation>1×</translation>
+    </message>
+    <message>
+        <source>Speed: %1</source>
+        <translation>速度：%1</translation>
     </message>
 </context>
 <context>
     <name>ui::RequestWatch</name>
     <message>
-        <source>%1 waits for its answer: %2 leads, and a majority must have it first.</source>
-        <translation>%1 正在等待答复：%2 是领导者，需先有多数派持有它。</translation>
+        <source>%1 is pending: %2 is down.</source>
+        <translation>%1 等待中：%2 已宕机。</translation>
     </message>
     <message>
-        <source>%1 waits for its answer: %2 hears no leader that it could pass it on to.</source>
-        <translation>%1 正在等待答复：%2 听不到可以转交的领导者。</translation>
+        <source>%1 is pending: %2 is paused.</source>
+        <translation>%1 等待中：%2 已暂停。</translation>
     </message>
     <message>
-        <source>%1 waits for its answer: %2 passed it on to %3, which is down.</source>
-        <translation>%1 正在等待答复：%2 已将它转交给 %3，而 %3 已停机。</translation>
+        <source>%1 is pending: index %3 is committed, but %2 has not replied yet.</source>
+        <translation>%1 等待中：索引 %3 已提交，但 %2 尚未响应。</translation>
     </message>
     <message>
-        <source>%1 waits for its answer: %2 passed it on to %3.</source>
-        <translation>%1 正在等待答复：%2 已将它转交给 %3。</translation>
+        <source>%1 is pending: the leader %2 has it in its log as entry %3, which is not committed yet.</source>
+        <translation>%1 等待中：它是领导者 %2 日志中的条目 %3，尚未提交。</translation>
     </message>
     <message>
-        <source>The client gives up in %1, which takes %2 at this speed.</source>
-        <translation>客户端将在 %1 后放弃，按当前速度需要 %2。</translation>
+        <source>%1 is pending: %2 forwarded it to %3.</source>
+        <translation>%1 等待中：%2 已将其转发给 %3。</translation>
     </message>
     <message>
-        <source>The client gives up in %1.</source>
-        <translation>客户端将在 %1 后放弃。</translation>
+        <source>%1 is pending: %2 forwarded it to %3, which is down.</source>
+        <translation>%1 等待中：%2 已将其转发给 %3，但后者已宕机。</translation>
+    </message>
+    <message>
+        <source>%1 is pending: %2 has it in its log as uncommitted entry %3, but is not the leader now.</source>
+        <translation>%1 等待中：它是 %2 日志中未提交的条目 %3，但该节点现在不是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is pending: it was entry %3 in the log of %2, but a new leader overwrote it.</source>
+        <translation>%1 等待中：它曾是 %2 日志中的条目 %3，但已被新领导者覆盖。</translation>
+    </message>
+    <message>
+        <source>%1 is pending: the leader %2 must hear from a majority first.</source>
+        <translation>%1 等待中：领导者 %2 必须先收到多数派的响应。</translation>
+    </message>
+    <message>
+        <source>%1 is pending: %2 will forward it when it hears from a leader.</source>
+        <translation>%1 等待中：%2 收到领导者的消息后会转发它。</translation>
+    </message>
+    <message>
+        <source>The request times out in %1 (%2 at this speed).</source>
+        <translation>请求将在 %1 后超时（按当前速度为 %2）。</translation>
+    </message>
+    <message>
+        <source>The request times out in %1.</source>
+        <translation>请求将在 %1 后超时。</translation>
     </message>
 </context>
 <context>
@@ -9222,22 +10788,6 @@ Click to start it again.</source>
         <translation>关闭会话 %1</translation>
     </message>
     <message>
-        <source>waits</source>
-        <translation>等待中</translation>
-    </message>
-    <message>
-        <source>ok</source>
-        <translation>成功</translation>
-    </message>
-    <message>
-        <source>ok: %1</source>
-        <translation>成功：%1</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>已拒绝</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -9250,24 +10800,6 @@ Click to start it again.</source>
         <source>%1 · %2</source>
         <comment>index and how it was read</comment>
         <translation>%1 · %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Asked at %1, sent %n times</source>
-        <translation>
-            <numerusform>请求于 %1，已发送 %n 次</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>In session %1: sent again, it takes effect once.</source>
-        <translation>在会话 %1 中：重发也只生效一次。</translation>
-    </message>
-    <message>
-        <source>To be read: %1</source>
-        <translation>读取方式：%1</translation>
-    </message>
-    <message>
-        <source>It may have happened, or may happen yet.</source>
-        <translation>它可能已经执行，也可能稍后才执行。</translation>
     </message>
     <message>
         <source>No.</source>
@@ -9282,14 +10814,6 @@ Click to start it again.</source>
         <translation>结果</translation>
     </message>
     <message>
-        <source>Took</source>
-        <translation>耗时</translation>
-    </message>
-    <message>
-        <source>As of index</source>
-        <translation>截至索引</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>节点</translation>
     </message>
@@ -9298,12 +10822,69 @@ Click to start it again.</source>
         <translation>日志</translation>
     </message>
     <message>
-        <source>local, stale?</source>
-        <translation>本地，过时？</translation>
+        <source>local, may be stale</source>
+        <translation>本地，可能过期</translation>
     </message>
     <message>
-        <source>Answered as of index %1: %2</source>
-        <translation>按索引 %1 时的状态答复：%2</translation>
+        <source>pending</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>accepted: %1</source>
+        <translation>已接受：%1</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sent at %1, %n attempts</source>
+        <translation>
+            <numerusform>发送于 %1，尝试 %n 次</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Session %1 ensures that it is applied at most once.</source>
+        <translation>会话 %1 保证它至多应用一次。</translation>
+    </message>
+    <message>
+        <source>Read mode: %1</source>
+        <translation>读取模式：%1</translation>
+    </message>
+    <message>
+        <source>Read at index %1: %2</source>
+        <translation>在索引 %1 处读取：%2</translation>
+    </message>
+    <message>
+        <source>The request may have taken effect, or may still do so.</source>
+        <translation>请求可能已生效，也可能稍后生效。</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RuleSetBox</name>
+    <message>
+        <source>Custom</source>
+        <translation>自定义</translation>
+    </message>
+    <message>
+        <source>Some rules were changed individually.</source>
+        <translation>部分规则已单独更改。</translation>
+    </message>
+    <message>
+        <source>Rule set</source>
+        <translation>规则集</translation>
     </message>
 </context>
 <context>
@@ -9321,26 +10902,6 @@ Click to start it again.</source>
         <translation>已更改</translation>
     </message>
     <message>
-        <source>Only the rules that are not as Raft needs them</source>
-        <translation>只显示与 Raft 所需不符的规则</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>还原</translation>
-    </message>
-    <message>
-        <source>Sets every rule back as Raft needs it</source>
-        <translation>将每条规则还原为 Raft 所需的状态</translation>
-    </message>
-    <message>
-        <source>Rules of Raft</source>
-        <translation>Raft 的规则</translation>
-    </message>
-    <message>
-        <source>Space switches the chosen rule on or off.</source>
-        <translation>空格键启用或关闭所选规则。</translation>
-    </message>
-    <message>
         <source>%1
 Without it: %2</source>
         <translation>%1
@@ -9351,14 +10912,34 @@ Without it: %2</source>
         <translation>第 %1 课</translation>
     </message>
     <message>
-        <source>without the rule</source>
-        <translation>没有此规则时</translation>
+        <source>Play it without this rule</source>
+        <translation>关闭此规则后播放</translation>
+    </message>
+    <message>
+        <source>Show only the rules that differ from the rule set</source>
+        <translation>只显示与规则集不同的规则</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>重置</translation>
+    </message>
+    <message>
+        <source>Reset all rules to the rule set</source>
+        <translation>按规则集重置所有规则</translation>
+    </message>
+    <message>
+        <source>Raft rules</source>
+        <translation>Raft 规则</translation>
+    </message>
+    <message>
+        <source>Space turns the selected rule on or off.</source>
+        <translation>按空格键启用或关闭所选规则。</translation>
     </message>
 </context>
 <context>
     <name>ui::RulesDialog</name>
     <message>
-        <source>Rules of the new cluster</source>
+        <source>Rules for the new cluster</source>
         <translation>新集群的规则</translation>
     </message>
 </context>
@@ -9388,41 +10969,40 @@ Without it: %2
         <source>Without it</source>
         <translation>若没有它</translation>
     </message>
+    <message>
+        <source>%1 (off for %2)</source>
+        <translation>%1（在 %2 上关闭）</translation>
+    </message>
+    <message>
+        <source>%1 (on for %2)</source>
+        <translation>%1（在 %2 上启用）</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RulesPanel</name>
+    <message>
+        <source>Rules of all nodes</source>
+        <translation>所有节点的规则</translation>
+    </message>
+    <message>
+        <source>Rules of %1 only</source>
+        <translation>仅 %1 的规则</translation>
+    </message>
+    <message>
+        <source>Apply to</source>
+        <translation>应用于</translation>
+    </message>
 </context>
 <context>
     <name>ui::ScenariosDialog</name>
     <message>
-        <source>Open a file…</source>
-        <translation>打开文件…</translation>
-    </message>
-    <message>
         <source>Play</source>
-        <translation>播放</translation>
-    </message>
-    <message>
-        <source>Scenarios</source>
-        <translation>场景</translation>
-    </message>
-    <message>
-        <source>Search: a word, a number, a section</source>
-        <translation>搜索：词、编号或章节</translation>
-    </message>
-    <message>
-        <source>Search the scenarios</source>
-        <translation>搜索场景</translation>
-    </message>
-    <message>
-        <source>No scenario speaks of that.</source>
-        <translation>没有相关的场景。</translation>
-    </message>
-    <message>
-        <source>Play it</source>
         <translation>播放</translation>
     </message>
     <message numerus="yes">
         <source>%n captions</source>
         <translation>
-            <numerusform>%n 条说明</numerusform>
+            <numerusform>%n 条解说</numerusform>
         </translation>
     </message>
     <message>
@@ -9430,118 +11010,135 @@ Without it: %2
         <translation>Raft 论文 %1</translation>
     </message>
     <message>
-        <source>dissertation %1</source>
-        <translation>博士论文 %1</translation>
-    </message>
-    <message>
         <source>Lesson %1</source>
         <translation>第 %1 课</translation>
     </message>
     <message>
-        <source>As Raft does it</source>
-        <translation>Raft 的正常做法</translation>
+        <source>Open scenario file…</source>
+        <translation>打开场景文件…</translation>
     </message>
     <message>
-        <source>Without: %1</source>
-        <translation>没有：%1</translation>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Search by topic, lesson number or section</source>
+        <translation>按主题、课程编号或章节搜索</translation>
+    </message>
+    <message>
+        <source>Search lessons</source>
+        <translation>搜索课程</translation>
+    </message>
+    <message>
+        <source>No lesson matches your search.</source>
+        <translation>没有匹配的课程。</translation>
+    </message>
+    <message>
+        <source>Variant</source>
+        <translation>变体</translation>
+    </message>
+    <message>
+        <source>Dissertation %1</source>
+        <translation>博士论文 %1</translation>
+    </message>
+    <message>
+        <source>Standard</source>
+        <comment>the default variant of a lesson</comment>
+        <translation>标准</translation>
+    </message>
+    <message>
+        <source>Rules off: %1</source>
+        <translation>已关闭规则：%1</translation>
     </message>
 </context>
 <context>
     <name>ui::Session</name>
     <message>
-        <source>This is a recording: it can be looked at, but not changed.</source>
-        <translation>这是录制内容：只能查看，不能更改。</translation>
+        <source>This is a recording, so it cannot be changed.</source>
+        <translation>这是运行记录，无法修改。</translation>
     </message>
     <message>
-        <source>This is the beginning.</source>
-        <translation>这里是开头。</translation>
+        <source>No cluster is running.</source>
+        <translation>没有正在运行的集群。</translation>
     </message>
     <message>
-        <source>No message arrives before this.</source>
-        <translation>此前没有消息到达。</translation>
+        <source>There is no later event.</source>
+        <translation>之后没有事件。</translation>
     </message>
     <message>
-        <source>No new term comes before this.</source>
-        <translation>此前没有新的任期。</translation>
+        <source>There is no later message.</source>
+        <translation>之后没有消息。</translation>
     </message>
     <message>
-        <source>No election comes before this.</source>
-        <translation>此前没有选举。</translation>
+        <source>There is no later term.</source>
+        <translation>之后没有新任期。</translation>
     </message>
     <message>
-        <source>No leader is elected before this.</source>
-        <translation>此前没有选出领导者。</translation>
+        <source>There is no later election.</source>
+        <translation>之后没有选举。</translation>
     </message>
     <message>
-        <source>Nothing is committed before this.</source>
-        <translation>此前没有提交。</translation>
+        <source>No leader is elected after this point.</source>
+        <translation>之后没有选出领导者。</translation>
     </message>
     <message>
-        <source>No fault begins or ends before this.</source>
-        <translation>此前没有故障开始或结束。</translation>
+        <source>Nothing is committed after this point.</source>
+        <translation>之后没有提交。</translation>
     </message>
     <message>
-        <source>No property of Raft is broken before this.</source>
-        <translation>此前没有 Raft 性质被破坏。</translation>
+        <source>No fault starts or ends after this point.</source>
+        <translation>之后没有故障开始或结束。</translation>
     </message>
     <message>
-        <source>This is the newest instant: a fault begins when you make one.</source>
-        <translation>这是最新的时刻：只有你制造故障，故障才会开始。</translation>
+        <source>There is no later violation.</source>
+        <translation>之后没有违反性质。</translation>
     </message>
     <message>
-        <source>Nothing of that kind follows: this is the newest instant.</source>
-        <translation>此后没有此类事件：这是最新的时刻。</translation>
+        <source>This is the start of the run.</source>
+        <translation>已到运行的起点。</translation>
     </message>
     <message>
-        <source>There is no cluster here yet.</source>
-        <translation>这里还没有集群。</translation>
+        <source>There is no earlier message.</source>
+        <translation>之前没有消息。</translation>
     </message>
     <message>
-        <source>No event follows here.</source>
-        <translation>此后没有事件了。</translation>
+        <source>There is no earlier term.</source>
+        <translation>没有更早的任期。</translation>
     </message>
     <message>
-        <source>No message arrives after this.</source>
-        <translation>此后没有消息到达。</translation>
+        <source>There is no earlier election.</source>
+        <translation>之前没有选举。</translation>
     </message>
     <message>
-        <source>No new term follows here.</source>
-        <translation>此后没有新的任期。</translation>
+        <source>No leader is elected before this point.</source>
+        <translation>之前没有选出领导者。</translation>
     </message>
     <message>
-        <source>No election follows here.</source>
-        <translation>此后没有选举。</translation>
+        <source>Nothing is committed before this point.</source>
+        <translation>之前没有提交。</translation>
     </message>
     <message>
-        <source>No leader is elected after this.</source>
-        <translation>此后没有选出领导者。</translation>
+        <source>No fault starts or ends before this point.</source>
+        <translation>之前没有故障开始或结束。</translation>
     </message>
     <message>
-        <source>Nothing is committed after this.</source>
-        <translation>此后没有提交。</translation>
+        <source>There is no earlier violation.</source>
+        <translation>之前没有违反性质。</translation>
     </message>
     <message>
-        <source>No fault begins or ends after this.</source>
-        <translation>此后没有故障开始或结束。</translation>
+        <source>There is no later fault. Inject one first.</source>
+        <translation>之后没有故障。请先注入一个。</translation>
     </message>
     <message>
-        <source>No property of Raft is broken after this.</source>
-        <translation>此后没有 Raft 性质被破坏。</translation>
+        <source>Reached the present without finding another event of that kind.</source>
+        <translation>已到当前时刻，未再找到此类事件。</translation>
     </message>
 </context>
 <context>
     <name>ui::ShortcutOverview</name>
     <message>
-        <source>Choose an action to change its shortcut.</source>
-        <translation>选择一个操作以更改其快捷键。</translation>
-    </message>
-    <message>
         <source>Filter</source>
         <translation>筛选</translation>
-    </message>
-    <message>
-        <source>Filter the actions</source>
-        <translation>筛选操作</translation>
     </message>
     <message>
         <source>Action</source>
@@ -9566,6 +11163,14 @@ Without it: %2
     <message>
         <source>Default</source>
         <translation>默认</translation>
+    </message>
+    <message>
+        <source>Select an action to change its shortcut.</source>
+        <translation>选择操作以更改其快捷键。</translation>
+    </message>
+    <message>
+        <source>Filter actions</source>
+        <translation>筛选操作</translation>
     </message>
 </context>
 <context>
@@ -9599,56 +11204,16 @@ Without it: %2
         <translation>筛选</translation>
     </message>
     <message>
-        <source>Which messages and events are shown: by kind, node and term</source>
-        <translation>按类型、节点和任期筛选所显示的消息与事件</translation>
-    </message>
-    <message>
         <source>Causes and effects</source>
         <translation>因果</translation>
-    </message>
-    <message>
-        <source>Pointing at something leaves bright what could have influenced it, and what it could influence</source>
-        <translation>指向某处时，只有可能影响它的和它可能影响的内容保持明亮</translation>
-    </message>
-    <message>
-        <source>Turn the diagram</source>
-        <translation>旋转图</translation>
-    </message>
-    <message>
-        <source>Time runs rightwards or downwards</source>
-        <translation>时间向右或向下推进</translation>
     </message>
     <message>
         <source>Zoom out</source>
         <translation>缩小</translation>
     </message>
     <message>
-        <source>Shows more of the run; the wheel does it too</source>
-        <translation>显示运行的更多部分；滚轮也可以</translation>
-    </message>
-    <message>
         <source>Zoom in</source>
         <translation>放大</translation>
-    </message>
-    <message>
-        <source>Shows less of the run, down to microseconds</source>
-        <translation>显示运行的更小部分，直至微秒</translation>
-    </message>
-    <message>
-        <source>The whole run</source>
-        <translation>整个运行</translation>
-    </message>
-    <message>
-        <source>Shows everything from the beginning until now</source>
-        <translation>显示从开始到现在的一切</translation>
-    </message>
-    <message>
-        <source>Go along with the playhead</source>
-        <translation>跟随播放头</translation>
-    </message>
-    <message>
-        <source>What is shown moves when the playhead does</source>
-        <translation>显示范围随播放头移动</translation>
     </message>
     <message>
         <source>PNG, SVG or PDF</source>
@@ -9664,6 +11229,46 @@ Without it: %2
             <numerusform>%Ln 条消息</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Filter messages and events by kind, node and term</source>
+        <translation>按类型、节点和任期筛选消息与事件</translation>
+    </message>
+    <message>
+        <source>Point at an event or message to highlight its possible causes and effects</source>
+        <translation>指向事件或消息，突出显示其可能的原因和影响</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>旋转</translation>
+    </message>
+    <message>
+        <source>Switch between a horizontal and a vertical time axis</source>
+        <translation>在水平和垂直时间轴之间切换</translation>
+    </message>
+    <message>
+        <source>Show a longer time range. You can also use the mouse wheel.</source>
+        <translation>显示更长的时间范围。也可使用鼠标滚轮。</translation>
+    </message>
+    <message>
+        <source>Show a shorter time range, down to microseconds</source>
+        <translation>显示更短的时间范围，可细至微秒</translation>
+    </message>
+    <message>
+        <source>Zoom to fit</source>
+        <translation>适应窗口</translation>
+    </message>
+    <message>
+        <source>Show the whole run</source>
+        <translation>显示整个运行</translation>
+    </message>
+    <message>
+        <source>Follow the playhead</source>
+        <translation>跟随播放位置</translation>
+    </message>
+    <message>
+        <source>Scroll to keep the playhead in view</source>
+        <translation>自动滚动，使播放位置始终可见</translation>
+    </message>
 </context>
 <context>
     <name>ui::SpaceTimeView</name>
@@ -9673,21 +11278,6 @@ Without it: %2
         <comment>who, when, what</comment>
         <translation>%1 · %2
 %3</translation>
-    </message>
-    <message>
-        <source>%1
-The Raft paper, %2</source>
-        <translation>%1
-Raft 论文，%2</translation>
-    </message>
-    <message>
-        <source>%1 → %2, a copy made by the network
-%3
-Left at %4</source>
-        <comment>from, to, what it says, when</comment>
-        <translation>%1 → %2，网络制造的副本
-%3
-发出于 %4</translation>
     </message>
     <message>
         <source>%1 → %2
@@ -9715,28 +11305,8 @@ Sent at %4</source>
         <translation>%1，%2 后丢失：%3</translation>
     </message>
     <message>
-        <source>%1, held at the gate of its link</source>
-        <translation>%1，被扣留在链路闸口</translation>
-    </message>
-    <message>
-        <source>%1, in the inbox of the paused receiver</source>
-        <translation>%1，在已暂停接收方的收件箱中</translation>
-    </message>
-    <message>
-        <source>%1, on its way</source>
-        <translation>%1，在途中</translation>
-    </message>
-    <message>
-        <source>%1 is not there yet</source>
-        <translation>%1 尚未出现</translation>
-    </message>
-    <message>
         <source>%1 is down</source>
-        <translation>%1 已停机</translation>
-    </message>
-    <message>
-        <source>%1 is paused, in term %2</source>
-        <translation>%1 已暂停，任期 %2</translation>
+        <translation>%1 已宕机</translation>
     </message>
     <message>
         <source>%1 is a follower in term %2</source>
@@ -9747,16 +11317,8 @@ Sent at %4</source>
         <translation>%1 是任期 %2 的学习者</translation>
     </message>
     <message>
-        <source>%1 asks whether it could win an election, in term %2</source>
-        <translation>%1 在任期 %2 询问自己能否赢得选举</translation>
-    </message>
-    <message>
         <source>%1 is a candidate in term %2</source>
         <translation>%1 是任期 %2 的候选者</translation>
-    </message>
-    <message>
-        <source>%1 leads in term %2</source>
-        <translation>%1 是任期 %2 的领导者</translation>
     </message>
     <message>
         <source>%1
@@ -9783,12 +11345,49 @@ since %2</source>
         <translation>时空图</translation>
     </message>
     <message>
-        <source>A lane for each node, messages between them, events as marks. The arrow keys along the time go from event to event, across it from lane to lane; with Shift they move what is seen. Plus and minus zoom, 0 shows the whole run, Return goes to the chosen event, End back to now.</source>
-        <translation>每个节点一条泳道，其间是消息，事件以标记表示。沿时间方向的方向键在事件之间移动，垂直方向在泳道之间移动；按住 Shift 则移动视图。加减号缩放，0 显示整个运行，回车跳到所选事件，End 回到现在。</translation>
+        <source>Nothing has happened yet. Start a cluster with Ctrl+N, or open a recording with Ctrl+O.</source>
+        <translation>尚未发生任何事。用 Ctrl+N 启动集群，或用 Ctrl+O 打开运行记录。</translation>
     </message>
     <message>
-        <source>Nothing has happened yet. Start a cluster with Ctrl+N, or open a recording with Ctrl+O.</source>
-        <translation>尚未发生任何事。用 Ctrl+N 启动集群，或用 Ctrl+O 打开录制文件。</translation>
+        <source>%1 → %2, duplicated by the network
+%3
+Sent at %4</source>
+        <comment>from, to, what it says, when</comment>
+        <translation>%1 → %2，网络产生的重复包
+%3
+发送于 %4</translation>
+    </message>
+    <message>
+        <source>%1, held on the link</source>
+        <translation>%1，暂扣在链路上</translation>
+    </message>
+    <message>
+        <source>%1, queued at the paused receiver</source>
+        <translation>%1，在已暂停的接收方排队</translation>
+    </message>
+    <message>
+        <source>%1, in flight</source>
+        <translation>%1，在途</translation>
+    </message>
+    <message>
+        <source>%1 has not started yet</source>
+        <translation>%1 尚未启动</translation>
+    </message>
+    <message>
+        <source>%1 is paused in term %2</source>
+        <translation>%1 已暂停，处于任期 %2</translation>
+    </message>
+    <message>
+        <source>%1 is a pre-candidate in term %2</source>
+        <translation>%1 是任期 %2 的预候选者</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in term %2</source>
+        <translation>%1 是任期 %2 的领导者</translation>
+    </message>
+    <message>
+        <source>Each node has a lane. Messages are arrows and events are marks. The arrow keys move between events and lanes. Hold Shift to scroll instead. Plus and Minus zoom, and 0 shows the whole run. Return goes to the selected event. End returns to the present.</source>
+        <translation>每个节点一条泳道，箭头表示消息，标记表示事件。方向键在事件和泳道间移动，按住 Shift 则滚动。加减号缩放，0 显示整个运行。回车键前往所选事件，End 回到现在。</translation>
     </message>
 </context>
 <context>
@@ -9824,59 +11423,47 @@ since %2</source>
         <translation>%1 未设置</translation>
     </message>
     <message>
-        <source>%1 at %2, which has applied up to %3</source>
-        <comment>key = value, node, index</comment>
-        <translation>%2 上 %1，已应用到 %3</translation>
-    </message>
-    <message>
-        <source>%1 at %2, which has applied up to %3 only; %4 is at %5</source>
-        <comment>key = value, node, index, node, index</comment>
-        <translation>%2 上 %1，只应用到 %3；%4 已到 %5</translation>
-    </message>
-    <message>
-        <source>%1 at %2, though it has applied just as much as others, who hold something else: that must never be (§5.4.3)</source>
-        <translation>%2 上 %1，而与它应用到同一处的其他节点内容却不同：这绝不应发生（§5.4.3）</translation>
-    </message>
-    <message>
-        <source>The state of %1 came with a snapshot whose contents this recording does not hold</source>
-        <translation>%1 的状态来自快照，而此录制中没有快照的内容</translation>
-    </message>
-    <message>
-        <source>%1 is down: its state machine is gone, and begins again from its disk</source>
-        <translation>%1 已停机：它的状态机已丢失，将从磁盘重新开始</translation>
-    </message>
-    <message>
-        <source>%1
-at %2</source>
-        <comment>node, index that it has applied up to</comment>
-        <translation>%1
-到 %2</translation>
-    </message>
-    <message>
         <source>%1
 down</source>
         <comment>node</comment>
         <translation>%1
-已停机</translation>
+已宕机</translation>
+    </message>
+    <message>
+        <source>%1 on %2, which has applied up to index %3</source>
+        <comment>key = value, node, index</comment>
+        <translation>%2 上 %1，该节点已应用到索引 %3</translation>
+    </message>
+    <message>
+        <source>%1 on %2, which has only applied up to index %3. %4 has reached index %5.</source>
+        <comment>key = value, node, index, node, index</comment>
+        <translation>%2 上 %1，该节点只应用到索引 %3，而 %4 已到索引 %5。</translation>
+    </message>
+    <message>
+        <source>%1 on %2, but another node has a different value at the same index. This violates State Machine Safety (%3).</source>
+        <translation>%2 上 %1，但另一节点在同一索引处的值不同。这违反了状态机安全性（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 loaded its state from a snapshot whose contents are not in this recording</source>
+        <translation>%1 从快照加载了状态，但此运行记录不含该快照的内容</translation>
+    </message>
+    <message>
+        <source>%1 is down. It rebuilds its state machine after a restart.</source>
+        <translation>%1 已宕机。重启后会重建状态机。</translation>
+    </message>
+    <message>
+        <source>%1
+index %2</source>
+        <comment>node, index that it has applied up to</comment>
+        <translation>%1
+索引 %2</translation>
     </message>
 </context>
 <context>
     <name>ui::StatePanel</name>
     <message>
-        <source>Start a cluster, or open a recording, to see the state of each node.</source>
-        <translation>请启动集群或打开录制文件，以查看每个节点的状态。</translation>
-    </message>
-    <message>
         <source>No key contains “%1”.</source>
         <translation>没有键包含“%1”。</translation>
-    </message>
-    <message>
-        <source>Every key has the same value at all nodes that are up.</source>
-        <translation>每个键在所有运行中的节点上值都相同。</translation>
-    </message>
-    <message>
-        <source>No key is set at this instant. Append “set x 3” in the line above the picture: when it is committed, it appears here, node by node.</source>
-        <translation>此刻没有设置任何键。在图上方的输入行追加“set x 3”：提交后，它会逐个节点地出现在这里。</translation>
     </message>
     <message>
         <source>State of each node</source>
@@ -9891,16 +11478,28 @@ down</source>
         <translation>差异</translation>
     </message>
     <message>
-        <source>Only the keys whose value is not the same everywhere</source>
-        <translation>只显示值并非处处相同的键</translation>
-    </message>
-    <message>
-        <source>Keys and their values at each node</source>
-        <translation>键及其在每个节点上的值</translation>
-    </message>
-    <message>
         <source>Do the states agree?</source>
         <translation>各状态是否一致？</translation>
+    </message>
+    <message>
+        <source>Start a cluster or open a recording to see the state of each node.</source>
+        <translation>启动集群或打开运行记录，即可查看各节点的状态。</translation>
+    </message>
+    <message>
+        <source>Every key has the same value on all nodes that are up.</source>
+        <translation>每个键在所有运行中的节点上都有相同的值。</translation>
+    </message>
+    <message>
+        <source>No keys are set. Append “set x 3”, and the key appears here as each node applies the entry.</source>
+        <translation>尚未设置任何键。追加“set x 3”，各节点应用该条目后，键就会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Show only the keys whose values differ between nodes</source>
+        <translation>只显示在各节点上取值不同的键</translation>
+    </message>
+    <message>
+        <source>Keys and their values on each node</source>
+        <translation>各节点上的键值</translation>
     </message>
 </context>
 <context>
@@ -9910,36 +11509,36 @@ down</source>
         <translation>追加请求流</translation>
     </message>
     <message>
-        <source> a second</source>
-        <translation> 个/秒</translation>
-    </message>
-    <message>
-        <source>Requests a second</source>
-        <translation>每秒请求数</translation>
-    </message>
-    <message>
-        <source>every node in turn</source>
-        <translation>各节点轮流</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>请求数</translation>
     </message>
     <message>
-        <source>At</source>
+        <source>Send to</source>
+        <translation>发往</translation>
+    </message>
+    <message>
+        <source>The rate is in cluster time. At 1/25 speed, 10 per second means one request every 2.5 real seconds. A rate of 0 stops the stream.</source>
+        <translation>速率按集群时间计。在 1/25 速度下，每秒 10 个相当于现实中每 2.5 秒一个请求。速率为 0 则停止请求流。</translation>
+    </message>
+    <message>
+        <source> per second</source>
+        <translation> 个/秒</translation>
+    </message>
+    <message>
+        <source>Requests per second</source>
+        <translation>每秒请求数</translation>
+    </message>
+    <message>
+        <source>each node in turn</source>
+        <translation>各节点轮流</translation>
+    </message>
+    <message>
+        <source>Target node</source>
         <translation>目标节点</translation>
     </message>
     <message>
-        <source>A second of the cluster&apos;s time: at teaching speed (1/25) ten a second are one every two and a half seconds of yours. Zero ends the stream.</source>
-        <translation>此处的一秒是集群时间：教学速度（1/25）下，每秒十个相当于你的时间每两秒半一个。设为零则结束请求流。</translation>
-    </message>
-    <message>
-        <source>Set the stream</source>
-        <translation>设置请求流</translation>
-    </message>
-    <message>
-        <source>Node to ask</source>
-        <translation>请求的节点</translation>
+        <source>Apply</source>
+        <translation>应用</translation>
     </message>
 </context>
 <context>
@@ -9957,18 +11556,6 @@ since %2</source>
 自 %2 起</translation>
     </message>
     <message>
-        <source>A property of Raft is broken: %1
-%2</source>
-        <translation>Raft 的一条性质被破坏：%1
-%2</translation>
-    </message>
-    <message>
-        <source>%1 is elected leader of term %2
-%3</source>
-        <translation>%1 当选任期 %2 的领导者
-%3</translation>
-    </message>
-    <message>
         <source>%1 starts an election for term %2
 %3</source>
         <translation>%1 发起任期 %2 的选举
@@ -9976,11 +11563,7 @@ since %2</source>
     </message>
     <message>
         <source>%1 is down</source>
-        <translation>%1 已停机</translation>
-    </message>
-    <message>
-        <source>%1 is paused, in term %2</source>
-        <translation>%1 已暂停，任期 %2</translation>
+        <translation>%1 已宕机</translation>
     </message>
     <message>
         <source>%1 is a follower in term %2</source>
@@ -9991,53 +11574,20 @@ since %2</source>
         <translation>%1 是任期 %2 的学习者</translation>
     </message>
     <message>
-        <source>%1 asks whether it could win an election, in term %2</source>
-        <translation>%1 在任期 %2 询问自己能否赢得选举</translation>
-    </message>
-    <message>
         <source>%1 is a candidate in term %2</source>
         <translation>%1 是任期 %2 的候选者</translation>
-    </message>
-    <message>
-        <source>%1 leads in term %2</source>
-        <translation>%1 是任期 %2 的领导者</translation>
-    </message>
-    <message>
-        <source>%1
-%2 to %3, for %4</source>
-        <comment>who, from, to, how long</comment>
-        <translation>%1
-%2 至 %3，历时 %4</translation>
-    </message>
-    <message>
-        <source>Commits: a mark wherever the committed log has grown</source>
-        <translation>提交：已提交的日志每次增长处都有一个标记</translation>
     </message>
     <message>
         <source>Timeline</source>
         <translation>时间线</translation>
     </message>
     <message>
-        <source>The whole run, one strip a node. Left and right move the playhead, Home goes to the beginning, End to the newest instant, plus and minus zoom, 0 shows the whole run.</source>
-        <translation>整个运行过程，每个节点一条。左右方向键移动播放头，Home 跳到开头，End 跳到最新时刻，加号和减号缩放，0 显示整个过程。</translation>
-    </message>
-    <message>
         <source>Playhead at %1, following the cluster</source>
-        <translation>播放头位于 %1，跟随集群</translation>
+        <translation>播放位置 %1，跟随集群</translation>
     </message>
     <message>
         <source>Playhead at %1 of %2</source>
-        <translation>播放头位于 %1，全长 %2</translation>
-    </message>
-    <message>
-        <source>%1 is not there yet</source>
-        <translation>%1 尚未加入</translation>
-    </message>
-    <message>
-        <source>An assumption was broken: %1
-%2</source>
-        <translation>有假设被打破：%1
-%2</translation>
+        <translation>播放位置 %1，全长 %2</translation>
     </message>
     <message>
         <source>Bookmark: %1
@@ -10046,36 +11596,65 @@ since %2</source>
         <translation>书签：%1
 %2</translation>
     </message>
+    <message>
+        <source>%1 has not started yet</source>
+        <translation>%1 尚未启动</translation>
+    </message>
+    <message>
+        <source>%1 is paused in term %2</source>
+        <translation>%1 已暂停，处于任期 %2</translation>
+    </message>
+    <message>
+        <source>%1 is a pre-candidate in term %2</source>
+        <translation>%1 是任期 %2 的预候选者</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in term %2</source>
+        <translation>%1 是任期 %2 的领导者</translation>
+    </message>
+    <message>
+        <source>%1
+%2 to %3 (%4)</source>
+        <comment>who, from, to, how long</comment>
+        <translation>%1
+%2 至 %3（%4）</translation>
+    </message>
+    <message>
+        <source>Violation after a fault that Raft does not tolerate: %1
+%2</source>
+        <translation>发生 Raft 无法容忍的故障后违反：%1
+%2</translation>
+    </message>
+    <message>
+        <source>Violation: %1
+%2</source>
+        <translation>违反：%1
+%2</translation>
+    </message>
+    <message>
+        <source>%1 is elected leader for term %2
+%3</source>
+        <translation>%1 当选任期 %2 的领导者
+%3</translation>
+    </message>
+    <message>
+        <source>Each mark shows when new entries were committed</source>
+        <translation>每个标记表示有新条目提交的时刻</translation>
+    </message>
+    <message>
+        <source>The whole run, one row per node. Left and Right move the playhead. Home goes to the start and End to the latest event. Plus and Minus zoom, and 0 shows the whole run.</source>
+        <translation>整个运行，每个节点一行。左右方向键移动播放位置，Home 前往起点，End 前往最新事件。加减号缩放，0 显示整个运行。</translation>
+    </message>
 </context>
 <context>
     <name>ui::TrafficPlot</name>
-    <message>
-        <source>Messages a second</source>
-        <translation>每秒消息数</translation>
-    </message>
     <message>
         <source>heartbeats</source>
         <translation>心跳</translation>
     </message>
     <message>
-        <source>replies to leaders</source>
-        <translation>对领导者的回复</translation>
-    </message>
-    <message>
         <source>entries</source>
         <translation>条目</translation>
-    </message>
-    <message>
-        <source>votes</source>
-        <translation>选票</translation>
-    </message>
-    <message>
-        <source>requests for votes</source>
-        <translation>投票请求</translation>
-    </message>
-    <message>
-        <source>forwarded</source>
-        <translation>转发</translation>
     </message>
     <message numerus="yes">
         <source>%Ln message(s) so far</source>
@@ -10088,10 +11667,6 @@ since %2</source>
         <translation>还没有消息。</translation>
     </message>
     <message>
-        <source>%1: %2 a second</source>
-        <translation>%1：每秒 %2 条</translation>
-    </message>
-    <message>
         <source>no messages</source>
         <translation>没有消息</translation>
     </message>
@@ -10100,40 +11675,16 @@ since %2</source>
         <translation>快照</translation>
     </message>
     <message>
-        <source>KiB a second</source>
-        <translation>每秒 KiB 数</translation>
-    </message>
-    <message>
-        <source>Packets a second, by their end</source>
-        <translation>每秒数据包数，按结局</translation>
-    </message>
-    <message>
-        <source>Entries committed a second</source>
-        <translation>每秒提交的条目数</translation>
-    </message>
-    <message>
         <source>delivered</source>
         <translation>送达</translation>
     </message>
     <message>
-        <source>lost by chance</source>
-        <translation>随机丢包</translation>
-    </message>
-    <message>
-        <source>cut off</source>
-        <translation>链路切断</translation>
-    </message>
-    <message>
         <source>receiver down</source>
-        <translation>接收方停机</translation>
+        <translation>接收方宕机</translation>
     </message>
     <message>
         <source>dropped on purpose</source>
         <translation>有意丢弃</translation>
-    </message>
-    <message>
-        <source>no room</source>
-        <translation>容量已满</translation>
     </message>
     <message>
         <source>%1 so far</source>
@@ -10147,16 +11698,64 @@ since %2</source>
         </translation>
     </message>
     <message>
-        <source>%1 of %2 lost (%3 %)</source>
-        <translation>%2 个中丢失 %1 个（%3%）</translation>
-    </message>
-    <message>
-        <source>No commits yet: append something.</source>
-        <translation>还没有提交：追加一些内容吧。</translation>
-    </message>
-    <message>
         <source>nothing was committed</source>
         <translation>没有提交任何内容</translation>
+    </message>
+    <message>
+        <source>Messages per second</source>
+        <translation>每秒消息数</translation>
+    </message>
+    <message>
+        <source>KiB per second</source>
+        <translation>每秒流量（KiB）</translation>
+    </message>
+    <message>
+        <source>Packets per second, by outcome</source>
+        <translation>每秒数据包数（按结果）</translation>
+    </message>
+    <message>
+        <source>Entries committed per second</source>
+        <translation>每秒提交的条目数</translation>
+    </message>
+    <message>
+        <source>random loss</source>
+        <translation>随机丢包</translation>
+    </message>
+    <message>
+        <source>link cut</source>
+        <translation>链路切断</translation>
+    </message>
+    <message>
+        <source>overflow or invalid</source>
+        <translation>溢出或无效</translation>
+    </message>
+    <message>
+        <source>AppendEntries replies</source>
+        <translation>AppendEntries 响应</translation>
+    </message>
+    <message>
+        <source>vote replies</source>
+        <translation>投票响应</translation>
+    </message>
+    <message>
+        <source>vote requests</source>
+        <translation>投票请求</translation>
+    </message>
+    <message>
+        <source>forwarded requests</source>
+        <translation>转发的请求</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lost (%3%)</source>
+        <translation>丢失 %1 / %2（%3%）</translation>
+    </message>
+    <message>
+        <source>Nothing is committed yet. Append an entry.</source>
+        <translation>尚未提交任何内容。请追加一个条目。</translation>
+    </message>
+    <message>
+        <source>%1: %2 per second</source>
+        <translation>%1：每秒 %2</translation>
     </message>
 </context>
 <context>
@@ -10181,10 +11780,6 @@ since %2</source>
     <message>
         <source>%1 s, %2 s behind</source>
         <translation>%1 s，落后 %2 s</translation>
-    </message>
-    <message>
-        <source>%1 s, looking back %2 s</source>
-        <translation>%1 s，回看 %2 s</translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -10229,15 +11824,19 @@ since %2</source>
     <message>
         <source>violation</source>
         <comment>a step goes by</comment>
-        <translation>违例</translation>
+        <translation>违反</translation>
     </message>
     <message>
         <source>Step by</source>
         <translation>步进单位</translation>
     </message>
     <message>
-        <source>What a step forward or back goes to: the next event, message, term …</source>
-        <translation>前进或后退一步到哪里：下一个事件、消息、任期…</translation>
+        <source>Choose how far each step goes, such as to the next event, message or term</source>
+        <translation>选择每一步前进多远，例如到下一个事件、消息或任期</translation>
+    </message>
+    <message>
+        <source>%1 s, rewound by %2 s</source>
+        <translation>%1 s，回退 %2 s</translation>
     </message>
 </context>
 <context>
@@ -10245,26 +11844,6 @@ since %2</source>
     <message>
         <source>TIMERS</source>
         <translation>定时器</translation>
-    </message>
-    <message>
-        <source>Shortest election timeout</source>
-        <translation>最短选举超时</translation>
-    </message>
-    <message>
-        <source>Each node draws its election timeout anew between these two (§5.2).</source>
-        <translation>每个节点每次都在两者之间重新抽取选举超时（§5.2）。</translation>
-    </message>
-    <message>
-        <source>Longest election timeout</source>
-        <translation>最长选举超时</translation>
-    </message>
-    <message>
-        <source>Heartbeat</source>
-        <translation>心跳</translation>
-    </message>
-    <message>
-        <source>How often a leader speaks to every follower, at least.</source>
-        <translation>领导者至少每隔多久联系每个跟随者一次。</translation>
     </message>
     <message>
         <source>FLOW CONTROL</source>
@@ -10275,87 +11854,123 @@ since %2</source>
         <translation> KiB</translation>
     </message>
     <message>
-        <source>Messages on their way</source>
-        <translation>在途消息</translation>
-    </message>
-    <message>
-        <source>AppendEntries to one follower that are not answered yet.</source>
-        <translation>发给一个跟随者、尚未得到答复的 AppendEntries。</translation>
-    </message>
-    <message>
-        <source>Entries on their way</source>
-        <translation>在途条目</translation>
-    </message>
-    <message>
-        <source>Their encoded entries, to one follower.</source>
-        <translation>发给一个跟随者的上述消息中的已编码条目。</translation>
-    </message>
-    <message>
-        <source>Waiting for commitment</source>
-        <translation>等待提交</translation>
-    </message>
-    <message>
-        <source>Beyond it the leader refuses new entries: back-pressure to clients.</source>
-        <translation>超过时领导者拒绝新条目：向客户端施加反压。</translation>
-    </message>
-    <message>
-        <source>Reads that wait</source>
-        <translation>等待中的读取</translation>
-    </message>
-    <message>
-        <source>Reads that wait for a majority to confirm the leader.</source>
-        <translation>等待多数派确认领导者的读取。</translation>
-    </message>
-    <message>
         <source>SNAPSHOTS</source>
         <translation>快照</translation>
-    </message>
-    <message>
-        <source>After entries</source>
-        <translation>条目数阈值</translation>
-    </message>
-    <message>
-        <source>A snapshot is taken when so many entries were applied since the last one; 0 = never (§7).</source>
-        <translation>自上一个快照以来应用了这么多条目时创建快照；0 = 从不（§7）。</translation>
-    </message>
-    <message>
-        <source>After bytes</source>
-        <translation>字节数阈值</translation>
-    </message>
-    <message>
-        <source>A snapshot is taken when so many bytes were applied since the last one; 0 = never (§7).</source>
-        <translation>自上一个快照以来应用了这么多字节时创建快照；0 = 从不（§7）。</translation>
     </message>
     <message>
         <source>Entries kept</source>
         <translation>保留的条目</translation>
     </message>
     <message>
-        <source>They stay in the log before a snapshot&apos;s end, for followers that are a little behind.</source>
-        <translation>它们留在日志中，位于快照末尾之前，供稍微落后的跟随者使用。</translation>
-    </message>
-    <message>
-        <source>Chunks on their way</source>
-        <translation>在途数据块</translation>
-    </message>
-    <message>
-        <source>Of a snapshot, to one follower.</source>
-        <translation>一个快照发往一个跟随者的数据块。</translation>
-    </message>
-    <message>
         <source> ms</source>
         <translation> ms</translation>
+    </message>
+    <message>
+        <source>Min. election timeout</source>
+        <translation>最小选举超时</translation>
+    </message>
+    <message>
+        <source>Each node picks its election timeout at random between the minimum and the maximum (%1).</source>
+        <translation>每个节点在最小值和最大值之间随机选取选举超时（%1）。</translation>
+    </message>
+    <message>
+        <source>Max. election timeout</source>
+        <translation>最大选举超时</translation>
+    </message>
+    <message>
+        <source>Heartbeat interval</source>
+        <translation>心跳间隔</translation>
+    </message>
+    <message>
+        <source>The time between the leader's heartbeats.</source>
+        <translation>领导者两次心跳之间的时间。</translation>
+    </message>
+    <message>
+        <source>Messages in flight</source>
+        <translation>在途消息数</translation>
+    </message>
+    <message>
+        <source>The maximum number of unacknowledged AppendEntries messages per follower.</source>
+        <translation>每个跟随者未确认的 AppendEntries 消息数上限。</translation>
+    </message>
+    <message>
+        <source>Bytes in flight</source>
+        <translation>在途字节数</translation>
+    </message>
+    <message>
+        <source>The maximum total size of unacknowledged entries per follower.</source>
+        <translation>每个跟随者未确认条目的总大小上限。</translation>
+    </message>
+    <message>
+        <source>Uncommitted bytes</source>
+        <translation>未提交字节数</translation>
+    </message>
+    <message>
+        <source>The leader rejects new entries when its uncommitted entries exceed this size.</source>
+        <translation>未提交条目超过此大小时，领导者拒绝新条目。</translation>
+    </message>
+    <message>
+        <source>Pending reads</source>
+        <translation>待处理读取数</translation>
+    </message>
+    <message>
+        <source>The maximum number of reads that can wait while the leader confirms its leadership.</source>
+        <translation>领导者确认领导权期间，最多可等待的读请求数。</translation>
+    </message>
+    <message>
+        <source>Entry threshold</source>
+        <translation>条目数阈值</translation>
+    </message>
+    <message>
+        <source>A node takes a snapshot (%1) each time it has applied this many entries. 0 turns this threshold off.</source>
+        <translation>节点每应用这么多条目就创建一次快照（%1）。0 表示关闭此阈值。</translation>
+    </message>
+    <message>
+        <source>Size threshold</source>
+        <translation>大小阈值</translation>
+    </message>
+    <message>
+        <source>A node takes a snapshot (%1) each time it has applied this much data. 0 turns this threshold off.</source>
+        <translation>节点每应用这么多数据就创建一次快照（%1）。0 表示关闭此阈值。</translation>
+    </message>
+    <message>
+        <source>Log compaction keeps this many entries, so a follower that is slightly behind needs no snapshot.</source>
+        <translation>日志压缩时保留的条目数，使稍有落后的跟随者无需快照。</translation>
+    </message>
+    <message>
+        <source>Chunks in flight</source>
+        <translation>在途快照块数</translation>
+    </message>
+    <message>
+        <source>The maximum number of unacknowledged snapshot chunks per follower.</source>
+        <translation>每个跟随者未确认的快照块数上限。</translation>
     </message>
 </context>
 <context>
     <name>ui::TuningPanel</name>
     <message>
-        <source>As at the start</source>
-        <translation>恢复初始值</translation>
+        <source>All nodes</source>
+        <translation>所有节点</translation>
     </message>
     <message>
-        <source>Gives all nodes the timers and limits that the cluster began with</source>
-        <translation>让所有节点恢复集群启动时的定时器和上限</translation>
+        <source>%1 (own settings)</source>
+        <translation>%1（单独设置）</translation>
+    </message>
+    <message>
+        <source>Restore the timers and limits that the cluster started with</source>
+        <translation>恢复集群启动时的定时器和上限</translation>
+    </message>
+    <message>
+        <source>Give this node the cluster's timers and limits</source>
+        <translation>让此节点使用集群的定时器和上限</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>重置</translation>
+    </message>
+    <message>
+        <source>Apply to</source>
+        <translation>应用于</translation>
     </message>
 </context>
 <context>
@@ -10379,20 +11994,8 @@ since %2</source>
         <translation>心跳间隔 %1</translation>
     </message>
     <message>
-        <source>Messages take %1 ± %2</source>
-        <translation>消息耗时 %1 ± %2</translation>
-    </message>
-    <message>
-        <source>The same run once more in the Lab, from its beginning to this instant: the same seed, the same commands, and one thing different.</source>
-        <translation>在实验室中将同一次运行重来一遍，从开头到此刻：种子相同，命令相同，只有一处不同。</translation>
-    </message>
-    <message>
         <source>Rule</source>
         <translation>规则</translation>
-    </message>
-    <message>
-        <source>Election timeouts</source>
-        <translation>选举超时</translation>
     </message>
     <message>
         <source>to</source>
@@ -10400,32 +12003,8 @@ since %2</source>
         <translation>至</translation>
     </message>
     <message>
-        <source>Heartbeat every</source>
-        <translation>心跳间隔</translation>
-    </message>
-    <message>
-        <source>Messages take</source>
-        <translation>消息耗时</translation>
-    </message>
-    <message>
-        <source>Run it again</source>
-        <translation>重新运行</translation>
-    </message>
-    <message>
         <source>What if…</source>
         <translation>假如…</translation>
-    </message>
-    <message>
-        <source>Shortest election timeout</source>
-        <translation>最短选举超时</translation>
-    </message>
-    <message>
-        <source>Longest election timeout</source>
-        <translation>最长选举超时</translation>
-    </message>
-    <message>
-        <source>more or less</source>
-        <translation>上下浮动</translation>
     </message>
     <message>
         <source>%1: off</source>
@@ -10438,8 +12017,44 @@ since %2</source>
         <translation>%1：已启用</translation>
     </message>
     <message>
-        <source>That is as it was.</source>
-        <translation>与原来相同。</translation>
+        <source>Link delay %1 ± %2</source>
+        <translation>链路延迟 %1 ± %2</translation>
+    </message>
+    <message>
+        <source>Repeats this run in the Lab up to the playhead, with the same seed and commands. Choose one thing to change.</source>
+        <translation>用相同的种子和命令，在实验室中重新运行到播放位置。请选择一项要更改的内容。</translation>
+    </message>
+    <message>
+        <source>Election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+    <message>
+        <source>Heartbeat interval</source>
+        <translation>心跳间隔</translation>
+    </message>
+    <message>
+        <source>Link delay</source>
+        <translation>链路延迟</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>重新运行</translation>
+    </message>
+    <message>
+        <source>Minimum election timeout</source>
+        <translation>最小选举超时</translation>
+    </message>
+    <message>
+        <source>Maximum election timeout</source>
+        <translation>最大选举超时</translation>
+    </message>
+    <message>
+        <source>Jitter</source>
+        <translation>抖动</translation>
+    </message>
+    <message>
+        <source>The run already uses this value.</source>
+        <translation>此运行已在使用该值。</translation>
     </message>
 </context>
 <context>
@@ -10461,20 +12076,6 @@ since %2</source>
         <translation>为什么</translation>
     </message>
     <message>
-        <source>Start a cluster, or open a recording: then you can ask why.</source>
-        <translation>请启动集群或打开录制文件：然后就可以询问原因。</translation>
-    </message>
-    <message>
-        <source>‹ Back to %1, where this was answered</source>
-        <comment>an instant</comment>
-        <translation>‹ 回到 %1，即作出此回答的时刻</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>a reason and its section of the paper</comment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>Rule: %1</source>
         <comment>a link</comment>
         <translation>规则：%1</translation>
@@ -10485,14 +12086,6 @@ since %2</source>
         <translation>%1 · 规则：%2</translation>
     </message>
     <message>
-        <source>What would help: %1</source>
-        <translation>解决办法：%1</translation>
-    </message>
-    <message>
-        <source>ASK ALSO</source>
-        <translation>还可以问</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>返回</translation>
     </message>
@@ -10500,282 +12093,26 @@ since %2</source>
         <source>Copy as text</source>
         <translation>复制为文本</translation>
     </message>
+    <message>
+        <source>Start a cluster or open a recording to ask why something happened.</source>
+        <translation>启动集群或打开运行记录，即可询问某件事发生的原因。</translation>
+    </message>
+    <message>
+        <source>‹ Back to %1</source>
+        <comment>an instant</comment>
+        <translation>‹ 返回 %1</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>解决办法：%1</translation>
+    </message>
+    <message>
+        <source>MORE QUESTIONS</source>
+        <translation>更多问题</translation>
+    </message>
 </context>
 <context>
     <name>ui::alight</name>
-    <message>
-        <source>Its term: the newest one it has heard of. It only ever rises.</source>
-        <translation>它的任期：它所听说的最新任期。任期只升不降。</translation>
-    </message>
-    <message>
-        <source>Its vote: whom it has chosen in this term, or nobody yet.</source>
-        <translation>它的选票：本任期投给了谁，或尚未投出。</translation>
-    </message>
-    <message>
-        <source>Its log: commands in a row, each marked with the term of the leader that took it in.</source>
-        <translation>它的日志：依次排列的命令，每条都标有接收它的领导者的任期。</translation>
-    </message>
-    <message>
-        <source>Term, vote and log are on the disk before anybody is told something that rests on them.</source>
-        <translation>任期、选票和日志先落盘，之后才告知别人以它们为依据的内容。</translation>
-    </message>
-    <message>
-        <source>Its commit index: up to here the log is settled for good. A restart forgets it.</source>
-        <translation>它的提交索引：到此为止的日志已成定局。重启会忘记它。</translation>
-    </message>
-    <message>
-        <source>How much of that its state machine has carried out. A restart begins again.</source>
-        <translation>其中已由状态机执行了多少。重启后从头开始。</translation>
-    </message>
-    <message>
-        <source>While it leads, two numbers for each follower: where to send from, and what is surely there. Each reign begins them anew.</source>
-        <translation>领导期间，对每个跟随者各有两个数：从哪里开始发送，以及确知对方已有到哪里。每次当选都重新开始。</translation>
-    </message>
-    <message>
-        <source>What is committed is handed to the state machine, one entry after the other.</source>
-        <translation>已提交的内容逐条交给状态机。</translation>
-    </message>
-    <message>
-        <source>A higher term in any message is taken over; whoever led or campaigned follows again.</source>
-        <translation>任何消息中出现更高的任期都予以采用；原先领导或竞选的节点重新成为跟随者。</translation>
-    </message>
-    <message>
-        <source>An answer that comes too late, to a question no longer asked, changes nothing.</source>
-        <translation>迟到的答复，若询问已不再有效，则不改变任何内容。</translation>
-    </message>
-    <message>
-        <source>How long to wait for a leader is drawn by lot each time, so that two seldom run out together.</source>
-        <translation>等待领导者的时长每次随机抽取，这样很少有两个节点同时到时。</translation>
-    </message>
-    <message>
-        <source>Who comes up again follows, with what its disk has kept.</source>
-        <translation>重新启动的节点成为跟随者，带着其磁盘所保留的内容。</translation>
-    </message>
-    <message>
-        <source>A follower asks nobody: it answers candidates and leaders.</source>
-        <translation>跟随者不询问任何节点：它只答复候选者和领导者。</translation>
-    </message>
-    <message>
-        <source>A word from the leader, or a vote given away, winds its timer up.</source>
-        <translation>收到领导者的消息或投出选票时，重置其定时器。</translation>
-    </message>
-    <message>
-        <source>When the timer runs out, it tries to become the leader itself.</source>
-        <translation>定时器到时，它就尝试自己成为领导者。</translation>
-    </message>
-    <message>
-        <source>Before it disturbs anybody, it asks whether a majority would vote for it.</source>
-        <translation>在惊动别的节点之前，它先询问多数派是否愿意投票给它。</translation>
-    </message>
-    <message>
-        <source>It opens an election by going one term up,</source>
-        <translation>它这样发起选举：任期加一，</translation>
-    </message>
-    <message>
-        <source>giving its own vote to itself,</source>
-        <translation>把自己的一票投给自己，</translation>
-    </message>
-    <message>
-        <source>winding up its timer with a new draw,</source>
-        <translation>重新抽取时长并重置定时器，</translation>
-    </message>
-    <message>
-        <source>and asking every other voter; those who stay silent, again.</source>
-        <translation>并询问其他每个投票者；沉默的再次询问。</translation>
-    </message>
-    <message>
-        <source>A voter whose answer arrives twice is counted once.</source>
-        <translation>答复到达两次的投票者只计一次。</translation>
-    </message>
-    <message>
-        <source>More than half of the voters are for it: it leads.</source>
-        <translation>超过半数的投票者支持它：它成为领导者。</translation>
-    </message>
-    <message>
-        <source>It hears a leader of its own term: somebody else has won, and it follows.</source>
-        <translation>它听到本任期的领导者：别的节点已胜出，它成为跟随者。</translation>
-    </message>
-    <message>
-        <source>So many refuse that it cannot win any more: it stops asking.</source>
-        <translation>拒绝的太多，它已无法胜出：停止询问。</translation>
-    </message>
-    <message>
-        <source>Nobody has won until its timer runs out: the next election.</source>
-        <translation>到其定时器到时仍无人胜出：进行下一次选举。</translation>
-    </message>
-    <message>
-        <source>From its first moment on it sends heartbeats, so that nobody else&apos;s timer runs out.</source>
-        <translation>从当选的一刻起它就发送心跳，使其他节点的定时器不会到时。</translation>
-    </message>
-    <message>
-        <source>It begins its reign with an empty entry, by which older ones can be settled.</source>
-        <translation>它一上任就追加一个空条目，借此可使较早的条目成为定局。</translation>
-    </message>
-    <message>
-        <source>What a client wants goes to the end of the leader&apos;s own log first.</source>
-        <translation>客户端的要求先写到领导者自己日志的末尾。</translation>
-    </message>
-    <message>
-        <source>Each follower is sent the entries that it lacks, from its next index on.</source>
-        <translation>向每个跟随者发送其所缺的条目，从它的下一个索引开始。</translation>
-    </message>
-    <message>
-        <source>A follower has taken them: what is surely there moves up.</source>
-        <translation>跟随者已接受：确知对方已有的位置随之前移。</translation>
-    </message>
-    <message>
-        <source>A follower refused, or stayed silent: go back, and send from further below.</source>
-        <translation>跟随者拒绝或沉默：往前退，从更早处发送。</translation>
-    </message>
-    <message>
-        <source>An entry of its own term on the disks of a majority is committed, and with it all before.</source>
-        <translation>本任期的条目在多数派落盘后即已提交，之前的所有条目也随之提交。</translation>
-    </message>
-    <message>
-        <source>A client is told that its command is done only when it has been carried out.</source>
-        <translation>命令执行之后，才告知客户端已完成。</translation>
-    </message>
-    <message>
-        <source>A leader that hears no majority for too long gives up by itself.</source>
-        <translation>领导者若太久没有听到多数派，就自行放弃。</translation>
-    </message>
-    <message>
-        <source>A candidate of an older term: refused, and told the new one.</source>
-        <translation>候选者的任期较旧：拒绝，并告知新任期。</translation>
-    </message>
-    <message>
-        <source>Its leader lives, as far as it knows: refused.</source>
-        <translation>据它所知，它的领导者仍在：拒绝。</translation>
-    </message>
-    <message>
-        <source>Its vote of this term went to somebody else: refused.</source>
-        <translation>它本任期的选票已投给别的节点：拒绝。</translation>
-    </message>
-    <message>
-        <source>Its own log ends later than the candidate&apos;s: refused.</source>
-        <translation>它自己的日志比候选者的更新：拒绝。</translation>
-    </message>
-    <message>
-        <source>None of these: it votes for the candidate.</source>
-        <translation>以上都不是：投票给候选者。</translation>
-    </message>
-    <message>
-        <source>Asked only how it would vote, it says so, and nothing changes with it.</source>
-        <translation>若只被询问会如何投票，它就如实答复，自身不作任何改变。</translation>
-    </message>
-    <message>
-        <source>From a leader of an older term: refused, and told the new one.</source>
-        <translation>来自任期较旧的领导者：拒绝，并告知新任期。</translation>
-    </message>
-    <message>
-        <source>It does not share the entry right before the new ones: refused.</source>
-        <translation>紧接在新条目之前的条目与它的不符：拒绝。</translation>
-    </message>
-    <message>
-        <source>Where an own entry differs from the leader&apos;s, it goes, with all behind it.</source>
-        <translation>自己的条目与领导者的不同之处，将该条目及其后的全部移除。</translation>
-    </message>
-    <message>
-        <source>What it does not have yet goes to the end of its log.</source>
-        <translation>尚未持有的条目追加到日志末尾。</translation>
-    </message>
-    <message>
-        <source>It commits as far as the leader has, but not beyond what this message has proven.</source>
-        <translation>它提交到领导者已提交之处，但不超过这条消息所核实的范围。</translation>
-    </message>
-    <message>
-        <source>When its log has grown long, a server writes down the state that it leads to.</source>
-        <translation>日志变长之后，服务器写下由日志得出的状态。</translation>
-    </message>
-    <message>
-        <source>With that on the disk, the entries before it are let go.</source>
-        <translation>落盘之后，舍去其前的条目。</translation>
-    </message>
-    <message>
-        <source>A follower needs what is gone: the leader sends the snapshot, piece by piece.</source>
-        <translation>跟随者需要已舍去的内容：领导者逐块发送快照。</translation>
-    </message>
-    <message>
-        <source>All pieces are there: the snapshot takes the place of state and log.</source>
-        <translation>各块已到齐：快照取代状态和日志。</translation>
-    </message>
-    <message>
-        <source>A snapshot that was damaged on its way is thrown away.</source>
-        <translation>途中损坏的快照会被丢弃。</translation>
-    </message>
-    <message>
-        <source>The newest members in its log are those that count, committed or not.</source>
-        <translation>以其日志中最新的成员为准，无论是否已提交。</translation>
-    </message>
-    <message>
-        <source>A new voter receives the log before it has a say.</source>
-        <translation>新投票者先接收日志，之后才有投票权。</translation>
-    </message>
-    <message>
-        <source>A larger change begins with both sets at once: a majority of each must agree.</source>
-        <translation>较大的变更先让新旧两组同时有效：每组都须有多数派同意。</translation>
-    </message>
-    <message>
-        <source>One voter more, or one less, needs no such step: the majorities overlap.</source>
-        <translation>增减一个投票者不需要这一步：多数派必有重叠。</translation>
-    </message>
-    <message>
-        <source>Both have agreed: only the new set is left.</source>
-        <translation>两组均已同意：只留下新的一组。</translation>
-    </message>
-    <message>
-        <source>Another change waits until this one is settled: refused.</source>
-        <translation>此次变更尚未定局，其他变更须等待：拒绝。</translation>
-    </message>
-    <message>
-        <source>A leader that has committed nothing in its term changes no members: refused.</source>
-        <translation>领导者在本任期尚未提交任何条目，不得变更成员：拒绝。</translation>
-    </message>
-    <message>
-        <source>A leader that is no member any more steps down when that is settled.</source>
-        <translation>不再是成员的领导者，在此事定局后退位。</translation>
-    </message>
-    <message>
-        <source>Leadership is handed over: the heir is brought up to date, and told to campaign at once.</source>
-        <translation>移交领导权：先让继任者的日志追上，再通知它立即参选。</translation>
-    </message>
-    <message>
-        <source>Who does not lead passes a client&apos;s request on to the leader.</source>
-        <translation>不是领导者的节点把客户端的请求转给领导者。</translation>
-    </message>
-    <message>
-        <source>Before it answers a question, the leader makes sure with a majority that it still leads.</source>
-        <translation>答复查询之前，领导者先向多数派确认自己仍在领导。</translation>
-    </message>
-    <message>
-        <source>Or it answers alone, as long as nobody else can have been elected.</source>
-        <translation>或者，在别的节点不可能当选的期间，它独自答复。</translation>
-    </message>
-    <message>
-        <source>Or the question goes through the log, as a command does.</source>
-        <translation>或者，查询像命令一样经由日志执行。</translation>
-    </message>
-    <message>
-        <source>Or any node says what it has: perhaps something old.</source>
-        <translation>或者，由任意节点按自己所有的数据答复：可能已过时。</translation>
-    </message>
-    <message>
-        <source>A command that comes a second time is recognized, and not carried out again.</source>
-        <translation>再次到来的命令会被识别，不再次执行。</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>sections of the paper and of the dissertation</comment>
-        <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>WHAT A SERVER KNOWS</source>
-        <translation>服务器所知</translation>
-    </message>
-    <message>
-        <source>EVERY SERVER</source>
-        <translation>每台服务器</translation>
-    </message>
     <message>
         <source>FOLLOWERS</source>
         <translation>跟随者</translation>
@@ -10789,24 +12126,296 @@ since %2</source>
         <translation>领导者</translation>
     </message>
     <message>
-        <source>WHO IS ASKED FOR ITS VOTE</source>
-        <translation>被请求投票者</translation>
-    </message>
-    <message>
-        <source>WHO IS SENT ENTRIES</source>
-        <translation>接收条目者</translation>
-    </message>
-    <message>
         <source>SNAPSHOTS</source>
         <translation>快照</translation>
     </message>
     <message>
-        <source>MEMBERS AND LEADERSHIP</source>
-        <translation>成员与领导权</translation>
-    </message>
-    <message>
         <source>CLIENTS AND READS</source>
         <translation>客户端与读取</translation>
+    </message>
+    <message>
+        <source>currentTerm: the latest term that the node has seen. It never decreases.</source>
+        <translation>currentTerm：节点见过的最新任期，永不减小。</translation>
+    </message>
+    <message>
+        <source>votedFor: the candidate that got its vote in the current term, if any.</source>
+        <translation>votedFor：在当前任期获得其选票的候选者（如有）。</translation>
+    </message>
+    <message>
+        <source>log: the entries, each with a command and the term in which the leader received it.</source>
+        <translation>log：日志条目，每个条目包含命令以及领导者收到它时的任期。</translation>
+    </message>
+    <message>
+        <source>Term, vote and log are durable before the node sends a reply that depends on them.</source>
+        <translation>先持久化任期、投票和日志，再发送依赖于它们的响应。</translation>
+    </message>
+    <message>
+        <source>commitIndex: the highest index known to be committed. It need not survive a restart.</source>
+        <translation>commitIndex：已知已提交的最大索引，重启后无需保留。</translation>
+    </message>
+    <message>
+        <source>lastApplied: the highest index applied to the state machine.</source>
+        <translation>lastApplied：已应用到状态机的最大索引。</translation>
+    </message>
+    <message>
+        <source>nextIndex and matchIndex (leader only): for each follower, the next entry to send and the last one known to be replicated. Both are reset after an election.</source>
+        <translation>nextIndex 和 matchIndex（仅领导者）：对每个跟随者，下一个要发送的条目和已知已复制的最后一个条目。两者在选举后重置。</translation>
+    </message>
+    <message>
+        <source>Apply committed entries to the state machine, in log order.</source>
+        <translation>按日志顺序将已提交条目应用到状态机。</translation>
+    </message>
+    <message>
+        <source>On seeing a higher term, adopt it and become a follower.</source>
+        <translation>发现更高的任期时，采用该任期并成为跟随者。</translation>
+    </message>
+    <message>
+        <source>Ignore replies to requests that are out of date.</source>
+        <translation>忽略过期请求的响应。</translation>
+    </message>
+    <message>
+        <source>Choose election timeouts at random, so that nodes rarely time out together.</source>
+        <translation>随机选取选举超时，使节点很少同时超时。</translation>
+    </message>
+    <message>
+        <source>Start as a follower, with the term, vote and log found on disk.</source>
+        <translation>以跟随者身份启动，沿用磁盘上的任期、投票和日志。</translation>
+    </message>
+    <message>
+        <source>Reply to requests from candidates and leaders.</source>
+        <translation>响应候选者和领导者的请求。</translation>
+    </message>
+    <message>
+        <source>Reset the election timer on hearing from the current leader or granting a vote.</source>
+        <translation>收到当前领导者的消息或投出选票时，重置选举定时器。</translation>
+    </message>
+    <message>
+        <source>If the election timer expires, try to become leader.</source>
+        <translation>若选举定时器超时，则争取成为领导者。</translation>
+    </message>
+    <message>
+        <source>With PreVote, first ask whether a majority would grant its votes.</source>
+        <translation>启用 PreVote 时，先询问多数派是否愿意投票。</translation>
+    </message>
+    <message>
+        <source>To start an election, increment the current term,</source>
+        <translation>发起选举时，将当前任期加一，</translation>
+    </message>
+    <message>
+        <source>cast a vote for yourself,</source>
+        <translation>投票给自己，</translation>
+    </message>
+    <message>
+        <source>reset the election timer,</source>
+        <translation>重置选举定时器，</translation>
+    </message>
+    <message>
+        <source>and send RequestVote to all other voters, retrying until they reply.</source>
+        <translation>并向其他所有投票成员发送 RequestVote，不断重试直到收到响应。</translation>
+    </message>
+    <message>
+        <source>Count each vote once, even if the reply arrives twice.</source>
+        <translation>即使响应重复到达，每张选票也只计一次。</translation>
+    </message>
+    <message>
+        <source>With votes from a majority, become leader.</source>
+        <translation>获得多数选票后，成为领导者。</translation>
+    </message>
+    <message>
+        <source>On hearing from the leader of the current term, become a follower.</source>
+        <translation>收到当前任期领导者的消息后，成为跟随者。</translation>
+    </message>
+    <message>
+        <source>If so many votes are denied that a majority is impossible, become a follower.</source>
+        <translation>若被拒绝的票数多到无法过半，则成为跟随者。</translation>
+    </message>
+    <message>
+        <source>If the election timer expires without a winner, try again.</source>
+        <translation>若选举定时器超时仍无人胜出，则重试。</translation>
+    </message>
+    <message>
+        <source>Send heartbeats at once and then periodically, to prevent election timeouts.</source>
+        <translation>立即发送心跳，此后定期发送，以防止选举超时。</translation>
+    </message>
+    <message>
+        <source>Append a no-op entry at the start of the term. Committing it also commits all earlier entries.</source>
+        <translation>在任期开始时追加空操作条目。提交它也就提交了之前的所有条目。</translation>
+    </message>
+    <message>
+        <source>Append each client command to the local log.</source>
+        <translation>将每条客户端命令追加到本地日志。</translation>
+    </message>
+    <message>
+        <source>Send each follower the entries from its nextIndex onward.</source>
+        <translation>向每个跟随者发送从其 nextIndex 起的条目。</translation>
+    </message>
+    <message>
+        <source>If the follower accepts them, advance its nextIndex and matchIndex.</source>
+        <translation>若跟随者接受，则推进其 nextIndex 和 matchIndex。</translation>
+    </message>
+    <message>
+        <source>If the follower rejects them, lower its nextIndex and retry. Also retry if it does not reply.</source>
+        <translation>若跟随者拒绝，则减小其 nextIndex 并重试。没有响应时也重试。</translation>
+    </message>
+    <message>
+        <source>Commit an entry from the current term once a majority stores it. This also commits all earlier entries.</source>
+        <translation>当前任期的条目存储到多数派后即提交，之前的所有条目也随之提交。</translation>
+    </message>
+    <message>
+        <source>Reply to the client after its command has been applied.</source>
+        <translation>命令应用之后再响应客户端。</translation>
+    </message>
+    <message>
+        <source>Step down if a majority does not reply within an election timeout.</source>
+        <translation>若一个选举超时内未收到多数派的响应，则退位。</translation>
+    </message>
+    <message>
+        <source>Deny the vote if the candidate's term is out of date.</source>
+        <translation>若候选者的任期已过期，则拒绝投票。</translation>
+    </message>
+    <message>
+        <source>Deny the vote within the minimum election timeout of hearing from a leader.</source>
+        <translation>收到领导者消息后的最小选举超时内，拒绝投票。</translation>
+    </message>
+    <message>
+        <source>Deny the vote if it has already gone to another candidate in this term.</source>
+        <translation>若本任期已投给其他候选者，则拒绝投票。</translation>
+    </message>
+    <message>
+        <source>Deny the vote if the candidate's log is less up-to-date. The last term decides; if it is equal, the length decides.</source>
+        <translation>若候选者的日志不如自己的新，则拒绝投票。先比较最后条目的任期，相同时再比较长度。</translation>
+    </message>
+    <message>
+        <source>Otherwise, grant the vote.</source>
+        <translation>否则，同意投票。</translation>
+    </message>
+    <message>
+        <source>Reply to a pre-vote without changing the term, the vote or the election timer.</source>
+        <translation>响应预投票时，不改变任期、投票和选举定时器。</translation>
+    </message>
+    <message>
+        <source>Reject the request if the leader's term is out of date.</source>
+        <translation>若领导者的任期已过期，则拒绝请求。</translation>
+    </message>
+    <message>
+        <source>Reject the request if the log has no entry that matches prevLogIndex and prevLogTerm.</source>
+        <translation>若日志中没有与 prevLogIndex 和 prevLogTerm 匹配的条目，则拒绝请求。</translation>
+    </message>
+    <message>
+        <source>If an entry conflicts with a new one (same index, different term), truncate the log from there.</source>
+        <translation>若已有条目与新条目冲突（索引相同、任期不同），则从该处截断日志。</translation>
+    </message>
+    <message>
+        <source>Append the entries that are not in the log yet.</source>
+        <translation>追加日志中还没有的条目。</translation>
+    </message>
+    <message>
+        <source>Advance commitIndex to the leader's, but not past the last entry that this request covers.</source>
+        <translation>将 commitIndex 推进到领导者的值，但不超过此请求涵盖的最后一个条目。</translation>
+    </message>
+    <message>
+        <source>When the log grows too large, take a snapshot of the state machine.</source>
+        <translation>日志过大时，为状态机创建快照。</translation>
+    </message>
+    <message>
+        <source>Once the snapshot is durable, discard the entries that it covers.</source>
+        <translation>快照持久化后，丢弃其涵盖的条目。</translation>
+    </message>
+    <message>
+        <source>If a follower needs discarded entries, send it the snapshot in chunks.</source>
+        <translation>若跟随者需要已丢弃的条目，则向它分块发送快照。</translation>
+    </message>
+    <message>
+        <source>After the last chunk, load the snapshot into the state machine and discard the entries that it replaces.</source>
+        <translation>收到最后一块后，将快照载入状态机，并丢弃被其取代的条目。</translation>
+    </message>
+    <message>
+        <source>Discard a snapshot that was corrupted in transit.</source>
+        <translation>丢弃在传输中损坏的快照。</translation>
+    </message>
+    <message>
+        <source>Always use the latest configuration in the log, whether or not it is committed.</source>
+        <translation>始终使用日志中最新的配置，无论是否已提交。</translation>
+    </message>
+    <message>
+        <source>Let a new node catch up as a learner before it becomes a voter.</source>
+        <translation>新节点先以学习者身份追赶日志，再成为投票成员。</translation>
+    </message>
+    <message>
+        <source>To change several voters, enter joint consensus: decisions need majorities of both the old and the new voters.</source>
+        <translation>变更多个投票成员时，进入联合共识：决策需要新旧投票成员各自的多数派。</translation>
+    </message>
+    <message>
+        <source>Adding or removing one voter needs no joint consensus, because the majorities overlap.</source>
+        <translation>只增减一个投票成员时，新旧多数派必有交集，无需联合共识。</translation>
+    </message>
+    <message>
+        <source>Once the joint configuration is committed, append the new configuration.</source>
+        <translation>联合配置提交后，追加新配置。</translation>
+    </message>
+    <message>
+        <source>Reject a membership change until the previous one is committed.</source>
+        <translation>上一次成员变更提交之前，拒绝新的变更。</translation>
+    </message>
+    <message>
+        <source>Reject a membership change until an entry from the current term is committed.</source>
+        <translation>当前任期有条目提交之前，拒绝成员变更。</translation>
+    </message>
+    <message>
+        <source>A removed leader steps down once the new configuration is committed.</source>
+        <translation>被移除的领导者在新配置提交后退位。</translation>
+    </message>
+    <message>
+        <source>To transfer leadership, bring the target up to date, then tell it to start an election.</source>
+        <translation>转移领导权时，先补齐目标节点的日志，再通知它发起选举。</translation>
+    </message>
+    <message>
+        <source>Forward client requests to the leader. (In the paper, the node redirects the client instead.)</source>
+        <translation>将客户端请求转发给领导者。（论文中则是让客户端重定向。）</translation>
+    </message>
+    <message>
+        <source>ReadIndex: before serving a read, the leader confirms with a majority that it is still the leader.</source>
+        <translation>ReadIndex：处理读取前，领导者先向多数派确认自己仍是领导者。</translation>
+    </message>
+    <message>
+        <source>Lease read: the leader replies on its own while no other leader can have been elected.</source>
+        <translation>租约读：在不可能选出其他领导者的期间，领导者直接响应。</translation>
+    </message>
+    <message>
+        <source>Log read: the read is appended and committed like any other command.</source>
+        <translation>日志读：读请求像其他命令一样追加并提交。</translation>
+    </message>
+    <message>
+        <source>Local read: any node replies from its own state machine. The result may be stale.</source>
+        <translation>本地读：任意节点根据自己的状态机响应。结果可能已过期。</translation>
+    </message>
+    <message>
+        <source>Recognize a retried command by its serial number, and do not execute it again.</source>
+        <translation>通过序列号识别重试的命令，不再重复执行。</translation>
+    </message>
+    <message>
+        <source>not in the paper</source>
+        <translation>论文未涉及</translation>
+    </message>
+    <message>
+        <source>STATE</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>ALL NODES</source>
+        <translation>所有节点</translation>
+    </message>
+    <message>
+        <source>RECEIVING RequestVote</source>
+        <translation>收到 RequestVote</translation>
+    </message>
+    <message>
+        <source>RECEIVING AppendEntries</source>
+        <translation>收到 AppendEntries</translation>
+    </message>
+    <message>
+        <source>MEMBERSHIP AND LEADERSHIP</source>
+        <translation>成员与领导权</translation>
     </message>
 </context>
 <context>
@@ -10819,12 +12428,8 @@ since %2</source>
 <context>
     <name>ui::exports</name>
     <message>
-        <source>the picture is too large for the memory</source>
-        <translation>图片过大，内存容纳不下</translation>
-    </message>
-    <message>
-        <source>%1 was not written: %2. Choose another place, or a smaller picture.</source>
-        <translation>未写入 %1：%2。请选择别处，或选择更小的图片。</translation>
+        <source>There is not enough memory for this picture. Choose a smaller size.</source>
+        <translation>内存不足，无法生成此图片。请选择较小的尺寸。</translation>
     </message>
 </context>
 <context>
@@ -10834,24 +12439,16 @@ since %2</source>
         <translation>无法启动 %1</translation>
     </message>
     <message>
-        <source>ffmpeg ended too early</source>
-        <translation>ffmpeg 过早结束</translation>
+        <source>ffmpeg stopped unexpectedly</source>
+        <translation>ffmpeg 意外停止</translation>
     </message>
     <message>
-        <source>ffmpeg says: %1</source>
+        <source>ffmpeg reported: %1</source>
         <translation>ffmpeg 报告：%1</translation>
-    </message>
-    <message>
-        <source>the finished file cannot take its name</source>
-        <translation>完成的文件无法改为最终名称</translation>
     </message>
 </context>
 <context>
     <name>ui::exports::FilmDialog</name>
-    <message>
-        <source>Which part</source>
-        <translation>哪一段</translation>
-    </message>
     <message>
         <source>Speed</source>
         <translation>速度</translation>
@@ -10865,24 +12462,8 @@ since %2</source>
         <translation>尺寸</translation>
     </message>
     <message>
-        <source>Frames a second</source>
-        <translation>每秒帧数</translation>
-    </message>
-    <message>
         <source>Theme</source>
         <translation>主题</translation>
-    </message>
-    <message>
-        <source>Export film</source>
-        <translation>导出影片</translation>
-    </message>
-    <message>
-        <source>1/%1 of true speed</source>
-        <translation>真实速度的 1/%1</translation>
-    </message>
-    <message>
-        <source>%1 × true speed</source>
-        <translation>真实速度的 %1 倍</translation>
     </message>
     <message>
         <source>%1 × %2 pixels</source>
@@ -10905,50 +12486,73 @@ since %2</source>
         <translation>浅色</translation>
     </message>
     <message>
-        <source>As in the window</source>
-        <translation>与窗口一致</translation>
-    </message>
-    <message>
-        <source>Speed of the film</source>
-        <translation>影片的速度</translation>
-    </message>
-    <message>
-        <source>Format of the file</source>
-        <translation>文件格式</translation>
-    </message>
-    <message>
-        <source>Size of the film</source>
-        <translation>影片的尺寸</translation>
-    </message>
-    <message>
-        <source>Theme of the film</source>
-        <translation>影片的主题</translation>
-    </message>
-    <message>
         <source>Export…</source>
         <translation>导出…</translation>
     </message>
     <message>
-        <source>MP4 and WebM are made by the program ffmpeg, which is not installed here. On Debian: sudo apt install ffmpeg. A GIF needs nothing.</source>
-        <translation>MP4 和 WebM 由程序 ffmpeg 生成，此处尚未安装。在 Debian 上：sudo apt install ffmpeg。GIF 无需安装任何程序。</translation>
+        <source>Range</source>
+        <translation>范围</translation>
     </message>
     <message>
-        <source>The film would be %1 long. %2 frames are the most: choose a shorter part, or a higher speed.</source>
-        <translation>影片将长达 %1。最多 %2 帧：请选择更短的一段，或更高的速度。</translation>
+        <source>Frames per second</source>
+        <translation>帧率</translation>
+    </message>
+    <message>
+        <source>Export video</source>
+        <translation>导出视频</translation>
+    </message>
+    <message>
+        <source>1/%1 of real time</source>
+        <translation>真实时间的 1/%1</translation>
+    </message>
+    <message>
+        <source>%1 × real time</source>
+        <translation>真实时间的 %1 倍</translation>
+    </message>
+    <message>
+        <source>Same as the window</source>
+        <translation>与窗口相同</translation>
+    </message>
+    <message>
+        <source>Video speed</source>
+        <translation>视频速度</translation>
+    </message>
+    <message>
+        <source>File format</source>
+        <translation>文件格式</translation>
+    </message>
+    <message>
+        <source>Video size</source>
+        <translation>视频尺寸</translation>
+    </message>
+    <message>
+        <source>Video theme</source>
+        <translation>视频主题</translation>
+    </message>
+    <message>
+        <source>MP4 and WebM need ffmpeg, which is not installed (on Debian: sudo apt install ffmpeg). GIF works without it.</source>
+        <translation>MP4 和 WebM 需要 ffmpeg，但它尚未安装（Debian：sudo apt install ffmpeg）。GIF 不需要它。</translation>
+    </message>
+    <message>
+        <source>The video would last %1 and exceed the limit of %2 frames. Choose a shorter range or a higher speed.</source>
+        <translation>视频将长达 %1，超过 %2 帧的上限。请缩短范围或提高速度。</translation>
     </message>
     <message numerus="yes">
-        <source>%n frames, %1 of film.</source>
+        <source>%n frames, %1 of video.</source>
         <translation>
-            <numerusform>%n 帧，影片时长 %1。</numerusform>
+            <numerusform>%n 帧，视频时长 %1。</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>ui::exports::PictureDialog</name>
+    <name>ui::exports::GifSink</name>
     <message>
-        <source>What</source>
-        <translation>内容</translation>
+        <source>The GIF could not be encoded.</source>
+        <translation>GIF 编码失败。</translation>
     </message>
+</context>
+<context>
+    <name>ui::exports::PictureDialog</name>
     <message>
         <source>Format</source>
         <translation>格式</translation>
@@ -10966,10 +12570,6 @@ since %2</source>
         <translation>导出图片</translation>
     </message>
     <message>
-        <source>PNG: pixels</source>
-        <translation>PNG：像素</translation>
-    </message>
-    <message>
         <source>SVG: scalable, for the web and for editing</source>
         <translation>SVG：可缩放，用于网页和编辑</translation>
     </message>
@@ -10982,28 +12582,8 @@ since %2</source>
         <translation>每英寸 %1 点</translation>
     </message>
     <message>
-        <source>Light, for paper</source>
-        <translation>浅色，适合纸张</translation>
-    </message>
-    <message>
-        <source>As in the window</source>
-        <translation>与窗口一致</translation>
-    </message>
-    <message>
         <source>Resolution</source>
         <translation>分辨率</translation>
-    </message>
-    <message>
-        <source>What to export</source>
-        <translation>导出什么</translation>
-    </message>
-    <message>
-        <source>Format of the file</source>
-        <translation>文件格式</translation>
-    </message>
-    <message>
-        <source>Size of the picture</source>
-        <translation>图片的尺寸</translation>
     </message>
     <message>
         <source>Width in pixels</source>
@@ -11016,14 +12596,6 @@ since %2</source>
     <message>
         <source>Dots per inch</source>
         <translation>每英寸点数</translation>
-    </message>
-    <message>
-        <source>Theme of the picture</source>
-        <translation>图片的主题</translation>
-    </message>
-    <message>
-        <source>What the picture will look like</source>
-        <translation>图片的样子</translation>
     </message>
     <message>
         <source>Export…</source>
@@ -11046,56 +12618,92 @@ since %2</source>
         <translation>A5，横向</translation>
     </message>
     <message>
-        <source>As given below</source>
-        <translation>按下方指定</translation>
-    </message>
-    <message>
         <source>%1 × %2 cm</source>
         <translation>%1 × %2 cm</translation>
     </message>
     <message>
-        <source>%1 × %2 pixels; printed %3</source>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>PNG: bitmap</source>
+        <translation>PNG：位图</translation>
+    </message>
+    <message>
+        <source>Light, for printing</source>
+        <translation>浅色，适合打印</translation>
+    </message>
+    <message>
+        <source>Same as the window</source>
+        <translation>与窗口相同</translation>
+    </message>
+    <message>
+        <source>View to export</source>
+        <translation>要导出的视图</translation>
+    </message>
+    <message>
+        <source>File format</source>
+        <translation>文件格式</translation>
+    </message>
+    <message>
+        <source>Picture size</source>
+        <translation>图片尺寸</translation>
+    </message>
+    <message>
+        <source>Picture theme</source>
+        <translation>图片主题</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>自定义</translation>
+    </message>
+    <message>
+        <source>%1 × %2 pixels; %3 in print</source>
         <translation>%1 × %2 像素；打印尺寸 %3</translation>
     </message>
     <message>
-        <source>%1; words stay words that can be searched</source>
-        <translation>%1；文字仍是可搜索的文本</translation>
+        <source>%1; the text is searchable</source>
+        <translation>%1；文字可搜索</translation>
     </message>
 </context>
 <context>
     <name>ui::exports::SpanBox</name>
     <message>
-        <source>The whole run</source>
-        <translation>整个运行</translation>
-    </message>
-    <message>
         <source>Up to the playhead</source>
-        <translation>到播放头为止</translation>
-    </message>
-    <message>
-        <source>From the playhead on</source>
-        <translation>从播放头开始</translation>
-    </message>
-    <message>
-        <source>As given below</source>
-        <translation>按下方指定</translation>
-    </message>
-    <message>
-        <source>Which part of the run</source>
-        <translation>运行的哪一段</translation>
-    </message>
-    <message>
-        <source>From, in seconds of the cluster&apos;s time</source>
-        <translation>起点，以集群时间的秒计</translation>
-    </message>
-    <message>
-        <source>To, in seconds of the cluster&apos;s time</source>
-        <translation>终点，以集群时间的秒计</translation>
+        <translation>到播放位置为止</translation>
     </message>
     <message>
         <source> s</source>
         <comment>seconds</comment>
         <translation> s</translation>
+    </message>
+    <message>
+        <source>Whole run</source>
+        <translation>整个运行</translation>
+    </message>
+    <message>
+        <source>From the playhead</source>
+        <translation>从播放位置起</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <translation>自定义</translation>
+    </message>
+    <message>
+        <source>Range to export</source>
+        <translation>导出范围</translation>
+    </message>
+    <message>
+        <source>From, in seconds of cluster time</source>
+        <translation>起点（集群时间，秒）</translation>
+    </message>
+    <message>
+        <source>To, in seconds of cluster time</source>
+        <translation>终点（集群时间，秒）</translation>
     </message>
 </context>
 <context>
@@ -11109,16 +12717,8 @@ since %2</source>
         <translation>实验室，种子 %1</translation>
     </message>
     <message>
-        <source>A recording of another program</source>
-        <translation>其他程序的录制</translation>
-    </message>
-    <message>
         <source>nodes: %1</source>
         <translation>节点：%1</translation>
-    </message>
-    <message>
-        <source>links: %1 ± %2</source>
-        <translation>链路：%1 ± %2</translation>
     </message>
     <message>
         <source>rules off: %1</source>
@@ -11141,28 +12741,28 @@ since %2</source>
         <translation>谁</translation>
     </message>
     <message>
-        <source>What</source>
-        <translation>做了什么</translation>
-    </message>
-    <message>
         <source>Section</source>
         <translation>章节</translation>
     </message>
     <message>
-        <source>The transcript was not written: %1. Choose another place.</source>
-        <translation>文字记录未写入：%1。请选择别处。</translation>
+        <source>Imported from another program</source>
+        <translation>导入自其他程序</translation>
+    </message>
+    <message>
+        <source>link delay: %1 ± %2</source>
+        <translation>链路延迟：%1 ± %2</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>The transcript cannot be written: %1</source>
+        <translation>无法写入文字记录：%1</translation>
     </message>
 </context>
 <context>
     <name>ui::exports::TranscriptDialog</name>
-    <message>
-        <source>Which part</source>
-        <translation>哪一段</translation>
-    </message>
-    <message>
-        <source>How much</source>
-        <translation>详细程度</translation>
-    </message>
     <message>
         <source>Format</source>
         <translation>格式</translation>
@@ -11172,36 +12772,44 @@ since %2</source>
         <translation>导出文字记录</translation>
     </message>
     <message>
-        <source>The headlines</source>
-        <translation>要闻</translation>
-    </message>
-    <message>
-        <source>What happened at the nodes</source>
-        <translation>节点上发生的事</translation>
-    </message>
-    <message>
-        <source>Everything, each packet too</source>
-        <translation>全部，包括每个数据包</translation>
-    </message>
-    <message>
         <source>Plain text</source>
         <translation>纯文本</translation>
     </message>
     <message>
-        <source>Markdown, as a table</source>
-        <translation>Markdown，表格形式</translation>
-    </message>
-    <message>
-        <source>How much is told</source>
-        <translation>讲述的详细程度</translation>
-    </message>
-    <message>
-        <source>Format of the file</source>
-        <translation>文件格式</translation>
-    </message>
-    <message>
         <source>Export…</source>
         <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Range</source>
+        <translation>范围</translation>
+    </message>
+    <message>
+        <source>Detail</source>
+        <translation>详略</translation>
+    </message>
+    <message>
+        <source>Major events</source>
+        <translation>主要事件</translation>
+    </message>
+    <message>
+        <source>Node events</source>
+        <translation>节点事件</translation>
+    </message>
+    <message>
+        <source>All events, including packets</source>
+        <translation>所有事件（含数据包）</translation>
+    </message>
+    <message>
+        <source>Markdown table</source>
+        <translation>Markdown 表格</translation>
+    </message>
+    <message>
+        <source>Level of detail</source>
+        <translation>详细程度</translation>
+    </message>
+    <message>
+        <source>File format</source>
+        <translation>文件格式</translation>
     </message>
 </context>
 <context>
@@ -11213,14 +12821,6 @@ since %2</source>
     <message>
         <source>Split into halves</source>
         <translation>对半分割</translation>
-    </message>
-    <message>
-        <source>Leader into the minority</source>
-        <translation>领导者归入少数派</translation>
-    </message>
-    <message>
-        <source>Cut a third off</source>
-        <translation>切出三分之一</translation>
     </message>
     <message>
         <source>Bridge</source>
@@ -11235,34 +12835,12 @@ since %2</source>
         <translation>节点数为偶数时，两边都没有多数派。</translation>
     </message>
     <message>
-        <source>Two halves that only one node can reach both of.</source>
-        <translation>两半之间，只有一个节点能同时连通两边。</translation>
-    </message>
-    <message>
-        <source>Everybody hears a majority, and no two hear the same one.</source>
-        <translation>每个节点都能听到一个多数派，但没有两个节点听到的相同。</translation>
-    </message>
-    <message>
-        <source>There is no leader at this instant.</source>
-        <translation>此刻没有领导者。</translation>
-    </message>
-    <message numerus="yes">
-        <source>It needs at least %n nodes.</source>
-        <translation>
-            <numerusform>至少需要 %n 个节点。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>From</source>
         <translation>从</translation>
     </message>
     <message>
         <source>To</source>
         <translation>到</translation>
-    </message>
-    <message>
-        <source>Shape</source>
-        <translation>形状</translation>
     </message>
     <message>
         <source>uniform</source>
@@ -11277,124 +12855,12 @@ since %2</source>
         <translation>正态</translation>
     </message>
     <message>
-        <source>Another delay</source>
-        <translation>另一种延迟</translation>
-    </message>
-    <message>
-        <source>Takes the place of the cluster&apos;s delay: a fixed part, and one that varies.</source>
-        <translation>取代集群的延迟：固定部分加上变动部分。</translation>
-    </message>
-    <message>
         <source>Delay</source>
         <translation>延迟</translation>
     </message>
     <message>
         <source>Jitter</source>
         <translation>抖动</translation>
-    </message>
-    <message>
-        <source>More delay</source>
-        <translation>更多延迟</translation>
-    </message>
-    <message>
-        <source>Comes on top of every other delay: a longer way.</source>
-        <translation>叠加在其他所有延迟之上：路程更长。</translation>
-    </message>
-    <message>
-        <source>Loss</source>
-        <translation>丢包</translation>
-    </message>
-    <message>
-        <source>Each packet tosses a coin of its own.</source>
-        <translation>每个数据包各自掷一次硬币。</translation>
-    </message>
-    <message>
-        <source>Lost</source>
-        <translation>丢失</translation>
-    </message>
-    <message>
-        <source>Bursts of loss</source>
-        <translation>突发丢包</translation>
-    </message>
-    <message>
-        <source>A link falls ill, loses packet after packet, and gets well again (Gilbert–Elliott).</source>
-        <translation>链路发病，接连丢失数据包，然后恢复（Gilbert–Elliott）。</translation>
-    </message>
-    <message>
-        <source>Falls ill</source>
-        <translation>发病</translation>
-    </message>
-    <message>
-        <source>Gets well</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>Lost while ill</source>
-        <translation>发病时丢失</translation>
-    </message>
-    <message>
-        <source>Duplicates</source>
-        <translation>重复</translation>
-    </message>
-    <message>
-        <source>A coin for a copy, and one for a copy of the copy.</source>
-        <translation>为一个副本掷一次硬币，为副本的副本再掷一次。</translation>
-    </message>
-    <message>
-        <source>Copied</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Reordering</source>
-        <translation>乱序</translation>
-    </message>
-    <message>
-        <source>A packet waits at the end of its link until later ones have passed it, or the time is up.</source>
-        <translation>数据包在链路末端等待，直到后来的数据包超过它，或时间用完。</translation>
-    </message>
-    <message>
-        <source>Overtaken</source>
-        <translation>被超过</translation>
-    </message>
-    <message>
-        <source>By packets</source>
-        <translation>被几个超过</translation>
-    </message>
-    <message>
-        <source>At most</source>
-        <translation>至多</translation>
-    </message>
-    <message>
-        <source>Limited rate</source>
-        <translation>限速</translation>
-    </message>
-    <message>
-        <source>A narrow link: what comes too fast waits in a queue, and is lost when that is full.</source>
-        <translation>狭窄的链路：来得太快的数据包在队列中等待，队列满时丢失。</translation>
-    </message>
-    <message>
-        <source>A second</source>
-        <translation>每秒</translation>
-    </message>
-    <message>
-        <source>At once</source>
-        <translation>一次至多</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>队列</translation>
-    </message>
-    <message>
-        <source>Damage</source>
-        <translation>损坏</translation>
-    </message>
-    <message>
-        <source>Bits flip on the way. The checksum finds out, and the packet is lost at its receiver.</source>
-        <translation>途中有比特翻转。校验和会发现，数据包在接收方丢失。</translation>
-    </message>
-    <message>
-        <source>Damaged</source>
-        <translation>损坏</translation>
     </message>
     <message>
         <source>Message</source>
@@ -11405,143 +12871,483 @@ since %2</source>
         <translation>任意</translation>
     </message>
     <message>
-        <source>What happens</source>
-        <translation>处理方式</translation>
-    </message>
-    <message>
-        <source>dropped</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>later</source>
-        <translation>延后</translation>
-    </message>
-    <message>
-        <source>doubled</source>
-        <translation>重复</translation>
-    </message>
-    <message>
-        <source>damaged</source>
-        <translation>损坏</translation>
-    </message>
-    <message>
-        <source>overtaken</source>
-        <translation>被超过</translation>
-    </message>
-    <message>
-        <source>held</source>
-        <translation>扣留</translation>
-    </message>
-    <message>
-        <source>A rule for packets</source>
-        <translation>数据包规则</translation>
-    </message>
-    <message>
-        <source>“Drop the next AppendEntries from the leader to S3.” The first rule that fits decides.</source>
-        <translation>“丢弃从领导者到 S3 的下一个 AppendEntries。”由第一条符合的规则决定。</translation>
-    </message>
-    <message>
-        <source>How many</source>
-        <translation>数量</translation>
-    </message>
-    <message>
         <source>all</source>
         <translation>全部</translation>
-    </message>
-    <message>
-        <source>Every n-th</source>
-        <translation>每 n 个取一</translation>
-    </message>
-    <message>
-        <source>Chance</source>
-        <translation>概率</translation>
-    </message>
-    <message>
-        <source>Later by, wait at most</source>
-        <translation>延后时间，最长等待</translation>
-    </message>
-    <message>
-        <source>Copies, packets that pass</source>
-        <translation>副本数，超过的数据包数</translation>
     </message>
     <message>
         <source>%1 has stopped: %2</source>
         <translation>%1 已停止：%2</translation>
     </message>
     <message>
-        <source>It can commit nothing any more, and steps down when it notices; the others elect a new leader.</source>
-        <translation>它再也无法提交任何条目，察觉后便会卸任；其他节点选出新的领导者。</translation>
+        <source>Distribution</source>
+        <translation>分布</translation>
     </message>
     <message>
-        <source>Until the old one steps down there are two leaders, in different terms: the one in the minority commits nothing.</source>
-        <translation>在旧领导者卸任之前有两个不同任期的领导者：少数派中的那个无法提交任何条目。</translation>
+        <source>Link delay</source>
+        <translation>链路延迟</translation>
     </message>
     <message>
-        <source>The rest goes on; the third asks for votes in vain.</source>
-        <translation>其余节点继续运行；被隔开的三分之一徒劳地请求投票。</translation>
+        <source>Replaces the usual delay of these links with a fixed delay and random jitter.</source>
+        <translation>用固定延迟加随机抖动取代这些链路原有的延迟。</translation>
+    </message>
+    <message>
+        <source>Extra delay</source>
+        <translation>额外延迟</translation>
+    </message>
+    <message>
+        <source>Adds to the delay that these links already have.</source>
+        <translation>在这些链路现有的延迟上叠加。</translation>
+    </message>
+    <message>
+        <source>Packet loss</source>
+        <translation>丢包</translation>
+    </message>
+    <message>
+        <source>Drops each packet independently with this probability.</source>
+        <translation>以此概率独立丢弃每个数据包。</translation>
+    </message>
+    <message>
+        <source>Probability</source>
+        <translation>概率</translation>
+    </message>
+    <message>
+        <source>Burst loss</source>
+        <translation>突发丢包</translation>
+    </message>
+    <message>
+        <source>Drops packets in bursts. Each packet may start or end a burst (the Gilbert–Elliott model).</source>
+        <translation>成串丢弃数据包。每个数据包都可能开始或结束一次突发（Gilbert–Elliott 模型）。</translation>
+    </message>
+    <message>
+        <source>Chance to start</source>
+        <translation>开始概率</translation>
+    </message>
+    <message>
+        <source>Chance to end</source>
+        <translation>结束概率</translation>
+    </message>
+    <message>
+        <source>Loss in a burst</source>
+        <translation>突发时丢包率</translation>
+    </message>
+    <message>
+        <source>Packet duplication</source>
+        <translation>数据包重复</translation>
+    </message>
+    <message>
+        <source>Duplicates each packet with this probability. A duplicate can be duplicated again.</source>
+        <translation>以此概率重复每个数据包。重复包还可能再次重复。</translation>
+    </message>
+    <message>
+        <source>Packet reordering</source>
+        <translation>数据包乱序</translation>
+    </message>
+    <message>
+        <source>Delays some packets until later ones overtake them or the maximum wait is over.</source>
+        <translation>延迟部分数据包，直到被后来的数据包超越或达到最长等待时间。</translation>
+    </message>
+    <message>
+        <source>Overtaken by</source>
+        <translation>超越包数</translation>
+    </message>
+    <message>
+        <source>Maximum wait</source>
+        <translation>最长等待</translation>
+    </message>
+    <message>
+        <source>Rate limit</source>
+        <translation>限速</translation>
+    </message>
+    <message>
+        <source>Queues the packets that exceed the rate, and drops them when the queue is full.</source>
+        <translation>超出速率的数据包进入队列，队列满时则被丢弃。</translation>
+    </message>
+    <message>
+        <source>Packets per second</source>
+        <translation>每秒数据包数</translation>
+    </message>
+    <message>
+        <source>Burst size</source>
+        <translation>突发容量</translation>
+    </message>
+    <message>
+        <source>Queue length</source>
+        <translation>队列长度</translation>
+    </message>
+    <message>
+        <source>Packet corruption</source>
+        <translation>数据包损坏</translation>
+    </message>
+    <message>
+        <source>Flips bits in packets. The receiver finds a wrong checksum and drops the packet.</source>
+        <translation>翻转数据包中的比特。接收方发现校验和有误后将其丢弃。</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>delay</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>corrupt</source>
+        <translation>损坏</translation>
+    </message>
+    <message>
+        <source>reorder</source>
+        <translation>乱序</translation>
+    </message>
+    <message>
+        <source>hold</source>
+        <translation>暂扣</translation>
+    </message>
+    <message>
+        <source>Packet rule</source>
+        <translation>数据包规则</translation>
+    </message>
+    <message>
+        <source>Acts on matching packets, such as the next AppendEntries to S3. The first matching rule applies.</source>
+        <translation>作用于匹配的数据包，例如发往 S3 的下一条 AppendEntries。以首条匹配的规则为准。</translation>
+    </message>
+    <message>
+        <source>Packets</source>
+        <translation>数据包</translation>
+    </message>
+    <message>
+        <source>Every nth packet</source>
+        <translation>每 n 个包一次</translation>
+    </message>
+    <message>
+        <source>Delay or maximum wait</source>
+        <translation>延迟或最长等待</translation>
+    </message>
+    <message>
+        <source>Duplicates or overtaking packets</source>
+        <translation>重复或超越包数</translation>
+    </message>
+    <message>
+        <source>First node</source>
+        <translation>第一个节点</translation>
+    </message>
+    <message>
+        <source>Second node</source>
+        <translation>第二个节点</translation>
+    </message>
+    <message>
+        <source>Cut link, one way</source>
+        <translation>单向切断链路</translation>
+    </message>
+    <message>
+        <source>Drops every packet in one direction. Repeat it to make the link flap.</source>
+        <translation>丢弃一个方向的所有数据包。设为重复可使链路时断时续。</translation>
+    </message>
+    <message>
+        <source>Cut link, both ways</source>
+        <translation>双向切断链路</translation>
+    </message>
+    <message>
+        <source>Drops every packet between two nodes.</source>
+        <translation>丢弃两个节点间的所有数据包。</translation>
+    </message>
+    <message>
+        <source>Isolated node</source>
+        <translation>节点隔离</translation>
+    </message>
+    <message>
+        <source>Cuts a node off from all others.</source>
+        <translation>切断一个节点与其他所有节点的联系。</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Puts the chosen nodes on one side and all other nodes on the other.</source>
+        <translation>将所选节点分到一侧，其余节点分到另一侧。</translation>
+    </message>
+    <message>
+        <source>Together with</source>
+        <translation>同侧节点</translation>
+    </message>
+    <message>
+        <source>Held packets</source>
+        <translation>暂扣数据包</translation>
+    </message>
+    <message>
+        <source>Holds every packet, and releases them all when the fault ends.</source>
+        <translation>暂扣每个数据包，故障结束时全部放行。</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>时机</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>方向</translation>
+    </message>
+    <message>
+        <source>ahead</source>
+        <comment>a clock</comment>
+        <translation>拨快</translation>
+    </message>
+    <message>
+        <source>behind</source>
+        <comment>a clock</comment>
+        <translation>拨慢</translation>
+    </message>
+    <message>
+        <source>Killed node</source>
+        <translation>节点终止</translation>
+    </message>
+    <message>
+        <source>Kills a node. It restarts from its disk when the fault ends.</source>
+        <translation>终止一个节点。故障结束时它从磁盘重启。</translation>
+    </message>
+    <message>
+        <source>Paused node</source>
+        <translation>节点暂停</translation>
+    </message>
+    <message>
+        <source>Freezes a node, like a long garbage collection. Its packets wait.</source>
+        <translation>冻结一个节点，如同长时间的垃圾回收。其数据包排队等待。</translation>
+    </message>
+    <message>
+        <source>Crash point</source>
+        <translation>崩溃点</translation>
+    </message>
+    <message>
+        <source>Crashes a node the next time it reaches this point.</source>
+        <translation>使节点在下次执行到此处时崩溃。</translation>
+    </message>
+    <message>
+        <source>Slow node</source>
+        <translation>慢节点</translation>
+    </message>
+    <message>
+        <source>Makes a node slow to handle each message and timer.</source>
+        <translation>减慢节点处理每条消息和定时器的速度。</translation>
+    </message>
+    <message>
+        <source>Time per input</source>
+        <translation>每个输入耗时</translation>
+    </message>
+    <message>
+        <source>Held election timer</source>
+        <translation>选举定时器冻结</translation>
+    </message>
+    <message>
+        <source>Keeps a node's election timer from expiring.</source>
+        <translation>使节点的选举定时器不会超时。</translation>
+    </message>
+    <message>
+        <source>Clock drift</source>
+        <translation>时钟漂移</translation>
+    </message>
+    <message>
+        <source>Runs a node's clock too fast or too slow.</source>
+        <translation>使节点的时钟走得过快或过慢。</translation>
+    </message>
+    <message>
+        <source>Clock rate</source>
+        <translation>时钟速率</translation>
+    </message>
+    <message>
+        <source>Clock skew</source>
+        <translation>时钟偏移</translation>
+    </message>
+    <message>
+        <source>Offsets a node's wall clock, which Raft does not use.</source>
+        <translation>偏移节点的墙上时钟。Raft 并不使用它。</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>慢磁盘</translation>
+    </message>
+    <message>
+        <source>Makes every fsync take at least this long.</source>
+        <translation>使每次 fsync 至少耗时这么久。</translation>
+    </message>
+    <message>
+        <source>Time per write</source>
+        <translation>每次写入耗时</translation>
+    </message>
+    <message>
+        <source>Stalled disk</source>
+        <translation>磁盘卡住</translation>
+    </message>
+    <message>
+        <source>No write becomes durable until the fault ends.</source>
+        <translation>故障结束前，任何写入都无法持久化。</translation>
+    </message>
+    <message>
+        <source>Full disk</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>The next write fails for lack of space, and the node stops.</source>
+        <translation>下一次写入因空间不足而失败，节点随即停止。</translation>
+    </message>
+    <message>
+        <source>Broken disk</source>
+        <translation>磁盘出错</translation>
+    </message>
+    <message>
+        <source>The next write fails with an I/O error, and the node stops.</source>
+        <translation>下一次写入因 I/O 错误而失败，节点随即停止。</translation>
+    </message>
+    <message>
+        <source>Lost writes</source>
+        <translation>写入丢失</translation>
+    </message>
+    <message>
+        <source>A crash loses the writes that are not durable yet.</source>
+        <translation>崩溃时丢失尚未持久化的写入。</translation>
+    </message>
+    <message>
+        <source>Wiped disk</source>
+        <translation>清空磁盘</translation>
+    </message>
+    <message>
+        <source>Kills a node and erases its disk. It restarts empty when the fault ends.</source>
+        <translation>终止节点并清空其磁盘。故障结束时它以空磁盘重启。</translation>
+    </message>
+    <message>
+        <source>Torn writes (Lab)</source>
+        <translation>部分写入（实验室）</translation>
+    </message>
+    <message>
+        <source>A crash keeps only part of the write in progress.</source>
+        <translation>崩溃时，正在进行的写入只保留一部分。</translation>
+    </message>
+    <message>
+        <source>Lying disk (Lab)</source>
+        <translation>磁盘谎报（实验室）</translation>
+    </message>
+    <message>
+        <source>Reports writes as durable too early. Raft cannot tolerate this.</source>
+        <translation>提前报告写入已持久化。Raft 无法容忍此故障。</translation>
+    </message>
+    <message>
+        <source>Too early by</source>
+        <translation>提前量</translation>
+    </message>
+    <message>
+        <source>Rolled-back disk (Lab)</source>
+        <translation>磁盘回滚（实验室）</translation>
+    </message>
+    <message>
+        <source>Kills a node and undoes its last writes. Raft cannot tolerate this.</source>
+        <translation>终止节点并撤销其最近的写入。Raft 无法容忍此故障。</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入次数</translation>
+    </message>
+    <message>
+        <source>Corrupt disk (Lab)</source>
+        <translation>磁盘数据损坏（实验室）</translation>
+    </message>
+    <message>
+        <source>The node detects the damage when it next starts, and stays down.</source>
+        <translation>节点下次启动时会发现数据损坏，并保持宕机。</translation>
+    </message>
+    <message>
+        <source>Put the leader in a minority</source>
+        <translation>将领导者划入少数派</translation>
+    </message>
+    <message>
+        <source>Cut off a third</source>
+        <translation>隔离三分之一</translation>
+    </message>
+    <message>
+        <source>The isolated leader can no longer commit. If the others are a majority, they elect a new leader.</source>
+        <translation>被隔离的领导者无法再提交。若其余节点构成多数派，就会选出新领导者。</translation>
+    </message>
+    <message>
+        <source>The majority elects a new leader in a higher term. The old leader cannot commit anything.</source>
+        <translation>多数派会在更高的任期选出新领导者。旧领导者无法提交任何内容。</translation>
+    </message>
+    <message>
+        <source>The majority keeps working. The nodes that are cut off cannot win an election.</source>
+        <translation>多数派照常工作。被隔离的节点无法赢得选举。</translation>
+    </message>
+    <message>
+        <source>The cluster splits in two, and only one node can reach both sides.</source>
+        <translation>集群一分为二，只有一个节点能联系到两侧。</translation>
+    </message>
+    <message>
+        <source>Every node reaches a majority, but no two nodes reach the same one.</source>
+        <translation>每个节点都能联系到一个多数派，但这些多数派各不相同。</translation>
+    </message>
+    <message>
+        <source>There is no leader right now.</source>
+        <translation>当前没有领导者。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This partition needs at least %n nodes.</source>
+        <translation>
+            <numerusform>此分区至少需要 %n 个节点。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>ui::hints</name>
     <message>
-        <source>A recording: drag the playhead, or step with the comma and the full stop.</source>
-        <translation>这是录制内容：拖动播放头，或用逗号和句号键单步移动。</translation>
-    </message>
-    <message>
-        <source>Look at the events in red: they are what led to the broken property.</source>
-        <translation>看看红色的事件：正是它们导致性质被破坏。</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 nodes run. Without a majority nobody can be elected. Start one with S, or press H.</source>
-        <translation>%2 个节点中只有 %1 个在运行。没有多数派，谁都无法当选。按 S 启动一个，或按 H。</translation>
-    </message>
-    <message>
-        <source>Append on both sides with “Append at…”: only one side can commit. Then heal with H, and watch which entries are replaced.</source>
-        <translation>用“在…追加”在两边都追加：只有一边能提交。然后按 H 修复，看看哪些条目被取代。</translation>
-    </message>
-    <message>
-        <source>No leader: watch the rings drain. Whose runs out first starts the next election. T fires the chosen node&apos;s timer now.</source>
-        <translation>没有领导者：看着圆环逐渐耗尽。谁的先耗尽，谁就发起下一次选举。按 T 立即触发所选节点的定时器。</translation>
-    </message>
-    <message>
         <source>Press L to kill the leader %1, and watch who takes over.</source>
-        <translation>按 L 杀死领导者 %1，看看谁来接任。</translation>
+        <translation>按 L 终止领导者 %1，看看谁来接任。</translation>
     </message>
     <message>
-        <source>Press H: the node comes back as a follower, with what its disk kept.</source>
-        <translation>按 H：该节点以跟随者身份恢复，带着磁盘保留的内容。</translation>
+        <source>This is a recording. Drag the playhead, or step with the comma and period keys.</source>
+        <translation>这是运行记录。可拖动播放位置，或用逗号键和句号键单步查看。</translation>
     </message>
     <message>
-        <source>Draw a line across the picture with the mouse: the nodes on its two sides no longer hear each other.</source>
-        <translation>用鼠标在图上画一条线：线两侧的节点便不再听到对方。</translation>
+        <source>A fault or command broke one of Raft's assumptions, so this is not a bug. The Events panel shows which.</source>
+        <translation>某个故障或命令打破了 Raft 的假设，因此这不是缺陷。详见“事件”面板。</translation>
     </message>
     <message>
-        <source>An assumption was broken, and this is no bug: look for the fault outside of Raft&apos;s model, or the command, among the events.</source>
-        <translation>有假设被打破，这不是缺陷：请在事件中查找 Raft 模型之外的故障或命令。</translation>
+        <source>A property was violated. The red events in the Events panel led to it.</source>
+        <translation>有性质被违反。起因是“事件”面板中的红色事件。</translation>
     </message>
     <message>
-        <source>Append an entry, and watch it go from the leader to the others&apos; disks.</source>
-        <translation>追加一个条目，看着它从领导者传到其他节点的磁盘。</translation>
+        <source>Only %1 of %2 nodes are up, and an election needs a majority. Press H to restart the others.</source>
+        <translation>%2 个节点中只有 %1 个在运行，而选举需要多数派。按 H 重启其余节点。</translation>
     </message>
     <message>
-        <source>Kill the leader: whose ring is empty first asks the others for their votes.</source>
-        <translation>杀死领导者：谁的圆环先耗尽，谁就先向其他节点请求投票。</translation>
+        <source>Right-click a node on each side and append an entry. Only a majority can commit. Then press H to heal, and watch the logs.</source>
+        <translation>在两侧各右键点击一个节点并追加条目。只有多数派能提交。然后按 H 恢复，并观察日志。</translation>
     </message>
     <message>
-        <source>Part the nodes: draw a line across the picture with the mouse.</source>
-        <translation>将节点分区：用鼠标在图上画一条线。</translation>
+        <source>There is no leader. The first node whose ring runs out starts an election. Press T to make the selected node time out now.</source>
+        <translation>没有领导者。圆环最先走完的节点会发起选举。按 T 可让所选节点立即超时。</translation>
     </message>
     <message>
-        <source>Heal everything, and watch the two sides agree again.</source>
-        <translation>全部修复，看着两边重新达成一致。</translation>
+        <source>Press A to append an entry. It has a dashed outline until it is committed.</source>
+        <translation>按 A 追加条目。提交之前，它的边框是虚线。</translation>
     </message>
     <message>
-        <source>Stop the time: then the full stop goes on by one step, the comma back.</source>
-        <translation>停止时间：之后按句号键前进一步，按逗号键后退一步。</translation>
+        <source>Press H to restart the node. It returns as a follower, with the log from its disk.</source>
+        <translation>按 H 重启节点。它会带着磁盘上的日志，以跟随者身份回归。</translation>
     </message>
     <message>
-        <source>Press A to append an entry. It is dashed until a majority has it on disk.</source>
-        <translation>按 A 追加条目。在多数派落盘之前，它以虚线显示。</translation>
+        <source>Drag a line across the picture to partition the cluster.</source>
+        <translation>在图中拖出一条线，即可将集群分区。</translation>
     </message>
 </context>
 <context>
@@ -11555,24 +13361,8 @@ since %2</source>
         <translation>%1 后</translation>
     </message>
     <message>
-        <source>not known yet</source>
-        <translation>尚不可知</translation>
-    </message>
-    <message>
-        <source>granted, on its way</source>
-        <translation>已同意，在途中</translation>
-    </message>
-    <message>
         <source>granted</source>
         <translation>已同意</translation>
-    </message>
-    <message>
-        <source>refused, on its way</source>
-        <translation>已拒绝，在途中</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>已拒绝</translation>
     </message>
     <message>
         <source>probing</source>
@@ -11603,18 +13393,6 @@ since %2</source>
         <translation>最后条目</translation>
     </message>
     <message>
-        <source>writes waiting</source>
-        <translation>等待中的写入</translation>
-    </message>
-    <message>
-        <source>writes so far</source>
-        <translation>至今写入次数</translation>
-    </message>
-    <message>
-        <source>disk</source>
-        <translation>磁盘</translation>
-    </message>
-    <message>
         <source>IN MEMORY</source>
         <translation>内存中</translation>
     </message>
@@ -11643,24 +13421,12 @@ since %2</source>
         <translation>投票</translation>
     </message>
     <message>
-        <source>WHAT IT KNOWS OF ITS FOLLOWERS</source>
-        <translation>它对跟随者的了解</translation>
-    </message>
-    <message>
         <source>next %1 · match %2 · %3</source>
         <translation>next %1 · match %2 · %3</translation>
     </message>
     <message>
         <source>STATE MACHINE</source>
         <translation>状态机</translation>
-    </message>
-    <message>
-        <source>and more</source>
-        <translation>还有</translation>
-    </message>
-    <message>
-        <source>empty: nothing has been applied that sets a key</source>
-        <translation>空：尚未应用任何设置键的条目</translation>
     </message>
     <message>
         <source>PACKETS</source>
@@ -11683,20 +13449,12 @@ since %2</source>
         <translation>条目 %1</translation>
     </message>
     <message>
-        <source>%1 does not hold it at this instant</source>
-        <translation>%1 此刻没有此条目</translation>
-    </message>
-    <message>
         <source>term %1, in the log of %2</source>
         <translation>任期 %1，在 %2 的日志中</translation>
     </message>
     <message>
         <source>command</source>
         <translation>命令</translation>
-    </message>
-    <message>
-        <source>empty entry of a new leader</source>
-        <translation>新领导者的空条目</translation>
     </message>
     <message>
         <source>configuration</source>
@@ -11715,24 +13473,8 @@ since %2</source>
         <translation>客户端</translation>
     </message>
     <message>
-        <source>serial</source>
-        <translation>序号</translation>
-    </message>
-    <message>
         <source>data</source>
         <translation>数据</translation>
-    </message>
-    <message>
-        <source>WHO HOLDS IT</source>
-        <translation>谁持有它</translation>
-    </message>
-    <message>
-        <source>not there</source>
-        <translation>没有</translation>
-    </message>
-    <message>
-        <source>another entry, of term %1</source>
-        <translation>另一个条目，任期 %1</translation>
     </message>
     <message>
         <source>Packet</source>
@@ -11741,10 +13483,6 @@ since %2</source>
     <message>
         <source>%1 → %2</source>
         <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>ITS WAY</source>
-        <translation>路程</translation>
     </message>
     <message>
         <source>number</source>
@@ -11759,44 +13497,16 @@ since %2</source>
         <translation>到达于</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>IN WORDS</source>
-        <translation>文字描述</translation>
-    </message>
-    <message>
         <source>FIELDS</source>
         <translation>字段</translation>
-    </message>
-    <message>
-        <source>held at the gate of its link</source>
-        <translation>扣留在其链路的闸口</translation>
-    </message>
-    <message>
-        <source>on its way</source>
-        <translation>在途中</translation>
-    </message>
-    <message>
-        <source>arrived</source>
-        <translation>已到达</translation>
     </message>
     <message>
         <source>Packet %1</source>
         <translation>数据包 %1</translation>
     </message>
     <message>
-        <source>not on its way at this instant</source>
-        <translation>此刻不在途中</translation>
-    </message>
-    <message>
         <source>Event %1</source>
         <translation>事件 %1</translation>
-    </message>
-    <message>
-        <source>WHAT LED TO IT</source>
-        <translation>起因</translation>
     </message>
     <message>
         <source>%1  %2 %3</source>
@@ -11804,36 +13514,20 @@ since %2</source>
         <translation>%1  %2 %3</translation>
     </message>
     <message>
-        <source>IN THE TRACE</source>
-        <translation>轨迹中的记录</translation>
-    </message>
-    <message>
         <source>cut</source>
         <translation>已切断</translation>
     </message>
     <message>
         <source>held</source>
-        <translation>已扣留</translation>
-    </message>
-    <message>
-        <source>whole</source>
-        <translation>正常</translation>
-    </message>
-    <message>
-        <source>ON THEIR WAY</source>
-        <translation>在途数据包</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>无</translation>
+        <translation>已暂扣</translation>
     </message>
     <message>
         <source>down: %1</source>
-        <translation>已停机：%1</translation>
+        <translation>已宕机：%1</translation>
     </message>
     <message>
         <source>down</source>
-        <translation>已停机</translation>
+        <translation>已宕机</translation>
     </message>
     <message>
         <source>%1 · paused</source>
@@ -11844,36 +13538,16 @@ since %2</source>
         <translation>%1 · 已持续 %2</translation>
     </message>
     <message>
-        <source>%1 and more, still counting</source>
-        <translation>至少 %1，仍在统计</translation>
-    </message>
-    <message>
-        <source>WHAT IT DID</source>
-        <translation>造成的影响</translation>
-    </message>
-    <message>
         <source>packets lost</source>
         <translation>丢失的数据包</translation>
     </message>
     <message>
         <source>packets held</source>
-        <translation>扣留的数据包</translation>
+        <translation>暂扣的数据包</translation>
     </message>
     <message>
         <source>packets delayed</source>
         <translation>延迟的数据包</translation>
-    </message>
-    <message>
-        <source>copies made</source>
-        <translation>产生的副本</translation>
-    </message>
-    <message>
-        <source>packets that found it down</source>
-        <translation>因其停机而丢失的数据包</translation>
-    </message>
-    <message>
-        <source>packets that went to its inbox</source>
-        <translation>进入其收件箱的数据包</translation>
     </message>
     <message>
         <source>writes slowed</source>
@@ -11884,24 +13558,8 @@ since %2</source>
         <translation>故障 %1</translation>
     </message>
     <message>
-        <source>does not act at this instant</source>
-        <translation>此刻不起作用</translation>
-    </message>
-    <message>
-        <source>for %1</source>
-        <translation>已持续 %1</translation>
-    </message>
-    <message>
-        <source>WHAT IT IS</source>
-        <translation>故障内容</translation>
-    </message>
-    <message>
         <source>since</source>
         <translation>开始于</translation>
-    </message>
-    <message>
-        <source>began with event</source>
-        <translation>起始事件</translation>
     </message>
     <message>
         <source>snapshot to %1</source>
@@ -11916,14 +13574,6 @@ since %2</source>
         <translation>配置</translation>
     </message>
     <message>
-        <source>stands at</source>
-        <translation>位于</translation>
-    </message>
-    <message>
-        <source>the beginning</source>
-        <translation>开头</translation>
-    </message>
-    <message>
         <source>committed</source>
         <translation>已提交</translation>
     </message>
@@ -11932,56 +13582,24 @@ since %2</source>
         <translation>尚未</translation>
     </message>
     <message>
-        <source>hands leadership to</source>
-        <translation>领导权移交给</translation>
-    </message>
-    <message>
         <source>last transfer to</source>
-        <translation>上次移交给</translation>
+        <translation>上次转移给</translation>
     </message>
     <message>
         <source>lease until</source>
         <translation>租约至</translation>
     </message>
     <message>
-        <source>last change of members</source>
-        <translation>上次成员变更</translation>
-    </message>
-    <message>
         <source>SNAPSHOT</source>
         <translation>快照</translation>
-    </message>
-    <message>
-        <source>up to</source>
-        <translation>截至</translation>
     </message>
     <message>
         <source>size</source>
         <translation>大小</translation>
     </message>
     <message>
-        <source>from</source>
-        <translation>来自</translation>
-    </message>
-    <message>
-        <source>taken here</source>
-        <translation>在此创建</translation>
-    </message>
-    <message>
-        <source>on its disk</source>
-        <translation>已落盘</translation>
-    </message>
-    <message>
         <source>yes</source>
         <translation>是</translation>
-    </message>
-    <message>
-        <source>log begins at</source>
-        <translation>日志始于</translation>
-    </message>
-    <message>
-        <source>arrives from %1</source>
-        <translation>来自 %1</translation>
     </message>
     <message>
         <source>CLIENT SESSIONS</source>
@@ -11992,54 +13610,290 @@ since %2</source>
         <translation>会话 %1</translation>
     </message>
     <message>
-        <source>%1 · serial %2 · used at %3</source>
-        <translation>%1 · 序号 %2 · 使用于 %3</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>会话</translation>
-    </message>
-    <message>
-        <source>read more in</source>
-        <translation>参阅</translation>
-    </message>
-    <message>
-        <source>WHAT ITS LOG SAYS</source>
-        <translation>其日志文件所述</translation>
-    </message>
-    <message>
-        <source>not known: the recording does not hold what the snapshot held</source>
-        <translation>未知：录制文件中没有快照的内容</translation>
-    </message>
-    <message>
-        <source>gone with the process: it begins again from the disk</source>
-        <translation>随进程消失：重启后从磁盘重新开始</translation>
     </message>
     <message>
         <source>committed, in its snapshot</source>
         <translation>已提交，在其快照中</translation>
     </message>
     <message>
-        <source>in the inbox of its receiver</source>
-        <translation>在其接收者的收件箱中</translation>
+        <source>no reply yet</source>
+        <translation>尚无响应</translation>
+    </message>
+    <message>
+        <source>granted, reply in flight</source>
+        <translation>已同意，响应在途</translation>
+    </message>
+    <message>
+        <source>denied, reply in flight</source>
+        <translation>已拒绝，响应在途</translation>
+    </message>
+    <message>
+        <source>denied</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>pending writes</source>
+        <translation>待完成写入</translation>
+    </message>
+    <message>
+        <source>total writes</source>
+        <translation>写入总数</translation>
+    </message>
+    <message>
+        <source>disk ID</source>
+        <translation>磁盘 ID</translation>
+    </message>
+    <message>
+        <source>PRE-VOTES</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>FOLLOWER PROGRESS</source>
+        <translation>跟随者进度</translation>
+    </message>
+    <message>
+        <source>log index</source>
+        <translation>日志索引</translation>
+    </message>
+    <message>
+        <source>none (initial)</source>
+        <translation>无（初始）</translation>
+    </message>
+    <message>
+        <source>transferring leadership to</source>
+        <translation>领导权正转移给</translation>
+    </message>
+    <message>
+        <source>last membership change</source>
+        <translation>上次成员变更</translation>
+    </message>
+    <message>
+        <source>last included entry</source>
+        <translation>包含的最后条目</translation>
+    </message>
+    <message>
+        <source>source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>this node</source>
+        <translation>此节点</translation>
+    </message>
+    <message>
+        <source>durable</source>
+        <translation>已持久化</translation>
+    </message>
+    <message>
+        <source>first log index</source>
+        <translation>日志起始索引</translation>
+    </message>
+    <message>
+        <source>receiving from %1</source>
+        <translation>正从 %1 接收</translation>
+    </message>
+    <message>
+        <source>%1 · serial %2 · last used at index %3</source>
+        <translation>%1 · 序列号 %2 · 最近用于索引 %3</translation>
+    </message>
+    <message>
+        <source>unknown: the recording does not include the snapshot's contents</source>
+        <translation>未知：运行记录不含快照的内容</translation>
+    </message>
+    <message>
+        <source>lost when the node stopped; it is rebuilt after a restart</source>
+        <translation>节点停止时已丢失；重启后重建</translation>
+    </message>
+    <message>
+        <source>more keys</source>
+        <translation>更多键</translation>
+    </message>
+    <message>
+        <source>empty: no keys are set</source>
+        <translation>空：未设置任何键</translation>
+    </message>
+    <message>
+        <source>SETTINGS FOR THIS NODE ONLY</source>
+        <translation>此节点的单独设置</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <comment>a rule</comment>
+        <translation>启用</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <comment>a rule</comment>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>min. election timeout</source>
+        <translation>最小选举超时</translation>
+    </message>
+    <message>
+        <source>max. election timeout</source>
+        <translation>最大选举超时</translation>
+    </message>
+    <message>
+        <source>heartbeat interval</source>
+        <translation>心跳间隔</translation>
+    </message>
+    <message>
+        <source>max. messages in flight</source>
+        <translation>在途消息上限</translation>
+    </message>
+    <message>
+        <source>max. bytes in flight</source>
+        <translation>在途字节上限</translation>
+    </message>
+    <message>
+        <source>max. uncommitted bytes</source>
+        <translation>未提交字节上限</translation>
+    </message>
+    <message>
+        <source>max. pending reads</source>
+        <translation>待处理读取上限</translation>
+    </message>
+    <message>
+        <source>snapshot entry threshold</source>
+        <translation>快照条目数阈值</translation>
+    </message>
+    <message>
+        <source>snapshot size threshold</source>
+        <translation>快照大小阈值</translation>
+    </message>
+    <message>
+        <source>entries kept</source>
+        <translation>保留的条目</translation>
+    </message>
+    <message>
+        <source>max. chunks in flight</source>
+        <translation>在途快照块上限</translation>
+    </message>
+    <message>
+        <source>not in the log of %1 at this time</source>
+        <translation>此时不在 %1 的日志中</translation>
+    </message>
+    <message>
+        <source>no-op entry</source>
+        <translation>空操作条目</translation>
+    </message>
+    <message>
+        <source>serial number</source>
+        <translation>序列号</translation>
+    </message>
+    <message>
+        <source>ON EACH NODE</source>
+        <translation>各节点情况</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>缺失</translation>
+    </message>
+    <message>
+        <source>a different entry from term %1</source>
+        <translation>任期 %1 的另一个条目</translation>
+    </message>
+    <message>
+        <source>DELIVERY</source>
+        <translation>投递</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>DESCRIPTION</source>
+        <translation>描述</translation>
+    </message>
+    <message>
+        <source>held on the link</source>
+        <translation>暂扣在链路上</translation>
+    </message>
+    <message>
+        <source>queued at the receiver</source>
+        <translation>在接收方排队</translation>
+    </message>
+    <message>
+        <source>in flight</source>
+        <translation>在途</translation>
+    </message>
+    <message>
+        <source>delivered</source>
+        <translation>送达</translation>
+    </message>
+    <message>
+        <source>not in flight at this time</source>
+        <translation>此时不在传输中</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>出处</translation>
+    </message>
+    <message>
+        <source>CAUSES</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>AS RECORDED</source>
+        <translation>原始记录</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连通</translation>
+    </message>
+    <message>
+        <source>IN FLIGHT</source>
+        <translation>在途</translation>
+    </message>
+    <message>
+        <source>no packets</source>
+        <translation>没有数据包</translation>
+    </message>
+    <message>
+        <source>at least %1, still counting</source>
+        <translation>至少 %1，仍在统计</translation>
+    </message>
+    <message>
+        <source>EFFECTS</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>packets duplicated</source>
+        <translation>重复的数据包</translation>
+    </message>
+    <message>
+        <source>packets queued</source>
+        <translation>排队的数据包</translation>
+    </message>
+    <message>
+        <source>not active at this time</source>
+        <translation>此时未生效</translation>
+    </message>
+    <message>
+        <source>active for %1</source>
+        <translation>已持续 %1</translation>
+    </message>
+    <message>
+        <source>first event</source>
+        <translation>首个事件</translation>
+    </message>
+    <message>
+        <source>ends at</source>
+        <translation>结束于</translation>
+    </message>
+    <message>
+        <source>repeats every</source>
+        <translation>重复间隔</translation>
+    </message>
+    <message>
+        <source>FROM THE IMPORTED LOG</source>
+        <translation>来自导入的日志</translation>
     </message>
 </context>
 <context>
     <name>ui::machines</name>
-    <message>
-        <source>No node is up: there is no state to show.</source>
-        <translation>没有运行中的节点：无状态可显示。</translation>
-    </message>
-    <message>
-        <source>%1 have applied up to %2, and their states are equal.</source>
-        <comment>nodes, index</comment>
-        <translation>%1 已应用到 %2，且状态相同。</translation>
-    </message>
-    <message>
-        <source>%1 have applied up to %2, and yet their states differ: that must never be.</source>
-        <comment>nodes, index</comment>
-        <translation>%1 已应用到 %2，状态却不同：这绝不应发生。</translation>
-    </message>
     <message numerus="yes">
         <source>%1: %n entries behind.</source>
         <comment>nodes</comment>
@@ -12047,16 +13901,30 @@ since %2</source>
             <numerusform>%1：落后 %n 个条目。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>%1 has applied most, up to %2.</source>
-        <comment>node, index</comment>
-        <translation>%1 应用得最多，已到 %2。</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes</source>
         <translation>
             <numerusform>%n 个节点</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>All nodes are down, so there is no state to show.</source>
+        <translation>所有节点都已宕机，没有可显示的状态。</translation>
+    </message>
+    <message>
+        <source>Safety violation: %1 have applied up to index %2, but their states differ.</source>
+        <comment>nodes, index</comment>
+        <translation>违反安全性：%1 都已应用到索引 %2，但状态不同。</translation>
+    </message>
+    <message>
+        <source>%1 is furthest ahead and has applied up to index %2.</source>
+        <comment>node, index</comment>
+        <translation>%1 进度最快，已应用到索引 %2。</translation>
+    </message>
+    <message>
+        <source>%1 have applied up to index %2, and their states are equal.</source>
+        <comment>nodes, index</comment>
+        <translation>%1 都已应用到索引 %2，且状态相同。</translation>
     </message>
 </context>
 <context>
@@ -12066,560 +13934,546 @@ since %2</source>
         <translation>%1，领导者</translation>
     </message>
     <message>
-        <source>A draft: not given yet.</source>
-        <translation>草案：尚未下达。</translation>
-    </message>
-    <message>
-        <source>Only in the old half of the joint configuration.</source>
-        <translation>只在联合配置的旧配置中。</translation>
-    </message>
-    <message>
-        <source>Only in the new half of the joint configuration.</source>
-        <translation>只在联合配置的新配置中。</translation>
-    </message>
-    <message>
-        <source>Holds %1 % of the leader&apos;s log.</source>
-        <translation>持有领导者日志的 %1%。</translation>
-    </message>
-    <message>
-        <source>Catches up: round %1.</source>
-        <translation>追赶中：第 %1 轮。</translation>
-    </message>
-    <message>
         <source>Down.</source>
-        <translation>已停机。</translation>
+        <translation>已宕机。</translation>
     </message>
     <message>
         <source>Voters</source>
-        <translation>投票者</translation>
+        <translation>投票成员</translation>
     </message>
     <message>
         <source>Learners</source>
         <translation>学习者</translation>
     </message>
     <message>
-        <source>Outside</source>
-        <translation>集群之外</translation>
-    </message>
-    <message>
         <source>Voters: %1</source>
-        <translation>投票者：%1</translation>
-    </message>
-    <message>
-        <source>Voters: %1; was %2</source>
-        <translation>投票者：%1；原为 %2</translation>
+        <translation>投票成员：%1</translation>
     </message>
     <message>
         <source>Learners: %1</source>
         <translation>学习者：%1</translation>
     </message>
     <message>
-        <source>Learners: %1; was %2</source>
-        <translation>学习者：%1；原为 %2</translation>
-    </message>
-    <message>
         <source>There is no cluster.</source>
         <translation>没有集群。</translation>
-    </message>
-    <message>
-        <source>Somebody must vote.</source>
-        <translation>必须有投票者。</translation>
-    </message>
-    <message>
-        <source>The change before this one is still under way.</source>
-        <translation>上一次变更仍在进行。</translation>
-    </message>
-    <message>
-        <source>Nothing is changed yet: drag a server to another group.</source>
-        <translation>还没有更改：请把服务器拖到另一组。</translation>
     </message>
     <message>
         <source>There is no leader to make the change.</source>
         <translation>没有可执行变更的领导者。</translation>
     </message>
     <message>
-        <source>More than one voter changes: the old and the new majority might share nobody.</source>
-        <translation>变更的投票者不止一个：新旧多数派可能没有共同成员。</translation>
-    </message>
-    <message>
-        <source>New voters receive the log first, without a vote.</source>
-        <translation>新投票者先接收日志，此时没有投票权。</translation>
-    </message>
-    <message>
-        <source>Joint: entry %1 needs a majority of the old and one of the new voters.</source>
-        <translation>联合：条目 %1 需要旧投票者的多数派和新投票者的多数派。</translation>
-    </message>
-    <message>
-        <source>Entry %1 changes the members; it waits for its majority.</source>
-        <translation>条目 %1 变更成员；正等待多数派。</translation>
-    </message>
-    <message>
-        <source>Entry %1 leaves the old voters behind; it waits for the new majority.</source>
-        <translation>条目 %1 舍去旧投票者；正等待新的多数派。</translation>
-    </message>
-    <message>
-        <source>The last change is done: entry %1 is committed.</source>
-        <translation>上次变更已完成：条目 %1 已提交。</translation>
-    </message>
-    <message>
-        <source>The last change was given up: %1.</source>
-        <translation>上次变更已放弃：%1。</translation>
-    </message>
-    <message>
-        <source>The last change was refused: %1.</source>
-        <translation>上次变更被拒绝：%1。</translation>
-    </message>
-    <message>
         <source>%1, voter</source>
-        <translation>%1，投票者</translation>
+        <translation>%1，投票成员</translation>
     </message>
     <message>
         <source>%1, learner</source>
         <translation>%1，学习者</translation>
     </message>
     <message>
-        <source>%1, outside</source>
-        <translation>%1，在集群之外</translation>
+        <source>%1, not a member</source>
+        <translation>%1，非成员</translation>
     </message>
     <message>
-        <source>Old voters, while joint: %1</source>
-        <translation>联合期间的旧投票者：%1</translation>
+        <source>This change is a draft and has not been submitted.</source>
+        <translation>此变更是草案，尚未发起。</translation>
     </message>
     <message>
-        <source>This change is under way.</source>
+        <source>Votes only in the old configuration.</source>
+        <translation>只在旧配置中投票。</translation>
+    </message>
+    <message>
+        <source>Votes only in the new configuration.</source>
+        <translation>只在新配置中投票。</translation>
+    </message>
+    <message>
+        <source>Has %1% of the leader's log.</source>
+        <translation>已有领导者日志的 %1%。</translation>
+    </message>
+    <message>
+        <source>Catching up, round %1.</source>
+        <translation>正在追赶，第 %1 轮。</translation>
+    </message>
+    <message>
+        <source>This change is in progress.</source>
         <translation>此变更正在进行。</translation>
     </message>
     <message>
-        <source>Under way: it waits for %1 to receive the log.</source>
-        <translation>正在进行：等待 %1 接收日志。</translation>
+        <source>In progress: waiting for %1 to catch up.</source>
+        <translation>进行中：等待 %1 追上日志。</translation>
     </message>
     <message>
-        <source>Another change is under way: it waits for %1 to receive the log.</source>
-        <translation>另一项变更正在进行：等待 %1 接收日志。</translation>
+        <source>The previous change is still in progress.</source>
+        <translation>上一次变更仍在进行。</translation>
     </message>
     <message>
-        <source>Still learning, without a vote: %1.</source>
-        <translation>仍在追赶，没有投票权：%1。</translation>
+        <source>Another change is in progress: waiting for %1 to catch up.</source>
+        <translation>另一项变更正在进行：等待 %1 追上日志。</translation>
+    </message>
+    <message>
+        <source>Not promoted to voter: %1.</source>
+        <translation>未提升为投票成员：%1。</translation>
+    </message>
+    <message>
+        <source>Non-members</source>
+        <translation>非成员</translation>
+    </message>
+    <message>
+        <source>Voters: %1 (currently %2)</source>
+        <translation>投票成员：%1（当前 %2）</translation>
+    </message>
+    <message>
+        <source>Old voters during joint consensus: %1</source>
+        <translation>联合共识期间的旧投票成员：%1</translation>
+    </message>
+    <message>
+        <source>Learners: %1 (currently %2)</source>
+        <translation>学习者：%1（当前 %2）</translation>
+    </message>
+    <message>
+        <source>A cluster needs at least one voter.</source>
+        <translation>集群至少需要一个投票成员。</translation>
+    </message>
+    <message>
+        <source>No changes yet. Drag a node to another group.</source>
+        <translation>还没有变更。请将节点拖到另一组。</translation>
+    </message>
+    <message>
+        <source>More than one voter changes, so the old and new majorities might not overlap. Use joint consensus.</source>
+        <translation>变更的投票成员不止一个，新旧多数派可能没有交集。请使用联合共识。</translation>
+    </message>
+    <message>
+        <source>New nodes catch up as learners before they become voters.</source>
+        <translation>新节点先以学习者身份追赶日志，再成为投票成员。</translation>
+    </message>
+    <message>
+        <source>Joint consensus: entry %1 needs separate majorities of the old and the new voters.</source>
+        <translation>联合共识：条目 %1 需要新旧投票成员各自的多数派。</translation>
+    </message>
+    <message>
+        <source>Entry %1 changes the configuration and needs a majority of the new voters.</source>
+        <translation>条目 %1 变更配置，需要新投票成员的多数派。</translation>
+    </message>
+    <message>
+        <source>Entry %1 ends joint consensus and needs a majority of the new voters.</source>
+        <translation>条目 %1 结束联合共识，需要新投票成员的多数派。</translation>
+    </message>
+    <message>
+        <source>The last change is complete: entry %1 is committed.</source>
+        <translation>上次变更已完成：条目 %1 已提交。</translation>
+    </message>
+    <message>
+        <source>The last change was aborted: %1.</source>
+        <translation>上次变更已中止：%1。</translation>
+    </message>
+    <message>
+        <source>The last change was rejected: %1.</source>
+        <translation>上次变更被拒绝：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::reasons</name>
+    <message>
+        <source>a message from %1 has term %2, higher than its own term %3</source>
+        <translation>%1 的消息带有任期 %2，高于自己的任期 %3</translation>
+    </message>
+    <message>
+        <source>A leader that sees a higher term steps down at once. Terms are how a node learns that it is out of date.</source>
+        <translation>领导者发现更高的任期会立即退位。节点正是通过任期得知自己已经落后。</translation>
+    </message>
+    <message>
+        <source>the message is from term %1, but the receiver is already in term %2</source>
+        <translation>消息属于任期 %1，但接收方已进入任期 %2</translation>
+    </message>
+    <message>
+        <source>A request from an earlier term is rejected. The reply tells the sender the current term.</source>
+        <translation>来自先前任期的请求会被拒绝。响应会把当前任期告知发送方。</translation>
+    </message>
+    <message>
+        <source>it has not heard from a leader for %1</source>
+        <translation>已有 %1 未收到领导者的消息</translation>
+    </message>
+    <message>
+        <source>it has not heard from %1 for %2</source>
+        <translation>已有 %2 未收到 %1 的消息</translation>
+    </message>
+    <message>
+        <source>With PreVote, a node keeps its term until a majority says that it would vote for it.</source>
+        <translation>启用 PreVote 时，节点在多数派表示愿意投票给它之前不改变任期。</translation>
+    </message>
+    <message>
+        <source>When its election timer expires, a node increments its term, votes for itself and requests votes from the others.</source>
+        <translation>选举定时器超时后，节点将任期加一，投票给自己，并向其他节点请求投票。</translation>
+    </message>
+    <message>
+        <source>it wins without a majority (got %1, normally needs %2) because other voters lost their disks</source>
+        <translation>其他投票成员丢失了磁盘，因此它未过半也胜出（得 %1 票，通常需 %2 票）</translation>
+    </message>
+    <message>
+        <source>it has enough votes (got %1, needed %2)</source>
+        <translation>票数已足够（得 %1 票，需 %2 票）</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters denied its request, so it cannot get a majority</source>
+        <translation>%2 个投票成员中有 %1 个拒绝了请求，它已无法过半</translation>
+    </message>
+    <message>
+        <source>%1 is already the leader of term %2</source>
+        <translation>%1 已是任期 %2 的领导者</translation>
+    </message>
+    <message>
+        <source>a candidate votes for itself</source>
+        <translation>候选者投票给自己</translation>
+    </message>
+    <message>
+        <source>the candidate's log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4), but the election restriction is off</source>
+        <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新，但选举限制已关闭</translation>
+    </message>
+    <message>
+        <source>the candidate's log (last term %1, index %2) is at least as up-to-date as its own (last term %3, index %4)</source>
+        <translation>候选者的日志（最后任期 %1，索引 %2）至少和自己的（最后任期 %3，索引 %4）一样新</translation>
+    </message>
+    <message>
+        <source>the candidate's log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4)</source>
+        <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新</translation>
+    </message>
+    <message>
+        <source>The later last term wins; if the terms are equal, the longer log wins. This check ensures that a new leader has every committed entry.</source>
+        <translation>最后条目任期较高的日志较新；任期相同时，较长的日志较新。这项检查保证新领导者拥有所有已提交条目。</translation>
+    </message>
+    <message>
+        <source>it has already voted for this candidate, and repeats its reply</source>
+        <translation>已投票给此候选者，现重发响应</translation>
+    </message>
+    <message>
+        <source>it has already voted for %1 in this term</source>
+        <translation>本任期已投票给 %1</translation>
+    </message>
+    <message>
+        <source>A node has one vote per term, so two candidates cannot both get a majority.</source>
+        <translation>节点每个任期只有一票，因此两个候选者不可能都过半。</translation>
+    </message>
+    <message>
+        <source>it has already counted the reply from %1</source>
+        <translation>%1 的响应已经计入</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter</source>
+        <translation>%1 不是投票成员</translation>
+    </message>
+    <message>
+        <source>a %1 has no use for this message</source>
+        <translation>%1无需处理此消息</translation>
+    </message>
+    <message>
+        <source>%1 also claims to be the leader of term %2, which Raft never allows</source>
+        <translation>%1 也自称任期 %2 的领导者，这是 Raft 绝不允许的</translation>
+    </message>
+    <message>
+        <source>the term changed from %1 to %2 while the reply waited for the disk</source>
+        <translation>响应等待落盘期间，任期从 %1 变为 %2</translation>
+    </message>
+    <message>
+        <source>PreVote is off on this node</source>
+        <translation>此节点已关闭 PreVote</translation>
+    </message>
+    <message>
+        <source>it proceeds without a majority of pre-votes (got %1, normally needs %2) because other voters lost their disks</source>
+        <translation>其他投票成员丢失了磁盘，因此预投票未过半也继续（得 %1 票，通常需 %2 票）</translation>
+    </message>
+    <message>
+        <source>it has enough pre-votes (got %1, needed %2)</source>
+        <translation>预投票数已足够（得 %1 票，需 %2 票）</translation>
+    </message>
+    <message>
+        <source>Only now does the node increment its term and request real votes. A node that cannot win never disrupts the cluster.</source>
+        <translation>直到此时，节点才将任期加一并请求正式投票。无法胜出的节点不会干扰集群。</translation>
+    </message>
+    <message>
+        <source>the pre-vote is for term %1, but it is already in term %2</source>
+        <translation>预投票针对任期 %1，但它已进入任期 %2</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 就是领导者</translation>
+    </message>
+    <message>
+        <source>it heard from leader %1 only %2 ago, within the minimum election timeout of %3</source>
+        <translation>%2 前刚收到领导者 %1 的消息，未超过最小选举超时 %3</translation>
+    </message>
+    <message>
+        <source>Nodes deny votes while they hear from a leader, so a node that has lost contact cannot depose a healthy leader.</source>
+        <translation>节点能收到领导者的消息时会拒绝投票，因此失联的节点无法迫使正常的领导者退位。</translation>
+    </message>
+    <message>
+        <source>it heard from too few voters in the last %1 (%2 including itself, needed %3)</source>
+        <translation>最近 %1 内响应的投票成员太少（含自己 %2 个，需要 %3 个）</translation>
+    </message>
+    <message>
+        <source>Without a majority, a leader cannot commit. It steps down so that its clients look for another leader instead of waiting.</source>
+        <translation>没有多数派，领导者就无法提交。它主动退位，让客户端去寻找其他领导者，而不是一直等待。</translation>
+    </message>
+    <message>
+        <source>the message from %1 ends before index %2</source>
+        <translation>%1 的消息止于索引 %2 之前</translation>
+    </message>
+    <message>
+        <source>its entry %1 has term %2, but that of leader %3 has term %4</source>
+        <translation>其条目 %1 属于任期 %2，而领导者 %3 的该条目属于任期 %4</translation>
+    </message>
+    <message>
+        <source>it has no entry %1, because its log ends at index %2</source>
+        <translation>其日志止于索引 %2，没有条目 %1</translation>
+    </message>
+    <message>
+        <source>its entry %1 has term %2, but the leader's has term %3</source>
+        <translation>其条目 %1 属于任期 %2，而领导者的该条目属于任期 %3</translation>
+    </message>
+    <message>
+        <source>no leader could have sent an entry with term %1 at index %2</source>
+        <translation>任何领导者都不可能在索引 %2 处发送任期 %1 的条目</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2 (replicas: %3, needed: %4)</source>
+        <translation>条目 %1 已存储在 %2 上（副本 %3 个，需要 %4 个）</translation>
+    </message>
+    <message>
+        <source>An entry from the leader's current term is committed once a majority stores it, and so are all earlier entries. Followers learn this from the next AppendEntries.</source>
+        <translation>领导者当前任期的条目存储到多数派后即提交，之前的所有条目也随之提交。跟随者从下一条 AppendEntries 得知此事。</translation>
+    </message>
+    <message>
+        <source>%1 has committed up to index %2, and their logs match up to index %3</source>
+        <translation>%1 已提交到索引 %2，且双方日志匹配到索引 %3</translation>
+    </message>
+    <message>
+        <source>commit index %1 was saved on its disk</source>
+        <translation>其磁盘上保存了提交索引 %1</translation>
+    </message>
+    <message>
+        <source>the message is out of date</source>
+        <translation>消息已过期</translation>
+    </message>
+    <message>
+        <source>the message is out of date (it refers to index %1, not %2)</source>
+        <translation>消息已过期（它针对索引 %1，而非 %2）</translation>
+    </message>
+    <message>
+        <source>the log has reached its size limit (entries: %1, bytes: %2)</source>
+        <translation>日志已达到大小上限（条目：%1，字节：%2）</translation>
+    </message>
+    <message>
+        <source>%1 needs entry %2, but the leader's log now starts at index %3</source>
+        <translation>%1 需要条目 %2，但领导者的日志现在从索引 %3 开始</translation>
+    </message>
+    <message>
+        <source>the snapshot up to index %1 is corrupt</source>
+        <translation>截至索引 %1 的快照已损坏</translation>
+    </message>
+    <message>
+        <source>it has applied nothing since the snapshot at index %1</source>
+        <translation>自索引 %1 处的快照以来没有应用任何条目</translation>
+    </message>
+    <message>
+        <source>%1, the leader of term %2, asked it to take over</source>
+        <translation>任期 %2 的领导者 %1 请它接任</translation>
+    </message>
+    <message>
+        <source>A leadership transfer is fast because the target does not wait for its election timer, and the others vote even though they have a leader.</source>
+        <translation>领导权转移很快，因为目标节点不必等待选举超时，其他节点即使已有领导者也会投票。</translation>
+    </message>
+    <message>
+        <source>a leadership transfer to %1 is in progress</source>
+        <translation>正在向 %1 转移领导权</translation>
+    </message>
+    <message>
+        <source>%1 is still recovering from a lost disk</source>
+        <translation>%1 丢失磁盘后仍在恢复</translation>
+    </message>
+    <message>
+        <source>%1 has the log up to index %2, but the leader's log ends at index %3</source>
+        <translation>%1 的日志已到索引 %2，而领导者的日志止于索引 %3</translation>
+    </message>
+    <message>
+        <source>%1 has the log up to index %2, and the entries up to index %3 are in flight</source>
+        <translation>%1 的日志已到索引 %2，截至索引 %3 的条目正在传输</translation>
+    </message>
+    <message>
+        <source>a message from %1 shows that term %2 has begun</source>
+        <translation>来自 %1 的消息表明任期 %2 已经开始</translation>
+    </message>
+    <message>
+        <source>it was told to do so</source>
+        <translation>收到了相应指令</translation>
+    </message>
+    <message>
+        <source>the request was canceled</source>
+        <translation>请求已取消</translation>
+    </message>
+    <message>
+        <source>the previous membership change is still in progress</source>
+        <translation>上一次成员变更仍在进行</translation>
+    </message>
+    <message>
+        <source>the membership change at index %1 is not committed yet (the commit index is %2)</source>
+        <translation>索引 %1 处的成员变更尚未提交（提交索引为 %2）</translation>
+    </message>
+    <message>
+        <source>it has not yet committed an entry from term %1 (the commit index is %2)</source>
+        <translation>尚未提交任期 %1 的条目（提交索引为 %2）</translation>
+    </message>
+    <message>
+        <source>%1 did not catch up in time (round %2 took %3)</source>
+        <translation>%1 未能及时追上（第 %2 轮耗时 %3）</translation>
+    </message>
+    <message>
+        <source>%1 has the whole log</source>
+        <translation>%1 已有完整的日志</translation>
+    </message>
+    <message>
+        <source>round %1 of replication to %2 took %3, less than an election timeout</source>
+        <translation>向 %2 的第 %1 轮复制耗时 %3，短于一个选举超时</translation>
+    </message>
+    <message>
+        <source>the initial configuration applies</source>
+        <translation>以初始配置为准</translation>
+    </message>
+    <message>
+        <source>the configuration at index %1 applies</source>
+        <translation>以索引 %1 处的配置为准</translation>
+    </message>
+    <message>
+        <source>it is not a voter in the configuration committed at index %1</source>
+        <translation>在索引 %1 处提交的配置中，它不是投票成员</translation>
+    </message>
+    <message>
+        <source>A removed leader keeps leading until the new configuration is committed.</source>
+        <translation>被移除的领导者会留任到新配置提交为止。</translation>
+    </message>
+    <message>
+        <source>no leader was found within %1</source>
+        <translation>%1 内未找到领导者</translation>
+    </message>
+    <message>
+        <source>it is not the leader and does not know who is</source>
+        <translation>它不是领导者，也不知道谁是</translation>
+    </message>
+    <message>
+        <source>it is not the leader; %1 is</source>
+        <translation>它不是领导者，%1 才是</translation>
+    </message>
+    <message>
+        <source>the log ends at index %1 (term %2), not at the expected index %3 (term %4)</source>
+        <translation>日志止于索引 %1（任期 %2），而非预期的索引 %3（任期 %4）</translation>
+    </message>
+    <message>
+        <source>the request needs %1 bytes, but only %2 fit in a packet</source>
+        <translation>请求需要 %1 字节，但一个数据包只能容纳 %2 字节</translation>
+    </message>
+    <message>
+        <source>%1 bytes are still uncommitted, and %2 more would exceed the limit of %3</source>
+        <translation>仍有 %1 字节未提交，再增加 %2 字节将超过上限 %3</translation>
+    </message>
+    <message>
+        <source>too many requests are waiting (%1; the limit is %2)</source>
+        <translation>等待中的请求过多（%1 个，上限 %2 个）</translation>
+    </message>
+    <message>
+        <source>the transfer timed out after %1</source>
+        <translation>转移在 %1 后超时</translation>
+    </message>
+    <message>
+        <source>the request may or may not have taken effect</source>
+        <translation>无法确定请求是否已生效</translation>
+    </message>
+    <message>
+        <source>the request timed out after %1 and may still take effect</source>
+        <translation>请求在 %1 后超时，但仍可能生效</translation>
+    </message>
+    <message>
+        <source>a different entry, from term %1, was committed at index %2</source>
+        <translation>索引 %2 处提交的是任期 %1 的另一个条目</translation>
+    </message>
+    <message>
+        <source>the node is down</source>
+        <translation>节点已宕机</translation>
+    </message>
+    <message>
+        <source>the node stopped before it could reply</source>
+        <translation>节点未来得及响应就停止了</translation>
+    </message>
+    <message>
+        <source>index %1 is beyond the commit index, %2</source>
+        <translation>索引 %1 超出了提交索引 %2</translation>
+    </message>
+    <message>
+        <source>session %1 has expired or never existed, so this attempt had no effect</source>
+        <translation>会话 %1 已过期或从未存在，因此这次尝试没有生效</translation>
+    </message>
+    <message>
+        <source>its lease expired %1 ago, so there may be a new leader</source>
+        <translation>其租约已在 %1 前到期，可能已有新领导者</translation>
+    </message>
+    <message>
+        <source>the leader stepped down before a majority confirmed the read (the term is now %1)</source>
+        <translation>领导者在多数派确认读取前已退位（现为任期 %1）</translation>
+    </message>
+    <message>
+        <source>the outcome was unknown, so the client retries with the same serial number (attempt %1)</source>
+        <translation>结果未知，因此客户端以相同的序列号重试（第 %1 次尝试）</translation>
+    </message>
+    <message>
+        <source>the reason was not recorded</source>
+        <translation>原因未记录</translation>
+    </message>
+    <message>
+        <source>it has just started</source>
+        <translation>它刚刚启动</translation>
+    </message>
+    <message>
+        <source>it has just restarted, and may have heard from a leader right before it went down</source>
+        <translation>它刚刚重启，宕机前可能刚收到过领导者的消息</translation>
+    </message>
+    <message>
+        <source>it was killed</source>
+        <translation>它被终止</translation>
+    </message>
+    <message>
+        <source>the cluster was closed</source>
+        <translation>集群已关闭</translation>
+    </message>
+    <message>
+        <source>it reached its crash point (%1)</source>
+        <translation>到达了崩溃点（%1）</translation>
+    </message>
+    <message>
+        <source>its disk failed: %1</source>
+        <translation>它的磁盘出错：%1</translation>
+    </message>
+    <message>
+        <source>it lost its disk, and cannot vote until it has recovered</source>
+        <translation>它丢失了磁盘，完成恢复前不能投票</translation>
+    </message>
+    <message>
+        <source>it has recovered the log up to index %1, and can vote again</source>
+        <translation>日志已恢复到索引 %1，可以重新投票</translation>
+    </message>
+    <message>
+        <source>term %1 is implausibly high (a node in term %2 accepts terms up to %3)</source>
+        <translation>任期 %1 异常偏高（处于任期 %2 的节点最高接受任期 %3）</translation>
+    </message>
+    <message>
+        <source>the message falsely claims to come from %1</source>
+        <translation>消息谎称来自 %1</translation>
     </message>
 </context>
 <context>
     <name>ui::rules</name>
     <message>
-        <source>Ask before an election</source>
-        <translation>选举之前先询问</translation>
-    </message>
-    <message>
-        <source>A node raises its term only after a majority has said that it could win.</source>
-        <translation>只有多数派表示它能胜出之后，节点才提升任期。</translation>
-    </message>
-    <message>
-        <source>A node that was cut off comes back with a high term and deposes a healthy leader.</source>
-        <translation>曾被隔离的节点带着很高的任期回来，推翻正常的领导者。</translation>
-    </message>
-    <message>
-        <source>Leaders check their majority</source>
-        <translation>领导者检查其多数派</translation>
-    </message>
-    <message>
-        <source>A leader that hears no majority for an election timeout steps down.</source>
-        <translation>领导者若在选举超时内没有听到多数派，就退位。</translation>
-    </message>
-    <message>
-        <source>A leader that can send but not hear keeps everybody quiet, and nothing is committed any more.</source>
-        <translation>能发不能收的领导者让所有节点保持沉默，从此什么也无法提交。</translation>
-    </message>
-    <message>
-        <source>Keep a living leader</source>
-        <translation>保留在世的领导者</translation>
-    </message>
-    <message>
-        <source>Who heard a leader less than an election timeout ago votes for nobody else.</source>
-        <translation>在选举超时内听到过领导者的节点，不投票给别的节点。</translation>
-    </message>
-    <message>
-        <source>A server that was removed, and does not know it, deposes leader after leader.</source>
-        <translation>已被移除却不知情的服务器会接连推翻领导者。</translation>
-    </message>
-    <message>
-        <source>Step down for a higher term</source>
-        <translation>遇更高任期即退位</translation>
-    </message>
-    <message>
         <source>A leader or candidate that sees a higher term becomes a follower.</source>
         <translation>领导者或候选者一见到更高的任期，就成为跟随者。</translation>
     </message>
     <message>
-        <source>A leader of the past stays one: its followers are lost to the cluster, and it never catches up.</source>
-        <translation>过时的领导者一直在位：它的跟随者脱离了集群，它自己也永远追不上。</translation>
-    </message>
-    <message>
-        <source>Random election timeouts</source>
-        <translation>随机选举超时</translation>
-    </message>
-    <message>
-        <source>Every election timeout is drawn anew between two limits.</source>
-        <translation>每个选举超时都在两个界限之间重新抽取。</translation>
-    </message>
-    <message>
-        <source>Candidates meet again and again, split the votes, and nobody wins.</source>
-        <translation>候选者一再相遇、瓜分选票，没有人胜出。</translation>
-    </message>
-    <message>
-        <source>One vote a term</source>
-        <translation>每任期一票</translation>
-    </message>
-    <message>
-        <source>A node votes for at most one candidate in a term.</source>
-        <translation>节点在一个任期内至多投票给一位候选者。</translation>
-    </message>
-    <message>
-        <source>Two leaders are elected in one term, and both commit.</source>
-        <translation>同一任期选出两位领导者，且双方都提交。</translation>
-    </message>
-    <message>
-        <source>Votes are on the disk first</source>
-        <translation>选票先落盘</translation>
-    </message>
-    <message>
-        <source>Term and vote are on the disk before the vote is answered.</source>
-        <translation>任期和选票在答复投票之前已落盘。</translation>
-    </message>
-    <message>
-        <source>A voter that restarts forgets its vote, and votes twice in one term.</source>
-        <translation>重启的投票者忘记自己的选票，在同一任期投两次票。</translation>
-    </message>
-    <message>
-        <source>Votes only for logs that are up to date</source>
-        <translation>选票只投给足够新的日志</translation>
-    </message>
-    <message>
-        <source>A candidate gets a vote only when its log is at least as up to date as the voter&apos;s.</source>
-        <translation>候选者的日志至少与投票者的同样新，才能得到选票。</translation>
-    </message>
-    <message>
-        <source>A leader without committed entries is elected and overwrites them.</source>
-        <translation>缺少已提交条目的领导者当选，并覆盖这些条目。</translation>
-    </message>
-    <message>
         <source>Count each voter once</source>
-        <translation>每个投票者只计一次</translation>
-    </message>
-    <message>
-        <source>An answer that arrives twice counts once, in elections and in commitment.</source>
-        <translation>到达两次的答复只计一次，选举和提交都是如此。</translation>
-    </message>
-    <message>
-        <source>Copies made by the network elect a leader without a majority.</source>
-        <translation>网络制造的副本选出了没有多数派的领导者。</translation>
-    </message>
-    <message>
-        <source>More than half</source>
-        <translation>超过半数</translation>
-    </message>
-    <message>
-        <source>A quorum is more than half of all voters: half is not enough.</source>
-        <translation>法定人数须超过全体投票者的一半：恰好一半不够。</translation>
-    </message>
-    <message>
-        <source>With an even number of voters both halves of a partition elect a leader and commit.</source>
-        <translation>投票者为偶数时，分区的两半各自选出领导者并提交。</translation>
-    </message>
-    <message>
-        <source>Only good reasons reset the timer</source>
-        <translation>有正当理由才重置定时器</translation>
-    </message>
-    <message>
-        <source>The election timer starts anew for a vote given or a word from the leader, and for nothing else.</source>
-        <translation>只有投出选票或收到领导者的消息时，选举定时器才重新开始。</translation>
-    </message>
-    <message>
-        <source>A node that can never win keeps the others from starting an election.</source>
-        <translation>永远无法胜出的节点使其他节点无法发起选举。</translation>
-    </message>
-    <message>
-        <source>An empty entry for each term</source>
-        <translation>每任期一个空条目</translation>
-    </message>
-    <message>
-        <source>A new leader appends an entry of its own term at once.</source>
-        <translation>新领导者立即追加一个本任期的条目。</translation>
-    </message>
-    <message>
-        <source>Entries of earlier terms stay uncommitted, however many hold them, until a client asks for something.</source>
-        <translation>之前任期的条目无论有多少节点持有，都不会提交，直到客户端提出请求。</translation>
-    </message>
-    <message>
-        <source>Go back by terms</source>
-        <translation>按任期回退</translation>
-    </message>
-    <message>
-        <source>A follower that refuses entries names the term that conflicts, and the leader goes back past all of it.</source>
-        <translation>拒绝条目的跟随者指明冲突的任期，领导者一次退到该任期之前。</translation>
-    </message>
-    <message>
-        <source>The leader goes back one entry with each message, and a repair takes long.</source>
-        <translation>领导者每条消息只回退一个条目，修复耗时很久。</translation>
-    </message>
-    <message>
-        <source>Save the commit index</source>
-        <translation>保存提交索引</translation>
-    </message>
-    <message>
-        <source>The commit index is written to the disk along with term and vote. The paper leaves it volatile.</source>
-        <translation>提交索引随任期和选票一起写入磁盘。论文中它是易失的。</translation>
-    </message>
-    <message>
-        <source>A node that restarts learns only from a leader what is committed. That is safe, and takes a moment.</source>
-        <translation>重启的节点只能从领导者得知哪些已提交。这是安全的，只需片刻。</translation>
-    </message>
-    <message>
-        <source>Entries need a match before them</source>
-        <translation>条目之前必须匹配</translation>
-    </message>
-    <message>
-        <source>A follower takes entries only behind an entry that it shares with the leader.</source>
-        <translation>跟随者只接受接在与领导者相同的条目之后的条目。</translation>
-    </message>
-    <message>
-        <source>Logs come to differ below entries that are equal, and different entries are committed.</source>
-        <translation>相同条目之前的日志变得不同，提交了不同的条目。</translation>
-    </message>
-    <message>
-        <source>Remove only what conflicts</source>
-        <translation>只移除冲突的条目</translation>
-    </message>
-    <message>
-        <source>A follower removes entries only where they differ from the leader&apos;s.</source>
-        <translation>跟随者只移除与领导者不同的条目。</translation>
-    </message>
-    <message>
-        <source>An old message that arrives late removes entries that were acknowledged, and committed ones are lost.</source>
-        <translation>迟到的旧消息移除了已确认的条目，已提交的条目因此丢失。</translation>
-    </message>
-    <message>
-        <source>Commit no further than the match</source>
-        <translation>提交不超过匹配处</translation>
-    </message>
-    <message>
-        <source>A follower commits no further than the last entry that the message has verified.</source>
-        <translation>跟随者最多提交到该消息所核实的最后一个条目。</translation>
-    </message>
-    <message>
-        <source>A follower commits and applies entries of its own that the leader does not have.</source>
-        <translation>跟随者提交并应用了领导者没有的自有条目。</translation>
-    </message>
-    <message>
-        <source>Acknowledge what was asked</source>
-        <translation>只确认所请求的</translation>
-    </message>
-    <message>
-        <source>A follower acknowledges the last entry of the request, not the end of its own log.</source>
-        <translation>跟随者确认请求中的最后一个条目，而非自己日志的末尾。</translation>
-    </message>
-    <message>
-        <source>The leader counts entries that the follower does not share, and commits them.</source>
-        <translation>领导者把跟随者没有的条目计入，并将其提交。</translation>
-    </message>
-    <message>
-        <source>Entries are on the disk first</source>
-        <translation>条目先落盘</translation>
-    </message>
-    <message>
-        <source>A follower acknowledges entries when they are on its disk.</source>
-        <translation>条目落盘之后跟随者才确认。</translation>
-    </message>
-    <message>
-        <source>Entries are committed, a crash takes them from memory, and a majority without them elects a leader.</source>
-        <translation>条目已提交，崩溃使其从内存消失，没有它们的多数派又选出领导者。</translation>
-    </message>
-    <message>
-        <source>The leader&apos;s copy counts when it is durable</source>
-        <translation>领导者的副本落盘才计数</translation>
-    </message>
-    <message>
-        <source>A leader may send entries before they are on its disk, but counts itself only when they are.</source>
-        <translation>领导者可以在落盘之前发送条目，但落盘之后才把自己计入。</translation>
-    </message>
-    <message>
-        <source>An entry is committed on fewer disks than a majority, and a crash loses it.</source>
-        <translation>条目在不足多数派的磁盘上就已提交，一次崩溃便会丢失。</translation>
-    </message>
-    <message>
-        <source>Count copies only in the own term</source>
-        <translation>只对本任期的条目计数</translation>
-    </message>
-    <message>
-        <source>A leader commits entries of earlier terms only along with one of its own term.</source>
-        <translation>领导者只能随本任期的条目一起提交之前任期的条目。</translation>
-    </message>
-    <message>
-        <source>An entry that a majority holds is committed and then overwritten: Figure 8 of the paper.</source>
-        <translation>多数派持有的条目已提交，之后又被覆盖：论文图 8。</translation>
-    </message>
-    <message>
-        <source>Answers of earlier terms do not count</source>
-        <translation>之前任期的答复不计</translation>
-    </message>
-    <message>
-        <source>An answer to a question of an earlier term is ignored.</source>
-        <translation>对之前任期询问的答复被忽略。</translation>
-    </message>
-    <message>
-        <source>A leader counts an acknowledgement for a log that was changed since.</source>
-        <translation>领导者把针对此后已改变的日志的确认计入。</translation>
-    </message>
-    <message>
-        <source>Both majorities while members change</source>
-        <translation>成员变更时需两个多数派</translation>
-    </message>
-    <message>
-        <source>A change of more than one voter needs a majority of the old and one of the new voters.</source>
-        <translation>变更一个以上投票者时，需要旧投票者的多数派和新投票者的多数派。</translation>
-    </message>
-    <message>
-        <source>The old and the new voters have majorities that share nobody: two leaders in one term.</source>
-        <translation>新旧投票者的多数派没有共同成员：同一任期出现两位领导者。</translation>
-    </message>
-    <message>
-        <source>One change of members at a time</source>
-        <translation>一次只做一个成员变更</translation>
-    </message>
-    <message>
-        <source>A change of members waits until the one before is committed.</source>
-        <translation>成员变更要等上一个变更提交之后才进行。</translation>
-    </message>
-    <message>
-        <source>Two changes in a row leave majorities that share nobody.</source>
-        <translation>接连两次变更，会出现没有共同成员的多数派。</translation>
-    </message>
-    <message>
-        <source>An own entry before a change of members</source>
-        <translation>成员变更前先有自己的条目</translation>
-    </message>
-    <message>
-        <source>A leader changes members only after it has committed an entry of its own term.</source>
-        <translation>领导者提交了本任期的条目之后，才能变更成员。</translation>
-    </message>
-    <message>
-        <source>Two leaders each begin a single-server change, and their majorities share nobody.</source>
-        <translation>两位领导者各自开始单节点变更，它们的多数派没有共同成员。</translation>
-    </message>
-    <message>
-        <source>New voters catch up first</source>
-        <translation>新投票者先追赶</translation>
-    </message>
-    <message>
-        <source>A new server receives the log as a learner before it may vote.</source>
-        <translation>新服务器先以学习者身份接收日志，之后才有投票权。</translation>
-    </message>
-    <message>
-        <source>The majority needs a server with an empty log, and nothing is committed until it has caught up.</source>
-        <translation>多数派需要一台日志为空的服务器，在它追上之前什么也无法提交。</translation>
-    </message>
-    <message>
-        <source>A removed leader steps down</source>
-        <translation>被移除的领导者退位</translation>
-    </message>
-    <message>
-        <source>A leader that is not among the new voters steps down once that is committed.</source>
-        <translation>不在新投票者之中的领导者，在该配置提交后退位。</translation>
-    </message>
-    <message>
-        <source>A server that is no member goes on leading those who are.</source>
-        <translation>不是成员的服务器仍在领导各成员。</translation>
-    </message>
-    <message>
-        <source>Catch up before taking over</source>
-        <translation>接任之前先追上</translation>
-    </message>
-    <message>
-        <source>The next leader holds the whole log before it is told to start an election.</source>
-        <translation>下一位领导者持有全部日志之后，才被通知发起选举。</translation>
-    </message>
-    <message>
-        <source>The chosen server loses its election, and the cluster is without a leader for longer.</source>
-        <translation>选定的服务器在选举中落败，集群更久没有领导者。</translation>
-    </message>
-    <message>
-        <source>Confirm leadership before reads</source>
-        <translation>读取前确认领导权</translation>
-    </message>
-    <message>
-        <source>A leader answers a read only after a majority has confirmed that it still leads.</source>
-        <translation>多数派确认领导者仍在领导之后，它才答复读取。</translation>
-    </message>
-    <message>
-        <source>A leader that was deposed, and does not know it, answers from the past.</source>
-        <translation>已被取代却不知情的领导者，以过去的状态答复。</translation>
-    </message>
-    <message>
-        <source>An own entry before reads</source>
-        <translation>读取前先有自己的条目</translation>
-    </message>
-    <message>
-        <source>A new leader answers reads only after an entry of its own term is committed.</source>
-        <translation>新领导者在本任期的条目提交之后，才答复读取。</translation>
-    </message>
-    <message>
-        <source>A new leader does not know yet how much is committed, and answers from the past.</source>
-        <translation>新领导者还不知道已提交到哪里，以过去的状态答复。</translation>
-    </message>
-    <message>
-        <source>Leases end before elections</source>
-        <translation>租约先于选举结束</translation>
-    </message>
-    <message>
-        <source>A lease ends before any other node may start an election, by the clocks of both.</source>
-        <translation>按双方的时钟，租约在任何其他节点可发起选举之前结束。</translation>
-    </message>
-    <message>
-        <source>A new leader takes writes while the old one still answers reads alone.</source>
-        <translation>新领导者已接受写入，旧领导者却仍在独自答复读取。</translation>
-    </message>
-    <message>
-        <source>A retry takes effect once</source>
-        <translation>重试只生效一次</translation>
-    </message>
-    <message>
-        <source>A command that comes again in its session is answered from memory, not carried out again.</source>
-        <translation>会话中再次到来的命令以保存的结果答复，不再次执行。</translation>
-    </message>
-    <message>
-        <source>A client that retries, because the answer was lost, has its command carried out twice.</source>
-        <translation>客户端因答复丢失而重试，其命令便被执行两次。</translation>
-    </message>
-    <message>
-        <source>Snapshots are on the disk first</source>
-        <translation>快照先落盘</translation>
-    </message>
-    <message>
-        <source>The log is cut only behind a snapshot that is on the disk.</source>
-        <translation>只有快照已落盘，才截去它所代表的日志。</translation>
-    </message>
-    <message>
-        <source>A crash in between loses both the snapshot and the entries that it stands for.</source>
-        <translation>其间的崩溃会同时丢失快照及其所代表的条目。</translation>
-    </message>
-    <message>
-        <source>dissertation</source>
-        <comment>Ongaro&apos;s</comment>
-        <translation>博士论文</translation>
-    </message>
-    <message>
-        <source>erratum of 2015</source>
-        <translation>2015 年勘误</translation>
-    </message>
-    <message>
-        <source>Without it something false is committed or answered.</source>
-        <translation>若没有它，会提交或答复错误的内容。</translation>
-    </message>
-    <message>
-        <source>Without it nothing gets done any more.</source>
-        <translation>若没有它，什么也无法完成。</translation>
-    </message>
-    <message>
-        <source>Without it things get done with more trouble than they need.</source>
-        <translation>若没有它，事情仍能完成，但要多费周折。</translation>
+        <translation>每个成员只计一票</translation>
     </message>
     <message>
         <source>unsafe</source>
@@ -12630,8 +14484,454 @@ since %2</source>
         <translation>停滞</translation>
     </message>
     <message>
-        <source>disturbed</source>
-        <translation>受扰</translation>
+        <source>PreVote</source>
+        <translation>PreVote</translation>
+    </message>
+    <message>
+        <source>A node increments its term only after a majority says that it would vote for the node.</source>
+        <translation>只有多数派表示愿意投票给它后，节点才将任期加一。</translation>
+    </message>
+    <message>
+        <source>An isolated node returns with a higher term and deposes a healthy leader.</source>
+        <translation>被隔离的节点带着更高的任期回归，迫使正常的领导者退位。</translation>
+    </message>
+    <message>
+        <source>CheckQuorum</source>
+        <translation>CheckQuorum</translation>
+    </message>
+    <message>
+        <source>A leader steps down if it does not hear from a majority within an election timeout.</source>
+        <translation>领导者若在一个选举超时内未收到多数派的消息，就会退位。</translation>
+    </message>
+    <message>
+        <source>A leader that can send but not receive prevents elections, yet cannot commit.</source>
+        <translation>只能发不能收的领导者会阻止选举，却又无法提交。</translation>
+    </message>
+    <message>
+        <source>Leader stickiness</source>
+        <translation>领导者粘性</translation>
+    </message>
+    <message>
+        <source>A node denies votes for the minimum election timeout after hearing from a leader.</source>
+        <translation>节点在收到领导者消息后的最小选举超时内拒绝投票。</translation>
+    </message>
+    <message>
+        <source>A removed node that does not know it was removed can depose one leader after another.</source>
+        <translation>不知道自己已被移除的节点，可能迫使一个又一个领导者退位。</translation>
+    </message>
+    <message>
+        <source>Step down on higher term</source>
+        <translation>遇更高任期即退位</translation>
+    </message>
+    <message>
+        <source>A deposed leader keeps acting as leader and never catches up.</source>
+        <translation>已被取代的领导者仍以领导者自居，永远无法追上日志。</translation>
+    </message>
+    <message>
+        <source>Randomized timeouts</source>
+        <translation>随机超时</translation>
+    </message>
+    <message>
+        <source>Election timeouts are chosen at random from a fixed range.</source>
+        <translation>选举超时从固定范围内随机选取。</translation>
+    </message>
+    <message>
+        <source>Nodes time out together, and split votes can repeat forever.</source>
+        <translation>节点同时超时，选票瓜分可能无限重复。</translation>
+    </message>
+    <message>
+        <source>One vote per term</source>
+        <translation>每任期一票</translation>
+    </message>
+    <message>
+        <source>A node votes for at most one candidate per term.</source>
+        <translation>节点每个任期至多投票给一个候选者。</translation>
+    </message>
+    <message>
+        <source>Two leaders can be elected in the same term.</source>
+        <translation>同一任期可能选出两个领导者。</translation>
+    </message>
+    <message>
+        <source>Persist votes</source>
+        <translation>持久化投票</translation>
+    </message>
+    <message>
+        <source>A node makes its term and vote durable before it replies.</source>
+        <translation>节点先持久化任期和投票，再响应。</translation>
+    </message>
+    <message>
+        <source>A node that restarts can forget its vote and vote twice in the same term.</source>
+        <translation>节点重启后可能忘记投过票，在同一任期投票两次。</translation>
+    </message>
+    <message>
+        <source>Election restriction</source>
+        <translation>选举限制</translation>
+    </message>
+    <message>
+        <source>A node votes only for a candidate whose log is at least as up-to-date as its own.</source>
+        <translation>节点只投票给日志至少和自己一样新的候选者。</translation>
+    </message>
+    <message>
+        <source>A node that lacks committed entries can become leader and overwrite them.</source>
+        <translation>缺少已提交条目的节点可能当选并覆盖这些条目。</translation>
+    </message>
+    <message>
+        <source>A candidate counts each vote once, even if the reply arrives twice.</source>
+        <translation>即使响应重复到达，候选者对每张选票也只计一次。</translation>
+    </message>
+    <message>
+        <source>Duplicated replies can elect a leader without a majority.</source>
+        <translation>重复的响应可能使未过半的候选者当选。</translation>
+    </message>
+    <message>
+        <source>Strict majority</source>
+        <translation>严格多数</translation>
+    </message>
+    <message>
+        <source>A majority is more than half of all voters. Exactly half is not enough.</source>
+        <translation>多数派须超过全体投票成员的一半，恰好一半不够。</translation>
+    </message>
+    <message>
+        <source>With an even number of voters, both halves of a partition can elect a leader and commit.</source>
+        <translation>投票成员为偶数时，分区的两半可能各自选出领导者并提交。</translation>
+    </message>
+    <message>
+        <source>Restricted timer resets</source>
+        <translation>限制定时器重置</translation>
+    </message>
+    <message>
+        <source>A node resets its election timer when it hears from the current leader, grants a vote, or starts an election or pre-vote. Denying a vote does not reset it.</source>
+        <translation>节点在收到当前领导者的消息、投出选票、发起选举或预投票时重置选举定时器。拒绝投票时不重置。</translation>
+    </message>
+    <message>
+        <source>A candidate that cannot win keeps resetting the other nodes' timers, so no leader is elected.</source>
+        <translation>无法胜出的候选者不断重置其他节点的定时器，导致选不出领导者。</translation>
+    </message>
+    <message>
+        <source>No-op entry</source>
+        <translation>空操作条目</translation>
+    </message>
+    <message>
+        <source>A new leader appends a no-op entry at the start of its term.</source>
+        <translation>新领导者在任期开始时追加一个空操作条目。</translation>
+    </message>
+    <message>
+        <source>Entries from earlier terms stay uncommitted until a client appends a new entry.</source>
+        <translation>客户端追加新条目之前，先前任期的条目一直无法提交。</translation>
+    </message>
+    <message>
+        <source>Fast backtracking</source>
+        <translation>快速回退</translation>
+    </message>
+    <message>
+        <source>A follower that rejects AppendEntries reports the conflicting term, so the leader can skip that whole term.</source>
+        <translation>跟随者拒绝 AppendEntries 时报告冲突的任期，使领导者能跳过整个任期。</translation>
+    </message>
+    <message>
+        <source>The leader backs up one entry per message, so repairing a log takes longer.</source>
+        <translation>领导者每条消息只回退一个条目，修复日志更慢。</translation>
+    </message>
+    <message>
+        <source>Persist commit index</source>
+        <translation>持久化提交索引</translation>
+    </message>
+    <message>
+        <source>A node saves its commit index to disk. In the paper, the commit index is volatile.</source>
+        <translation>节点将提交索引保存到磁盘。在论文中，提交索引是易失的。</translation>
+    </message>
+    <message>
+        <source>A restarted node has to learn the commit index again. This is safe, but takes a moment.</source>
+        <translation>节点重启后必须重新获知提交索引。这是安全的，但需要一点时间。</translation>
+    </message>
+    <message>
+        <source>Consistency check</source>
+        <translation>一致性检查</translation>
+    </message>
+    <message>
+        <source>A follower accepts entries only if its log contains the preceding entry, with the same index and term.</source>
+        <translation>只有日志中含有索引和任期都相同的前一个条目时，跟随者才接受新条目。</translation>
+    </message>
+    <message>
+        <source>Logs can diverge unnoticed, and nodes can commit different entries at the same index.</source>
+        <translation>日志可能出现分歧而不被察觉，各节点可能在同一索引提交不同的条目。</translation>
+    </message>
+    <message>
+        <source>Truncate only on conflict</source>
+        <translation>仅在冲突时截断</translation>
+    </message>
+    <message>
+        <source>A follower truncates its log only at an entry that conflicts with the leader's.</source>
+        <translation>跟随者只在与领导者冲突的条目处截断日志。</translation>
+    </message>
+    <message>
+        <source>A delayed AppendEntries can delete acknowledged entries, even committed ones.</source>
+        <translation>迟到的 AppendEntries 可能删除已确认甚至已提交的条目。</translation>
+    </message>
+    <message>
+        <source>Commit only matched entries</source>
+        <translation>只提交已匹配的条目</translation>
+    </message>
+    <message>
+        <source>A follower commits only entries that AppendEntries has shown to match the leader's log.</source>
+        <translation>跟随者只提交经 AppendEntries 证实与领导者日志匹配的条目。</translation>
+    </message>
+    <message>
+        <source>A follower can commit and apply entries that the leader does not have.</source>
+        <translation>跟随者可能提交并应用领导者没有的条目。</translation>
+    </message>
+    <message>
+        <source>Acknowledge only received entries</source>
+        <translation>只确认已收到的条目</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges up to the last entry in the request, not the end of its own log.</source>
+        <translation>跟随者只确认到请求中的最后一个条目，而非自己日志的末尾。</translation>
+    </message>
+    <message>
+        <source>The leader can count replicas that do not exist and commit without a majority.</source>
+        <translation>领导者可能计入不存在的副本，未过半就提交。</translation>
+    </message>
+    <message>
+        <source>Persist entries</source>
+        <translation>持久化条目</translation>
+    </message>
+    <message>
+        <source>A follower makes entries durable before it acknowledges them.</source>
+        <translation>跟随者先持久化条目，再确认。</translation>
+    </message>
+    <message>
+        <source>A crash can erase committed entries, and the next leader may not have them.</source>
+        <translation>崩溃可能抹掉已提交的条目，下一任领导者可能没有这些条目。</translation>
+    </message>
+    <message>
+        <source>Leader waits for its disk</source>
+        <translation>领导者等待自身落盘</translation>
+    </message>
+    <message>
+        <source>A leader counts itself toward a majority only once the entry is durable on its own disk.</source>
+        <translation>条目在自己的磁盘上持久化后，领导者才把自己计入多数派。</translation>
+    </message>
+    <message>
+        <source>An entry can be committed while it is durable on only a minority, so a crash can lose it.</source>
+        <translation>条目可能只在少数派上持久化就被提交，一旦崩溃就可能丢失。</translation>
+    </message>
+    <message>
+        <source>Commit only current-term entries</source>
+        <translation>只提交当前任期的条目</translation>
+    </message>
+    <message>
+        <source>A leader counts replicas only for entries from its current term. Earlier entries are committed along with them.</source>
+        <translation>领导者只对当前任期的条目统计副本数。之前的条目随之一并提交。</translation>
+    </message>
+    <message>
+        <source>An entry from an earlier term can be committed and then overwritten, as in Figure 8 of the paper.</source>
+        <translation>先前任期的条目可能在提交后又被覆盖，如论文图 8 所示。</translation>
+    </message>
+    <message>
+        <source>Ignore stale replies</source>
+        <translation>忽略过期响应</translation>
+    </message>
+    <message>
+        <source>A node ignores replies from earlier terms.</source>
+        <translation>节点忽略来自先前任期的响应。</translation>
+    </message>
+    <message>
+        <source>An old vote or acknowledgment can count toward a majority in a later term.</source>
+        <translation>旧的选票或确认可能被计入后续任期的多数派。</translation>
+    </message>
+    <message>
+        <source>Joint consensus</source>
+        <translation>联合共识</translation>
+    </message>
+    <message>
+        <source>Changing several voters at once needs majorities of both the old and the new voters.</source>
+        <translation>同时变更多个投票成员，需要新旧投票成员各自的多数派。</translation>
+    </message>
+    <message>
+        <source>The old and the new voters can form separate majorities and elect two leaders in the same term.</source>
+        <translation>新旧投票成员可能各自形成多数派，在同一任期选出两个领导者。</translation>
+    </message>
+    <message>
+        <source>One change at a time</source>
+        <translation>一次只做一个变更</translation>
+    </message>
+    <message>
+        <source>A leader rejects a membership change until the previous one is committed.</source>
+        <translation>上一次成员变更提交之前，领导者拒绝新的变更。</translation>
+    </message>
+    <message>
+        <source>Two changes in a row can create majorities that do not overlap.</source>
+        <translation>连续两次变更可能产生没有交集的多数派。</translation>
+    </message>
+    <message>
+        <source>Commit before membership change</source>
+        <translation>成员变更前先提交</translation>
+    </message>
+    <message>
+        <source>A leader changes the membership only after committing an entry from its current term.</source>
+        <translation>领导者提交过当前任期的条目后，才变更成员。</translation>
+    </message>
+    <message>
+        <source>Two successive leaders can each start a single-server change, with majorities that do not overlap.</source>
+        <translation>前后两任领导者可能各发起一次单节点变更，而两者的多数派没有交集。</translation>
+    </message>
+    <message>
+        <source>Catch up new nodes</source>
+        <translation>新节点先追赶日志</translation>
+    </message>
+    <message>
+        <source>A new node catches up as a learner before it becomes a voter.</source>
+        <translation>新节点先以学习者身份追赶日志，再成为投票成员。</translation>
+    </message>
+    <message>
+        <source>If the majority depends on the new node, nothing is committed until it has caught up.</source>
+        <translation>若多数派离不开新节点，在它追上之前就无法提交。</translation>
+    </message>
+    <message>
+        <source>Removed leader steps down</source>
+        <translation>被移除的领导者退位</translation>
+    </message>
+    <message>
+        <source>A leader that is not a voter in the new configuration steps down once that configuration is committed.</source>
+        <translation>领导者若不是新配置中的投票成员，就在该配置提交后退位。</translation>
+    </message>
+    <message>
+        <source>A node keeps leading a cluster that it no longer belongs to.</source>
+        <translation>节点继续领导一个它已不属于的集群。</translation>
+    </message>
+    <message>
+        <source>Catch up before transfer</source>
+        <translation>转移前先追赶日志</translation>
+    </message>
+    <message>
+        <source>A leader sends the target all missing entries before telling it to start an election.</source>
+        <translation>领导者先向目标节点发送所有缺少的条目，再通知它发起选举。</translation>
+    </message>
+    <message>
+        <source>The target can lose its election, which leaves the cluster without a leader for longer.</source>
+        <translation>目标节点可能落选，使集群更长时间没有领导者。</translation>
+    </message>
+    <message>
+        <source>Confirm leadership for reads</source>
+        <translation>读取前确认领导权</translation>
+    </message>
+    <message>
+        <source>A leader serves a read only after a majority confirms that it is still the leader.</source>
+        <translation>多数派确认它仍是领导者后，领导者才处理读取。</translation>
+    </message>
+    <message>
+        <source>A leader that does not know it was deposed can serve stale reads.</source>
+        <translation>不知道自己已被取代的领导者可能造成过期读。</translation>
+    </message>
+    <message>
+        <source>Commit before reads</source>
+        <translation>读取前先提交</translation>
+    </message>
+    <message>
+        <source>A new leader serves reads only after committing an entry from its current term.</source>
+        <translation>新领导者提交过当前任期的条目后，才处理读取。</translation>
+    </message>
+    <message>
+        <source>A new leader may not know the latest commit index, and can serve stale reads.</source>
+        <translation>新领导者可能不知道最新的提交索引，造成过期读。</translation>
+    </message>
+    <message>
+        <source>Lease within election timeout</source>
+        <translation>租约短于选举超时</translation>
+    </message>
+    <message>
+        <source>A lease expires before another leader can be elected, provided that clock drift is bounded.</source>
+        <translation>只要时钟漂移有界，租约就会在其他领导者可能当选之前到期。</translation>
+    </message>
+    <message>
+        <source>The old leader can serve stale reads while a new leader accepts writes.</source>
+        <translation>新领导者已在接受写入时，旧领导者仍可能返回过期的值。</translation>
+    </message>
+    <message>
+        <source>Client sessions</source>
+        <translation>客户端会话</translation>
+    </message>
+    <message>
+        <source>A retried command gets the reply saved in its session and is not executed again.</source>
+        <translation>重试的命令直接得到会话中保存的响应，不会再次执行。</translation>
+    </message>
+    <message>
+        <source>If a reply is lost and the client retries, the command is executed twice.</source>
+        <translation>若响应丢失后客户端重试，命令会执行两次。</translation>
+    </message>
+    <message>
+        <source>Persist snapshots</source>
+        <translation>持久化快照</translation>
+    </message>
+    <message>
+        <source>A node compacts its log only after the snapshot is durable.</source>
+        <translation>快照持久化后，节点才压缩日志。</translation>
+    </message>
+    <message>
+        <source>A crash can lose both the snapshot and the entries that it replaces.</source>
+        <translation>崩溃可能使快照及其取代的条目一起丢失。</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <translation>性能下降</translation>
+    </message>
+    <message>
+        <source>Without this rule, the cluster can lose data or return wrong results.</source>
+        <translation>没有此规则，集群可能丢失数据或返回错误结果。</translation>
+    </message>
+    <message>
+        <source>Without this rule, the cluster can stop making progress.</source>
+        <translation>没有此规则，集群可能陷入停滞。</translation>
+    </message>
+    <message>
+        <source>Without this rule, the cluster stays correct but is slower or less stable.</source>
+        <translation>没有此规则，集群仍然正确，但会变慢或不够稳定。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::rulesets</name>
+    <message>
+        <source>%1 on</source>
+        <comment>a rule</comment>
+        <translation>启用“%1”</translation>
+    </message>
+    <message>
+        <source>%1 off</source>
+        <comment>a rule</comment>
+        <translation>关闭“%1”</translation>
+    </message>
+    <message>
+        <source>Figure 2</source>
+        <translation>图 2</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>Elections as in Figure 2 of the paper: no PreVote, CheckQuorum or leader stickiness.</source>
+        <translation>按论文图 2 进行选举：不使用 PreVote、CheckQuorum 和领导者粘性。</translation>
+    </message>
+    <message>
+        <source>Adds PreVote, CheckQuorum and leader stickiness, as many production systems do.</source>
+        <translation>像许多生产系统一样，加入 PreVote、CheckQuorum 和领导者粘性。</translation>
+    </message>
+    <message>
+        <source>own timers</source>
+        <translation>单独的定时器</translation>
+    </message>
+    <message>
+        <source>Rules: %1</source>
+        <translation>规则：%1</translation>
+    </message>
+    <message>
+        <source>own rules or timers</source>
+        <translation>单独的规则或定时器</translation>
+    </message>
+    <message>
+        <source>* %1: %2</source>
+        <comment>footnote: nodes, their settings</comment>
+        <translation>* %1：%2</translation>
     </message>
 </context>
 <context>
@@ -12641,33 +14941,33 @@ since %2</source>
         <translation>选举</translation>
     </message>
     <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
         <source>Safety</source>
         <translation>安全性</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>成员</translation>
     </message>
     <message>
         <source>Clients</source>
         <translation>客户端</translation>
     </message>
     <message>
-        <source>Disturbances</source>
-        <translation>干扰</translation>
-    </message>
-    <message>
-        <source>More</source>
-        <translation>更多</translation>
-    </message>
-    <message>
         <source>%1: %2. %3</source>
         <comment>a group, a scenario, what it shows</comment>
         <translation>%1：%2。%3</translation>
+    </message>
+    <message>
+        <source>Log replication</source>
+        <translation>日志复制</translation>
+    </message>
+    <message>
+        <source>Membership</source>
+        <translation>成员变更</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>其他</translation>
     </message>
 </context>
 <context>
@@ -12695,94 +14995,95 @@ since %2</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>This branch is a course of your own. The scenario stands in the other one.</source>
-        <translation>此分支是您自己的走向。场景在另一个分支中。</translation>
-    </message>
-    <message>
-        <source>You have reached into the scenario: from here on the run is your own.</source>
-        <translation>您介入了场景：从这里起，运行由您掌控。</translation>
-    </message>
-    <message>
-        <source>The nodes come up. The first caption comes when it has happened.</source>
-        <translation>节点正在启动。事情发生后会出现第一条说明。</translation>
-    </message>
-    <message>
-        <source>This is the end. The cluster is still there: go on by hand.</source>
-        <translation>到此结束。集群仍在：您可以手动继续。</translation>
-    </message>
-    <message>
-        <source>This is the end, and something else has come than what was expected.</source>
-        <translation>到此结束，结果与预期不同。</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>what was expected, what is there instead</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>暂停</translation>
-    </message>
-    <message>
-        <source>Play on</source>
-        <translation>继续播放</translation>
-    </message>
-    <message>
-        <source>Yes. %1</source>
-        <comment>the answer was right; why</comment>
-        <translation>对。%1</translation>
-    </message>
-    <message>
-        <source>No: “%1”. %2</source>
-        <comment>the answer was wrong; the right one, and why</comment>
-        <translation>不对：“%1”。%2</translation>
-    </message>
-    <message>
-        <source>Back to the caption before</source>
-        <translation>回到上一条说明</translation>
     </message>
     <message>
         <source>Next</source>
         <translation>下一条</translation>
     </message>
     <message>
-        <source>Straight to the next caption</source>
-        <translation>直接跳到下一条说明</translation>
-    </message>
-    <message>
         <source>Back to the scenario</source>
         <translation>回到场景</translation>
-    </message>
-    <message>
-        <source>Stop at captions: the time stands still when one comes, until you play on.</source>
-        <translation>在说明处停下：出现说明时时间静止，直到您继续播放。</translation>
-    </message>
-    <message>
-        <source>Stop at captions</source>
-        <translation>在说明处停下</translation>
     </message>
     <message>
         <source>End the scenario and keep the cluster</source>
         <translation>结束场景并保留集群</translation>
     </message>
+    <message>
+        <source>You are viewing your own branch. The scenario is in another branch.</source>
+        <translation>你正在查看自己的分支。场景位于另一个分支。</translation>
+    </message>
+    <message>
+        <source>You changed the run, so the captions no longer apply.</source>
+        <translation>你改变了运行，解说已不再适用。</translation>
+    </message>
+    <message>
+        <source>The cluster is starting. Click Next to skip to the first caption.</source>
+        <translation>集群正在启动。点击“下一条”跳到第一条解说。</translation>
+    </message>
+    <message>
+        <source>The scenario is over. You can keep experimenting with the cluster.</source>
+        <translation>场景已结束。你可以继续用这个集群做实验。</translation>
+    </message>
+    <message>
+        <source>The scenario is over, but the run did not go as expected.</source>
+        <translation>场景已结束，但运行与预期不符。</translation>
+    </message>
+    <message>
+        <source>%1 (found: %2)</source>
+        <comment>what was expected, what is there instead</comment>
+        <translation>%1（实际：%2）</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Takeaway: %1</source>
+        <translation>要点：%1</translation>
+    </message>
+    <message>
+        <source>Correct. %1</source>
+        <comment>the explanation</comment>
+        <translation>回答正确。%1</translation>
+    </message>
+    <message>
+        <source>Not quite. The answer is “%1”. %2</source>
+        <comment>the right answer, its explanation</comment>
+        <translation>不太对。答案是“%1”。%2</translation>
+    </message>
+    <message>
+        <source>Not quite. %1 Try again.</source>
+        <comment>why the answer is wrong</comment>
+        <translation>不太对。%1再试一次。</translation>
+    </message>
+    <message>
+        <source>Previous caption</source>
+        <translation>上一条解说</translation>
+    </message>
+    <message>
+        <source>Skip to the next caption</source>
+        <translation>跳到下一条解说</translation>
+    </message>
+    <message>
+        <source>Pause at each caption</source>
+        <translation>每条解说处暂停</translation>
+    </message>
 </context>
 <context>
     <name>ui::spacetime</name>
     <message>
-        <source>could have influenced it</source>
-        <translation>可能影响它</translation>
+        <source>possible causes</source>
+        <translation>可能的原因</translation>
     </message>
     <message>
-        <source>it could influence</source>
-        <translation>它可能影响</translation>
+        <source>possible effects</source>
+        <translation>可能的影响</translation>
     </message>
 </context>
 <context>
     <name>ui::text</name>
-    <message>
-        <source>nobody</source>
-        <translation>无</translation>
-    </message>
     <message>
         <source>%1 µs</source>
         <translation>%1 µs</translation>
@@ -12809,11 +15110,11 @@ since %2</source>
     </message>
     <message>
         <source>durable, not committed</source>
-        <translation>已落盘，未提交</translation>
+        <translation>已持久化，未提交</translation>
     </message>
     <message>
         <source>written, not yet durable</source>
-        <translation>已写入，尚未落盘</translation>
+        <translation>已写入，尚未持久化</translation>
     </message>
     <message numerus="yes">
         <source>%n more</source>
@@ -12821,6 +15122,86 @@ since %2</source>
         <translation>
             <numerusform>另外 %n 个</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>dissertation §%1</source>
+        <translation>博士论文 §%1</translation>
+    </message>
+    <message>
+        <source>dissertation §%1 (erratum of 2015)</source>
+        <translation>博士论文 §%1（2015 年勘误）</translation>
+    </message>
+    <message>
+        <source>Raft paper %1</source>
+        <translation>Raft 论文 %1</translation>
+    </message>
+    <message>
+        <source>there is no other voter</source>
+        <translation>没有其他投票成员</translation>
+    </message>
+    <message>
+        <source>it is already the leader</source>
+        <translation>它已是领导者</translation>
+    </message>
+    <message>
+        <source>a cluster needs at least one voter</source>
+        <translation>集群至少需要一个投票成员</translation>
+    </message>
+    <message>
+        <source>the target cannot be a joint configuration</source>
+        <translation>目标不能是联合配置</translation>
+    </message>
+    <message>
+        <source>a node cannot be both a voter and a learner</source>
+        <translation>节点不能既是投票成员又是学习者</translation>
+    </message>
+    <message>
+        <source>a cluster can have at most 256 members</source>
+        <translation>集群最多有 256 个成员</translation>
+    </message>
+    <message>
+        <source>nothing would change</source>
+        <translation>不会有任何变化</translation>
+    </message>
+    <message>
+        <source>a single-server change adds or removes only one voter</source>
+        <translation>单节点变更只能增减一个投票成员</translation>
+    </message>
+    <message>
+        <source>no membership change is waiting for new nodes to catch up</source>
+        <translation>没有成员变更在等待新节点追赶日志</translation>
+    </message>
+    <message>
+        <source>the batch is empty</source>
+        <translation>批次为空</translation>
+    </message>
+    <message>
+        <source>clients cannot append this type of entry</source>
+        <translation>客户端不能追加此类条目</translation>
+    </message>
+    <message>
+        <source>a range must start at index 1 or later and must not end before it starts</source>
+        <translation>范围的起始索引至少为 1，且终点不得早于起点</translation>
+    </message>
+    <message>
+        <source>serial numbers must be below 2^53</source>
+        <translation>序列号必须小于 2^53</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid read</source>
+        <translation>“%1”不是有效的读请求</translation>
+    </message>
+    <message>
+        <source>the log starts at index %1</source>
+        <translation>日志从索引 %1 开始</translation>
+    </message>
+    <message>
+        <source>the client has already acknowledged the reply to request %1</source>
+        <translation>客户端已确认请求 %1 的响应</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
     </message>
 </context>
 <context>
@@ -12834,10 +15215,6 @@ since %2</source>
         <translation>真实时间的 1/%1</translation>
     </message>
     <message>
-        <source>%1 % of real time</source>
-        <translation>真实时间的 %1%</translation>
-    </message>
-    <message>
         <source>%1 × real time</source>
         <translation>真实时间的 %1 倍</translation>
     </message>
@@ -12848,10 +15225,6 @@ since %2</source>
     <message>
         <source>1/%1 ×</source>
         <translation>1/%1 ×</translation>
-    </message>
-    <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
     </message>
     <message>
         <source>%1 ×</source>
@@ -12870,387 +15243,68 @@ since %2</source>
         <comment>as fast as possible, on a slider</comment>
         <translation>最快</translation>
     </message>
+    <message>
+        <source>%1% of real time</source>
+        <translation>真实时间的 %1%</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1%</translation>
+    </message>
 </context>
 <context>
     <name>ui::timing</name>
     <message>
-        <source>A message and its write can take %1, the shortest election timeout is %2: elections will happen although the leader lives (§5.6).</source>
-        <translation>一条消息连同写入可能耗时 %1，最短选举超时为 %2：领导者尚在时也会发生选举（§5.6）。</translation>
+        <source>A message and its disk write can take %1, but the minimum election timeout is %2. Followers may time out while the leader is up (%3). With PreVote, that leads to an election only if a majority agrees.</source>
+        <translation>一条消息加上磁盘写入可能耗时 %1，而最小选举超时为 %2。领导者正常时，跟随者也可能超时（%3）。启用 PreVote 后，只有多数派同意才会引发选举。</translation>
     </message>
     <message>
-        <source>A heartbeat comes every %1 and can take %2, the shortest election timeout is %3: one late heartbeat starts an election.</source>
-        <translation>心跳每 %1 一次，可能耗时 %2，最短选举超时为 %3：一次迟到的心跳就会引发选举。</translation>
+        <source>A message and its disk write can take %1, but the minimum election timeout is %2. Followers may time out while the leader is up (%3).</source>
+        <translation>一条消息加上磁盘写入可能耗时 %1，而最小选举超时为 %2。领导者正常时，跟随者也可能超时（%3）。</translation>
     </message>
     <message>
-        <source>The election timeouts differ by less than a message takes (%1): candidates will meet and split the votes.</source>
-        <translation>选举超时之差小于一条消息的耗时（%1）：候选者会相遇并瓜分选票。</translation>
+        <source>Heartbeats are sent every %1 and can take %2, but the minimum election timeout is %3. One late heartbeat can make a follower time out.</source>
+        <translation>心跳每 %1 发送一次，可能耗时 %2，而最小选举超时为 %3。一次心跳迟到就可能使跟随者超时。</translation>
     </message>
     <message>
-        <source>Timers must be longer than nothing.</source>
-        <translation>定时器必须大于零。</translation>
+        <source>The range of election timeouts is narrower than the time a message can take (%1), so split votes are more likely.</source>
+        <translation>选举超时的范围宽度小于一条消息可能的耗时（%1），更容易出现选票瓜分。</translation>
     </message>
     <message>
-        <source>The longest election timeout is below the shortest.</source>
-        <translation>最长选举超时小于最短选举超时。</translation>
+        <source>Timers must be greater than zero.</source>
+        <translation>定时器的时长必须大于零。</translation>
     </message>
     <message>
-        <source>With a limit of 0 nothing could be sent.</source>
-        <translation>上限为 0 时什么也发送不了。</translation>
+        <source>The maximum election timeout must not be less than the minimum.</source>
+        <translation>最大选举超时不得小于最小选举超时。</translation>
     </message>
     <message>
-        <source>The heartbeat must come before the shortest election timeout runs out.</source>
-        <translation>心跳必须在最短选举超时到时之前到来。</translation>
+        <source>The heartbeat interval must be shorter than the minimum election timeout.</source>
+        <translation>心跳间隔必须短于最小选举超时。</translation>
+    </message>
+    <message>
+        <source>Limits must be greater than zero.</source>
+        <translation>上限必须大于零。</translation>
     </message>
 </context>
 <context>
     <name>ui::why</name>
     <message>
-        <source>the pre-vote for term %1</source>
-        <translation>任期 %1 的预投票</translation>
-    </message>
-    <message>
-        <source>term %1</source>
-        <translation>任期 %1</translation>
-    </message>
-    <message>
-        <source>%1 was not reached: the request of %2 was lost at %3, %4.</source>
-        <translation>没有到达 %1：%2 的请求在 %3 丢失，%4。</translation>
-    </message>
-    <message>
-        <source>%1 was not asked by %2 before the campaign ended.</source>
-        <translation>竞选结束之前，%2 没有询问 %1。</translation>
-    </message>
-    <message>
-        <source>%1 had not decided on the request of %2 when the campaign ended.</source>
-        <translation>竞选结束时，%1 尚未就 %2 的请求作出决定。</translation>
-    </message>
-    <message>
-        <source>%1 has not been reached: the request of %2 is held.</source>
-        <translation>没有到达 %1：%2 的请求被扣留。</translation>
-    </message>
-    <message>
-        <source>%1 has not been reached yet: the request of %2 is on its way.</source>
-        <translation>尚未到达 %1：%2 的请求在途中。</translation>
-    </message>
-    <message>
-        <source>%1 got the request of %2 at %3; no answer has been decided on.</source>
-        <translation>%1 在 %3 收到 %2 的请求；尚未决定如何答复。</translation>
-    </message>
-    <message>
         <source>%1 has not asked %2 yet.</source>
         <translation>%1 还没有询问 %2。</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote: %2.</source>
-        <translation>%1 同意投票：%2。</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote.</source>
-        <translation>%1 同意投票。</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote, but the answer was lost on %1 → %2 at %3: %4.</source>
-        <translation>%1 同意投票，但答复在 %1 → %2 上于 %3 丢失：%4。</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote; its answer had not arrived when the campaign ended.</source>
-        <translation>%1 同意投票；竞选结束时答复尚未到达。</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote; the answer is on its way.</source>
-        <translation>%1 同意投票；答复在途中。</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote, and waits for its disk before it answers.</source>
-        <translation>%1 同意投票，正等待落盘再答复。</translation>
     </message>
     <message>
         <source>%1 ignored the request: %2.</source>
         <translation>%1 忽略了请求：%2。</translation>
     </message>
     <message>
-        <source>%1 refused.</source>
-        <translation>%1 拒绝投票。</translation>
-    </message>
-    <message>
-        <source>%1 refused: %2.</source>
-        <translation>%1 拒绝投票：%2。</translation>
-    </message>
-    <message>
-        <source>Of the old voters %1 it has %2 of the %3 votes that it needs.</source>
-        <translation>旧投票者 %1 中，它已得 %2 票，需要 %3 票。</translation>
-    </message>
-    <message>
-        <source>Of the new voters %1 it has %2 of the %3 votes that it needs.</source>
-        <translation>新投票者 %1 中，它已得 %2 票，需要 %3 票。</translation>
-    </message>
-    <message>
-        <source>%1 votes for itself.</source>
-        <translation>%1 投票给自己。</translation>
-    </message>
-    <message>
-        <source>The vote of %1 for itself is not on its disk yet; until then it asks nobody.</source>
-        <translation>%1 投给自己的选票尚未落盘；在此之前它不询问任何节点。</translation>
-    </message>
-    <message>
-        <source>Learners are not asked and never count: %1.</source>
-        <translation>学习者不被询问，也从不计票：%1。</translation>
-    </message>
-    <message>
-        <source>%1 campaigns in %2 and needs a majority of the old voters and one of the new ones.</source>
-        <comment>who, term 8</comment>
-        <translation>%1 在%2竞选，需要旧投票者的多数派和新投票者的多数派。</translation>
-    </message>
-    <message>
-        <source>%1 gave the campaign up at %2: %3.</source>
-        <translation>%1 在 %2 放弃竞选：%3。</translation>
-    </message>
-    <message>
-        <source>The campaign of %1 went on in another term at %2: %3.</source>
-        <translation>%1 的竞选在 %2 转入另一任期：%3。</translation>
-    </message>
-    <message>
-        <source>The campaign of %1 ended at %2: %3.</source>
-        <translation>%1 的竞选在 %2 结束：%3。</translation>
-    </message>
-    <message>
-        <source>The campaign of %1 began anew at %2.</source>
-        <translation>%1 在 %2 重新开始竞选。</translation>
-    </message>
-    <message>
-        <source>%1 would refuse %2: its own log ends at %3, that of %2 at %4 (index·term).</source>
-        <translation>%1 会拒绝投票给 %2：自己的日志止于 %3，%2 的止于 %4（索引·任期）。</translation>
-    </message>
-    <message>
-        <source>Of the old voters %1 it is known to be on %2, and %3 are needed.</source>
-        <translation>旧投票者 %1 中，已知有 %2 个持有它，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>Of the new voters %1 it is known to be on %2, and %3 are needed.</source>
-        <translation>新投票者 %1 中，已知有 %2 个持有它，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>%1 knows it to be on the disks of %2.</source>
-        <translation>%1 知道它已在 %2 的磁盘上。</translation>
-    </message>
-    <message>
-        <source>Learners hold entries and never count: %1.</source>
-        <translation>学习者持有条目，但从不计入：%1。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is not on a majority of the old voters and of the new ones yet; the joint configuration needs both.</source>
-        <translation>条目 %1 尚未同时存于旧投票者和新投票者的多数派；联合配置需要两者。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is known to be on %2 of %3 voters and needs %4: %5 more of %6.</source>
-        <translation>已知条目 %1 在 %3 个投票者中的 %2 个上，需要 %4 个：%6 中还差 %5 个。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 but reaches only %3: on its side nothing can be committed.</source>
-        <translation>%1 是任期 %2 的领导者，但只能联系到 %3：它这一侧什么也无法提交。</translation>
-    </message>
-    <message>
-        <source>Mend the links of %1, or start and resume voters, until it reaches a majority.</source>
-        <translation>修复 %1 的链路，或启动、恢复投票者，直到它能联系到多数派。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is on a majority and still not committed: it is of term %2, and %3 leads term %4, so its copies do not count.</source>
-        <translation>条目 %1 已在多数派上，却仍未提交：它属于任期 %2，而 %3 是任期 %4 的领导者，因此它的副本不计入。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is of the older term %2: it is committed only together with an entry of term %3 that stands behind it.</source>
-        <translation>条目 %1 属于较早的任期 %2：只有随其后任期 %3 的条目一起才能提交。</translation>
-    </message>
-    <message>
-        <source>A leader counts copies only of entries of its own term; what stands before them is committed with them. An older entry on a majority can still be overwritten (Figure 8).</source>
-        <translation>领导者只对本任期的条目计数副本；之前的条目随之提交。存于多数派的旧条目仍可能被覆盖（图 8）。</translation>
-    </message>
-    <message>
-        <source>%1 has no entry of term %2 in its log.</source>
-        <translation>%1 的日志中没有任期 %2 的条目。</translation>
-    </message>
-    <message>
-        <source>Append an entry at %1: it is of term %2, and commits entry %3 along with itself.</source>
-        <translation>在 %1 追加一个条目：它属于任期 %2，会连同条目 %3 一起提交。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed, and %2 has not heard of it: it knows of %3 as committed.</source>
-        <translation>条目 %1 已提交，但 %2 尚不知道：它只知道提交到 %3。</translation>
-    </message>
-    <message>
-        <source>%1 knows it to be committed. Followers learn it with the leader&apos;s next message.</source>
-        <translation>%1 知道它已提交。跟随者从领导者的下一条消息得知。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is not committed because nobody leads: only a leader commits.</source>
-        <translation>条目 %1 未提交，因为没有领导者：只有领导者才能提交。</translation>
-    </message>
-    <message>
-        <source>There is no leader; this is why the log stands still.</source>
-        <translation>没有领导者；因此日志停滞不前。</translation>
-    </message>
-    <message>
-        <source>The log of the leader %1 begins at %2: what is committed at %3 is in its snapshot, and %4 has not heard of it.</source>
-        <translation>领导者 %1 的日志始于 %2：%3 处已提交的内容在它的快照中，而 %4 尚不知道。</translation>
-    </message>
-    <message>
-        <source>A node that lacks what is only in the snapshot gets the snapshot.</source>
-        <translation>所缺内容只在快照中的节点会收到快照。</translation>
-    </message>
-    <message>
-        <source>Entry %1 of %2 is of term %3; the leader %4 holds another one there, of term %5.</source>
-        <translation>%2 的条目 %1 属于任期 %3；领导者 %4 在该处有另一个条目，属于任期 %5。</translation>
-    </message>
-    <message>
-        <source>Entry %1 of %2 is not in the log of the leader %3, which ends at %4.</source>
-        <translation>%2 的条目 %1 不在领导者 %3 的日志中，后者止于 %4。</translation>
-    </message>
-    <message>
-        <source>When the leader&apos;s entry for this place arrives, this one is removed: a follower&apos;s log becomes the leader&apos;s.</source>
-        <translation>领导者在此处的条目到达时，这个条目会被移除：跟随者的日志变得与领导者一致。</translation>
-    </message>
-    <message>
-        <source>Only if a node that holds it is elected first can it still be committed.</source>
-        <translation>只有持有它的节点先当选，它才仍有可能提交。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is on a majority: it is being committed.</source>
-        <translation>条目 %1 已在多数派上：正在提交。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed; %2 knows everything up to %3 to be committed.</source>
-        <translation>条目 %1 已提交；%2 知道到 %3 为止均已提交。</translation>
-    </message>
-    <message>
-        <source>Entry %1 was on the disks of %2: %3 of the %4 that were needed.</source>
-        <translation>条目 %1 已在 %2 的磁盘上：有 %3 个，需要 %4 个。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is of the older term %2 and was committed along with entry %3 of term %4, the leader&apos;s own.</source>
-        <translation>条目 %1 属于较早的任期 %2，随条目 %3 一起提交，后者属于领导者自己的任期 %4。</translation>
-    </message>
-    <message>
-        <source>It is of term %1, the leader&apos;s own at that time, so its copies count.</source>
-        <translation>它属于任期 %1，即当时领导者自己的任期，因此它的副本计入。</translation>
-    </message>
-    <message>
-        <source>%1 committed entry %2 at %3: a majority had it on disk.</source>
-        <translation>%1 在 %3 提交了条目 %2：多数派已将其落盘。</translation>
-    </message>
-    <message>
         <source>%1 learned at %2 that entry %3 is committed: %4.</source>
         <translation>%1 在 %2 得知条目 %3 已提交：%4。</translation>
     </message>
     <message>
-        <source>A follower commits what the leader says is committed, as far as the logs are known to agree.</source>
-        <translation>跟随者在已知双方日志一致的范围内，提交领导者所说已提交的内容。</translation>
-    </message>
-    <message>
-        <source>The leader %1 had committed it at %2.</source>
-        <translation>领导者 %1 在 %2 已将其提交。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed, and %2 has applied everything up to %3: entries are applied one after the other, in order.</source>
-        <translation>条目 %1 已提交，%2 已应用到 %3：条目按顺序逐个应用。</translation>
-    </message>
-    <message>
-        <source>Committed means that it will never be lost; the state machine takes it afterwards.</source>
-        <translation>已提交意味着永远不会丢失；之后状态机才应用它。</translation>
-    </message>
-    <message>
-        <source>%1 removed its entries from %2 on at %3: %4.</source>
-        <translation>%1 在 %3 移除了从 %2 起的条目：%4。</translation>
-    </message>
-    <message>
-        <source>Where a follower&apos;s log differs from the leader&apos;s, the leader&apos;s entries take the place of its own.</source>
-        <translation>跟随者的日志与领导者不同之处，以领导者的条目取代自己的。</translation>
-    </message>
-    <message>
-        <source>What came before: %1 %2.</source>
-        <comment>who, what happened</comment>
-        <translation>此前发生的：%1 %2。</translation>
-    </message>
-    <message>
-        <source>What was removed at %1 was of term %2, and came into its log at %3: %4.</source>
-        <translation>在 %1 移除的属于任期 %2，于 %3 进入其日志：%4。</translation>
-    </message>
-    <message>
-        <source>It was not committed, so no client was told that it is safe.</source>
-        <translation>它未曾提交，因此没有客户端被告知它是安全的。</translation>
-    </message>
-    <message>
-        <source>%1 does not hold entry %2: its log ends at %3.</source>
-        <translation>%1 没有条目 %2：其日志止于 %3。</translation>
-    </message>
-    <message>
-        <source>Nobody leads, so nobody sends it anything.</source>
-        <translation>没有领导者，因此没有节点向它发送任何内容。</translation>
-    </message>
-    <message>
-        <source>The leader %1 does not hold it either: its log ends at %2.</source>
-        <translation>领导者 %1 也没有：其日志止于 %2。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is in the snapshot of %2, which stands for everything up to %3; its log begins at %4.</source>
-        <translation>条目 %1 在 %2 的快照中，快照代表到 %3 为止的一切；其日志始于 %4。</translation>
-    </message>
-    <message>
-        <source>The log of %1 begins at %2.</source>
-        <translation>%1 的日志始于 %2。</translation>
-    </message>
-    <message>
-        <source>The snapshot up to %1 came from %2 at %3.</source>
-        <translation>截至 %1 的快照于 %3 来自 %2。</translation>
-    </message>
-    <message>
-        <source>The snapshot up to %1 was taken at %2: %3.</source>
-        <translation>截至 %1 的快照于 %2 创建：%3。</translation>
-    </message>
-    <message>
-        <source>Only what is committed and applied goes into a snapshot, and the log is cut behind one that is on the disk.</source>
-        <translation>只有已提交并应用的内容才进入快照，快照落盘之后才截短日志。</translation>
-    </message>
-    <message>
-        <source>%1 holds the whole log of %2; it knows of %3 as committed, the leader of %4.</source>
-        <translation>%1 拥有 %2 的全部日志；它知道提交到 %3，领导者知道提交到 %4。</translation>
-    </message>
-    <message>
-        <source>Followers learn of a commitment with the leader&apos;s next message, a heartbeat at the latest.</source>
-        <translation>跟随者从领导者的下一条消息得知提交，最迟是一次心跳。</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends at %2, that of the leader %3 at %4 (index·term).</source>
-        <translation>%1 的日志止于 %2，领导者 %3 的止于 %4（索引·任期）。</translation>
-    </message>
-    <message>
         <source>Resume %1.</source>
         <comment>paused nodes</comment>
-        <translation>恢复运行 %1。</translation>
-    </message>
-    <message>
-        <source>Start %1: it comes back with what is on its disk, and the leader sends it the rest.</source>
-        <translation>启动 %1：它带着磁盘上的内容回来，其余由领导者发送给它。</translation>
-    </message>
-    <message>
-        <source>%1 is no member of the configuration of %2: leaders send nothing to it.</source>
-        <translation>%1 不是 %2 的配置中的成员：领导者不向它发送任何内容。</translation>
-    </message>
-    <message>
-        <source>%1 refused what %2 sent at %3: %4. The leader tries further back.</source>
-        <translation>%1 拒绝了 %2 在 %3 发送的内容：%4。领导者再往前退一些重试。</translation>
-    </message>
-    <message>
-        <source>%1 since %2.</source>
-        <comment>a fault, time</comment>
-        <translation>%1，自 %2 起。</translation>
-    </message>
-    <message>
-        <source>A slow follower does not hold the others up: a majority is enough.</source>
-        <translation>一个慢的跟随者不会拖住其他节点：多数派就够了。</translation>
-    </message>
-    <message>
-        <source>Mend the links between %1 and %2.</source>
-        <translation>修复 %1 与 %2 之间的链路。</translation>
+        <translation>让 %1 继续运行。</translation>
     </message>
     <message>
         <source>%1 %2.</source>
@@ -13258,80 +15312,16 @@ since %2</source>
         <translation>%1 %2。</translation>
     </message>
     <message>
-        <source>%1 had sent it at %2: %3.</source>
-        <translation>%1 在 %2 发送了它：%3。</translation>
-    </message>
-    <message>
-        <source>The rule “%1”: %2</source>
-        <translation>规则“%1”：%2</translation>
-    </message>
-    <message>
-        <source>%1 gave its vote in term %2 to %3 at %4.</source>
-        <translation>%1 在任期 %2 于 %4 投票给 %3。</translation>
-    </message>
-    <message>
-        <source>It had last heard from %1 at %2.</source>
-        <translation>它上一次收到 %1 的消息是在 %2。</translation>
-    </message>
-    <message>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
-    </message>
-    <message>
-        <source>%1 has sent no answer to it up to this instant.</source>
-        <translation>到此刻为止，%1 尚未对它发出答复。</translation>
-    </message>
-    <message>
-        <source>Its disk still works on a write, and an answer that promises something waits for it.</source>
-        <translation>它的磁盘仍在写入，而作出承诺的答复须等待写入完成。</translation>
-    </message>
-    <message>
-        <source>%1 answered at %2: %3.</source>
-        <translation>%1 在 %2 答复：%3。</translation>
-    </message>
-    <message>
-        <source>The answer was lost on %1 → %2 at %3: %4.</source>
-        <translation>答复在 %1 → %2 上于 %3 丢失：%4。</translation>
-    </message>
-    <message>
-        <source>This event lies beyond the instant that is shown.</source>
-        <translation>该事件在所显示的时刻之后。</translation>
-    </message>
-    <message>
-        <source>The paper tells of it.</source>
-        <translation>论文中有说明。</translation>
-    </message>
-    <message>
-        <source>Nothing is known of this packet.</source>
-        <translation>对此数据包一无所知。</translation>
     </message>
     <message>
         <source>%1 from %2 was lost on its way to %3 at %4: %5.</source>
         <translation>%2 的 %1 在前往 %3 的途中于 %4 丢失：%5。</translation>
     </message>
     <message>
-        <source>Raft asks nothing of the network: what is lost is sent again, and nothing false comes of it.</source>
-        <translation>Raft 对网络没有要求：丢失的会重新发送，不会因此出错。</translation>
-    </message>
-    <message>
         <source>%1 from %2 reached %3 at %4.</source>
         <translation>%2 的 %1 于 %4 到达 %3。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 was sent at %4; its end was not found.</source>
-        <translation>%2 发往 %3 的 %1 于 %4 发送；没有找到它的结局。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 is held at the gate of its link.</source>
-        <translation>%2 发往 %3 的 %1 被扣留在链路闸口。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 waits in the inbox of %3, which is paused.</source>
-        <translation>%2 的 %1 在已暂停的 %3 的收件箱中等待。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 arrives at %3 in %4.</source>
-        <translation>%2 的 %1 将在 %4 后到达 %3。</translation>
     </message>
     <message>
         <source>%1 from %2 is on its way to %3.</source>
@@ -13347,283 +15337,16 @@ since %2</source>
         <translation>%1。</translation>
     </message>
     <message>
-        <source>Release this direction: its menu in the picture.</source>
-        <translation>放行此方向：用图中它的菜单。</translation>
-    </message>
-    <message>
-        <source>Mend this direction: its menu in the picture.</source>
-        <translation>修复此方向：用图中它的菜单。</translation>
-    </message>
-    <message>
-        <source>Nothing keeps messages from getting from %1 to %2.</source>
-        <translation>没有什么妨碍消息从 %1 到达 %2。</translation>
-    </message>
-    <message>
-        <source>The other direction, %1 → %2, is open: each direction has its own faults.</source>
-        <translation>另一方向 %1 → %2 是通的：每个方向有各自的故障。</translation>
-    </message>
-    <message>
-        <source>The last packet that was lost here died at %1: %2.</source>
-        <translation>此处最近丢失的数据包在 %1 消失：%2。</translation>
-    </message>
-    <message>
-        <source>Refused means: it was certainly not done, and may be asked again.</source>
-        <translation>被拒绝意味着：肯定没有执行，可以再次请求。</translation>
-    </message>
-    <message>
-        <source>Unknown means: it may have been done, or may still be; asking again could do it twice.</source>
-        <translation>结果未知意味着：可能已经执行，也可能稍后执行；再次请求可能执行两次。</translation>
-    </message>
-    <message>
-        <source>It was answered after %1.</source>
-        <translation>%1 后得到答复。</translation>
-    </message>
-    <message>
-        <source>The request of %1 at %2 waits for %3 now: it is answered when its entry is committed and applied.</source>
-        <translation>%1 在 %2 的请求已等待 %3：其条目提交并应用后才会答复。</translation>
-    </message>
-    <message>
-        <source>No entry has been made of it in any log.</source>
-        <translation>任何日志中都没有由它产生的条目。</translation>
-    </message>
-    <message>
-        <source>There is no leader that could take it.</source>
-        <translation>没有可以接受它的领导者。</translation>
-    </message>
-    <message>
-        <source>It became entry %1 in the log of %2 at %3.</source>
-        <translation>它于 %3 成为 %2 日志中的条目 %1。</translation>
-    </message>
-    <message>
-        <source>Only the last %1 events before this instant were searched; what is older is not told here.</source>
-        <translation>只搜索了此刻之前的最近 %1 个事件；更早的此处未提及。</translation>
-    </message>
-    <message>
-        <source>the link %1 → %2 is held since %3</source>
-        <translation>链路 %1 → %2 自 %3 起被扣留</translation>
-    </message>
-    <message>
-        <source>the link %1 → %2 loses every packet since %3</source>
-        <translation>链路 %1 → %2 自 %3 起丢失所有数据包</translation>
-    </message>
-    <message>
-        <source>a partition keeps %1 and %2 apart since %3</source>
-        <translation>分区自 %3 起隔开 %1 与 %2</translation>
-    </message>
-    <message>
-        <source>the link %1 → %2 is cut since %3</source>
-        <translation>链路 %1 → %2 自 %3 起被切断</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <comment>an empty log ends at</comment>
-        <translation>无</translation>
-    </message>
-    <message>
         <source>%1 is down.</source>
-        <translation>%1 已停机。</translation>
-    </message>
-    <message>
-        <source>%1 is down since %2: %3.</source>
-        <translation>%1 自 %2 起停机：%3。</translation>
-    </message>
-    <message>
-        <source>%1 is paused: messages wait in its inbox.</source>
-        <translation>%1 已暂停：消息在它的收件箱中等待。</translation>
-    </message>
-    <message>
-        <source>%1 is paused since %2: messages wait in its inbox.</source>
-        <translation>%1 自 %2 起暂停：消息在它的收件箱中等待。</translation>
-    </message>
-    <message>
-        <source>The rule “%1” is off: %2</source>
-        <translation>规则“%1”已关闭：%2</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <comment>a reason and its section of the paper</comment>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>Too few voters run: an election needs %1 of %2 votes, and only %3 can be given.</source>
-        <translation>运行中的投票者太少：选举需要 %2 票中的 %1 票，而只能投出 %3 票。</translation>
-    </message>
-    <message>
-        <source>Too few of the old voters run: the joint configuration needs %1 of their %2 votes, and only %3 can be given.</source>
-        <translation>运行中的旧投票者太少：联合配置需要其 %2 票中的 %1 票，而只能投出 %3 票。</translation>
-    </message>
-    <message>
-        <source>Too few of the new voters run: the joint configuration needs %1 of their %2 votes, and only %3 can be given.</source>
-        <translation>运行中的新投票者太少：联合配置需要其 %2 票中的 %1 票，而只能投出 %3 票。</translation>
-    </message>
-    <message>
-        <source>A majority of all voters must agree, not only of those that run.</source>
-        <translation>需要全体投票者的多数派同意，而不仅是运行中的投票者。</translation>
-    </message>
-    <message>
-        <source>Start %1: they come back with what is on their disks.</source>
-        <comment>nodes that are down</comment>
-        <translation>启动 %1：它们会带着磁盘上的内容回来。</translation>
-    </message>
-    <message>
-        <source>Nobody can be elected now: %1 of %2 votes are needed, and no voter can get more than %3.</source>
-        <translation>现在谁也无法当选：需要 %2 票中的 %1 票，而没有投票者能得到超过 %3 票。</translation>
-    </message>
-    <message>
-        <source>Nobody can be elected now: no voter can get a majority of the old voters and one of the new ones.</source>
-        <translation>现在谁也无法当选：没有投票者能同时得到旧投票者和新投票者的多数派。</translation>
-    </message>
-    <message>
-        <source>%1 could get the votes of %2 at most: %3 of %4.</source>
-        <translation>%1 至多能得到 %2 的选票：%4 票中的 %3 票。</translation>
-    </message>
-    <message>
-        <source>Mend links until one side holds a majority; “Heal all” mends them all.</source>
-        <translation>修复链路，直到一侧拥有多数派；“全部修复”可修复所有链路。</translation>
-    </message>
-    <message>
-        <source>The election timer of %1 is held since %2.</source>
-        <translation>%1 的选举定时器自 %2 起被停住。</translation>
-    </message>
-    <message>
-        <source>The next election timer to run out is that of %1, in %2.</source>
-        <translation>下一个到时的选举定时器是 %1 的，%2 之后。</translation>
-    </message>
-    <message>
-        <source>No leader has been elected since the cluster began.</source>
-        <translation>自集群开始以来，没有选出过领导者。</translation>
-    </message>
-    <message>
-        <source>%1 led term %2 until %3: %4.</source>
-        <translation>%1 担任任期 %2 的领导者直到 %3：%4。</translation>
-    </message>
-    <message>
-        <source>There is no voter: nobody may be elected.</source>
-        <translation>没有投票者：谁也不能当选。</translation>
-    </message>
-    <message>
-        <source>%1 campaigns too, and every voter has one vote a term.</source>
-        <translation>%1 也在竞选，而每个投票者在每个任期只有一票。</translation>
-    </message>
-    <message>
-        <source>Nobody campaigns at this instant: the nodes wait for their election timers.</source>
-        <translation>此刻没有节点竞选：各节点在等待选举定时器到时。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2, but %3 does not hear it: %4.</source>
-        <translation>%1 是任期 %2 的领导者，但 %3 听不到它：%4。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2, but it is paused and says nothing.</source>
-        <translation>%1 是任期 %2 的领导者，但已暂停，没有发出任何消息。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2, but %3 is in term %4 already and listens to no leader of an older one.</source>
-        <translation>%1 是任期 %2 的领导者，但 %3 已处于任期 %4，不听从更早任期的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2; %3 has not heard from it yet.</source>
-        <translation>%1 是任期 %2 的领导者；%3 还没有收到它的消息。</translation>
-    </message>
-    <message>
-        <source>Its election timer runs out in %1.</source>
-        <translation>它的选举定时器将在 %1 后到时。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 since %3.</source>
-        <translation>%1 自 %3 起是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2.</source>
-        <translation>%1 是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 was elected in term %2 meanwhile, and %3 does not know of it: it hears no message of that term.</source>
-        <translation>%1 已在任期 %2 当选，而 %3 并不知道：它收不到该任期的消息。</translation>
-    </message>
-    <message>
-        <source>It reaches only %1, no majority of its voters: it can commit nothing, and a leader does not notice that by the paper&apos;s rules.</source>
-        <translation>它只能联系到 %1，不足其投票者的多数派：它什么也无法提交，而按论文的规则，领导者察觉不到这一点。</translation>
-    </message>
-    <message>
-        <source>In %1 it looks whether a majority has answered, and steps down if not.</source>
-        <translation>%1 后它会检查多数派是否已答复，否则退位。</translation>
-    </message>
-    <message>
-        <source>Nobody has shown it a higher term since, and its heartbeats keep the others from starting an election.</source>
-        <translation>此后没有谁让它看到更高的任期，它的心跳也使其他节点不发起选举。</translation>
+        <translation>%1 已宕机。</translation>
     </message>
     <message>
         <source>It stopped at %1.</source>
         <translation>它在 %1 停止。</translation>
     </message>
     <message>
-        <source>Its disk holds term %1, its vote and a log that ends at %2 (index·term). Its role, its commit index and its state machine were in memory, and are gone.</source>
-        <translation>它的磁盘上有任期 %1、选票以及止于 %2 的日志（索引·任期）。角色、提交索引和状态机在内存中，已经丢失。</translation>
-    </message>
-    <message>
-        <source>Start %1: it comes back as a follower with what its disk holds.</source>
-        <translation>启动 %1：它会以跟随者身份回来，带着磁盘上的内容。</translation>
-    </message>
-    <message>
-        <source>No code of it runs: its timers do not act, and it answers nobody until it goes on. For the others it looks like a node that is down.</source>
-        <translation>它的代码完全不运行：定时器不起作用，在恢复之前也不答复任何节点。在其他节点看来，它与停机的节点无异。</translation>
-    </message>
-    <message>
-        <source>It led term %1 when it was paused. When it goes on it still believes so, until it sees a higher term.</source>
-        <translation>被暂停时它是任期 %1 的领导者。恢复后它仍如此认为，直到看到更高的任期。</translation>
-    </message>
-    <message>
         <source>%1 is in term %2.</source>
         <translation>%1 处于任期 %2。</translation>
-    </message>
-    <message>
-        <source>It was in that term already where the search ends, or came up with it from its disk.</source>
-        <translation>在搜索的尽头它已处于该任期，或是启动时从磁盘读出的。</translation>
-    </message>
-    <message>
-        <source>%1 is in term %2 since %3: %4.</source>
-        <translation>%1 自 %3 起处于任期 %2：%4。</translation>
-    </message>
-    <message>
-        <source>%1 had come to term %2 at %3: %4.</source>
-        <translation>%1 在 %3 进入任期 %2：%4。</translation>
-    </message>
-    <message>
-        <source>Whoever sees a higher term takes it over: this is how nodes learn that they are behind.</source>
-        <translation>谁看到更高的任期，就采用它：节点由此得知自己落后了。</translation>
-    </message>
-    <message>
-        <source>A node that campaigns begins a new term.</source>
-        <translation>竞选的节点开始一个新任期。</translation>
-    </message>
-    <message>
-        <source>%1 is a learner: it gets every entry, but neither its vote nor its copy counts.</source>
-        <translation>%1 是学习者：它得到每个条目，但它的选票和副本都不计入。</translation>
-    </message>
-    <message>
-        <source>A new server catches up as a learner first, so that it cannot keep entries from being committed.</source>
-        <translation>新服务器先以学习者身份追赶，以免妨碍提交。</translation>
-    </message>
-    <message>
-        <source>Make it a voter: its menu, or the panel Members.</source>
-        <translation>把它变为投票者：用它的菜单或“成员”面板。</translation>
-    </message>
-    <message>
-        <source>%1 is no member of the cluster: nobody asks it and nobody sends it anything.</source>
-        <translation>%1 不是集群的成员：没有节点询问它，也没有节点向它发送任何内容。</translation>
-    </message>
-    <message>
-        <source>Add it as a voter or a learner: its menu, or the panel Members.</source>
-        <translation>将它加为投票者或学习者：用它的菜单或“成员”面板。</translation>
-    </message>
-    <message>
-        <source>The configuration of the beginning says so: %1.</source>
-        <translation>最初的配置如此规定：%1。</translation>
-    </message>
-    <message>
-        <source>The configuration at index %1 says so: %2.</source>
-        <translation>索引 %1 处的配置如此规定：%2。</translation>
     </message>
     <message>
         <source>Why is there no leader?</source>
@@ -13634,48 +15357,16 @@ since %2</source>
         <translation>为什么条目 %1 尚未提交？</translation>
     </message>
     <message>
-        <source>Why does %1 lead?</source>
-        <translation>为什么 %1 是领导者？</translation>
-    </message>
-    <message>
         <source>Why is %1 down?</source>
-        <translation>为什么 %1 停机？</translation>
+        <translation>为什么 %1 宕机？</translation>
     </message>
     <message>
         <source>Why is %1 paused?</source>
         <translation>为什么 %1 被暂停？</translation>
     </message>
     <message>
-        <source>Why does %1 hear no leader?</source>
-        <translation>为什么 %1 听不到领导者？</translation>
-    </message>
-    <message>
-        <source>Why does %1 lag behind %2?</source>
-        <translation>为什么 %1 落后于 %2？</translation>
-    </message>
-    <message>
-        <source>Why does %1 not vote?</source>
-        <translation>为什么 %1 不投票？</translation>
-    </message>
-    <message>
         <source>Why is %1 in term %2?</source>
         <translation>为什么 %1 处于任期 %2？</translation>
-    </message>
-    <message>
-        <source>Why is entry %1 no longer in the log of %2?</source>
-        <translation>为什么条目 %1 不再在 %2 的日志中？</translation>
-    </message>
-    <message>
-        <source>Why does %1 not hold entry %2?</source>
-        <translation>为什么 %1 没有条目 %2？</translation>
-    </message>
-    <message>
-        <source>Was entry %1 removed from %2, and why?</source>
-        <translation>条目 %1 是否从 %2 移除，为什么？</translation>
-    </message>
-    <message>
-        <source>Why is entry %1 not committed?</source>
-        <translation>为什么条目 %1 没有提交？</translation>
     </message>
     <message>
         <source>Why is entry %1 committed?</source>
@@ -13686,41 +15377,12 @@ since %2</source>
         <translation>为什么条目 %1 没有应用？</translation>
     </message>
     <message>
-        <source>Why does %1 campaign?</source>
-        <translation>为什么 %1 竞选？</translation>
-    </message>
-    <message>
         <source>Why did %1 vote for %2?</source>
         <translation>为什么 %1 投票给 %2？</translation>
     </message>
     <message>
-        <source>Why did %1 refuse %2 its vote?</source>
-        <translation>为什么 %1 拒绝投票给 %2？</translation>
-    </message>
-    <message>
         <source>Why was this packet lost?</source>
         <translation>为什么这个数据包丢失？</translation>
-    </message>
-    <message>
-        <source>Why did %1 come to term %2?</source>
-        <translation>为什么 %1 进入任期 %2？</translation>
-    </message>
-    <message>
-        <source>Why did %1 become %2?</source>
-        <comment>node, role</comment>
-        <translation>为什么 %1 成为%2？</translation>
-    </message>
-    <message>
-        <source>Why did %1 commit up to %2?</source>
-        <translation>为什么 %1 提交到 %2？</translation>
-    </message>
-    <message>
-        <source>Why did %1 remove its entries from %2 on?</source>
-        <translation>为什么 %1 移除了从 %2 起的条目？</translation>
-    </message>
-    <message>
-        <source>Why did %1 refuse the message of %2?</source>
-        <translation>为什么 %1 拒绝了 %2 的消息？</translation>
     </message>
     <message>
         <source>Why did %1 stop?</source>
@@ -13735,157 +15397,24 @@ since %2</source>
         <translation>这为什么会发生？</translation>
     </message>
     <message>
-        <source>What became of this request?</source>
-        <translation>这个请求结果如何？</translation>
-    </message>
-    <message>
-        <source>What became of this packet?</source>
-        <translation>这个数据包结果如何？</translation>
-    </message>
-    <message>
-        <source>Why does nothing come through from %1 to %2?</source>
-        <translation>为什么从 %1 到 %2 什么也传不过去？</translation>
-    </message>
-    <message>
-        <source>Does anything come through from %1 to %2?</source>
-        <translation>从 %1 到 %2 能传过去吗？</translation>
-    </message>
-    <message>
         <source>What happened from %1 to %2?</source>
         <translation>从 %1 到 %2 发生了什么？</translation>
-    </message>
-    <message>
-        <source>There is no such node at this instant.</source>
-        <translation>此刻没有这个节点。</translation>
-    </message>
-    <message>
-        <source>%1 has written entry %2, but its disk is stalled since %3: durable is its log up to %4.</source>
-        <translation>%1 已写入条目 %2，但它的磁盘自 %3 起卡住：日志只落盘到 %4。</translation>
-    </message>
-    <message>
-        <source>%1 has written entry %2, but its disk is slow since %3: durable is its log up to %4.</source>
-        <translation>%1 已写入条目 %2，但它的磁盘自 %3 起变慢：日志只落盘到 %4。</translation>
-    </message>
-    <message>
-        <source>%1 has written entry %2, and its disk has not confirmed it yet: durable is its log up to %3.</source>
-        <translation>%1 已写入条目 %2，但磁盘尚未确认：日志只落盘到 %3。</translation>
-    </message>
-    <message>
-        <source>%1 holds entry %2, but its answer was lost on %1 → %3 at %4: %5.</source>
-        <translation>%1 有条目 %2，但它的答复在 %1 → %3 上于 %4 丢失：%5。</translation>
-    </message>
-    <message>
-        <source>%1 holds entry %2; its answer is on its way to %3.</source>
-        <translation>%1 有条目 %2；它的答复正在前往 %3 的途中。</translation>
-    </message>
-    <message>
-        <source>%1 holds entry %2, but cannot say so: %3.</source>
-        <translation>%1 有条目 %2，但无法报告：%3。</translation>
-    </message>
-    <message>
-        <source>%1 holds entry %2, and %3 does not know it yet.</source>
-        <translation>%1 有条目 %2，而 %3 尚不知道。</translation>
-    </message>
-    <message>
-        <source>%1 does not hold entry %2: %3.</source>
-        <translation>%1 没有条目 %2：%3。</translation>
-    </message>
-    <message>
-        <source>%1 does not hold entry %2: the message with it was lost on %3 → %1 at %4: %5.</source>
-        <translation>%1 没有条目 %2：带有它的消息在 %3 → %1 上于 %4 丢失：%5。</translation>
     </message>
     <message>
         <source>Entry %1 is on its way to %2.</source>
         <translation>条目 %1 正在前往 %2 的途中。</translation>
     </message>
     <message>
-        <source>%1 gets a snapshot first: %2 of %3 have arrived.</source>
-        <translation>%1 先接收快照：%3 中已到达 %2。</translation>
-    </message>
-    <message>
-        <source>%1 gets a snapshot first.</source>
-        <translation>%1 先接收快照。</translation>
-    </message>
-    <message>
-        <source>%1 does not hold entry %2, and its answers do not come through: %3.</source>
-        <translation>%1 没有条目 %2，它的答复也传不过去：%3。</translation>
-    </message>
-    <message>
-        <source>%1 holds the log up to %2 only; %3 sends it entry %4 next.</source>
-        <translation>%1 的日志只到 %2；%3 接下来向它发送条目 %4。</translation>
-    </message>
-    <message>
-        <source>%1 does not hold entry %2 yet: its log ends at %3.</source>
-        <translation>%1 尚无条目 %2：其日志止于 %3。</translation>
-    </message>
-    <message>
-        <source>%1 has never been seen.</source>
-        <translation>从未见过 %1。</translation>
-    </message>
-    <message>
         <source>Nothing happened from %1 to %2.</source>
         <translation>从 %1 到 %2 什么也没有发生。</translation>
-    </message>
-    <message>
-        <source>Violations of safety: %1.</source>
-        <translation>违反安全性：%1。</translation>
-    </message>
-    <message>
-        <source>Faults that began: %1.</source>
-        <translation>开始的故障：%1。</translation>
-    </message>
-    <message>
-        <source>Faults that were healed: %1.</source>
-        <translation>修复的故障：%1。</translation>
-    </message>
-    <message>
-        <source>Nodes that stopped: %1.</source>
-        <translation>停止的节点：%1。</translation>
-    </message>
-    <message>
-        <source>Nodes that came up: %1.</source>
-        <translation>启动的节点：%1。</translation>
-    </message>
-    <message>
-        <source>Elections that were begun: %1.</source>
-        <translation>发起的选举：%1。</translation>
     </message>
     <message>
         <source>Leaders that stepped down: %1.</source>
         <translation>退位的领导者：%1。</translation>
     </message>
     <message>
-        <source>Leaders that were elected: %1.</source>
-        <translation>当选的领导者：%1。</translation>
-    </message>
-    <message>
-        <source>The highest term that was begun: %1.</source>
-        <translation>开始过的最高任期：%1。</translation>
-    </message>
-    <message>
-        <source>Entries that became committed: %1.</source>
-        <translation>提交的条目：%1。</translation>
-    </message>
-    <message>
-        <source>Packets lost because %1: %2.</source>
-        <comment>cause, count</comment>
-        <translation>丢失的数据包（%1）：%2。</translation>
-    </message>
-    <message>
-        <source>Requests refused because the logs did not match: %1.</source>
-        <translation>因日志不匹配而被拒绝的请求：%1。</translation>
-    </message>
-    <message>
-        <source>Times that entries were removed from a log: %1.</source>
-        <translation>从日志中移除条目的次数：%1。</translation>
-    </message>
-    <message>
         <source>Requests with an unknown outcome: %1.</source>
         <translation>结果未知的请求：%1。</translation>
-    </message>
-    <message>
-        <source>The slowest answer to a client took %1.</source>
-        <translation>对客户端最慢的答复耗时 %1。</translation>
     </message>
     <message>
         <source>%1: %2 %3.</source>
@@ -13893,229 +15422,1202 @@ since %2</source>
         <translation>%1：%2 %3。</translation>
     </message>
     <message>
-        <source>Why is a property of Raft broken?</source>
-        <translation>为什么 Raft 的一个性质被破坏了？</translation>
+        <source>The request from %2 to %1 was lost at %3: %4.</source>
+        <translation>%2 发给 %1 的请求于 %3 丢失：%4。</translation>
     </message>
     <message>
-        <source>Entry %1 is of term %2, and the leader&apos;s own was %3: its copies should not have counted.</source>
-        <translation>条目 %1 属于任期 %2，而领导者当时的任期是 %3：它的副本本不应计数。</translation>
+        <source>%2 never sent a request to %1.</source>
+        <translation>%2 从未向 %1 发送请求。</translation>
     </message>
     <message>
-        <source>Mend the disk, then start %1 again.</source>
-        <translation>先修复磁盘，再重新启动 %1。</translation>
+        <source>%1 did not handle the request from %2 before voting ended.</source>
+        <translation>%1 未在投票结束前处理 %2 的请求。</translation>
     </message>
     <message>
-        <source>It was found at index %1, in term %2.</source>
-        <translation>于索引 %1、任期 %2 处发现。</translation>
+        <source>The request from %2 to %1 is being held.</source>
+        <translation>%2 发给 %1 的请求正被暂扣。</translation>
     </message>
     <message>
-        <source>It was found in term %1.</source>
-        <translation>于任期 %1 中发现。</translation>
+        <source>The request from %2 has not reached %1 yet.</source>
+        <translation>%2 的请求尚未到达 %1。</translation>
     </message>
     <message>
-        <source>It is no bug: a fault outside of Raft&apos;s model took away what the property rests on.</source>
-        <translation>这不是缺陷：Raft 模型之外的故障夺走了该性质的依据。</translation>
+        <source>%1 received the request from %2 at %3 and has not replied yet.</source>
+        <translation>%1 于 %3 收到 %2 的请求，尚未响应。</translation>
     </message>
     <message>
-        <source>Every rule that safety rests on is switched on: the mistake is in the program that ran.</source>
-        <translation>安全性所依赖的每条规则都已开启：错误出在所运行的程序中。</translation>
+        <source>%1 granted the request: %2.</source>
+        <translation>%1 同意了请求：%2。</translation>
     </message>
     <message>
-        <source>Mend the disks that failed, then start %1 again.</source>
-        <comment>several nodes</comment>
-        <translation>先修复出错的磁盘，再重新启动 %1。</translation>
+        <source>%1 granted the request.</source>
+        <translation>%1 同意了请求。</translation>
     </message>
     <message>
-        <source>What a node promises must be on its disk first. One that cannot use its disk stops, rather than promise what it may forget.</source>
-        <translation>节点承诺的内容必须先写入磁盘。无法使用磁盘的节点会停止，而不是承诺它可能忘记的内容。</translation>
+        <source>%1 granted the request, but its reply was lost on %1 → %2 at %3: %4.</source>
+        <translation>%1 同意了请求，但响应于 %3 在 %1 → %2 上丢失：%4。</translation>
+    </message>
+    <message>
+        <source>%1 granted the request, but voting ended before its reply arrived.</source>
+        <translation>%1 同意了请求，但响应到达前投票已结束。</translation>
+    </message>
+    <message>
+        <source>%1 granted the request, and its reply has not arrived yet.</source>
+        <translation>%1 同意了请求，响应尚未到达。</translation>
+    </message>
+    <message>
+        <source>%1 granted its vote and must make it durable before it replies.</source>
+        <translation>%1 已同意投票，但必须先持久化才能响应。</translation>
+    </message>
+    <message>
+        <source>%1 denied the request.</source>
+        <translation>%1 拒绝了请求。</translation>
+    </message>
+    <message>
+        <source>%1 denied the request: %2.</source>
+        <translation>%1 拒绝了请求：%2。</translation>
     </message>
     <message numerus="yes">
-        <source>%1 campaigns in %2 and has %3 of the %n votes that it needs.</source>
-        <comment>who, term 8</comment>
+        <source>%n more voters granted the request: %1.</source>
         <translation>
-            <numerusform>%1 在%2竞选，已得 %3 票，需要 %n 票。</numerusform>
+            <numerusform>另有 %n 个投票成员同意了请求：%1。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 campaigned in %2 and got %3 of the %n votes that it needed.</source>
-        <comment>who, term 8</comment>
+        <source>%n more voters granted the request, but their replies were not received: %1.</source>
         <translation>
-            <numerusform>%1 曾在%2竞选，得到 %3 票，需要 %n 票。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 holds an entry %2, and no removal of another one was found.</source>
-        <translation>%1 持有条目 %2，没有找到另一个条目被移除的记录。</translation>
-    </message>
-    <message>
-        <source>%1 leads term %2 but reaches only %3: that is no majority that could confirm it.</source>
-        <translation>%1 是任期 %2 的领导者，但只能到达 %3：不足以构成可确认它的多数派。</translation>
-    </message>
-    <message>
-        <source>Unknown means: it may have been done, or may still be; sent again with the same serial it takes effect once, since its session remembers it.</source>
-        <translation>结果未知意味着：可能已经执行，也可能稍后执行；以相同序号重发只会生效一次，因为会话会记住它。</translation>
-    </message>
-    <message>
-        <source>The request of %1 at %2 waits for %3 now.</source>
-        <translation>%1 在 %2 的请求已等待 %3。</translation>
-    </message>
-    <message>
-        <source>The question of %1 at %2 waits for %3 now: it is answered when the leader knows that it still leads.</source>
-        <translation>%1 在 %2 的查询已等待 %3：领导者确认自己仍是领导者后才会答复。</translation>
-    </message>
-    <message>
-        <source>%1 lost its disk: neither its vote nor its copy counts until it has caught up.</source>
-        <translation>%1 丢失了磁盘：在它追上之前，它的选票和副本都不计入。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 leads term %2 since %3: it got %n votes and needed %4.</source>
-        <translation>
-            <numerusform>%1 自 %3 起是任期 %2 的领导者：它得到 %n 票，需要 %4 票。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 holds another entry %2, of term %3: that of %4 will take its place.</source>
-        <translation>%1 持有另一个条目 %2，属于任期 %3：%4 的条目将取代它。</translation>
-    </message>
-    <message>
-        <source>From %1 to %2 (%3). Entries committed: %4; packets sent: %5, lost or taken: %6.</source>
-        <comment>time, time, duration</comment>
-        <translation>从 %1 到 %2（%3）。已提交条目：%4；发送的数据包：%5，丢失或被取走：%6。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters granted their votes: %1.</source>
-        <translation>
-            <numerusform>另有 %n 个投票者同意投票：%1。</numerusform>
+            <numerusform>另有 %n 个投票成员同意了请求，但响应未被收到：%1。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more voters granted their votes, but no answer of theirs is there: %1.</source>
+        <source>%n more voters denied the request: %1.</source>
         <translation>
-            <numerusform>另有 %n 个投票者同意投票，但其答复尚未到达：%1。</numerusform>
+            <numerusform>另有 %n 个投票成员拒绝了请求：%1。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more voters refused: %1.</source>
+        <source>%n more voters did not reply: %1.</source>
         <translation>
-            <numerusform>另有 %n 个投票者拒绝：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Of %n more voters no decision is known: %1.</source>
-        <translation>
-            <numerusform>另有 %n 个投票者的决定未知：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voters are down: %1.</source>
-        <translation>
-            <numerusform>%n 个投票者已停机：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voters are paused: %1.</source>
-        <translation>
-            <numerusform>%n 个投票者已暂停：%1。</numerusform>
+            <numerusform>另有 %n 个投票成员没有响应：%1。</numerusform>
         </translation>
     </message>
     <message>
-        <source>A partition keeps %1 apart from %2 since %3.</source>
-        <translation>自 %3 起，网络分区将 %1 与 %2 隔开。</translation>
+        <source>Old configuration (%1): %2 granted, %3 needed.</source>
+        <translation>旧配置（%1）：得 %2 票，需 %3 票。</translation>
     </message>
     <message>
-        <source>Not all messages between %1 and %2 come through since %3.</source>
-        <translation>自 %3 起，%1 与 %2 之间并非所有消息都能送达。</translation>
+        <source>New configuration (%1): %2 granted, %3 needed.</source>
+        <translation>新配置（%1）：得 %2 票，需 %3 票。</translation>
     </message>
     <message>
-        <source>Entry %1 is on a majority of the old voters, but not of the new ones yet; the joint configuration needs both.</source>
-        <translation>条目 %1 已在旧投票者的多数上，但尚未在新投票者的多数上；联合配置两者都需要。</translation>
+        <source>%1 counted its own pre-vote.</source>
+        <translation>%1 计入了自己的预投票。</translation>
     </message>
     <message>
-        <source>Entry %1 is on a majority of the new voters, but not of the old ones yet; the joint configuration needs both.</source>
-        <translation>条目 %1 已在新投票者的多数上，但尚未在旧投票者的多数上；联合配置两者都需要。</translation>
+        <source>%1 voted for itself.</source>
+        <translation>%1 投票给了自己。</translation>
     </message>
     <message>
-        <source>%1 leads term %2 but hears only %3: it can commit nothing.</source>
-        <translation>%1 领导任期 %2，但只能收到 %3 的消息：它无法提交任何内容。</translation>
+        <source>%1 requests votes only after its own vote is durable.</source>
+        <translation>%1 要等自己的投票持久化后才请求投票。</translation>
     </message>
     <message>
-        <source>Entry %1 of %2 is of term %3 and will be replaced: another one, of term %4, is committed there.</source>
-        <translation>%2 的条目 %1 属于任期 %3，将被替换：该位置已提交任期 %4 的另一个条目。</translation>
+        <source>Learners do not vote: %1.</source>
+        <translation>学习者不投票：%1。</translation>
     </message>
     <message>
-        <source>%1 leads term %2 but hears only %3: that is no majority that could confirm it.</source>
-        <translation>%1 领导任期 %2，但只能收到 %3 的消息：这不构成能确认它的多数。</translation>
+        <source>For term %2, %1 needs a majority of pre-votes in both the old and the new configuration.</source>
+        <translation>%1 对任期 %2 的预投票需要在新旧配置中都过半。</translation>
     </message>
     <message>
-        <source>%1 from %2 waits in the inbox of %3, which still handles what came before.</source>
-        <translation>来自 %2 的 %1 在 %3 的收件箱中等待，%3 仍在处理之前到达的消息。</translation>
+        <source>To win term %2, %1 needs a majority in both the old and the new configuration.</source>
+        <translation>要赢得任期 %2，%1 需要在新旧配置中都过半。</translation>
     </message>
     <message>
-        <source>The link %1 → %2 is not cut, but disturbed: not every message comes through whole and in time.</source>
-        <translation>链路 %1 → %2 未切断，但受到干扰：并非每条消息都能完整、及时到达。</translation>
+        <source>%1 is requesting pre-votes for term %2 and has %3 of the %4 it needs.</source>
+        <translation>%1 正在请求任期 %2 的预投票，已得 %3 票，需 %4 票。</translation>
     </message>
     <message>
-        <source>%1 is down since %2: %3. It could not start at %4: %5.</source>
+        <source>%1 requested pre-votes for term %2 and got %3 of the %4 it needed.</source>
+        <translation>%1 请求了任期 %2 的预投票，得 %3 票，需 %4 票。</translation>
+    </message>
+    <message>
+        <source>%1 is requesting votes for term %2 and has %3 of the %4 it needs.</source>
+        <translation>%1 正在请求任期 %2 的选票，已得 %3 票，需 %4 票。</translation>
+    </message>
+    <message>
+        <source>%1 requested votes for term %2 and got %3 of the %4 it needed.</source>
+        <translation>%1 请求了任期 %2 的选票，得 %3 票，需 %4 票。</translation>
+    </message>
+    <message>
+        <source>%1 stopped collecting votes at %2: %3.</source>
+        <translation>%1 于 %2 停止收集选票：%3。</translation>
+    </message>
+    <message>
+        <source>%1 started a new election at %2: %3.</source>
+        <translation>%1 于 %2 发起新的选举：%3。</translation>
+    </message>
+    <message>
+        <source>%1 went down at %2: %3.</source>
+        <translation>%1 于 %2 宕机：%3。</translation>
+    </message>
+    <message>
+        <source>%1 tried again at %2.</source>
+        <translation>%1 于 %2 再次尝试。</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>a fault, how it repeats</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>a range of durations</comment>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>on %1, a disk write takes %2, longer than the election timeout</source>
+        <translation>%1 的一次磁盘写入耗时 %2，长于选举超时</translation>
+    </message>
+    <message>
+        <source>on %1, a disk write takes %2</source>
+        <translation>%1 的一次磁盘写入耗时 %2</translation>
+    </message>
+    <message>
+        <source>%1 (same for %2)</source>
+        <comment>a fault of one node, other nodes</comment>
+        <translation>%1（%2 也是如此）</translation>
+    </message>
+    <message>
+        <source>%1 (ended at %2)</source>
+        <comment>a fault, time</comment>
+        <translation>%1（已于 %2 结束）</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between causes</comment>
+        <translation>；</translation>
+    </message>
+    <message>
+        <source>Causes: %1; and %2 more.</source>
+        <translation>原因：%1；另有 %2 项。</translation>
+    </message>
+    <message>
+        <source>Causes: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>Fault injected at %1: %2.</source>
+        <translation>于 %1 注入的故障：%2。</translation>
+    </message>
+    <message>
+        <source>%1 has its own timers: election timeout %2, heartbeat interval %3.</source>
+        <translation>%1 有单独的定时器设置：选举超时 %2，心跳间隔 %3。</translation>
+    </message>
+    <message>
+        <source>Down: %1.</source>
+        <translation>宕机：%1。</translation>
+    </message>
+    <message>
+        <source>Repair the failed disks, then restart %1.</source>
+        <translation>修复出故障的磁盘，然后重启 %1。</translation>
+    </message>
+    <message>
+        <source>Restart %1.</source>
+        <translation>重启 %1。</translation>
+    </message>
+    <message>
+        <source>Paused: %1.</source>
+        <translation>已暂停：%1。</translation>
+    </message>
+    <message>
+        <source>Raise the election timeout in the Timers panel.</source>
+        <translation>在“定时器”面板中调大选举超时。</translation>
+    </message>
+    <message>
+        <source>Heal this fault in the Faults panel.</source>
+        <translation>在“故障”面板中解除此故障。</translation>
+    </message>
+    <message>
+        <source>Heal these faults in the Faults panel.</source>
+        <translation>在“故障”面板中解除这些故障。</translation>
+    </message>
+    <message>
+        <source>Old configuration (%1): %2 acknowledged, %3 needed.</source>
+        <translation>旧配置（%1）：%2 个已确认，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>New configuration (%1): %2 acknowledged, %3 needed.</source>
+        <translation>新配置（%1）：%2 个已确认，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 knows that entry %2 is stored on %3.</source>
+        <translation>%1 知道条目 %2 已存储在 %3 上。</translation>
+    </message>
+    <message>
+        <source>Learners do not count toward a majority: %1.</source>
+        <translation>学习者不计入多数派：%1。</translation>
+    </message>
+    <message>
+        <source>A majority has acknowledged entry %1, so the leader is about to commit it.</source>
+        <translation>多数派已确认条目 %1，领导者即将提交它。</translation>
+    </message>
+    <message>
+        <source>Entry %1 has a majority in the old configuration but not in the new one. Joint consensus needs both.</source>
+        <translation>条目 %1 在旧配置中已过半，在新配置中尚未过半。联合共识要求两者都过半。</translation>
+    </message>
+    <message>
+        <source>Entry %1 has a majority in the new configuration but not in the old one. Joint consensus needs both.</source>
+        <translation>条目 %1 在新配置中已过半，在旧配置中尚未过半。联合共识要求两者都过半。</translation>
+    </message>
+    <message>
+        <source>Entry %1 has a majority in neither the old nor the new configuration. Joint consensus needs both.</source>
+        <translation>条目 %1 在新旧配置中均未过半。联合共识要求两者都过半。</translation>
+    </message>
+    <message>
+        <source>Entry %1 has been acknowledged by %2 of %3 voters and needs %4.</source>
+        <translation>%3 个投票成员中有 %2 个确认了条目 %1，需要 %4 个。</translation>
+    </message>
+    <message>
+        <source>%1 has no entry from term %2 in its log.</source>
+        <translation>%1 的日志中没有任期 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>Append an entry at %1. Committing it also commits all earlier entries.</source>
+        <translation>在 %1 上追加一个条目。提交它也就提交了之前的所有条目。</translation>
+    </message>
+    <message>
+        <source>A new leader learns which entries are committed only by committing an entry from its own term.</source>
+        <translation>新领导者只有提交自己任期的条目后，才知道哪些条目已提交。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is committed, but %2 does not know that yet: its commit index is %3.</source>
+        <translation>条目 %1 已提交，但 %2 还不知道：其提交索引为 %3。</translation>
+    </message>
+    <message>
+        <source>A node learns the commit index from the current leader's AppendEntries and heartbeats.</source>
+        <translation>节点从当前领导者的 AppendEntries 和心跳中获知提交索引。</translation>
+    </message>
+    <message>
+        <source>There is no leader to tell it.</source>
+        <translation>没有领导者来通知它。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is stored on a majority, but it is from term %2. %3 can commit it only by committing an entry from its own term, %4.</source>
+        <translation>条目 %1 已存储在多数派上，但它属于任期 %2。%3 只能通过提交自己任期（%4）的条目来间接提交它。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is from term %2. The leader can commit it only by committing an entry from its own term, %3.</source>
+        <translation>条目 %1 属于任期 %2。领导者只能通过提交自己任期（%3）的条目来间接提交它。</translation>
+    </message>
+    <message>
+        <source>A leader never commits an entry from an earlier term by counting replicas, because such an entry can still be overwritten (Figure 8).</source>
+        <translation>领导者从不通过统计副本数来提交先前任期的条目，因为这类条目仍可能被覆盖（图 8）。</translation>
+    </message>
+    <message>
+        <source>Entry %1 on %2 is from term %3 and will be overwritten: an entry from term %4 is already committed at that index.</source>
+        <translation>%2 上的条目 %1 属于任期 %3，将被覆盖：该索引处已提交了任期 %4 的条目。</translation>
+    </message>
+    <message>
+        <source>Entry %1 on %2 is from term %3, but leader %4 has an entry from term %5 at that index.</source>
+        <translation>%2 上的条目 %1 属于任期 %3，而领导者 %4 在该索引处的条目属于任期 %5。</translation>
+    </message>
+    <message>
+        <source>%2 has entry %1, but leader %3 does not: its log ends at %4.</source>
+        <translation>%2 有条目 %1，但领导者 %3 没有：其日志止于%4。</translation>
+    </message>
+    <message>
+        <source>A follower deletes an entry that conflicts with the leader's, along with all entries after it.</source>
+        <translation>跟随者会删除与领导者冲突的条目及其后的所有条目。</translation>
+    </message>
+    <message>
+        <source>It can be committed only if a node that still has it becomes leader.</source>
+        <translation>只有仍持有它的节点成为领导者，它才可能被提交。</translation>
+    </message>
+    <message>
+        <source>%1 has since been elected in term %2, but %3 still acts as leader.</source>
+        <translation>%1 此后已在任期 %2 当选，但 %3 仍自认为是领导者。</translation>
+    </message>
+    <message>
+        <source>Only a leader can commit entry %1, and there is none.</source>
+        <translation>只有领导者能提交条目 %1，而当前没有领导者。</translation>
+    </message>
+    <message>
+        <source>Index %3 is committed, but %4 does not know that yet. Leader %1 has compacted its log, which now starts at index %2.</source>
+        <translation>索引 %3 已提交，但 %4 还不知道。领导者 %1 已压缩日志，日志现在从索引 %2 开始。</translation>
+    </message>
+    <message>
+        <source>If a follower needs entries that the leader has discarded, the leader sends its snapshot.</source>
+        <translation>若跟随者需要的条目已被丢弃，领导者就发送快照。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is committed: %2's commit index is %3.</source>
+        <translation>条目 %1 已提交：%2 的提交索引为 %3。</translation>
+    </message>
+    <message>
+        <source>Entry %1 was stored on %2 (%3 acknowledged, %4 needed).</source>
+        <translation>条目 %1 当时已存储在 %2 上（%3 个已确认，需要 %4 个）。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is from term %2, so the leader of term %3 should not have committed it by counting replicas.</source>
+        <translation>条目 %1 属于任期 %2，任期 %3 的领导者本不应通过统计副本数来提交它。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is from term %2. It was committed along with entry %3, which is from the leader's own term, %4.</source>
+        <translation>条目 %1 属于任期 %2。它随条目 %3 一并提交，后者属于领导者自己的任期 %4。</translation>
+    </message>
+    <message>
+        <source>It is from the leader's own term, %1, so a majority is enough to commit it.</source>
+        <translation>它属于领导者自己的任期 %1，因此过半即可提交。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, after a majority acknowledged it.</source>
+        <translation>多数派确认后，%1 于 %3 提交了条目 %2。</translation>
+    </message>
+    <message>
+        <source>A follower adopts the leader's commit index, up to the last entry known to match the leader's log.</source>
+        <translation>跟随者采用领导者的提交索引，但不超过已知与领导者日志匹配的最后一个条目。</translation>
+    </message>
+    <message>
+        <source>Leader %1 committed it at %2.</source>
+        <translation>领导者 %1 于 %2 提交了它。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is committed, but %2 has applied entries only up to index %3.</source>
+        <translation>条目 %1 已提交，但 %2 只应用到索引 %3。</translation>
+    </message>
+    <message>
+        <source>A node applies committed entries to its state machine in log order.</source>
+        <translation>节点按日志顺序将已提交条目应用到状态机。</translation>
+    </message>
+    <message>
+        <source>%1 has entry %2, and no earlier entry at that index was found.</source>
+        <translation>%1 有条目 %2，未发现该索引处曾有其他条目。</translation>
+    </message>
+    <message>
+        <source>At %3, %1 truncated its log from index %2: %4.</source>
+        <translation>%1 于 %3 从索引 %2 起截断了日志：%4。</translation>
+    </message>
+    <message>
+        <source>Trigger: %1 %2.</source>
+        <comment>who, what happened</comment>
+        <translation>起因：%1 %2。</translation>
+    </message>
+    <message>
+        <source>The removed entry %1 was from term %2 and was appended at %3: %4.</source>
+        <translation>被删除的条目 %1 属于任期 %2，追加于 %3：%4。</translation>
+    </message>
+    <message>
+        <source>It was never committed, so no client was told that it succeeded.</source>
+        <translation>它从未提交，因此没有客户端收到过成功的响应。</translation>
+    </message>
+    <message>
+        <source>%1 does not have entry %2: its log ends at %3.</source>
+        <translation>%1 没有条目 %2：其日志止于%3。</translation>
+    </message>
+    <message>
+        <source>There is no leader to send it entries.</source>
+        <translation>没有领导者向它发送条目。</translation>
+    </message>
+    <message>
+        <source>Leader %1 does not have it either: its log ends at %2.</source>
+        <translation>领导者 %1 也没有：其日志止于%2。</translation>
+    </message>
+    <message>
+        <source>%2 replaced entry %1 with a snapshot, which covers the log up to index %3. Its log now starts at index %4.</source>
+        <translation>%2 已用快照取代条目 %1，快照涵盖截至索引 %3 的日志。其日志现在从索引 %4 开始。</translation>
+    </message>
+    <message>
+        <source>%1's log starts at index %2.</source>
+        <translation>%1 的日志从索引 %2 开始。</translation>
+    </message>
+    <message>
+        <source>The snapshot up to index %1 arrived from %2 at %3.</source>
+        <translation>截至索引 %1 的快照来自 %2，于 %3 到达。</translation>
+    </message>
+    <message>
+        <source>The snapshot up to index %1 was taken at %2: %3.</source>
+        <translation>截至索引 %1 的快照创建于 %2：%3。</translation>
+    </message>
+    <message>
+        <source>A snapshot covers only committed entries. Once it is durable, the node can discard them.</source>
+        <translation>快照只涵盖已提交的条目。快照持久化后，节点即可丢弃这些条目。</translation>
+    </message>
+    <message>
+        <source>%1 has all of %2's entries. Its commit index is %3, and the leader's is %4.</source>
+        <translation>%1 已有 %2 的所有条目。其提交索引为 %3，领导者的为 %4。</translation>
+    </message>
+    <message>
+        <source>Followers learn the commit index from the leader's next AppendEntries or heartbeat.</source>
+        <translation>跟随者从领导者的下一条 AppendEntries 或心跳中获知提交索引。</translation>
+    </message>
+    <message>
+        <source>%1's log ends at %2; leader %3's log ends at %4.</source>
+        <translation>%1 的日志止于%2；领导者 %3 的日志止于%4。</translation>
+    </message>
+    <message>
+        <source>%1 is not in %2's configuration, so %2 does not replicate to it.</source>
+        <translation>%1 不在 %2 的配置中，因此 %2 不向它复制日志。</translation>
+    </message>
+    <message>
+        <source>%1 rejected AppendEntries from %2 at %3: %4. The leader retries from an earlier index.</source>
+        <translation>%1 于 %3 拒绝了 %2 的 AppendEntries：%4。领导者会从更早的索引重试。</translation>
+    </message>
+    <message>
+        <source>One slow follower does not delay commits as long as a majority keeps up.</source>
+        <translation>只要多数派跟得上，个别较慢的跟随者不会拖延提交。</translation>
+    </message>
+    <message>
+        <source>Rule “%1”: %2</source>
+        <translation>规则“%1”：%2</translation>
+    </message>
+    <message>
+        <source>%1 voted for %3 in term %2 at %4.</source>
+        <translation>%1 于 %4 将任期 %2 的选票投给了 %3。</translation>
+    </message>
+    <message>
+        <source>It last heard from %1 at %2.</source>
+        <translation>它最近一次收到 %1 的消息是在 %2。</translation>
+    </message>
+    <message>
+        <source>The rule “%1” was off earlier in this run.</source>
+        <translation>规则“%1”在此运行中曾被关闭。</translation>
+    </message>
+    <message>
+        <source>The violation is at index %1, in term %2.</source>
+        <translation>违反发生在索引 %1、任期 %2。</translation>
+    </message>
+    <message>
+        <source>The violation is in term %1.</source>
+        <translation>违反发生在任期 %1。</translation>
+    </message>
+    <message>
+        <source>This is not a bug: a fault or command broke one of the assumptions that this property depends on.</source>
+        <translation>这不是缺陷：某个故障或命令打破了此性质所依赖的假设。</translation>
+    </message>
+    <message>
+        <source>No safety rule was ever off in this run, so this points to a bug in the implementation.</source>
+        <translation>此运行从未关闭任何安全性规则，这表明实现中可能存在缺陷。</translation>
+    </message>
+    <message>
+        <source>%1 has not replied yet.</source>
+        <translation>%1 尚未响应。</translation>
+    </message>
+    <message>
+        <source>It has a disk write in progress, and votes and entries must be durable before it replies.</source>
+        <translation>它正在写入磁盘，投票和条目必须先持久化才能响应。</translation>
+    </message>
+    <message>
+        <source>%1 replied at %2: %3.</source>
+        <translation>%1 于 %2 响应：%3。</translation>
+    </message>
+    <message>
+        <source>The reply was lost on %1 → %2 at %3: %4.</source>
+        <translation>响应于 %3 在 %1 → %2 上丢失：%4。</translation>
+    </message>
+    <message>
+        <source>There is no leader to handle the request.</source>
+        <translation>没有领导者来处理请求。</translation>
+    </message>
+    <message>
+        <source>This event comes after the playhead.</source>
+        <translation>此事件发生在播放位置之后。</translation>
+    </message>
+    <message>
+        <source>This step is part of the Raft protocol.</source>
+        <translation>这一步是 Raft 协议的一部分。</translation>
+    </message>
+    <message>
+        <source>There is no record of this packet.</source>
+        <translation>没有此数据包的记录。</translation>
+    </message>
+    <message>
+        <source>Raft tolerates lost messages: nodes retry requests that get no reply.</source>
+        <translation>Raft 能容忍消息丢失：节点会重试未得到响应的请求。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 was sent at %4. No record of its delivery or loss was found.</source>
+        <translation>%2 发给 %3 的“%1”于 %4 发出。未找到送达或丢失的记录。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is being held on the link.</source>
+        <translation>%2 发给 %3 的“%1”正暂扣在链路上。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 is queued at %3, which is still busy with earlier work.</source>
+        <translation>%2 发出的“%1”正在 %3 排队，该节点仍忙于先前的工作。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 is queued at %3, which is paused.</source>
+        <translation>%2 发出的“%1”正在 %3 排队，该节点已暂停。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 will reach %3 in %4.</source>
+        <translation>%2 发出的“%1”将在 %4 后到达 %3。</translation>
+    </message>
+    <message>
+        <source>The link %1 → %2 is working normally.</source>
+        <translation>链路 %1 → %2 正常。</translation>
+    </message>
+    <message>
+        <source>The link %1 → %2 is up, but a fault drops or delays its messages.</source>
+        <translation>链路 %1 → %2 连通，但有故障在丢弃或延迟其消息。</translation>
+    </message>
+    <message>
+        <source>The opposite direction, %1 → %2, is working.</source>
+        <translation>反方向 %1 → %2 正常。</translation>
+    </message>
+    <message>
+        <source>This link last lost a packet at %1: %2.</source>
+        <translation>此链路最近一次丢包是在 %1：%2。</translation>
+    </message>
+    <message>
+        <source>A rejected request has no effect, so it is safe to retry.</source>
+        <translation>被拒绝的请求不会生效，可以安全地重试。</translation>
+    </message>
+    <message>
+        <source>The request may have taken effect, or may still do so. A retry with the same serial number is safe, because the session filters out duplicates.</source>
+        <translation>请求可能已生效，也可能稍后生效。会话会去重，因此用相同的序列号重试是安全的。</translation>
+    </message>
+    <message>
+        <source>The request may have taken effect, or may still do so. A retry could apply it twice.</source>
+        <translation>请求可能已生效，也可能稍后生效。重试可能使其应用两次。</translation>
+    </message>
+    <message>
+        <source>The reply took %1.</source>
+        <translation>响应耗时 %1。</translation>
+    </message>
+    <message>
+        <source>The request from %1 has been waiting at %2 for %3. It gets a reply once its entry is committed and applied.</source>
+        <translation>%1 的请求已在 %2 等待 %3。其条目提交并应用后才会得到响应。</translation>
+    </message>
+    <message>
+        <source>The request from %1 has been waiting at %2 for %3.</source>
+        <translation>%1 的请求已在 %2 等待 %3。</translation>
+    </message>
+    <message>
+        <source>The read from %1 has been waiting at %2 for %3. It gets a reply once the leader has confirmed its leadership.</source>
+        <translation>%1 的读请求已在 %2 等待 %3。领导者确认领导权后才会响应。</translation>
+    </message>
+    <message>
+        <source>It has not been appended to any log.</source>
+        <translation>它尚未追加到任何日志。</translation>
+    </message>
+    <message>
+        <source>%2 appended it as entry %1 at %3.</source>
+        <translation>%2 于 %3 将其追加为条目 %1。</translation>
+    </message>
+    <message>
+        <source>its election timer was triggered manually</source>
+        <translation>其选举定时器被手动触发</translation>
+    </message>
+    <message>
+        <source>This answer covers only the last %1 events before the playhead.</source>
+        <translation>此回答只涵盖播放位置之前最近的 %1 个事件。</translation>
+    </message>
+    <message>
+        <source>the link %1 → %2 has been held since %3</source>
+        <translation>链路 %1 → %2 自 %3 起被暂扣</translation>
+    </message>
+    <message>
+        <source>the link %1 → %2 has dropped every packet since %3</source>
+        <translation>链路 %1 → %2 自 %3 起丢弃所有数据包</translation>
+    </message>
+    <message>
+        <source>a partition has separated %1 from %2 since %3</source>
+        <translation>%1 与 %2 自 %3 起被分区隔开</translation>
+    </message>
+    <message>
+        <source>the link %1 → %2 has been cut since %3</source>
+        <translation>链路 %1 → %2 自 %3 起被切断</translation>
+    </message>
+    <message>
+        <source>index 0 (empty)</source>
+        <comment>a log ends at</comment>
+        <translation>索引 0（空）</translation>
+    </message>
+    <message>
+        <source>index %1 (term %2)</source>
+        <comment>a log ends at</comment>
+        <translation>索引 %1（任期 %2）</translation>
+    </message>
+    <message>
+        <source>%1 has been down since %2: %3.</source>
+        <translation>%1 自 %2 起宕机：%3。</translation>
+    </message>
+    <message>
+        <source>%1 has been down since %2: %3. A restart failed at %4: %5.</source>
         <comment>who, when, why, when, why</comment>
-        <translation>%1 自 %2 起停机：%3。它在 %4 未能启动：%5。</translation>
+        <translation>%1 自 %2 起宕机：%3。它于 %4 重启失败：%5。</translation>
     </message>
     <message>
-        <source>%1 can give no vote: its disk is stalled since %2.</source>
-        <translation>%1 无法投票：其磁盘自 %2 起停滞。</translation>
+        <source>%1 is paused, so its incoming messages are queued.</source>
+        <translation>%1 已暂停，发给它的消息正在排队。</translation>
     </message>
     <message>
-        <source>Each of %1 could get %2 of %3 votes at most.</source>
-        <translation>%1 中每个节点最多能获得 %3 票中的 %2 票。</translation>
+        <source>%1 has been paused since %2, so its incoming messages are queued.</source>
+        <translation>%1 自 %2 起暂停，发给它的消息正在排队。</translation>
     </message>
     <message>
-        <source>Mend the disks that are stalled; “Heal all” mends all faults.</source>
-        <translation>修复停滞的磁盘；“全部修复”可消除所有故障。</translation>
+        <source>%1 lost its disk and does not count toward a majority until it has recovered.</source>
+        <translation>%1 丢失了磁盘，完成恢复前不计入多数派。</translation>
     </message>
     <message>
-        <source>Others campaign too, and every voter has one vote a term: %1.</source>
-        <translation>其他节点也在竞选，而每个投票者每个任期只有一票：%1。</translation>
+        <source>%1 cannot vote: its disk has been stalled since %2.</source>
+        <translation>%1 无法投票：其磁盘自 %2 起卡住。</translation>
     </message>
     <message>
-        <source>It hears only %1, no majority of its voters: it can commit nothing, and a leader does not notice that by the paper&apos;s rules.</source>
-        <translation>它只能收到 %1 的消息，不构成其投票者的多数：它无法提交任何内容，而按论文的规则领导者察觉不到这一点。</translation>
+        <source>The rule “%1” is off on %2. %3</source>
+        <translation>规则“%1”已在 %2 上关闭。%3</translation>
     </message>
     <message>
-        <source>Until it goes on it sends no heartbeats, and the others may elect another leader.</source>
-        <translation>在它继续运行之前不会发送心跳，其他节点可能选出另一个领导者。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voters are without its heartbeats, and may start an election: %1.</source>
-        <translation>
-            <numerusform>%n 个投票者收不到它的心跳，可能发起选举：%1。</numerusform>
-        </translation>
+        <source>The rule “%1” is off. %2</source>
+        <translation>规则“%1”已关闭。%2</translation>
     </message>
     <message>
-        <source>%1 is no longer a member of the cluster. It still leads, but its own copy counts for no majority.</source>
-        <translation>%1 已不再是集群成员。它仍在领导，但它自己的副本不计入多数。</translation>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
     </message>
     <message>
-        <source>It steps down as soon as the configuration without it is committed.</source>
-        <translation>不含它的配置一旦提交，它就会退位。</translation>
+        <source>%1 (%2)</source>
+        <comment>a reason and its citation</comment>
+        <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>the message waits in the inbox of %1, which is paused</source>
-        <translation>消息在已暂停的 %1 的收件箱中等待</translation>
+        <source>%1 may have to wait about %2 for a heartbeat, but its election timeout is only %3.</source>
+        <translation>%1 可能要等约 %2 才能收到心跳，而其选举超时只有 %3。</translation>
     </message>
     <message>
-        <source>the message waits in the inbox of %1, which still handles what came before</source>
-        <translation>消息在 %1 的收件箱中等待，%1 仍在处理之前到达的消息</translation>
+        <source>It sends no heartbeats while it is paused, so the other nodes may elect another leader.</source>
+        <translation>它暂停期间不发送心跳，其他节点可能选出新的领导者。</translation>
     </message>
     <message>
-        <source>the message is held at the gate of its link</source>
-        <translation>消息被拦在链路的闸门处</translation>
+        <source>It no longer has a majority.</source>
+        <translation>它已失去多数派。</translation>
     </message>
     <message>
-        <source>%1 holds another entry %2, of term %3, and that of %4 cannot take its place: %5.</source>
-        <translation>%1 持有另一个任期 %3 的条目 %2，而 %4 的条目无法取代它：%5。</translation>
+        <source>A majority takes about %1 to reply to it.</source>
+        <translation>它收到多数派的响应约需 %1。</translation>
     </message>
     <message>
-        <source>Assumptions that were broken: %1.</source>
-        <translation>被破坏的前提：%1。</translation>
+        <source>%1 may start an election unless a heartbeat arrives in time.</source>
+        <translation>若心跳未及时到达，%1 可能发起选举。</translation>
+    </message>
+    <message>
+        <source>It has not seen a higher term, and its heartbeats keep the other nodes from starting an election.</source>
+        <translation>它没有见到更高的任期，它的心跳也使其他节点不会发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 hears from no other voter, so it cannot commit.</source>
+        <translation>%1 收不到其他任何投票成员的消息，因此无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 reaches no other voter, so it cannot commit.</source>
+        <translation>%1 联系不到其他任何投票成员，因此无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 hears only from %2, too few for a majority.</source>
+        <translation>%1 只能收到 %2 的消息，不足以构成多数派。</translation>
+    </message>
+    <message>
+        <source>%1 reaches only %2, too few for a majority.</source>
+        <translation>%1 只能联系到 %2，不足以构成多数派。</translation>
+    </message>
+    <message>
+        <source>CheckQuorum is off, so %1 remains leader until it sees a higher term.</source>
+        <translation>CheckQuorum 已关闭，因此 %1 在见到更高的任期前仍是领导者。</translation>
+    </message>
+    <message>
+        <source>In %1 it checks whether a majority has replied, and steps down if not.</source>
+        <translation>它将在 %1 后检查多数派是否已响应，若没有则退位。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down at %2 because it did not hear from a majority.</source>
+        <translation>%1 因未收到多数派的消息，于 %2 退位。</translation>
+    </message>
+    <message>
+        <source>%1 stopped being the leader at %2: %3.</source>
+        <translation>%1 自 %2 起不再是领导者：%3。</translation>
+    </message>
+    <message>
+        <source>%1 started an election at %2 because it did not hear from leader %3 in time.</source>
+        <translation>%1 因未及时收到领导者 %3 的消息，于 %2 发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2, but no heartbeat can reach %3.</source>
+        <translation>%1 是任期 %2 的领导者，但心跳无法到达 %3。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2, but %3 is already in term %4 and rejects messages from earlier terms.</source>
+        <translation>%1 是任期 %2 的领导者，但 %3 已进入任期 %4，会拒绝先前任期的消息。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2, and %3 has not heard from it lately.</source>
+        <translation>%1 是任期 %2 的领导者，但 %3 最近没有收到它的消息。</translation>
+    </message>
+    <message>
+        <source>Its election timer expires in %1.</source>
+        <translation>其选举定时器将在 %1 后超时。</translation>
+    </message>
+    <message>
+        <source>%1 won the election for term %2 at %3.</source>
+        <translation>%1 于 %3 赢得任期 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2.</source>
+        <translation>%1 是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>A node must make its votes and entries durable before it replies. If its disk fails, it stops.</source>
+        <translation>节点必须先持久化投票和条目才能响应。磁盘出故障时，节点就会停止。</translation>
+    </message>
+    <message>
+        <source>Repair the disk, then restart %1.</source>
+        <translation>修复磁盘，然后重启 %1。</translation>
+    </message>
+    <message>
+        <source>Its disk holds term %1, any vote it cast in that term, and a log that ends at %2. Everything that was only in memory is lost.</source>
+        <translation>其磁盘保存着任期 %1、该任期的投票（如有），以及止于%2的日志。仅存于内存的内容均已丢失。</translation>
+    </message>
+    <message>
+        <source>Restart %1. It reloads its state from disk.</source>
+        <translation>重启 %1。它会从磁盘重新加载状态。</translation>
+    </message>
+    <message>
+        <source>A paused node handles no messages and no timers. The other nodes cannot tell it from a node that is down.</source>
+        <translation>暂停的节点不处理消息和定时器。其他节点无法区分它是暂停还是宕机。</translation>
+    </message>
+    <message>
+        <source>It was the leader of term %1 when it was paused. After it resumes, it acts as leader until it learns otherwise.</source>
+        <translation>暂停时它是任期 %1 的领导者。继续运行后，它会照常担任领导者，直到得知情况有变。</translation>
+    </message>
+    <message>
+        <source>It loaded this term from its disk, or entered it before the events that were searched.</source>
+        <translation>此任期是它从磁盘加载的，或是在所搜索的事件之前进入的。</translation>
+    </message>
+    <message>
+        <source>%1 entered term %2 at %3: %4.</source>
+        <translation>%1 于 %3 进入任期 %2：%4。</translation>
+    </message>
+    <message>
+        <source>A node that sees a higher term adopts it.</source>
+        <translation>节点见到更高的任期就会采用它。</translation>
+    </message>
+    <message>
+        <source>A node increments its term when it starts an election.</source>
+        <translation>节点发起选举时会将任期加一。</translation>
+    </message>
+    <message>
+        <source>%1 lost its disk, so it has forgotten its votes and entries. It votes again once a leader has brought its log up to date and readmitted it.</source>
+        <translation>%1 丢失了磁盘，已不记得自己的投票和条目。待领导者补齐其日志并重新接纳它后，它才会再次投票。</translation>
+    </message>
+    <message>
+        <source>%1 is a learner: it receives the log but does not count toward a majority.</source>
+        <translation>%1 是学习者：它接收日志，但不计入多数派。</translation>
+    </message>
+    <message>
+        <source>A new node first catches up as a learner, so that it does not hold up commits.</source>
+        <translation>新节点先以学习者身份追赶日志，以免拖延提交。</translation>
+    </message>
+    <message>
+        <source>Make it a voter from its context menu or the Members panel.</source>
+        <translation>通过其右键菜单或“成员”面板将它设为投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 is no longer a member of the cluster. It is still the leader, but it does not count itself toward a majority.</source>
+        <translation>%1 已不是集群成员。它仍是领导者，但不把自己计入多数派。</translation>
+    </message>
+    <message>
+        <source>It steps down once the new configuration is committed.</source>
+        <translation>它将在新配置提交后退位。</translation>
+    </message>
+    <message>
+        <source>Add it as a voter or learner from its context menu or the Members panel.</source>
+        <translation>通过其右键菜单或“成员”面板将它添加为投票成员或学习者。</translation>
+    </message>
+    <message>
+        <source>%1 is not a member of the cluster, so its vote does not count.</source>
+        <translation>%1 不是集群成员，其选票不计入。</translation>
+    </message>
+    <message>
+        <source>Initial configuration: %1.</source>
+        <translation>初始配置：%1。</translation>
+    </message>
+    <message>
+        <source>Configuration at index %1: %2.</source>
+        <translation>索引 %1 处的配置：%2。</translation>
+    </message>
+    <message>
+        <source>Too few voters are running: %1 of %2, and an election needs %3.</source>
+        <translation>运行中的投票成员太少：%2 个中只有 %1 个，而选举需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>Too few voters of the old configuration are running: %1 of %2, and joint consensus needs %3.</source>
+        <translation>旧配置中运行的投票成员太少：%2 个中只有 %1 个，而联合共识需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>Too few voters of the new configuration are running: %1 of %2, and joint consensus needs %3.</source>
+        <translation>新配置中运行的投票成员太少：%2 个中只有 %1 个，而联合共识需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>A candidate needs a majority of all voters, including those that are down.</source>
+        <translation>候选者需要全体投票成员的过半选票，宕机的成员也计入总数。</translation>
+    </message>
+    <message>
+        <source>%1 can get votes only from each other.</source>
+        <translation>%1 只能获得彼此的选票。</translation>
+    </message>
+    <message>
+        <source>%1 can get votes only from %2.</source>
+        <translation>%1 只能获得 %2 的选票。</translation>
+    </message>
+    <message>
+        <source>%1 cannot get a vote from any other node.</source>
+        <translation>%1 无法获得其他任何节点的选票。</translation>
+    </message>
+    <message>
+        <source>%1 will not vote for %2: its log ends at %3, while %4's log ends at %5.</source>
+        <translation>%1 不会投票给 %2：它自己的日志止于%3，而 %4 的日志止于%5。</translation>
+    </message>
+    <message>
+        <source>The nodes that could win an election never start one.</source>
+        <translation>有可能胜出的节点始终不发起选举。</translation>
+    </message>
+    <message>
+        <source>Only %1 can reach a majority, and its log is stale.</source>
+        <translation>只有 %1 能联系到多数派，但它的日志已落后。</translation>
+    </message>
+    <message>
+        <source>Only %1 can reach a majority, and their logs are stale.</source>
+        <translation>只有 %1 能联系到多数派，但它们的日志已落后。</translation>
+    </message>
+    <message>
+        <source>No node can win a majority in both the old and the new configuration.</source>
+        <translation>没有节点能在新旧配置中都获得多数选票。</translation>
+    </message>
+    <message>
+        <source>No node can win an election: it takes %1 of %2 votes, and the most any node can get is %3.</source>
+        <translation>没有节点能赢得选举：需要 %2 票中的 %1 票，而任何节点最多只能得 %3 票。</translation>
+    </message>
+    <message>
+        <source>A candidate needs about %1 to collect a majority of votes, but its election timeout is only %2.</source>
+        <translation>候选者收集多数选票约需 %1，而其选举超时只有 %2。</translation>
+    </message>
+    <message>
+        <source>Even without faults, a message takes %1 and a disk write takes %2.</source>
+        <translation>即使没有故障，一条消息也需 %1，一次磁盘写入需 %2。</translation>
+    </message>
+    <message>
+        <source>Raft needs a round of messages, including its disk writes, to take much less time than the election timeout.</source>
+        <translation>Raft 要求一轮消息往返（含磁盘写入）的耗时远小于选举超时。</translation>
+    </message>
+    <message>
+        <source>Of the nodes that can win, %1 times out next, in %2.</source>
+        <translation>在可能胜出的节点中，%1 将在 %2 后最先超时。</translation>
+    </message>
+    <message>
+        <source>%1 also started an election in term %2, and each voter has only one vote per term.</source>
+        <translation>%1 也在任期 %2 发起了选举，而每个投票成员每任期只有一票。</translation>
+    </message>
+    <message>
+        <source>Randomized timeouts are off, so the candidates time out together, every %1, and split the vote.</source>
+        <translation>随机超时已关闭，候选者每隔 %1 同时超时，导致选票瓜分。</translation>
+    </message>
+    <message>
+        <source>The election timeouts differ by at most %1, so the candidates time out together and split the vote.</source>
+        <translation>各选举超时最多相差 %1，候选者同时超时，导致选票瓜分。</translation>
+    </message>
+    <message>
+        <source>Widen the election timeout range in the Timers panel.</source>
+        <translation>在“定时器”面板中扩大选举超时的范围。</translation>
+    </message>
+    <message>
+        <source>No election is in progress: the nodes are waiting for an election timer to expire.</source>
+        <translation>没有正在进行的选举：各节点在等待选举定时器超时。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because its log is stale.</source>
+        <translation>%1 的日志已落后，无法胜出。</translation>
+    </message>
+    <message>
+        <source>The cluster has no voters, so no leader can be elected.</source>
+        <translation>集群没有投票成员，无法选出领导者。</translation>
+    </message>
+    <message>
+        <source>The election has been delayed.</source>
+        <translation>选举被推迟了。</translation>
+    </message>
+    <message>
+        <source>Why is %1's commit index still 0?</source>
+        <translation>为什么 %1 的提交索引仍是 0？</translation>
+    </message>
+    <message>
+        <source>Why doesn't %1 know that entry %2 is committed?</source>
+        <translation>为什么 %1 不知道条目 %2 已提交？</translation>
+    </message>
+    <message>
+        <source>Why was a property violated?</source>
+        <translation>为什么有性质被违反？</translation>
+    </message>
+    <message>
+        <source>Why is %1 the leader?</source>
+        <translation>为什么 %1 是领导者？</translation>
+    </message>
+    <message>
+        <source>Why is %1 not hearing from the leader?</source>
+        <translation>为什么 %1 收不到领导者的消息？</translation>
+    </message>
+    <message>
+        <source>Why is %1 behind %2?</source>
+        <translation>为什么 %1 落后于 %2？</translation>
+    </message>
+    <message>
+        <source>Why can't %1 vote?</source>
+        <translation>为什么 %1 不能投票？</translation>
+    </message>
+    <message>
+        <source>Why is entry %1 no longer in %2's log?</source>
+        <translation>为什么条目 %1 已不在 %2 的日志中？</translation>
+    </message>
+    <message>
+        <source>Why is %1 missing entry %2?</source>
+        <translation>为什么 %1 缺少条目 %2？</translation>
+    </message>
+    <message>
+        <source>Was entry %1 removed from %2's log?</source>
+        <translation>条目 %1 是否曾从 %2 的日志中删除？</translation>
+    </message>
+    <message>
+        <source>Why did %1 request pre-votes?</source>
+        <translation>为什么 %1 请求预投票？</translation>
+    </message>
+    <message>
+        <source>Why did %1 start an election?</source>
+        <translation>为什么 %1 发起选举？</translation>
+    </message>
+    <message>
+        <source>Why did %1 grant %2 a pre-vote?</source>
+        <translation>为什么 %1 同意 %2 的预投票请求？</translation>
+    </message>
+    <message>
+        <source>Why did %1 deny %2 a pre-vote?</source>
+        <translation>为什么 %1 拒绝 %2 的预投票请求？</translation>
+    </message>
+    <message>
+        <source>Why did %1 deny %2 its vote?</source>
+        <translation>为什么 %1 拒绝投票给 %2？</translation>
+    </message>
+    <message>
+        <source>Why did %1 enter term %2?</source>
+        <translation>为什么 %1 进入任期 %2？</translation>
+    </message>
+    <message>
+        <source>Why did %1's role change to %2?</source>
+        <comment>node, role</comment>
+        <translation>为什么 %1 的角色变为%2？</translation>
+    </message>
+    <message>
+        <source>Why did %1 commit up to index %2?</source>
+        <translation>为什么 %1 提交到索引 %2？</translation>
+    </message>
+    <message>
+        <source>Why did %1 truncate its log from index %2?</source>
+        <translation>为什么 %1 从索引 %2 起截断日志？</translation>
+    </message>
+    <message>
+        <source>Why didn't %1 accept the message from %2?</source>
+        <translation>为什么 %1 没有接受 %2 的消息？</translation>
+    </message>
+    <message>
+        <source>What happened to this request?</source>
+        <translation>这个请求怎么样了？</translation>
+    </message>
+    <message>
+        <source>What happened to this packet?</source>
+        <translation>这个数据包怎么样了？</translation>
+    </message>
+    <message>
+        <source>Why can't %1 reach %2?</source>
+        <translation>为什么 %1 联系不到 %2？</translation>
+    </message>
+    <message>
+        <source>Can %1 reach %2?</source>
+        <translation>%1 能联系到 %2 吗？</translation>
+    </message>
+    <message>
+        <source>This node does not exist at the playhead.</source>
+        <translation>此节点在播放位置处不存在。</translation>
+    </message>
+    <message>
+        <source>Force recovery is in progress: %1 needs replies from a majority of the voters, counting those that lost their disks.</source>
+        <translation>正在强制恢复：%1 需要过半投票成员的响应，丢失磁盘的成员也算在内。</translation>
+    </message>
+    <message>
+        <source>The cluster has stopped because too few voters still have their disks: %1 of %2.</source>
+        <translation>集群已停滞，因为磁盘仍在的投票成员太少：%2 个中只有 %1 个。</translation>
+    </message>
+    <message>
+        <source>The cluster has stopped because too few voters of the old configuration still have their disks: %1 of %2.</source>
+        <translation>集群已停滞，因为旧配置中磁盘仍在的投票成员太少：%2 个中只有 %1 个。</translation>
+    </message>
+    <message>
+        <source>The cluster has stopped because too few voters of the new configuration still have their disks: %1 of %2.</source>
+        <translation>集群已停滞，因为新配置中磁盘仍在的投票成员太少：%2 个中只有 %1 个。</translation>
+    </message>
+    <message>
+        <source>Only “Force recovery” can get it going again, and that may lose committed entries.</source>
+        <translation>只有“强制恢复”能让它重新运转，但这可能丢失已提交的条目。</translation>
+    </message>
+    <message>
+        <source>A node that lost its disk has forgotten its votes and entries. If it voted, it could elect a leader that lacks a committed entry.</source>
+        <translation>丢失磁盘的节点已不记得自己的投票和条目。它若参与投票，可能选出缺少已提交条目的领导者。</translation>
+    </message>
+    <message>
+        <source>Make sure that all nodes are up and connected, then choose “Force recovery”. The most up-to-date log survives; entries missing from it are lost for good.</source>
+        <translation>确保所有节点都在运行且相互连通，然后选择“强制恢复”。最新的日志得以保留，其中缺少的条目将永久丢失。</translation>
+    </message>
+    <message>
+        <source>%1 has appended entry %2, but its disk has been stalled since %3. Its log is durable up to index %4.</source>
+        <translation>%1 已追加条目 %2，但其磁盘自 %3 起卡住。其日志已持久化到索引 %4。</translation>
+    </message>
+    <message>
+        <source>%1 has appended entry %2, but each disk write takes %3. Its log is durable up to index %4.</source>
+        <translation>%1 已追加条目 %2，但每次磁盘写入耗时 %3。其日志已持久化到索引 %4。</translation>
+    </message>
+    <message>
+        <source>%1 has appended entry %2 and is waiting for its disk. Its log is durable up to index %3.</source>
+        <translation>%1 已追加条目 %2，正在等待落盘。其日志已持久化到索引 %3。</translation>
+    </message>
+    <message>
+        <source>the message is queued at %1, which is paused</source>
+        <translation>消息正在 %1 排队，该节点已暂停</translation>
+    </message>
+    <message>
+        <source>the message is queued at %1, which is still busy with earlier work</source>
+        <translation>消息正在 %1 排队，该节点仍忙于先前的工作</translation>
+    </message>
+    <message>
+        <source>the message is being held on the link</source>
+        <translation>消息正暂扣在链路上</translation>
+    </message>
+    <message>
+        <source>%1 has entry %2, but its reply was lost on %1 → %3 at %4: %5.</source>
+        <translation>%1 已有条目 %2，但响应于 %4 在 %1 → %3 上丢失：%5。</translation>
+    </message>
+    <message>
+        <source>%1 has entry %2, but its reply cannot get through: %3.</source>
+        <translation>%1 已有条目 %2，但响应无法送达：%3。</translation>
+    </message>
+    <message>
+        <source>%1 has entry %2, and its reply is on its way to %3.</source>
+        <translation>%1 已有条目 %2，响应正在发往 %3 的途中。</translation>
+    </message>
+    <message>
+        <source>%1 has entry %2, but %3 does not know that yet.</source>
+        <translation>%1 已有条目 %2，但 %3 还不知道。</translation>
+    </message>
+    <message>
+        <source>%1 has a conflicting entry %2 from term %3, and %4 cannot overwrite it: %5.</source>
+        <translation>%1 有一个来自任期 %3 的冲突条目 %2，而 %4 无法覆盖它：%5。</translation>
+    </message>
+    <message>
+        <source>%1 has a conflicting entry %2 from term %3, which %4 will overwrite.</source>
+        <translation>%1 有一个来自任期 %3 的冲突条目 %2，%4 将覆盖它。</translation>
+    </message>
+    <message>
+        <source>%1 does not have entry %2: %3.</source>
+        <translation>%1 没有条目 %2：%3。</translation>
+    </message>
+    <message>
+        <source>The message carrying entry %2 was lost on %3 → %1 at %4: %5.</source>
+        <translation>携带条目 %2 的消息于 %4 在 %3 → %1 上丢失：%5。</translation>
+    </message>
+    <message>
+        <source>%1 needs a snapshot first and has received %2 of %3.</source>
+        <translation>%1 需要先接收快照，已接收 %2 / %3。</translation>
+    </message>
+    <message>
+        <source>%1 needs a snapshot first.</source>
+        <translation>%1 需要先接收快照。</translation>
+    </message>
+    <message>
+        <source>%1 does not have entry %2, and its replies cannot get through: %3.</source>
+        <translation>%1 没有条目 %2，且其响应无法送达：%3。</translation>
+    </message>
+    <message>
+        <source>%1's log ends at index %2. %3 will send it entry %4 next.</source>
+        <translation>%1 的日志止于索引 %2。%3 接下来会向它发送条目 %4。</translation>
+    </message>
+    <message>
+        <source>%1 does not have entry %2 yet: its log ends at %3.</source>
+        <translation>%1 还没有条目 %2：其日志止于%3。</translation>
+    </message>
+    <message>
+        <source>%1 has never been started.</source>
+        <translation>%1 从未启动过。</translation>
+    </message>
+    <message>
+        <source>From %1 to %2 (%3). Entries committed: %4; packets sent: %5; packets lost: %6.</source>
+        <comment>time, time, duration</comment>
+        <translation>从 %1 到 %2（%3）。提交条目：%4；发送数据包：%5；丢失数据包：%6。</translation>
+    </message>
+    <message>
+        <source>Violations: %1.</source>
+        <translation>违反性质：%1。</translation>
+    </message>
+    <message>
+        <source>Violations caused by faults outside Raft's model: %1.</source>
+        <translation>因 Raft 模型之外的故障而违反性质：%1。</translation>
+    </message>
+    <message>
+        <source>Faults injected: %1.</source>
+        <translation>注入的故障：%1。</translation>
+    </message>
+    <message>
+        <source>Faults healed: %1.</source>
+        <translation>解除的故障：%1。</translation>
+    </message>
+    <message>
+        <source>Nodes stopped: %1.</source>
+        <translation>停止的节点：%1。</translation>
+    </message>
+    <message>
+        <source>Nodes started: %1.</source>
+        <translation>启动的节点：%1。</translation>
+    </message>
+    <message>
+        <source>Elections started: %1.</source>
+        <translation>发起的选举：%1。</translation>
+    </message>
+    <message>
+        <source>Leaders elected: %1.</source>
+        <translation>选出的领导者：%1。</translation>
+    </message>
+    <message>
+        <source>Highest new term: %1.</source>
+        <translation>最高的新任期：%1。</translation>
+    </message>
+    <message>
+        <source>Entries committed: %1.</source>
+        <translation>提交的条目：%1。</translation>
+    </message>
+    <message>
+        <source>Packets lost (%1): %2.</source>
+        <comment>cause, count</comment>
+        <translation>丢失的数据包（%1）：%2。</translation>
+    </message>
+    <message>
+        <source>Failed consistency checks: %1.</source>
+        <translation>一致性检查失败：%1。</translation>
+    </message>
+    <message>
+        <source>Log truncations: %1.</source>
+        <translation>日志截断：%1。</translation>
+    </message>
+    <message>
+        <source>The slowest reply to a client took %1.</source>
+        <translation>最慢的一次客户端响应耗时 %1。</translation>
     </message>
 </context>
 </TS>
