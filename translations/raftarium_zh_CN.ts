@@ -2504,14 +2504,6 @@ Esc  退出</translation>
         <translation>节点被终止时，会丢失所有尚未持久化的写入。</translation>
     </message>
     <message>
-        <source>Tear a write on crash</source>
-        <translation>崩溃时部分写入</translation>
-    </message>
-    <message>
-        <source>Tear a write when %1 crashes</source>
-        <translation>%1 崩溃时部分写入</translation>
-    </message>
-    <message>
         <source>When the node is killed, only part of its current write reaches the disk.</source>
         <translation>节点被终止时，当前写入只有一部分落盘。</translation>
     </message>
@@ -3170,10 +3162,6 @@ Esc  退出</translation>
         <translation>将所有面板移回默认位置。</translation>
     </message>
     <message>
-        <source>Changes the theme, font size, animations and language.</source>
-        <translation>更改主题、字号、动画和语言。</translation>
-    </message>
-    <message>
         <source>Lists all keyboard shortcuts and lets you change them.</source>
         <translation>查看和修改所有键盘快捷键。</translation>
     </message>
@@ -3433,6 +3421,18 @@ Esc  退出</translation>
         <source>Shows the events, the inspector, charts and the space-time diagram.</source>
         <translation>显示事件、检查器、图表和时空图。</translation>
     </message>
+    <message>
+        <source>Torn write on crash</source>
+        <translation>崩溃时部分写入</translation>
+    </message>
+    <message>
+        <source>Torn write when %1 crashes</source>
+        <translation>%1 崩溃时部分写入</translation>
+    </message>
+    <message>
+        <source>Changes the theme, text size, animations and language.</source>
+        <translation>更改主题、文字大小、动画和语言。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -3505,16 +3505,16 @@ Esc  退出</translation>
         <translation>请在实验室中开始新的运行（Ctrl+N），在那里相同的种子总能得到相同的运行。</translation>
     </message>
     <message>
-        <source>Choose another file name or folder.</source>
-        <translation>请选择其他文件名或文件夹。</translation>
-    </message>
-    <message>
         <source>This run cannot be saved as a scenario.</source>
         <translation>此运行无法保存为场景。</translation>
     </message>
     <message>
         <source>Reason: %1</source>
         <translation>原因：%1</translation>
+    </message>
+    <message>
+        <source>Choose another file name or directory.</source>
+        <translation>请选择其他文件名或目录。</translation>
     </message>
 </context>
 <context>
@@ -4571,10 +4571,6 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>将磁盘保存在内存中：不持久保存任何内容。</translation>
     </message>
     <message>
-        <source>Datagrams refused: %1 (%2)</source>
-        <translation>拒收的数据报：%1（%2）</translation>
-    </message>
-    <message>
         <source>Safety: no bug.</source>
         <translation>安全性：没有缺陷。</translation>
     </message>
@@ -4676,6 +4672,10 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
         <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
+    <message>
+        <source>Packets rejected: %1 (%2)</source>
+        <translation>拒收的数据包：%1（%2）</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -4772,10 +4772,6 @@ Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments
 <context>
     <name>cli::schedule</name>
     <message>
-        <source>“%1” says neither on nor off: expected something like preVote=off@2s</source>
-        <translation>“%1”既没有写 on 也没有写 off：应类似 preVote=off@2s</translation>
-    </message>
-    <message>
         <source>“%1” does not say what to write: expected something like set x 3@1s</source>
         <translation>“%1”没有说明写入什么：应类似 set x 3@1s</translation>
     </message>
@@ -4854,6 +4850,10 @@ Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments
     <message>
         <source>for=, every= and times= cannot be set here: they apply only to faults</source>
         <translation>此处不能设置 for=、every= 和 times=：它们只适用于故障</translation>
+    </message>
+    <message>
+        <source>“%1” needs =on or =off, as in preVote=off@2s</source>
+        <translation>“%1”需要 =on 或 =off，如 preVote=off@2s</translation>
     </message>
 </context>
 <context>
@@ -5118,16 +5118,8 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>领导权转移</translation>
     </message>
     <message>
-        <source>%1 started, %2 completed, %3 aborted, %4 rejected</source>
-        <translation>发起 %1，完成 %2，中止 %3，拒绝 %4</translation>
-    </message>
-    <message>
         <source>Membership changes</source>
         <translation>成员变更</translation>
-    </message>
-    <message>
-        <source>%1 completed, %2 aborted, %3 rejected</source>
-        <translation>完成 %1，中止 %2，拒绝 %3</translation>
     </message>
     <message>
         <source>%1 taken (%2 bytes), %3 installed (%4 bytes), log compactions: %5</source>
@@ -5136,6 +5128,14 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
     <message>
         <source>  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8</source>
         <translation>  %1：任期 %2，提交索引 %3，担任领导者 %4，宕机 %5，暂停 %6，选举 %7 次，启动 %8 次</translation>
+    </message>
+    <message>
+        <source>%1 started, %2 completed, %3 canceled, %4 rejected</source>
+        <translation>发起 %1，完成 %2，取消 %3，拒绝 %4</translation>
+    </message>
+    <message>
+        <source>%1 completed, %2 canceled, %3 rejected</source>
+        <translation>完成 %1，取消 %2，拒绝 %3</translation>
     </message>
 </context>
 <context>
@@ -5287,10 +5287,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>%1：加载已取消</translation>
     </message>
     <message>
-        <source>applies only to a command that begins a fault</source>
-        <translation>只适用于注入故障的命令</translation>
-    </message>
-    <message>
         <source>should be a time such as "3s" or "250ms", or a number of microseconds</source>
         <translation>应为时间（如 "3s" 或 "250ms"）或微秒数</translation>
     </message>
@@ -5333,10 +5329,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
     <message>
         <source>File exists</source>
         <translation>文件已存在</translation>
-    </message>
-    <message>
-        <source>It is a folder, not a file</source>
-        <translation>这是文件夹，不是文件</translation>
     </message>
     <message>
         <source>Not a directory</source>
@@ -5579,10 +5571,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>此时没有与“%1”匹配的节点</translation>
     </message>
     <message>
-        <source>a command was refused: %1</source>
-        <translation>命令被拒绝：%1</translation>
-    </message>
-    <message>
         <source>expected %1; found: %2</source>
         <translation>预期：%1；实际：%2</translation>
     </message>
@@ -5751,10 +5739,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>节点从未导出的消息（预投票响应或快照块）中得知更高的任期，且该任期没有领导者可代为发送</translation>
     </message>
     <message>
-        <source>a snapshot arrives after its sender has ceased to lead</source>
-        <translation>快照到达时，其发送方已不再是领导者</translation>
-    </message>
-    <message>
         <source>a late part of a snapshot commits entries that the node has already acknowledged</source>
         <translation>迟到的快照块提交了节点已确认的条目</translation>
     </message>
@@ -5897,10 +5881,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
     <message>
         <source>%1: the vector clocks have more than %2 entries</source>
         <translation>%1：向量时钟的分量超过 %2 个</translation>
-    </message>
-    <message>
-        <source>%1: the clock of “%2” does not count its own events one by one</source>
-        <translation>%1：“%2”的时钟没有对自身事件逐一计数</translation>
     </message>
     <message>
         <source>%1: no line looks like a host and its clock, such as %2</source>
@@ -6081,6 +6061,26 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
     <message>
         <source>event “%1”: %2</source>
         <translation>事件“%1”：%2</translation>
+    </message>
+    <message>
+        <source>applies only to a command that injects a fault</source>
+        <translation>只适用于注入故障的命令</translation>
+    </message>
+    <message>
+        <source>It is a directory, not a file</source>
+        <translation>这是目录，不是文件</translation>
+    </message>
+    <message>
+        <source>a command was rejected: %1</source>
+        <translation>命令被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>a snapshot arrives after its sender has stepped down</source>
+        <translation>快照到达时，其发送方已退位</translation>
+    </message>
+    <message>
+        <source>%1: the vector clock of “%2” does not increase by 1 with each of its events</source>
+        <translation>%1：“%2”的向量时钟没有随自身的每个事件加 1</translation>
     </message>
 </context>
 <context>
@@ -7187,10 +7187,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>学习者接收日志，但不投票。</translation>
     </message>
     <message>
-        <source>It is transferring leadership to %1 and accepts no new entries until then.</source>
-        <translation>它正在将领导权转移给 %1，期间不接受新条目。</translation>
-    </message>
-    <message>
         <source>To transfer leadership, drag the crown onto another node.</source>
         <translation>要转移领导权，请把王冠拖到另一个节点上。</translation>
     </message>
@@ -7245,6 +7241,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Counted over the last %1 of cluster time.</source>
         <translation>统计范围为最近 %1 的集群时间。</translation>
+    </message>
+    <message>
+        <source>It is transferring leadership to %1 and accepts no new entries in the meantime.</source>
+        <translation>它正在将领导权转移给 %1，期间不接受新条目。</translation>
     </message>
 </context>
 <context>
@@ -7537,10 +7537,6 @@ Click to heal it.</source>
         <translation>%1%</translation>
     </message>
     <message>
-        <source>Packets: %1 sent + %2 duplicates = %3 delivered + %4 lost + %5 in flight</source>
-        <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
-    </message>
-    <message>
         <source>None. Cut a link above, or press L to kill the leader.</source>
         <translation>无。可在上方切断链路，或按 L 终止领导者。</translation>
     </message>
@@ -7590,6 +7586,10 @@ Click to restart it.</source>
     <message>
         <source>Open a lesson (%1)</source>
         <translation>打开课程（%1）</translation>
+    </message>
+    <message>
+        <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
+        <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
 </context>
 <context>
@@ -9120,10 +9120,6 @@ Click to restart it.</source>
         <translation>%1 的磁盘卡住</translation>
     </message>
     <message>
-        <source>%1 loses unsynced writes in a crash</source>
-        <translation>%1 崩溃时丢失未落盘的写入</translation>
-    </message>
-    <message>
         <source>%1 keeps only part of a write in a crash</source>
         <translation>%1 崩溃时只保留部分写入</translation>
     </message>
@@ -9237,11 +9233,6 @@ Click to restart it.</source>
         <source>set the clock of %1 ahead by %2</source>
         <comment>you …</comment>
         <translation>将 %1 的时钟拨快 %2</translation>
-    </message>
-    <message>
-        <source>make %1 lose unsynced writes in a crash</source>
-        <comment>you …</comment>
-        <translation>让 %1 崩溃时丢失未落盘的写入</translation>
     </message>
     <message>
         <source>make %1 keep only part of a write in a crash</source>
@@ -9436,10 +9427,6 @@ Click to restart it.</source>
     <message>
         <source>Leader Append-Only (a leader never overwrites its log)</source>
         <translation>领导者只追加（领导者从不覆盖自己的日志）</translation>
-    </message>
-    <message>
-        <source>Log Matching (logs that share an entry match up to it)</source>
-        <translation>日志匹配（含有同一条目的日志，在此之前也完全相同）</translation>
     </message>
     <message>
         <source>State Machine Safety (one committed entry per index)</source>
@@ -10016,6 +10003,23 @@ Click to restart it.</source>
         <source>rejects the membership change: %1</source>
         <translation>拒绝成员变更：%1</translation>
     </message>
+    <message>
+        <source>%1 loses non-durable writes in a crash</source>
+        <translation>%1 崩溃时丢失未持久化的写入</translation>
+    </message>
+    <message>
+        <source>make %1 lose non-durable writes in a crash</source>
+        <comment>you …</comment>
+        <translation>让 %1 崩溃时丢失未持久化的写入</translation>
+    </message>
+    <message>
+        <source>Log Matching (logs with the same term at an index match up to that index)</source>
+        <translation>日志匹配（某索引处任期相同的日志，截至该索引完全相同）</translation>
+    </message>
+    <message>
+        <source>cannot vote after losing a disk, so the cluster has stopped. Force recovery (--force-recovery) restarts it, but may lose committed entries</source>
+        <translation>丢失磁盘后无法投票，集群因此停滞。强制恢复（--force-recovery）可使其重新运转，但可能丢失已提交的条目</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -10165,10 +10169,6 @@ Click to restart it.</source>
         <translation>选举超时固定时，各节点会同时超时，容易出现选票瓜分。</translation>
     </message>
     <message>
-        <source>An even-sized cluster tolerates no more failures than one with a node fewer.</source>
-        <translation>节点数为偶数的集群，容错能力并不比少一个节点时更强。</translation>
-    </message>
-    <message>
         <source>If the directory contains a cluster, that cluster is reopened with its own nodes, settings and data.</source>
         <translation>若目录中已有集群，将按其原有的节点、设置和数据重新打开。</translation>
     </message>
@@ -10179,6 +10179,10 @@ Click to restart it.</source>
     <message>
         <source>Custom</source>
         <translation>自定义</translation>
+    </message>
+    <message>
+        <source>A cluster with an even number of nodes tolerates no more failures than a cluster with one node fewer.</source>
+        <translation>节点数为偶数的集群，容错能力并不比少一个节点时更强。</translation>
     </message>
 </context>
 <context>
@@ -11219,10 +11223,6 @@ Without it: %2
         <source>PNG, SVG or PDF</source>
         <translation>PNG、SVG 或 PDF</translation>
     </message>
-    <message>
-        <source>Export as a picture…</source>
-        <translation>导出为图片…</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln messages</source>
         <translation>
@@ -11268,6 +11268,10 @@ Without it: %2
     <message>
         <source>Scroll to keep the playhead in view</source>
         <translation>自动滚动，使播放位置始终可见</translation>
+    </message>
+    <message>
+        <source>Export picture…</source>
+        <translation>导出图片…</translation>
     </message>
 </context>
 <context>
@@ -12194,10 +12198,6 @@ since %2</source>
         <translation>若选举定时器超时，则争取成为领导者。</translation>
     </message>
     <message>
-        <source>With PreVote, first ask whether a majority would grant its votes.</source>
-        <translation>启用 PreVote 时，先询问多数派是否愿意投票。</translation>
-    </message>
-    <message>
         <source>To start an election, increment the current term,</source>
         <translation>发起选举时，将当前任期加一，</translation>
     </message>
@@ -12416,6 +12416,10 @@ since %2</source>
     <message>
         <source>MEMBERSHIP AND LEADERSHIP</source>
         <translation>成员与领导权</translation>
+    </message>
+    <message>
+        <source>With PreVote, first ask whether a majority would vote for you.</source>
+        <translation>启用 PreVote 时，先询问多数派是否愿意投票给自己。</translation>
     </message>
 </context>
 <context>
@@ -12919,14 +12923,6 @@ since %2</source>
         <translation>成串丢弃数据包。每个数据包都可能开始或结束一次突发（Gilbert–Elliott 模型）。</translation>
     </message>
     <message>
-        <source>Chance to start</source>
-        <translation>开始概率</translation>
-    </message>
-    <message>
-        <source>Chance to end</source>
-        <translation>结束概率</translation>
-    </message>
-    <message>
         <source>Loss in a burst</source>
         <translation>突发时丢包率</translation>
     </message>
@@ -13293,10 +13289,6 @@ since %2</source>
         <translation>集群一分为二，只有一个节点能联系到两侧。</translation>
     </message>
     <message>
-        <source>Every node reaches a majority, but no two nodes reach the same one.</source>
-        <translation>每个节点都能联系到一个多数派，但这些多数派各不相同。</translation>
-    </message>
-    <message>
         <source>There is no leader right now.</source>
         <translation>当前没有领导者。</translation>
     </message>
@@ -13305,6 +13297,18 @@ since %2</source>
         <translation>
             <numerusform>此分区至少需要 %n 个节点。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Burst start probability</source>
+        <translation>突发开始概率</translation>
+    </message>
+    <message>
+        <source>Burst end probability</source>
+        <translation>突发结束概率</translation>
+    </message>
+    <message>
+        <source>Every node reaches a majority, but no two nodes reach the same majority.</source>
+        <translation>每个节点都能联系到一个多数派，但这些多数派各不相同。</translation>
     </message>
 </context>
 <context>
@@ -13338,16 +13342,16 @@ since %2</source>
         <translation>没有领导者。圆环最先走完的节点会发起选举。按 T 可让所选节点立即超时。</translation>
     </message>
     <message>
-        <source>Press A to append an entry. It has a dashed outline until it is committed.</source>
-        <translation>按 A 追加条目。提交之前，它的边框是虚线。</translation>
-    </message>
-    <message>
         <source>Press H to restart the node. It returns as a follower, with the log from its disk.</source>
         <translation>按 H 重启节点。它会带着磁盘上的日志，以跟随者身份回归。</translation>
     </message>
     <message>
         <source>Drag a line across the picture to partition the cluster.</source>
         <translation>在图中拖出一条线，即可将集群分区。</translation>
+    </message>
+    <message>
+        <source>Press A to append an entry. It has a dashed outline until the node knows that it is committed.</source>
+        <translation>按 A 追加条目。在节点得知它已提交之前，它的边框是虚线。</translation>
     </message>
 </context>
 <context>
@@ -14062,12 +14066,12 @@ since %2</source>
         <translation>上次变更已完成：条目 %1 已提交。</translation>
     </message>
     <message>
-        <source>The last change was aborted: %1.</source>
-        <translation>上次变更已中止：%1。</translation>
-    </message>
-    <message>
         <source>The last change was rejected: %1.</source>
         <translation>上次变更被拒绝：%1。</translation>
+    </message>
+    <message>
+        <source>The last change was canceled: %1.</source>
+        <translation>上次变更已取消：%1。</translation>
     </message>
 </context>
 <context>
@@ -14137,10 +14141,6 @@ since %2</source>
         <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新</translation>
     </message>
     <message>
-        <source>The later last term wins; if the terms are equal, the longer log wins. This check ensures that a new leader has every committed entry.</source>
-        <translation>最后条目任期较高的日志较新；任期相同时，较长的日志较新。这项检查保证新领导者拥有所有已提交条目。</translation>
-    </message>
-    <message>
         <source>it has already voted for this candidate, and repeats its reply</source>
         <translation>已投票给此候选者，现重发响应</translation>
     </message>
@@ -14201,10 +14201,6 @@ since %2</source>
         <translation>%2 前刚收到领导者 %1 的消息，未超过最小选举超时 %3</translation>
     </message>
     <message>
-        <source>Nodes deny votes while they hear from a leader, so a node that has lost contact cannot depose a healthy leader.</source>
-        <translation>节点能收到领导者的消息时会拒绝投票，因此失联的节点无法迫使正常的领导者退位。</translation>
-    </message>
-    <message>
         <source>it heard from too few voters in the last %1 (%2 including itself, needed %3)</source>
         <translation>最近 %1 内响应的投票成员太少（含自己 %2 个，需要 %3 个）</translation>
     </message>
@@ -14215,10 +14211,6 @@ since %2</source>
     <message>
         <source>the message from %1 ends before index %2</source>
         <translation>%1 的消息止于索引 %2 之前</translation>
-    </message>
-    <message>
-        <source>its entry %1 has term %2, but that of leader %3 has term %4</source>
-        <translation>其条目 %1 属于任期 %2，而领导者 %3 的该条目属于任期 %4</translation>
     </message>
     <message>
         <source>it has no entry %1, because its log ends at index %2</source>
@@ -14255,10 +14247,6 @@ since %2</source>
     <message>
         <source>the message is out of date (it refers to index %1, not %2)</source>
         <translation>消息已过期（它针对索引 %1，而非 %2）</translation>
-    </message>
-    <message>
-        <source>the log has reached its size limit (entries: %1, bytes: %2)</source>
-        <translation>日志已达到大小上限（条目：%1，字节：%2）</translation>
     </message>
     <message>
         <source>%1 needs entry %2, but the leader's log now starts at index %3</source>
@@ -14464,6 +14452,22 @@ since %2</source>
         <source>the message falsely claims to come from %1</source>
         <translation>消息谎称来自 %1</translation>
     </message>
+    <message>
+        <source>The log with the higher last term is more up-to-date; if the terms are equal, the longer one is. This check ensures that a new leader has every committed entry.</source>
+        <translation>最后条目任期较高的日志较新；任期相同时，较长的日志较新。这项检查保证新领导者拥有所有已提交条目。</translation>
+    </message>
+    <message>
+        <source>Nodes ignore a candidate's higher term and deny their votes while they hear from a leader. A vote request therefore cannot depose a healthy leader.</source>
+        <translation>节点能收到领导者的消息时，会忽略候选者更高的任期并拒绝投票。因此投票请求无法迫使正常的领导者退位。</translation>
+    </message>
+    <message>
+        <source>its entry %1 has term %2, but leader %3 has term %4 at that index</source>
+        <translation>其条目 %1 属于任期 %2，而领导者 %3 在该索引处的条目属于任期 %4</translation>
+    </message>
+    <message>
+        <source>the log has reached its snapshot threshold (entries: %1, bytes: %2)</source>
+        <translation>日志已达到快照阈值（条目：%1，字节：%2）</translation>
+    </message>
 </context>
 <context>
     <name>ui::rules</name>
@@ -14510,10 +14514,6 @@ since %2</source>
     <message>
         <source>Leader stickiness</source>
         <translation>领导者粘性</translation>
-    </message>
-    <message>
-        <source>A node denies votes for the minimum election timeout after hearing from a leader.</source>
-        <translation>节点在收到领导者消息后的最小选举超时内拒绝投票。</translation>
     </message>
     <message>
         <source>A removed node that does not know it was removed can depose one leader after another.</source>
@@ -14680,10 +14680,6 @@ since %2</source>
         <translation>跟随者可能提交并应用领导者没有的条目。</translation>
     </message>
     <message>
-        <source>Acknowledge only received entries</source>
-        <translation>只确认已收到的条目</translation>
-    </message>
-    <message>
         <source>A follower acknowledges up to the last entry in the request, not the end of its own log.</source>
         <translation>跟随者只确认到请求中的最后一个条目，而非自己日志的末尾。</translation>
     </message>
@@ -14702,10 +14698,6 @@ since %2</source>
     <message>
         <source>A crash can erase committed entries, and the next leader may not have them.</source>
         <translation>崩溃可能抹掉已提交的条目，下一任领导者可能没有这些条目。</translation>
-    </message>
-    <message>
-        <source>Leader waits for its disk</source>
-        <translation>领导者等待自身落盘</translation>
     </message>
     <message>
         <source>A leader counts itself toward a majority only once the entry is durable on its own disk.</source>
@@ -14886,6 +14878,18 @@ since %2</source>
     <message>
         <source>Without this rule, the cluster stays correct but is slower or less stable.</source>
         <translation>没有此规则，集群仍然正确，但会变慢或不够稳定。</translation>
+    </message>
+    <message>
+        <source>For the minimum election timeout after hearing from a leader, a node neither votes for a candidate nor adopts its term.</source>
+        <translation>在收到领导者消息后的最小选举超时内，节点既不投票给候选者，也不采用其任期。</translation>
+    </message>
+    <message>
+        <source>Acknowledge only matched entries</source>
+        <translation>只确认已匹配的条目</translation>
+    </message>
+    <message>
+        <source>Leader counts itself after fsync</source>
+        <translation>领导者落盘后才计入自己</translation>
     </message>
 </context>
 <context>
@@ -15109,10 +15113,6 @@ since %2</source>
         <translation>已提交</translation>
     </message>
     <message>
-        <source>durable, not committed</source>
-        <translation>已持久化，未提交</translation>
-    </message>
-    <message>
         <source>written, not yet durable</source>
         <translation>已写入，尚未持久化</translation>
     </message>
@@ -15202,6 +15202,10 @@ since %2</source>
     <message>
         <source>none</source>
         <translation>无</translation>
+    </message>
+    <message>
+        <source>durable, not known to be committed</source>
+        <translation>已持久化，尚不知是否已提交</translation>
     </message>
 </context>
 <context>
@@ -15324,10 +15328,6 @@ since %2</source>
         <translation>%2 的 %1 于 %4 到达 %3。</translation>
     </message>
     <message>
-        <source>%1 from %2 is on its way to %3.</source>
-        <translation>%2 的 %1 正在前往 %3 的途中。</translation>
-    </message>
-    <message>
         <source>%1 sent it at %2: %3.</source>
         <translation>%1 在 %2 发送了它：%3。</translation>
     </message>
@@ -15399,10 +15399,6 @@ since %2</source>
     <message>
         <source>What happened from %1 to %2?</source>
         <translation>从 %1 到 %2 发生了什么？</translation>
-    </message>
-    <message>
-        <source>Entry %1 is on its way to %2.</source>
-        <translation>条目 %1 正在前往 %2 的途中。</translation>
     </message>
     <message>
         <source>Nothing happened from %1 to %2.</source>
@@ -15791,10 +15787,6 @@ since %2</source>
         <translation>节点按日志顺序将已提交条目应用到状态机。</translation>
     </message>
     <message>
-        <source>%1 has entry %2, and no earlier entry at that index was found.</source>
-        <translation>%1 有条目 %2，未发现该索引处曾有其他条目。</translation>
-    </message>
-    <message>
         <source>At %3, %1 truncated its log from index %2: %4.</source>
         <translation>%1 于 %3 从索引 %2 起截断了日志：%4。</translation>
     </message>
@@ -16095,10 +16087,6 @@ since %2</source>
     <message>
         <source>It no longer has a majority.</source>
         <translation>它已失去多数派。</translation>
-    </message>
-    <message>
-        <source>A majority takes about %1 to reply to it.</source>
-        <translation>它收到多数派的响应约需 %1。</translation>
     </message>
     <message>
         <source>%1 may start an election unless a heartbeat arrives in time.</source>
@@ -16510,10 +16498,6 @@ since %2</source>
         <translation>%1 已有条目 %2，但响应无法送达：%3。</translation>
     </message>
     <message>
-        <source>%1 has entry %2, and its reply is on its way to %3.</source>
-        <translation>%1 已有条目 %2，响应正在发往 %3 的途中。</translation>
-    </message>
-    <message>
         <source>%1 has entry %2, but %3 does not know that yet.</source>
         <translation>%1 已有条目 %2，但 %3 还不知道。</translation>
     </message>
@@ -16618,6 +16602,26 @@ since %2</source>
     <message>
         <source>The slowest reply to a client took %1.</source>
         <translation>最慢的一次客户端响应耗时 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has entry %2, and there is no record that it replaced another entry.</source>
+        <translation>%1 有条目 %2，没有记录表明它取代过其他条目。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 is in flight to %3.</source>
+        <translation>%2 发出的“%1”正在发往 %3 的途中。</translation>
+    </message>
+    <message>
+        <source>It waits about %1 for replies from a majority.</source>
+        <translation>它收到多数派的响应约需 %1。</translation>
+    </message>
+    <message>
+        <source>%1 has entry %2, and its reply is in flight to %3.</source>
+        <translation>%1 已有条目 %2，响应正在发往 %3 的途中。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is in flight to %2.</source>
+        <translation>条目 %1 正在发往 %2 的途中。</translation>
     </message>
 </context>
 </TS>
