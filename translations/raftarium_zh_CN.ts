@@ -1,4 +1,5 @@
-<?xml version='1.0' encoding='utf-8'?>
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
     <name>Cluster</name>
@@ -195,7 +196,7 @@
         <translation>%1 不是环回地址，监听它需要密钥。</translation>
     </message>
     <message>
-        <source>Packets cannot be sent to %1. Use one of this machine's own addresses.</source>
+        <source>Packets cannot be sent to %1. Use one of this machine&apos;s own addresses.</source>
         <translation>无法向 %1 发送数据包。请使用本机的地址。</translation>
     </message>
     <message>
@@ -215,7 +216,7 @@
         <translation>%1 的磁盘将 %2 列为成员，但此集群中没有节点 %2。</translation>
     </message>
     <message>
-        <source>This run was recorded by another program. Only Raftarium's own runs can be replayed.</source>
+        <source>This run was recorded by another program. Only Raftarium&apos;s own runs can be replayed.</source>
         <translation>此运行由其他程序记录。只能重放 Raftarium 自己的运行。</translation>
     </message>
     <message>
@@ -298,7 +299,7 @@
 <context>
     <name>RaftNode</name>
     <message>
-        <source>The node's own id must be among the members.</source>
+        <source>The node&apos;s own id must be among the members.</source>
         <translation>节点自身的 ID 必须在成员之中。</translation>
     </message>
     <message>
@@ -1131,7 +1132,7 @@
         <translation>将集群保存到新目录</translation>
     </message>
     <message>
-        <source>Copying the nodes' disks…</source>
+        <source>Copying the nodes&apos; disks…</source>
         <translation>正在复制各节点的磁盘…</translation>
     </message>
     <message>
@@ -2020,7 +2021,7 @@ Esc  退出</translation>
         <translation>课程…</translation>
     </message>
     <message>
-        <source>Opens the guided lessons on elections, the paper's figures, and the purpose of each rule.</source>
+        <source>Opens the guided lessons on elections, the paper&apos;s figures, and the purpose of each rule.</source>
         <translation>打开课程，了解选举、论文中的图示以及每条规则的作用。</translation>
     </message>
     <message>
@@ -2048,7 +2049,7 @@ Esc  退出</translation>
         <translation>按所选的规模和时间参数启动集群。</translation>
     </message>
     <message>
-        <source>Varies one setting over many Lab runs and plots the results, as in the paper's Figure 16.</source>
+        <source>Varies one setting over many Lab runs and plots the results, as in the paper&apos;s Figure 16.</source>
         <translation>在多次实验室运行中改变一项设置，并像论文图 16 那样绘制结果。</translation>
     </message>
     <message>
@@ -2060,7 +2061,7 @@ Esc  退出</translation>
         <translation>将所有节点的磁盘复制到一个目录，供以后打开。</translation>
     </message>
     <message>
-        <source>The Lab's disks are simulated and cannot be saved. Record the run instead.</source>
+        <source>The Lab&apos;s disks are simulated and cannot be saved. Record the run instead.</source>
         <translation>实验室的磁盘是模拟的，无法保存。请改为记录此运行。</translation>
     </message>
     <message>
@@ -2068,7 +2069,7 @@ Esc  退出</translation>
         <translation>记录到文件…</translation>
     </message>
     <message>
-        <source>Sends the command in the toolbar's text field to the cluster.</source>
+        <source>Sends the command in the toolbar&apos;s text field to the cluster.</source>
         <translation>将工具栏输入框中的命令发送给集群。</translation>
     </message>
     <message>
@@ -2244,7 +2245,7 @@ Esc  退出</translation>
         <translation>在 %1 上创建快照</translation>
     </message>
     <message>
-        <source>Saves the node's state machine and compacts its log.</source>
+        <source>Saves the node&apos;s state machine and compacts its log.</source>
         <translation>保存节点的状态机并压缩其日志。</translation>
     </message>
     <message>
@@ -2348,11 +2349,11 @@ Esc  退出</translation>
         <translation>让 %1 发起选举</translation>
     </message>
     <message>
-        <source>Makes the node's election timer expire now.</source>
+        <source>Makes the node&apos;s election timer expire now.</source>
         <translation>让节点的选举定时器立即超时。</translation>
     </message>
     <message>
-        <source>Shows the node's full state in the Inspector.</source>
+        <source>Shows the node&apos;s full state in the Inspector.</source>
         <translation>在检查器中显示节点的完整状态。</translation>
     </message>
     <message>
@@ -2360,7 +2361,7 @@ Esc  退出</translation>
         <translation>解释此节点</translation>
     </message>
     <message>
-        <source>Explains the node's current state in the Why panel.</source>
+        <source>Explains the node&apos;s current state in the Why panel.</source>
         <translation>在“为什么”面板中解释节点的当前状态。</translation>
     </message>
     <message>
@@ -2456,7 +2457,7 @@ Esc  退出</translation>
         <translation>加快 %1 的时钟</translation>
     </message>
     <message>
-        <source>Clock drift: the node's timers expire early (default speed: %1).</source>
+        <source>Clock drift: the node&apos;s timers expire early (default speed: %1).</source>
         <translation>时钟漂移：节点的定时器提前超时（默认速度：%1）。</translation>
     </message>
     <message>
@@ -2468,7 +2469,7 @@ Esc  退出</translation>
         <translation>减慢 %1 的时钟</translation>
     </message>
     <message>
-        <source>Clock drift: the node's timers and its lease expire late (default speed: %1).</source>
+        <source>Clock drift: the node&apos;s timers and its lease expire late (default speed: %1).</source>
         <translation>时钟漂移：节点的定时器和租约推迟到期（默认速度：%1）。</translation>
     </message>
     <message>
@@ -2480,7 +2481,7 @@ Esc  退出</translation>
         <translation>偏移 %1 的时钟</translation>
     </message>
     <message>
-        <source>Sets the node's wall clock ahead (default: %1). Raft does not depend on wall clocks.</source>
+        <source>Sets the node&apos;s wall clock ahead (default: %1). Raft does not depend on wall clocks.</source>
         <translation>拨快节点的墙上时钟（默认：%1）。Raft 不依赖墙上时钟。</translation>
     </message>
     <message>
@@ -2580,7 +2581,7 @@ Esc  退出</translation>
         <translation>设定下一次选举超时…</translation>
     </message>
     <message>
-        <source>Replaces the node's next random timeout with a value that you choose.</source>
+        <source>Replaces the node&apos;s next random timeout with a value that you choose.</source>
         <translation>用你指定的值代替节点的下一次随机超时。</translation>
     </message>
     <message>
@@ -2986,7 +2987,7 @@ Esc  退出</translation>
         <translation>下一处违反</translation>
     </message>
     <message>
-        <source>Runs until one of Raft's properties is violated.</source>
+        <source>Runs until one of Raft&apos;s properties is violated.</source>
         <translation>运行到 Raft 的某条性质被违反。</translation>
     </message>
     <message>
@@ -3919,7 +3920,7 @@ Esc  退出</translation>
         <translation>节点数，1 到 50。</translation>
     </message>
     <message>
-        <source>Store the nodes' disks in this directory. If it contains a cluster, reopen that cluster.</source>
+        <source>Store the nodes&apos; disks in this directory. If it contains a cluster, reopen that cluster.</source>
         <translation>将节点的磁盘存放在此目录。若其中已有集群，则重新打开该集群。</translation>
     </message>
     <message>
@@ -3990,7 +3991,7 @@ Esc  退出</translation>
         <translation>空</translation>
     </message>
     <message>
-        <source>larger than this cluster's limit</source>
+        <source>larger than this cluster&apos;s limit</source>
         <translation>超过此集群的大小上限</translation>
     </message>
     <message>
@@ -4269,13 +4270,13 @@ Esc  退出</translation>
   live           run a real Raft cluster over UDP and describe what happens
   lab            run a cluster in virtual time: fast, and repeatable from a seed
   soak           test many seeds with random faults and shrink the first failure
-  search GOAL    find a run that reaches a goal, such as "two leaders at once"
+  search GOAL    find a run that reaches a goal, such as &quot;two leaders at once&quot;
   scenario       list, run or check lessons and other scenarios
-  experiment     measure many runs, as in the paper's Figure 16
-  trace check    check a recording for violations of Raft's properties
+  experiment     measure many runs, as in the paper&apos;s Figure 16
+  trace check    check a recording for violations of Raft&apos;s properties
   trace stats    print statistics about a recording
   trace export   convert a recording for another tool: Wireshark, ShiViz, TLA+ …
-  trace import   convert another program's log to a recording
+  trace import   convert another program&apos;s log to a recording
   trace replay   replay a recording on fresh nodes and compare the results
 
   --help         show this help; COMMAND --help describes a command
@@ -4290,7 +4291,7 @@ Examples:
   live           通过 UDP 运行真实的 Raft 集群并描述其过程
   lab            在虚拟时间中运行集群：速度快，可用种子重现
   soak           用随机故障测试大量种子，并精简首个失败的运行
-  search 目标    查找达到目标的运行，如 "two leaders at once"
+  search 目标    查找达到目标的运行，如 &quot;two leaders at once&quot;
   scenario       列出、运行或检查课程及其他场景
   experiment     像论文图 16 那样测量多次运行
   trace check    检查运行记录是否违反 Raft 的性质
@@ -4328,11 +4329,11 @@ Examples:
         <translation>规则集：图 2（不含 %1）</translation>
     </message>
     <message>
-        <source>*** Rules of Raft are off: this run may violate Raft's guarantees ***</source>
+        <source>*** Rules of Raft are off: this run may violate Raft&apos;s guarantees ***</source>
         <translation>*** Raft 的部分规则已关闭：此运行可能违反 Raft 的保证 ***</translation>
     </message>
     <message>
-        <source>*** Rules of Raft were off in this run: it may have violated Raft's guarantees ***</source>
+        <source>*** Rules of Raft were off in this run: it may have violated Raft&apos;s guarantees ***</source>
         <translation>*** 此运行关闭过 Raft 的部分规则：可能已违反 Raft 的保证 ***</translation>
     </message>
 </context>
@@ -4450,7 +4451,7 @@ docs/exports.md describes each format.</source>
         <translation>要写入的文件；- 表示标准输出（默认）。</translation>
     </message>
     <message>
-        <source>Converts another program's log to a recording. Formats: %1.
+        <source>Converts another program&apos;s log to a recording. Formats: %1.
 docs/exports.md lists the lines that are recognized.</source>
         <translation>将其他程序的日志转换为运行记录。格式：%1。
 可识别的行见 docs/exports.md。</translation>
@@ -4491,11 +4492,11 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
 退出码：0 = 所有性质均成立，1 = 有性质被违反，2 = 参数无效，3 = 运行失败。</translation>
     </message>
     <message>
-        <source>Inject the random faults that “soak” uses for this seed. All are within Raft's fault model.</source>
+        <source>Inject the random faults that “soak” uses for this seed. All are within Raft&apos;s fault model.</source>
         <translation>注入“soak”对此种子使用的随机故障。这些故障都在 Raft 的故障模型之内。</translation>
     </message>
     <message>
-        <source>With --chaos: also inject faults outside Raft's fault model.</source>
+        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
         <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
     </message>
     <message>
@@ -4663,7 +4664,7 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>--heartbeat 必须大于 0 且小于 --election 的最短超时</translation>
     </message>
     <message numerus="yes">
-        <source>An assumption was broken: %n violations follow from a fault or command outside Raft's model.</source>
+        <source>An assumption was broken: %n violations follow from a fault or command outside Raft&apos;s model.</source>
         <translation>
             <numerusform>有假设被打破：%n 处违反源于 Raft 模型之外的故障或命令。</numerusform>
         </translation>
@@ -4812,7 +4813,7 @@ Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments
         <translation>“%1”不是数据包规则的动作：应为 drop、delay、duplicate、corrupt、reorder 或 hold</translation>
     </message>
     <message>
-        <source>“%1” is not an action on a packet: expected drop, deliver, duplicate, hold, release, reorder or replay, then the packet's number, as in hold:42</source>
+        <source>“%1” is not an action on a packet: expected drop, deliver, duplicate, hold, release, reorder or replay, then the packet&apos;s number, as in hold:42</source>
         <translation>“%1”不是对数据包的操作：应为 drop、deliver、duplicate、hold、release、reorder 或 replay，后接数据包编号，如 hold:42</translation>
     </message>
     <message>
@@ -4895,7 +4896,7 @@ Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments
         <translation>不请求成员变更、领导权转移或快照。</translation>
     </message>
     <message>
-        <source>Also inject faults outside Raft's fault model, such as lying disks and large clock drift. The violations they cause are not bugs.</source>
+        <source>Also inject faults outside Raft&apos;s fault model, such as lying disks and large clock drift. The violations they cause are not bugs.</source>
         <translation>也注入 Raft 故障模型之外的故障，如磁盘谎报和大幅时钟漂移。由此导致的性质违反不是缺陷。</translation>
     </message>
     <message>
@@ -5201,7 +5202,7 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>就日志所见，没有任期出现两个领导者。</translation>
     </message>
     <message>
-        <source>No bug: an assumption was broken. Every violation follows from a fault outside Raft's fault model.</source>
+        <source>No bug: an assumption was broken. Every violation follows from a fault outside Raft&apos;s fault model.</source>
         <translation>不是缺陷，而是假设被打破：每处违反都源于 Raft 故障模型之外的故障。</translation>
     </message>
     <message>
@@ -5218,7 +5219,7 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
 trace check FILE   runs the safety monitor; exit code 1 for a violation that no broken assumption explains
 trace stats FILE   reports elections, packets, commits and latencies for the cluster and for each node
 trace export --format NAME FILE -o OUT   converts it for another tool; see trace export --help
-trace import --format NAME FILE -o OUT.raftlog   converts another program's log to a recording
+trace import --format NAME FILE -o OUT.raftlog   converts another program&apos;s log to a recording
 trace replay FILE  gives the recorded inputs to fresh nodes; exit code 1 if they behave differently, 2 if replay is impossible</source>
         <translation>检查、分析和转换运行记录。
 
@@ -5287,8 +5288,8 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>%1：加载已取消</translation>
     </message>
     <message>
-        <source>should be a time such as "3s" or "250ms", or a number of microseconds</source>
-        <translation>应为时间（如 "3s" 或 "250ms"）或微秒数</translation>
+        <source>should be a time such as &quot;3s&quot; or &quot;250ms&quot;, or a number of microseconds</source>
+        <translation>应为时间（如 &quot;3s&quot; 或 &quot;250ms&quot;）或微秒数</translation>
     </message>
     <message>
         <source>a command should be an object such as %1</source>
@@ -5707,15 +5708,15 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>dslogs 会把 S10 及之后的节点放错列。运行时请不要加 -c。</translation>
     </message>
     <message>
-        <source>event %1 cannot be expressed in etcd's specification: %2</source>
+        <source>event %1 cannot be expressed in etcd&apos;s specification: %2</source>
         <translation>事件 %1 无法用 etcd 的规约表达：%2</translation>
     </message>
     <message>
-        <source>etcd's specification checks a run from its beginning, so --from cannot be used</source>
+        <source>etcd&apos;s specification checks a run from its beginning, so --from cannot be used</source>
         <translation>etcd 的规约从头检查运行，因此不能使用 --from</translation>
     </message>
     <message>
-        <source>an imported run has too little information for etcd's specification</source>
+        <source>an imported run has too little information for etcd&apos;s specification</source>
         <translation>导入的运行缺少 etcd 规约所需的信息</translation>
     </message>
     <message>
@@ -5727,11 +5728,11 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>此运行没有投票成员</translation>
     </message>
     <message>
-        <source>TLC may reject this run. A node that lost its disk denies votes that etcd's specification expects it to grant.</source>
+        <source>TLC may reject this run. A node that lost its disk denies votes that etcd&apos;s specification expects it to grant.</source>
         <translation>TLC 可能不接受此运行。丢失磁盘的节点会拒绝投票，而 etcd 的规约预期它会投票。</translation>
     </message>
     <message>
-        <source>a leader learns a follower's match index from the reply to a snapshot chunk</source>
+        <source>a leader learns a follower&apos;s match index from the reply to a snapshot chunk</source>
         <translation>领导者从快照块的响应中得知跟随者的 matchIndex</translation>
     </message>
     <message>
@@ -5767,7 +5768,7 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>节点重启后没有提交索引。请使用 --rule saveCommitIndex=on@0s 记录运行</translation>
     </message>
     <message>
-        <source>the node had stopped during an unfinished write, but the specification's writes are instantaneous</source>
+        <source>the node had stopped during an unfinished write, but the specification&apos;s writes are instantaneous</source>
         <translation>节点在写入未完成时停止，但规约中的写入是瞬时的</translation>
     </message>
     <message>
@@ -5775,7 +5776,7 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>节点重启后的任期、投票、日志或提交索引发生了变化，例如磁盘被清空、损坏或回滚</translation>
     </message>
     <message>
-        <source>a node crashes during an unfinished write, but the specification's writes are instantaneous</source>
+        <source>a node crashes during an unfinished write, but the specification&apos;s writes are instantaneous</source>
         <translation>节点在写入未完成时崩溃，但规约中的写入是瞬时的</translation>
     </message>
     <message>
@@ -5967,12 +5968,12 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>“%1”嵌套过深</translation>
     </message>
     <message>
-        <source>“%1” should be a node's name of 1 to 15 printable characters</source>
+        <source>“%1” should be a node&apos;s name of 1 to 15 printable characters</source>
         <translation>“%1”应为由 1 到 15 个可打印字符组成的节点名称</translation>
     </message>
     <message>
-        <source>“%1” should be a packet's id, such as "42" or "42'"</source>
-        <translation>“%1”应为数据包 ID，如 "42" 或 "42'"</translation>
+        <source>“%1” should be a packet&apos;s id, such as &quot;42&quot; or &quot;42&apos;&quot;</source>
+        <translation>“%1”应为数据包 ID，如 &quot;42&quot; 或 &quot;42&apos;&quot;</translation>
     </message>
     <message>
         <source>“%1” should be a string</source>
@@ -5983,7 +5984,7 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>缺少“%1”</translation>
     </message>
     <message>
-        <source>“%1” is missing: expected a node's name</source>
+        <source>“%1” is missing: expected a node&apos;s name</source>
         <translation>缺少“%1”：应为节点名称</translation>
     </message>
     <message>
@@ -6375,7 +6376,7 @@ This program uses Qt %1 under the GNU LGPL, version 3. It also uses Qt Charts, w
 
 It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).
 
-Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. Section numbers refer to the extended version of that paper, unless they name Ongaro's dissertation.</source>
+Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. Section numbers refer to the extended version of that paper, unless they name Ongaro&apos;s dissertation.</source>
         <translation>Raftarium 的源代码采用 MIT 许可证。
 
 本程序依据 GNU LGPL 第 3 版使用 Qt %1，还使用了采用 GNU GPL 第 3 版的 Qt Charts，因此程序整体按 GPL 第 3 版的条款分发。命令行程序 raftarium-cli 不使用 Qt Charts。
@@ -6861,7 +6862,7 @@ forked from %2 at %3, ends at %4</source>
         <translation>命令或查询</translation>
     </message>
     <message>
-        <source>This client's requests</source>
+        <source>This client&apos;s requests</source>
         <translation>此客户端的请求</translation>
     </message>
     <message>
@@ -7652,7 +7653,7 @@ Click to restart it.</source>
         <translation>按 A 追加条目，按空格键暂停。</translation>
     </message>
     <message>
-        <source>Property violated after one of Raft's assumptions was broken: %1</source>
+        <source>Property violated after one of Raft&apos;s assumptions was broken: %1</source>
         <translation>Raft 的假设被打破后，有性质被违反：%1</translation>
     </message>
     <message>
@@ -7752,7 +7753,7 @@ Click to restart it.</source>
         <translation>跟随者所需的条目已被压缩，因此领导者改为分块发送快照。</translation>
     </message>
     <message>
-        <source>This is not a bug: a fault or a command broke one of Raft's assumptions. The Inspector shows the consequences.</source>
+        <source>This is not a bug: a fault or a command broke one of Raft&apos;s assumptions. The Inspector shows the consequences.</source>
         <translation>这不是缺陷：某个故障或命令打破了 Raft 的假设。后果见检查器。</translation>
     </message>
     <message>
@@ -7963,7 +7964,7 @@ Click to restart it.</source>
 <context>
     <name>ui::Legend</name>
     <message>
-        <source>Numbers and colors show the term. A node's outer ring is its election timer.</source>
+        <source>Numbers and colors show the term. A node&apos;s outer ring is its election timer.</source>
         <translation>数字和颜色表示任期。节点的外环是选举定时器。</translation>
     </message>
     <message>
@@ -9357,7 +9358,7 @@ Click to restart it.</source>
         <translation>数据损坏，未通过校验</translation>
     </message>
     <message>
-        <source>the link's queue was full</source>
+        <source>the link&apos;s queue was full</source>
         <translation>链路队列已满</translation>
     </message>
     <message>
@@ -9365,11 +9366,11 @@ Click to restart it.</source>
         <translation>接收方已宕机</translation>
     </message>
     <message>
-        <source>the paused receiver's inbox was full</source>
+        <source>the paused receiver&apos;s inbox was full</source>
         <translation>接收方已暂停且收件箱已满</translation>
     </message>
     <message>
-        <source>it was sent before the receiver's disk was replaced</source>
+        <source>it was sent before the receiver&apos;s disk was replaced</source>
         <translation>发送于接收方更换磁盘之前</translation>
     </message>
     <message>
@@ -9850,7 +9851,7 @@ Click to restart it.</source>
         <translation>收到指令：以自己的日志强制恢复，其中缺少的已提交条目将丢失</translation>
     </message>
     <message>
-        <source>goes back to the cluster's timers and limits</source>
+        <source>goes back to the cluster&apos;s timers and limits</source>
         <translation>恢复使用集群的定时器和上限</translation>
     </message>
     <message>
@@ -9908,7 +9909,7 @@ Click to restart it.</source>
         <translation>为 %2 关闭规则“%1”</translation>
     </message>
     <message>
-        <source>violated a property after one of Raft's assumptions was broken: %1</source>
+        <source>violated a property after one of Raft&apos;s assumptions was broken: %1</source>
         <translation>在 Raft 的假设被打破后违反了性质：%1</translation>
     </message>
     <message>
@@ -10424,7 +10425,7 @@ Click to restart it.</source>
         <translation>此消息超出数据报的大小上限。</translation>
     </message>
     <message>
-        <source>%1, re-encoded from the recorded message. The run's cookie is not recorded and appears as 0.</source>
+        <source>%1, re-encoded from the recorded message. The run&apos;s cookie is not recorded and appears as 0.</source>
         <translation>%1，由记录的消息重新编码而成。运行的 cookie 未被记录，显示为 0。</translation>
     </message>
     <message>
@@ -10554,7 +10555,7 @@ Click to restart it.</source>
         <translation>正在读取运行：%1%</translation>
     </message>
     <message>
-        <source>The rules of the paper's Figure 2, plus extensions. A rule lights up in the term's color when a node uses it. Click a rule to see its latest uses.</source>
+        <source>The rules of the paper&apos;s Figure 2, plus extensions. A rule lights up in the term&apos;s color when a node uses it. Click a rule to see its latest uses.</source>
         <translation>论文图 2 中的规则及其扩展。节点用到某条规则时，它会以任期的颜色亮起。点击规则可查看最近的使用情况。</translation>
     </message>
     <message>
@@ -11886,7 +11887,7 @@ since %2</source>
         <translation>心跳间隔</translation>
     </message>
     <message>
-        <source>The time between the leader's heartbeats.</source>
+        <source>The time between the leader&apos;s heartbeats.</source>
         <translation>领导者两次心跳之间的时间。</translation>
     </message>
     <message>
@@ -11965,7 +11966,7 @@ since %2</source>
         <translation>恢复集群启动时的定时器和上限</translation>
     </message>
     <message>
-        <source>Give this node the cluster's timers and limits</source>
+        <source>Give this node the cluster&apos;s timers and limits</source>
         <translation>让此节点使用集群的定时器和上限</translation>
     </message>
     <message>
@@ -12270,7 +12271,7 @@ since %2</source>
         <translation>若一个选举超时内未收到多数派的响应，则退位。</translation>
     </message>
     <message>
-        <source>Deny the vote if the candidate's term is out of date.</source>
+        <source>Deny the vote if the candidate&apos;s term is out of date.</source>
         <translation>若候选者的任期已过期，则拒绝投票。</translation>
     </message>
     <message>
@@ -12282,7 +12283,7 @@ since %2</source>
         <translation>若本任期已投给其他候选者，则拒绝投票。</translation>
     </message>
     <message>
-        <source>Deny the vote if the candidate's log is less up-to-date. The last term decides; if it is equal, the length decides.</source>
+        <source>Deny the vote if the candidate&apos;s log is less up-to-date. The last term decides; if it is equal, the length decides.</source>
         <translation>若候选者的日志不如自己的新，则拒绝投票。先比较最后条目的任期，相同时再比较长度。</translation>
     </message>
     <message>
@@ -12294,7 +12295,7 @@ since %2</source>
         <translation>响应预投票时，不改变任期、投票和选举定时器。</translation>
     </message>
     <message>
-        <source>Reject the request if the leader's term is out of date.</source>
+        <source>Reject the request if the leader&apos;s term is out of date.</source>
         <translation>若领导者的任期已过期，则拒绝请求。</translation>
     </message>
     <message>
@@ -12310,7 +12311,7 @@ since %2</source>
         <translation>追加日志中还没有的条目。</translation>
     </message>
     <message>
-        <source>Advance commitIndex to the leader's, but not past the last entry that this request covers.</source>
+        <source>Advance commitIndex to the leader&apos;s, but not past the last entry that this request covers.</source>
         <translation>将 commitIndex 推进到领导者的值，但不超过此请求涵盖的最后一个条目。</translation>
     </message>
     <message>
@@ -13145,7 +13146,7 @@ since %2</source>
         <translation>选举定时器冻结</translation>
     </message>
     <message>
-        <source>Keeps a node's election timer from expiring.</source>
+        <source>Keeps a node&apos;s election timer from expiring.</source>
         <translation>使节点的选举定时器不会超时。</translation>
     </message>
     <message>
@@ -13153,7 +13154,7 @@ since %2</source>
         <translation>时钟漂移</translation>
     </message>
     <message>
-        <source>Runs a node's clock too fast or too slow.</source>
+        <source>Runs a node&apos;s clock too fast or too slow.</source>
         <translation>使节点的时钟走得过快或过慢。</translation>
     </message>
     <message>
@@ -13165,7 +13166,7 @@ since %2</source>
         <translation>时钟偏移</translation>
     </message>
     <message>
-        <source>Offsets a node's wall clock, which Raft does not use.</source>
+        <source>Offsets a node&apos;s wall clock, which Raft does not use.</source>
         <translation>偏移节点的墙上时钟。Raft 并不使用它。</translation>
     </message>
     <message>
@@ -13322,7 +13323,7 @@ since %2</source>
         <translation>这是运行记录。可拖动播放位置，或用逗号键和句号键单步查看。</translation>
     </message>
     <message>
-        <source>A fault or command broke one of Raft's assumptions, so this is not a bug. The Events panel shows which.</source>
+        <source>A fault or command broke one of Raft&apos;s assumptions, so this is not a bug. The Events panel shows which.</source>
         <translation>某个故障或命令打破了 Raft 的假设，因此这不是缺陷。详见“事件”面板。</translation>
     </message>
     <message>
@@ -13702,7 +13703,7 @@ since %2</source>
         <translation>%1 · 序列号 %2 · 最近用于索引 %3</translation>
     </message>
     <message>
-        <source>unknown: the recording does not include the snapshot's contents</source>
+        <source>unknown: the recording does not include the snapshot&apos;s contents</source>
         <translation>未知：运行记录不含快照的内容</translation>
     </message>
     <message>
@@ -13990,7 +13991,7 @@ since %2</source>
         <translation>只在新配置中投票。</translation>
     </message>
     <message>
-        <source>Has %1% of the leader's log.</source>
+        <source>Has %1% of the leader&apos;s log.</source>
         <translation>已有领导者日志的 %1%。</translation>
     </message>
     <message>
@@ -14129,15 +14130,15 @@ since %2</source>
         <translation>候选者投票给自己</translation>
     </message>
     <message>
-        <source>the candidate's log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4), but the election restriction is off</source>
+        <source>the candidate&apos;s log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4), but the election restriction is off</source>
         <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新，但选举限制已关闭</translation>
     </message>
     <message>
-        <source>the candidate's log (last term %1, index %2) is at least as up-to-date as its own (last term %3, index %4)</source>
+        <source>the candidate&apos;s log (last term %1, index %2) is at least as up-to-date as its own (last term %3, index %4)</source>
         <translation>候选者的日志（最后任期 %1，索引 %2）至少和自己的（最后任期 %3，索引 %4）一样新</translation>
     </message>
     <message>
-        <source>the candidate's log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4)</source>
+        <source>the candidate&apos;s log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4)</source>
         <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新</translation>
     </message>
     <message>
@@ -14217,7 +14218,7 @@ since %2</source>
         <translation>其日志止于索引 %2，没有条目 %1</translation>
     </message>
     <message>
-        <source>its entry %1 has term %2, but the leader's has term %3</source>
+        <source>its entry %1 has term %2, but the leader&apos;s has term %3</source>
         <translation>其条目 %1 属于任期 %2，而领导者的该条目属于任期 %3</translation>
     </message>
     <message>
@@ -14229,7 +14230,7 @@ since %2</source>
         <translation>条目 %1 已存储在 %2 上（副本 %3 个，需要 %4 个）</translation>
     </message>
     <message>
-        <source>An entry from the leader's current term is committed once a majority stores it, and so are all earlier entries. Followers learn this from the next AppendEntries.</source>
+        <source>An entry from the leader&apos;s current term is committed once a majority stores it, and so are all earlier entries. Followers learn this from the next AppendEntries.</source>
         <translation>领导者当前任期的条目存储到多数派后即提交，之前的所有条目也随之提交。跟随者从下一条 AppendEntries 得知此事。</translation>
     </message>
     <message>
@@ -14249,7 +14250,7 @@ since %2</source>
         <translation>消息已过期（它针对索引 %1，而非 %2）</translation>
     </message>
     <message>
-        <source>%1 needs entry %2, but the leader's log now starts at index %3</source>
+        <source>%1 needs entry %2, but the leader&apos;s log now starts at index %3</source>
         <translation>%1 需要条目 %2，但领导者的日志现在从索引 %3 开始</translation>
     </message>
     <message>
@@ -14277,7 +14278,7 @@ since %2</source>
         <translation>%1 丢失磁盘后仍在恢复</translation>
     </message>
     <message>
-        <source>%1 has the log up to index %2, but the leader's log ends at index %3</source>
+        <source>%1 has the log up to index %2, but the leader&apos;s log ends at index %3</source>
         <translation>%1 的日志已到索引 %2，而领导者的日志止于索引 %3</translation>
     </message>
     <message>
@@ -14457,7 +14458,7 @@ since %2</source>
         <translation>最后条目任期较高的日志较新；任期相同时，较长的日志较新。这项检查保证新领导者拥有所有已提交条目。</translation>
     </message>
     <message>
-        <source>Nodes ignore a candidate's higher term and deny their votes while they hear from a leader. A vote request therefore cannot depose a healthy leader.</source>
+        <source>Nodes ignore a candidate&apos;s higher term and deny their votes while they hear from a leader. A vote request therefore cannot depose a healthy leader.</source>
         <translation>节点能收到领导者的消息时，会忽略候选者更高的任期并拒绝投票。因此投票请求无法迫使正常的领导者退位。</translation>
     </message>
     <message>
@@ -14604,7 +14605,7 @@ since %2</source>
         <translation>节点在收到当前领导者的消息、投出选票、发起选举或预投票时重置选举定时器。拒绝投票时不重置。</translation>
     </message>
     <message>
-        <source>A candidate that cannot win keeps resetting the other nodes' timers, so no leader is elected.</source>
+        <source>A candidate that cannot win keeps resetting the other nodes&apos; timers, so no leader is elected.</source>
         <translation>无法胜出的候选者不断重置其他节点的定时器，导致选不出领导者。</translation>
     </message>
     <message>
@@ -14660,7 +14661,7 @@ since %2</source>
         <translation>仅在冲突时截断</translation>
     </message>
     <message>
-        <source>A follower truncates its log only at an entry that conflicts with the leader's.</source>
+        <source>A follower truncates its log only at an entry that conflicts with the leader&apos;s.</source>
         <translation>跟随者只在与领导者冲突的条目处截断日志。</translation>
     </message>
     <message>
@@ -14672,7 +14673,7 @@ since %2</source>
         <translation>只提交已匹配的条目</translation>
     </message>
     <message>
-        <source>A follower commits only entries that AppendEntries has shown to match the leader's log.</source>
+        <source>A follower commits only entries that AppendEntries has shown to match the leader&apos;s log.</source>
         <translation>跟随者只提交经 AppendEntries 证实与领导者日志匹配的条目。</translation>
     </message>
     <message>
@@ -15691,7 +15692,7 @@ since %2</source>
         <translation>条目 %1 已提交，但 %2 还不知道：其提交索引为 %3。</translation>
     </message>
     <message>
-        <source>A node learns the commit index from the current leader's AppendEntries and heartbeats.</source>
+        <source>A node learns the commit index from the current leader&apos;s AppendEntries and heartbeats.</source>
         <translation>节点从当前领导者的 AppendEntries 和心跳中获知提交索引。</translation>
     </message>
     <message>
@@ -15723,7 +15724,7 @@ since %2</source>
         <translation>%2 有条目 %1，但领导者 %3 没有：其日志止于%4。</translation>
     </message>
     <message>
-        <source>A follower deletes an entry that conflicts with the leader's, along with all entries after it.</source>
+        <source>A follower deletes an entry that conflicts with the leader&apos;s, along with all entries after it.</source>
         <translation>跟随者会删除与领导者冲突的条目及其后的所有条目。</translation>
     </message>
     <message>
@@ -15747,7 +15748,7 @@ since %2</source>
         <translation>若跟随者需要的条目已被丢弃，领导者就发送快照。</translation>
     </message>
     <message>
-        <source>Entry %1 is committed: %2's commit index is %3.</source>
+        <source>Entry %1 is committed: %2&apos;s commit index is %3.</source>
         <translation>条目 %1 已提交：%2 的提交索引为 %3。</translation>
     </message>
     <message>
@@ -15759,11 +15760,11 @@ since %2</source>
         <translation>条目 %1 属于任期 %2，任期 %3 的领导者本不应通过统计副本数来提交它。</translation>
     </message>
     <message>
-        <source>Entry %1 is from term %2. It was committed along with entry %3, which is from the leader's own term, %4.</source>
+        <source>Entry %1 is from term %2. It was committed along with entry %3, which is from the leader&apos;s own term, %4.</source>
         <translation>条目 %1 属于任期 %2。它随条目 %3 一并提交，后者属于领导者自己的任期 %4。</translation>
     </message>
     <message>
-        <source>It is from the leader's own term, %1, so a majority is enough to commit it.</source>
+        <source>It is from the leader&apos;s own term, %1, so a majority is enough to commit it.</source>
         <translation>它属于领导者自己的任期 %1，因此过半即可提交。</translation>
     </message>
     <message>
@@ -15771,7 +15772,7 @@ since %2</source>
         <translation>多数派确认后，%1 于 %3 提交了条目 %2。</translation>
     </message>
     <message>
-        <source>A follower adopts the leader's commit index, up to the last entry known to match the leader's log.</source>
+        <source>A follower adopts the leader&apos;s commit index, up to the last entry known to match the leader&apos;s log.</source>
         <translation>跟随者采用领导者的提交索引，但不超过已知与领导者日志匹配的最后一个条目。</translation>
     </message>
     <message>
@@ -15820,7 +15821,7 @@ since %2</source>
         <translation>%2 已用快照取代条目 %1，快照涵盖截至索引 %3 的日志。其日志现在从索引 %4 开始。</translation>
     </message>
     <message>
-        <source>%1's log starts at index %2.</source>
+        <source>%1&apos;s log starts at index %2.</source>
         <translation>%1 的日志从索引 %2 开始。</translation>
     </message>
     <message>
@@ -15836,19 +15837,19 @@ since %2</source>
         <translation>快照只涵盖已提交的条目。快照持久化后，节点即可丢弃这些条目。</translation>
     </message>
     <message>
-        <source>%1 has all of %2's entries. Its commit index is %3, and the leader's is %4.</source>
+        <source>%1 has all of %2&apos;s entries. Its commit index is %3, and the leader&apos;s is %4.</source>
         <translation>%1 已有 %2 的所有条目。其提交索引为 %3，领导者的为 %4。</translation>
     </message>
     <message>
-        <source>Followers learn the commit index from the leader's next AppendEntries or heartbeat.</source>
+        <source>Followers learn the commit index from the leader&apos;s next AppendEntries or heartbeat.</source>
         <translation>跟随者从领导者的下一条 AppendEntries 或心跳中获知提交索引。</translation>
     </message>
     <message>
-        <source>%1's log ends at %2; leader %3's log ends at %4.</source>
+        <source>%1&apos;s log ends at %2; leader %3&apos;s log ends at %4.</source>
         <translation>%1 的日志止于%2；领导者 %3 的日志止于%4。</translation>
     </message>
     <message>
-        <source>%1 is not in %2's configuration, so %2 does not replicate to it.</source>
+        <source>%1 is not in %2&apos;s configuration, so %2 does not replicate to it.</source>
         <translation>%1 不在 %2 的配置中，因此 %2 不向它复制日志。</translation>
     </message>
     <message>
@@ -16265,7 +16266,7 @@ since %2</source>
         <translation>%1 无法获得其他任何节点的选票。</translation>
     </message>
     <message>
-        <source>%1 will not vote for %2: its log ends at %3, while %4's log ends at %5.</source>
+        <source>%1 will not vote for %2: its log ends at %3, while %4&apos;s log ends at %5.</source>
         <translation>%1 不会投票给 %2：它自己的日志止于%3，而 %4 的日志止于%5。</translation>
     </message>
     <message>
@@ -16337,11 +16338,11 @@ since %2</source>
         <translation>选举被推迟了。</translation>
     </message>
     <message>
-        <source>Why is %1's commit index still 0?</source>
+        <source>Why is %1&apos;s commit index still 0?</source>
         <translation>为什么 %1 的提交索引仍是 0？</translation>
     </message>
     <message>
-        <source>Why doesn't %1 know that entry %2 is committed?</source>
+        <source>Why doesn&apos;t %1 know that entry %2 is committed?</source>
         <translation>为什么 %1 不知道条目 %2 已提交？</translation>
     </message>
     <message>
@@ -16361,11 +16362,11 @@ since %2</source>
         <translation>为什么 %1 落后于 %2？</translation>
     </message>
     <message>
-        <source>Why can't %1 vote?</source>
+        <source>Why can&apos;t %1 vote?</source>
         <translation>为什么 %1 不能投票？</translation>
     </message>
     <message>
-        <source>Why is entry %1 no longer in %2's log?</source>
+        <source>Why is entry %1 no longer in %2&apos;s log?</source>
         <translation>为什么条目 %1 已不在 %2 的日志中？</translation>
     </message>
     <message>
@@ -16373,7 +16374,7 @@ since %2</source>
         <translation>为什么 %1 缺少条目 %2？</translation>
     </message>
     <message>
-        <source>Was entry %1 removed from %2's log?</source>
+        <source>Was entry %1 removed from %2&apos;s log?</source>
         <translation>条目 %1 是否曾从 %2 的日志中删除？</translation>
     </message>
     <message>
@@ -16401,7 +16402,7 @@ since %2</source>
         <translation>为什么 %1 进入任期 %2？</translation>
     </message>
     <message>
-        <source>Why did %1's role change to %2?</source>
+        <source>Why did %1&apos;s role change to %2?</source>
         <comment>node, role</comment>
         <translation>为什么 %1 的角色变为%2？</translation>
     </message>
@@ -16414,7 +16415,7 @@ since %2</source>
         <translation>为什么 %1 从索引 %2 起截断日志？</translation>
     </message>
     <message>
-        <source>Why didn't %1 accept the message from %2?</source>
+        <source>Why didn&apos;t %1 accept the message from %2?</source>
         <translation>为什么 %1 没有接受 %2 的消息？</translation>
     </message>
     <message>
@@ -16426,7 +16427,7 @@ since %2</source>
         <translation>这个数据包怎么样了？</translation>
     </message>
     <message>
-        <source>Why can't %1 reach %2?</source>
+        <source>Why can&apos;t %1 reach %2?</source>
         <translation>为什么 %1 联系不到 %2？</translation>
     </message>
     <message>
@@ -16530,7 +16531,7 @@ since %2</source>
         <translation>%1 没有条目 %2，且其响应无法送达：%3。</translation>
     </message>
     <message>
-        <source>%1's log ends at index %2. %3 will send it entry %4 next.</source>
+        <source>%1&apos;s log ends at index %2. %3 will send it entry %4 next.</source>
         <translation>%1 的日志止于索引 %2。%3 接下来会向它发送条目 %4。</translation>
     </message>
     <message>
@@ -16551,7 +16552,7 @@ since %2</source>
         <translation>违反性质：%1。</translation>
     </message>
     <message>
-        <source>Violations caused by faults outside Raft's model: %1.</source>
+        <source>Violations caused by faults outside Raft&apos;s model: %1.</source>
         <translation>因 Raft 模型之外的故障而违反性质：%1。</translation>
     </message>
     <message>
