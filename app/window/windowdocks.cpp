@@ -178,7 +178,12 @@ void MainWindow::makeViews()
     m_page = new ui::PageView(m_session, m_themes, this);
     addDock("page", [] { return tr("Raft on a page"); }, m_page, Qt::RightDockWidgetArea);
     m_rules = new ui::RulesPanel(m_session, m_themes, this);
-    addDock("rules", [] { return tr("Rules"); }, new Shallow(m_rules, this), Qt::RightDockWidgetArea);
+    auto* rules = addDock("rules", [] { return tr("Rules"); }, new Shallow(m_rules, this), Qt::RightDockWidgetArea);
+    const auto makeRoomForList = [this, rules](bool isVisible) {
+        if (const int wanted = height() * 48 / 100; isVisible && !rules->isFloating() && !rules->visibleRegion().isEmpty() && rules->height() < wanted)
+            resizeDocks({rules}, {wanted}, Qt::Vertical);
+    };
+    connect(rules, &QDockWidget::visibilityChanged, this, makeRoomForList, Qt::QueuedConnection);
     connect(m_rules, &ui::RulesPanel::lessonAsked, this, &MainWindow::openLesson);
 
     makeTimeline();

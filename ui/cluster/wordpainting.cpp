@@ -59,6 +59,8 @@ QString ClusterPainter::status(const NodeShape& node)
         return QCoreApplication::translate("ui::ClusterPainter", "paused");
     if (!node.member)
         return QCoreApplication::translate("ui::ClusterPainter", "not a member");
+    if (node.role == raft::Role::Learner && node.voter) // only a lost disk takes a voter's vote
+        return QCoreApplication::translate("ui::ClusterPainter", "recovering");
     if (node.votesHere == 0)
         return Narrator::role(node.role);
     const QString tally = node.role == raft::Role::PreCandidate ? QCoreApplication::translate("ui::ClusterPainter", "%1 of %2 pre-votes")

@@ -189,7 +189,7 @@ public:
     }
     Info operator()(const why::TermNotAhead& w) const
     {
-        return {say(QT_TR_NOOP("the pre-vote is for term %1, but it is already in term %2"), w.candidateTerm,
+        return {say(QT_TR_NOOP("the pre-vote is for term %1, but the voter is already in term %2"), w.candidateTerm,
                     w.ownTerm),
                 cite::dissertation("9.6"), Rule::PreVote};
     }

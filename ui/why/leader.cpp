@@ -156,7 +156,8 @@ std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo)
     }, upTo);
 }
 
-std::uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
+// With a leading "std::", lupdate files these strings under the wrong context.
+auto tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons) -> std::uint64_t
 {
     const auto elected = evidence.event(lastElected(evidence));
     if (!elected && !evidence.wasCut())

@@ -181,7 +181,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"network.restore",
      "reconnect|connect|restore|release|uncut|rejoin|unblock|unisolate|unpartition, heal|reconnect|release"
      " link, heal node, plug back, link up, enable link, unmute|relink|reattach|merge, undo|merge "
-     "partition"},
+     "partition, stop|heal|end|cancel flap, stop|heal|end flap link"},
     {"network.delay",
      "delay|rtt|ping|wan, delay packet|link, slow network|link|packet, slow down network|link, round trip "
      "time, slower packet|network|link, propagation|transit|long delay|time, delay traffic"},
@@ -289,9 +289,9 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"rule.logMatchingCheck", "consistency check, log matching, prevlogindex|prevlogterm"},
     {"rule.truncateOnConflictOnly", "truncate|truncation, truncate only conflict"},
     {"rule.commitWithinMatch", "commit only matched entries"},
-    {"rule.answerWhatWasAsked", "acknowledge only received entries"},
+    {"rule.answerWhatWasAsked", "acknowledge only matched entries"},
     {"rule.durableEntries", "persist, persist entries|log"},
-    {"rule.ownDiskCounts", "leader waits disk"},
+    {"rule.ownDiskCounts", "leader counts itself after fsync, own disk"},
     {"rule.commitOwnTermOnly",
      "commit only current term entries, commit rule|restriction, commit old|previous term"},
     {"rule.ignoreStaleReplies", "stale replies|responses"},
