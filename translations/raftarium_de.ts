@@ -380,21 +380,6 @@
     </message>
 </context>
 <context>
-    <name>Tr</name>
-    <message>
-        <source>No leader has been elected in this run yet.</source>
-        <translation>In diesem Lauf wurde noch kein Leader gewählt.</translation>
-    </message>
-    <message>
-        <source>%1 still acts as the leader of term %2, but too many voters have moved on to a later term.</source>
-        <translation>%1 agiert noch als Leader von Term %2, aber zu viele Voter sind schon in einem späteren Term.</translation>
-    </message>
-    <message>
-        <source>%1 was the leader of term %2 until %3: %4.</source>
-        <translation>%1 war bis %3 Leader von Term %2: %4.</translation>
-    </message>
-</context>
-<context>
     <name>UdpPort</name>
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
@@ -1268,7 +1253,7 @@
         <translation>Der rechte Lauf enthält eine Änderung (%1).</translation>
     </message>
     <message>
-        <source>It omits your commands on single packets, because its packets differ.</source>
+        <source>Your commands on individual packets are skipped, because that run has different packets.</source>
         <translation>Ihre Befehle für einzelne Pakete entfallen dort, weil seine Pakete andere sind.</translation>
     </message>
     <message>
@@ -3247,7 +3232,7 @@ Esc  Beenden</translation>
         <translation>Als letztes der Verbindung zustellen</translation>
     </message>
     <message>
-        <source>The packet waits for all other packets that are on the link now.</source>
+        <source>Delivers the packet after all others now on its link.</source>
         <translation>Das Paket wartet auf alle anderen, die jetzt auf der Verbindung sind.</translation>
     </message>
     <message>
@@ -5776,7 +5761,7 @@ trace replay DATEI  gibt neuen Knoten die aufgezeichneten Eingaben; Exit-Code 1 
         <translation>ein Snapshot kommt nach dem Rücktritt seines Absenders an</translation>
     </message>
     <message>
-        <source>a late part of a snapshot commits entries that the node has already acknowledged</source>
+        <source>a late snapshot chunk commits entries that the node has already acknowledged</source>
         <translation>ein verspäteter Snapshot-Block committet Einträge, die der Knoten schon bestätigt hat</translation>
     </message>
     <message>
@@ -16246,7 +16231,7 @@ ab %2</translation>
         <translation>Beim Anhalten war er Leader von Term %1. Läuft er weiter, agiert er als Leader, bis er etwas anderes erfährt.</translation>
     </message>
     <message>
-        <source>It loaded this term from its disk, or entered it before the events that were searched.</source>
+        <source>It loaded this term from its disk, or entered it too long ago to trace.</source>
         <translation>Er hat diesen Term von der Festplatte geladen oder vor den durchsuchten Ereignissen erreicht.</translation>
     </message>
     <message>
@@ -16330,7 +16315,7 @@ ab %2</translation>
         <translation>Für %1 ist keine Stimme eines anderen Knotens erreichbar.</translation>
     </message>
     <message>
-        <source>%1 will not vote for %2: its log ends at %3, while %4&apos;s log ends at %5.</source>
+        <source>%1 will not vote for %2: the candidate&apos;s log ends at %3, while %4&apos;s log ends at %5.</source>
         <translation>%2 bekommt keine Stimme von %1: Sein Log endet bei %3, das von %4 bei %5.</translation>
     </message>
     <message>
@@ -16675,6 +16660,18 @@ ab %2</translation>
     <message>
         <source>The slowest reply to a client took %1.</source>
         <translation>Die langsamste Antwort an einen Client brauchte %1.</translation>
+    </message>
+    <message>
+        <source>No leader has been elected in this run yet.</source>
+        <translation>In diesem Lauf wurde noch kein Leader gewählt.</translation>
+    </message>
+    <message>
+        <source>%1 still acts as the leader of term %2, but too many voters have moved on to a later term.</source>
+        <translation>%1 agiert noch als Leader von Term %2, aber zu viele Voter sind schon in einem späteren Term.</translation>
+    </message>
+    <message>
+        <source>%1 was the leader of term %2 until %3: %4.</source>
+        <translation>%1 war bis %3 Leader von Term %2: %4.</translation>
     </message>
 </context>
 </TS>

@@ -377,21 +377,6 @@
     </message>
 </context>
 <context>
-    <name>Tr</name>
-    <message>
-        <source>No leader has been elected in this run yet.</source>
-        <translation>此运行中尚未选出过领导者。</translation>
-    </message>
-    <message>
-        <source>%1 still acts as the leader of term %2, but too many voters have moved on to a later term.</source>
-        <translation>%1 仍自认为是任期 %2 的领导者，但已有太多投票成员进入了更高的任期。</translation>
-    </message>
-    <message>
-        <source>%1 was the leader of term %2 until %3: %4.</source>
-        <translation>%1 在 %3 之前是任期 %2 的领导者：%4。</translation>
-    </message>
-</context>
-<context>
     <name>UdpPort</name>
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
@@ -1261,7 +1246,7 @@
         <translation>右侧的运行有一处改动（%1）。</translation>
     </message>
     <message>
-        <source>It omits your commands on single packets, because its packets differ.</source>
+        <source>Your commands on individual packets are skipped, because that run has different packets.</source>
         <translation>由于数据包不同，其中省略了针对单个数据包的命令。</translation>
     </message>
     <message>
@@ -3227,7 +3212,7 @@ Esc  退出</translation>
         <translation>在其链路上最后送达</translation>
     </message>
     <message>
-        <source>The packet waits for all other packets that are on the link now.</source>
+        <source>Delivers the packet after all others now on its link.</source>
         <translation>该数据包会等待链路上现有的其他数据包全部到达。</translation>
     </message>
     <message>
@@ -5740,7 +5725,7 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>节点从未导出的消息（预投票响应或快照块）中得知更高的任期，且该任期没有领导者可代为发送</translation>
     </message>
     <message>
-        <source>a late part of a snapshot commits entries that the node has already acknowledged</source>
+        <source>a late snapshot chunk commits entries that the node has already acknowledged</source>
         <translation>迟到的快照块提交了节点已确认的条目</translation>
     </message>
     <message>
@@ -7027,6 +7012,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>config</source>
         <translation>配置</translation>
+    </message>
+    <message>
+        <source>recovering</source>
+        <translation>恢复中</translation>
     </message>
 </context>
 <context>
@@ -14190,10 +14179,6 @@ since %2</source>
         <translation>直到此时，节点才将任期加一并请求正式投票。无法胜出的节点不会干扰集群。</translation>
     </message>
     <message>
-        <source>the pre-vote is for term %1, but it is already in term %2</source>
-        <translation>预投票针对任期 %1，但它已进入任期 %2</translation>
-    </message>
-    <message>
         <source>%1 is the leader</source>
         <translation>%1 就是领导者</translation>
     </message>
@@ -14468,6 +14453,10 @@ since %2</source>
     <message>
         <source>the log has reached its snapshot threshold (entries: %1, bytes: %2)</source>
         <translation>日志已达到快照阈值（条目：%1，字节：%2）</translation>
+    </message>
+    <message>
+        <source>the pre-vote is for term %1, but the voter is already in term %2</source>
+        <translation>预投票针对任期 %1，但投票者已处于任期 %2</translation>
     </message>
 </context>
 <context>
@@ -16182,7 +16171,7 @@ since %2</source>
         <translation>暂停时它是任期 %1 的领导者。继续运行后，它会照常担任领导者，直到得知情况有变。</translation>
     </message>
     <message>
-        <source>It loaded this term from its disk, or entered it before the events that were searched.</source>
+        <source>It loaded this term from its disk, or entered it too long ago to trace.</source>
         <translation>此任期是它从磁盘加载的，或是在所搜索的事件之前进入的。</translation>
     </message>
     <message>
@@ -16266,7 +16255,7 @@ since %2</source>
         <translation>%1 无法获得其他任何节点的选票。</translation>
     </message>
     <message>
-        <source>%1 will not vote for %2: its log ends at %3, while %4&apos;s log ends at %5.</source>
+        <source>%1 will not vote for %2: the candidate&apos;s log ends at %3, while %4&apos;s log ends at %5.</source>
         <translation>%1 不会投票给 %2：它自己的日志止于%3，而 %4 的日志止于%5。</translation>
     </message>
     <message>
@@ -16623,6 +16612,18 @@ since %2</source>
     <message>
         <source>Entry %1 is in flight to %2.</source>
         <translation>条目 %1 正在发往 %2 的途中。</translation>
+    </message>
+    <message>
+        <source>No leader has been elected in this run yet.</source>
+        <translation>此运行中尚未选出过领导者。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as the leader of term %2, but too many voters have moved on to a later term.</source>
+        <translation>%1 仍自认为是任期 %2 的领导者，但已有太多投票成员进入了更高的任期。</translation>
+    </message>
+    <message>
+        <source>%1 was the leader of term %2 until %3: %4.</source>
+        <translation>%1 在 %3 之前是任期 %2 的领导者：%4。</translation>
     </message>
 </context>
 </TS>

@@ -106,7 +106,7 @@ void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
         .unless(unlessSome(first, no))
         .does([this, first] { m_session.submitAll(first()); });
     menu.action("packets.last", "chevron-down")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver last on its link"), QT_TRANSLATE_NOOP("app::actions", "The packet waits for all other packets that are on the link now."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Deliver last on its link"), QT_TRANSLATE_NOOP("app::actions", "Delivers the packet after all others now on its link."))
         .unless(unlessSome(last, no))
         .does([this, last] { m_session.submitAll(last()); });
     menu.action("packets.read", "eye")

@@ -64,7 +64,7 @@ void MainWindow::runBeside(const RunPlan& plan, const ui::WhatIf& difference, ra
         m_comparison->compareWith(m_keeper.addBeside(std::move(forked->lab), std::move(forked->history), m_session.rate(), name));
         QStringList words{tr("The run on the right has one change (%1).", "a difference").arg(name)};
         if (ofPackets > 0)
-            words << tr("It omits your commands on single packets, because its packets differ.");
+            words << tr("Your commands on individual packets are skipped, because that run has different packets.");
         say(words.join(QLatin1Char(' ')));
     });
 }

@@ -156,8 +156,8 @@ std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo)
     }, upTo);
 }
 
-// With a leading "std::", lupdate files these strings under the wrong context.
-auto tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons) -> std::uint64_t
+// With "std::" in the return type, lupdate files these strings under the wrong context.
+uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
 {
     const auto elected = evidence.event(lastElected(evidence));
     if (!elected && !evidence.wasCut())

@@ -84,7 +84,7 @@ void answerTerm(const Evidence& evidence, const NodeId& id, Answer& answer)
         if (!changed) {
             const NodeState* node = evidence.state.node(at);
             if (hops == 0 && node && node->disk.durable.term == term)
-                answer.reasons.push_back({Tr::tr("It loaded this term from its disk, or entered it before the events that were searched."), {}, 0, NodeRef{at}, {}, Weight::Plain});
+                answer.reasons.push_back({Tr::tr("It loaded this term from its disk, or entered it too long ago to trace."), {}, 0, NodeRef{at}, {}, Weight::Plain});
             return;
         }
         const QString when = text::clock(evidence.timeOf(n));

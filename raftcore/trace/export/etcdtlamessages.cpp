@@ -167,7 +167,7 @@ Result<> EtcdTlaExporter::takeSnapshot(Node& node, Input& input)
     if (!node.state.commit.isZero()) {
         const Index match = leader->match[snapshot.to];
         if (match > end)
-            return fail(files::ErrorText::tr("a late part of a snapshot commits entries that the node has already acknowledged"));
+            return fail(files::ErrorText::tr("a late snapshot chunk commits entries that the node has already acknowledged"));
         entries = snapshot;
         entries->type = Type::App;
         entries->index = std::min(std::max(node.state.commit, match), end);

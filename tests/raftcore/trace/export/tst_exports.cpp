@@ -76,7 +76,7 @@ private Q_SLOTS:
         QFETCH(int, seed);
         const QString file = write("etcd-tla", trace::StoreSource(run(seed)));
         if (file.isEmpty()) { // only what the specification has no words for may be refused
-            static const QRegularExpression known(QStringLiteral("unfinished write|from a message that is not written|ceased to lead|a late part of a snapshot"));
+            static const QRegularExpression known(QStringLiteral("unfinished write|from a message that is not written|ceased to lead|a late snapshot chunk"));
             QVERIFY2(known.match(m_reason).hasMatch(), qPrintable(m_reason));
             ++m_refused;
             return;
