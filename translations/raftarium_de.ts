@@ -2186,10 +2186,6 @@ Esc  Beenden</translation>
         <translation>Der laufende Knoten mit dem aktuellsten Log wird Leader. Committete Einträge, die dort fehlen, gehen endgültig verloren.</translation>
     </message>
     <message>
-        <source>Before you continue, restart and reconnect every node that still has its disk.</source>
-        <translation>Starten und verbinden Sie vorher jeden Knoten, der seine Festplatte noch hat.</translation>
-    </message>
-    <message>
         <source>Transfer leadership</source>
         <translation>Leader-Rolle übergeben</translation>
     </message>
@@ -3426,6 +3422,10 @@ Esc  Beenden</translation>
     <message>
         <source>Shows the events, the inspector, charts and the space-time diagram.</source>
         <translation>Zeigt Ereignisse, Inspektor, Diagramme und das Raumzeit-Diagramm.</translation>
+    </message>
+    <message>
+        <source>Before you continue, restart and reconnect all nodes, including the wiped ones.</source>
+        <translation>Zuvor alle Knoten neu starten und verbinden, auch die mit gelöschter Platte.</translation>
     </message>
 </context>
 <context>
@@ -7256,6 +7256,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Counted over the last %1 of cluster time.</source>
         <translation>Gezählt über die letzten %1 Clusterzeit.</translation>
+    </message>
+    <message>
+        <source>It lost its disk and cannot vote until a leader readmits it.</source>
+        <translation>Er hat seine Platte verloren und stimmt erst wieder ab, wenn ein Leader ihn aufnimmt.</translation>
     </message>
 </context>
 <context>

@@ -2178,10 +2178,6 @@ Esc  退出</translation>
         <translation>运行中日志最新的节点将成为领导者。其日志中缺少的已提交条目将永久丢失。</translation>
     </message>
     <message>
-        <source>Before you continue, restart and reconnect every node that still has its disk.</source>
-        <translation>继续之前，请重启并重新连接所有磁盘仍在的节点。</translation>
-    </message>
-    <message>
         <source>Transfer leadership</source>
         <translation>转移领导权</translation>
     </message>
@@ -3418,6 +3414,10 @@ Esc  退出</translation>
     <message>
         <source>Changes the theme, text size, animations and language.</source>
         <translation>更改主题、文字大小、动画和语言。</translation>
+    </message>
+    <message>
+        <source>Before you continue, restart and reconnect all nodes, including the wiped ones.</source>
+        <translation>继续之前，请重启并重新连接所有节点，包括磁盘被清空的节点。</translation>
     </message>
 </context>
 <context>
@@ -7235,6 +7235,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>It is transferring leadership to %1 and accepts no new entries in the meantime.</source>
         <translation>它正在将领导权转移给 %1，期间不接受新条目。</translation>
+    </message>
+    <message>
+        <source>It lost its disk and cannot vote until a leader readmits it.</source>
+        <translation>它丢失了磁盘，在领导者重新接纳之前不能投票。</translation>
     </message>
 </context>
 <context>

@@ -150,9 +150,9 @@ struct RaftOptions : RaftTuning {
     std::uint64_t maxTermJump = 1'000'000; // a message whose term is further ahead is forged, unless a majority names such terms
     std::size_t (*encodedSize)(const Entry&) = nullptr; // bytes of an entry in a datagram; null: data.size() + 64
     RuleBook rules;
-    // Whether this node, while it recovers a lost disk, lets half of the voters elect a leader. It must be false once a
-    // single-server change has been requested for an even number of voters (docs/recovery.md).
-    bool mayAbstain = true;
+    // Whether this node, while it recovers a lost disk, lets half of the voters elect a leader. Set it only if no
+    // single-server change has ever been requested for an even number of voters (docs/recovery.md).
+    bool mayAbstain = false;
     bool legacyRecovery = false; // no recovery quorums: for replaying recordings made without them
 };
 

@@ -116,6 +116,7 @@ void UdpNode::start(storage::Contents contents)
     raft.snapshotBytes = m_options.snapshotBytes;
     raft.keptEntries = m_options.keptEntries;
     raft.encodedSize = &wire::encodedSize;
+    raft.mayAbstain = true; // the members of an embedded cluster never change
     contents.restored.hasForgotten = contents.restored.hasForgotten || (m_options.lostFile && contents.isNew);
     // A new disk begins to count anew, and an answer to the node that had the one before may still be on its way: the
     // numbers of requests, which are all that it names, depend on the disk too.

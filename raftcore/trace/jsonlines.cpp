@@ -43,7 +43,8 @@ Result<JsonLines> JsonLines::parse(std::string_view text, std::size_t maxBytes)
     lines.m_document = std::make_unique<rapidjson::Document>();
     lines.m_document->ParseInsitu<flags>(lines.m_text->data());
     if (lines.m_document->HasParseError()) {
-        const char* place = lines.m_text->data() + lines.m_document->GetErrorOffset();
+        const std::size_t lastByte = lines.m_text->size() - 1; // an unexpected end is on the last line, not after it
+        const char* place = lines.m_text->data() + std::min(lines.m_document->GetErrorOffset(), lastByte);
         return atLine(lines.lineOfText(place), files::ErrorText::tr("this is not JSON: %1").arg(syntaxErrorText(lines.m_document->GetParseError())));
     }
     if (!isShallow(*lines.m_document))

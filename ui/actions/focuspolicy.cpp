@@ -117,7 +117,10 @@ bool FocusPolicy::filterKey(QWidget& receiver, QKeyEvent& key)
     if (!isPress || focus == m_home)
         return false;
 
-    const bool isNumber = qobject_cast<QAbstractSpinBox*>(focus) != nullptr;
+    auto* number = qobject_cast<QAbstractSpinBox*>(focus);
+    const bool isNumber = number != nullptr;
+    if (isNumber && number->text() == number->specialValueText())
+        number->selectAll(); // Digits cannot be typed into a word such as "never".
     if (key.key() == Qt::Key_Escape) {
         if (isNumber) // Losing the focus would apply a half-typed number.
             focus->setProperty("value", focus->property("value"));

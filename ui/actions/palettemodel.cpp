@@ -98,9 +98,10 @@ PaletteRow PaletteModel::rowOf(const PaletteMatch& match, const QString& typed) 
         row.proposal = std::exchange(given.values, {}).join(QLatin1Char('-'));
     row.id = command.id;
     row.title = titleWithArguments(command, given, offer.title);
-    row.description = command.description;
+    const bool heals = command.isTimed && !given.on.value_or(true); // The description and the key are for injecting.
+    row.description = heals ? QString() : command.description;
     row.category = command.category;
-    row.shortcut = command.shortcut;
+    row.shortcut = heals ? QString() : command.shortcut;
     row.reason = offer.reason;
     row.icon = command.icon;
     row.harmful = command.harmful;

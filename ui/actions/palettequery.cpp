@@ -116,6 +116,12 @@ PaletteQuery::PaletteQuery(const QString& text, const QStringList& nodes, const 
         } else if (!isNumber) {
             token.on = switchNamed(token.text);
             token.nodes = catalog.select ? catalog.select(token.text) : std::nullopt;
+            const QStringList counts = QStringLiteral("1 one 2 two 3 three 4 four").split(u' ');
+            const qsizetype count = counts.indexOf(parts.value(at - 1));
+            if (token.nodes && token.text == u"followers" && count >= 0) { // "kill two followers"
+                token.nodes = token.nodes->mid(0, count / 2 + 1);
+                m_tokens.pop_back();
+            }
         } else if (const auto unit = unitNamed(parts.value(at + 1))) {
             token.unit = unit;
             ++at;

@@ -40,6 +40,8 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
     if (const raft::Configuration* members = m_session.state().members(); members && !members->voters.empty()) {
         if (!members->isMember(id))
             lines << tr("It is not a member of the cluster.");
+        else if (node->role == raft::Role::Learner && node->configuration.isVoter(id))
+            lines << tr("It lost its disk and cannot vote until a leader readmits it.");
         else if (node->role == raft::Role::Learner)
             lines << tr("A learner receives the log but does not vote.");
     }
@@ -52,6 +54,10 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         lines << tr("It is receiving a snapshot from %1: %2 of %3.").arg(text::of(node->incoming->peer), text::bytes(node->incoming->offset), text::bytes(node->incoming->total));
     if (const QString own = rulesets::ownSettings(*node); !own.isEmpty())
         lines << tr("Differs from the cluster: %1.").arg(own);
+    for (const auto& active : m_session.state().faults) {
+        if (raft::trace::targetOf(active.fault) == id && !std::holds_alternative<raft::trace::fault::Pause>(active.fault))
+            lines << QStringLiteral("⚠ ") + Narrator::fault(active.fault);
+    }
     if (node->paused)
         lines << tr("It is paused. Packets wait in its inbox.");
     if (node->role == raft::Role::Follower && node->leader)

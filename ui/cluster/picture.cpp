@@ -283,6 +283,9 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
         NodeShape shape = shapeOf(state.nodes[i], members, look);
         shape.radius = placement.radius;
+        shape.isImpaired = shape.up && !shape.paused && std::any_of(state.faults.begin(), state.faults.end(), [&](const auto& active) {
+            return trace::targetOf(active.fault) == shape.id && !std::holds_alternative<trace::fault::HoldTimer>(active.fault);
+        });
         shape.center = look.way < 1 ? onTheWay(look, shape.id, placement.centers[i]) : placement.centers[i];
         shape.side = placement.sides[i];
         shape.votesNeeded = members.voters.size() / 2 + 1;

@@ -45,6 +45,7 @@ struct NodeShape {
     bool up = false;
     bool paused = false;
     bool hasOwnSettings = false;     // its rules or timers differ from the cluster's
+    bool isImpaired = false;         // a fault acts on its disk, its clock or its speed
     bool member = true;              // of the configuration that counts now …
     bool voter = true;               // … with a vote, as far as it knows itself
     std::optional<double> timerLeft; // share of the election timer that is left, 0 … 1; none = not armed

@@ -48,7 +48,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
 // The asterisk refers to the badge that lists the node's own settings.
 QString ClusterPainter::markedName(const NodeShape& node)
 {
-    return text::of(node.id) + QLatin1String(node.hasOwnSettings ? "*" : "");
+    return text::of(node.id) + QLatin1String(node.hasOwnSettings ? "*" : "") + (node.isImpaired ? QStringLiteral(" ⚠") : QString());
 }
 
 QString ClusterPainter::status(const NodeShape& node)
@@ -79,7 +79,7 @@ void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool wi
                                    : isRight(node.side)         ? Qt::AlignLeft
                                                                 : Qt::AlignHCenter);
     painter.setFont(name);
-    painter.setPen(m_theme.color(ColorRole::Text));
+    painter.setPen(m_theme.color(node.isImpaired ? ColorRole::Fault : ColorRole::Text));
     drawWords(painter, upper, align, markedName(node));
     if (!withRole)
         return;

@@ -11,8 +11,11 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QSpinBox>
 #include <QVBoxLayout>
+
+#include <cmath>
 
 namespace ui {
 
@@ -23,6 +26,35 @@ using raft::trace::Party;
 namespace {
 
 constexpr std::uint64_t hour = 3'600'000'000; // microseconds
+
+// Milliseconds, which can also be typed as seconds: "1.5s".
+class DurationBox final : public QDoubleSpinBox {
+public:
+    using QDoubleSpinBox::QDoubleSpinBox;
+
+    QValidator::State validate(QString& typed, int& position) const override
+    {
+        const QRegularExpressionMatch parts = partsOf(typed);
+        if (!parts.hasMatch())
+            return QDoubleSpinBox::validate(typed, position);
+        const double amount = valueFromText(typed);
+        return amount >= minimum() && amount <= maximum() ? QValidator::Acceptable : QValidator::Intermediate;
+    }
+    double valueFromText(const QString& typed) const override
+    {
+        const QRegularExpressionMatch parts = partsOf(typed);
+        if (!parts.hasMatch())
+            return QDoubleSpinBox::valueFromText(typed);
+        return std::round(parts.captured(1).replace(u',', u'.').toDouble() * (parts.captured(2) == u"s" ? 1'000 : 1));
+    }
+
+private:
+    QRegularExpressionMatch partsOf(QString typed) const
+    {
+        static const QRegularExpression pattern(QStringLiteral(R"(^(\d+[.,]?\d{0,2}) ?(s|ms?)?$)"));
+        return pattern.match(typed.remove(suffix()).trimmed());
+    }
+};
 
 } // namespace
 
@@ -143,7 +175,7 @@ FaultForm::Row FaultForm::makeRow(const Field& field)
     case Field::Kind::Time: {
         const bool isShare = field.kind == Field::Kind::Share;
         const double unit = isShare ? shareUnit : timeUnit;
-        auto* spin = new QDoubleSpinBox(m_questions);
+        auto* spin = isShare ? new QDoubleSpinBox(m_questions) : new DurationBox(m_questions);
         spin->setDecimals(isShare ? 1 : 0);
         spin->setRange(static_cast<double>(field.least) / unit, static_cast<double>(field.most) / unit);
         spin->setSuffix(isShare ? tr("%") : tr(" ms"));

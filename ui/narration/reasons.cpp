@@ -189,8 +189,8 @@ public:
     }
     Info operator()(const why::TermNotAhead& w) const
     {
-        return {say(QT_TR_NOOP("the pre-vote is for term %1, but the voter is already in term %2"), w.candidateTerm,
-                    w.ownTerm),
+        return {say(QT_TR_NOOP("the pre-vote is for term %1, but the voter is already in term %2"),
+                    w.candidateTerm, w.ownTerm),
                 cite::dissertation("9.6"), Rule::PreVote};
     }
     Info operator()(const why::LeaderAlive& w) const

@@ -167,7 +167,7 @@ QString Teller::operator()(const Responded& e)
     case Outcome::Unknown: break;
     }
     if (e.why && std::holds_alternative<why::Aborted>(*e.why)) { // the client's own deed
-        m_story.subject = QStringLiteral("“%1”").arg(text::data(e.client, 40));
+        m_story.subject = text::data(e.client, 40);
         return tr("stops waiting for a reply from %1; the outcome is unknown").arg(text::of(m_event.node));
     }
     return tr("tells “%1” that the outcome is unknown: %2").arg(client, why);

@@ -96,10 +96,11 @@ void tellStaleLog(const Evidence& evidence, const Chance& chance, std::vector<Re
 {
     const NodeState& node = *evidence.state.node(chance.candidate);
     const NodeState& voter = *evidence.state.node(chance.ahead.front());
-    const QString words = Tr::tr("%1 will not vote for %2: the candidate's log ends at %3, while %4's log ends at %5.")
-                              .arg(nodesInRows(chance.ahead), text::of(node.id),
-                                   place(node.log.lastIndex(), node.log.lastTerm()), text::of(voter.id),
-                                   place(voter.log.lastIndex(), voter.log.lastTerm()));
+    const QString words =
+        Tr::tr("%1 will not vote for %2: the candidate's log ends at %3, while %4's log ends at %5.")
+            .arg(nodesInRows(chance.ahead), text::of(node.id),
+                 place(node.log.lastIndex(), node.log.lastTerm()), text::of(voter.id),
+                 place(voter.log.lastIndex(), voter.log.lastTerm()));
     reasons.push_back(
         {words, cite::paper("5.4.1"), 0, NodeRef{node.id}, Rule::ElectionRestriction, Weight::Blocks});
     tellLostWrites(evidence, node, reasons);

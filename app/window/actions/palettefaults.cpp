@@ -261,7 +261,12 @@ void addLinkFault(const PaletteSection& section, ui::Session& session, const Lin
         entry.defaults << QString::fromLatin1(kind.defaultValue);
     makeFaultCommand(entry, session,
                      [&session, kind](PaletteArguments given, const Amounts& amounts) -> Result<Commands> {
-                         const std::uint64_t amount = amounts.empty() ? 0 : amounts.front();
+                         std::uint64_t amount = amounts.empty() ? 0 : amounts.front();
+                         // A network has jitter without a fault, too, so there may be nothing to heal.
+                         if (std::string_view(kind.id) == "network.jitter" && !given.on.value_or(true)) {
+                             amount = 0;
+                             given.on = true;
+                         }
                          if (given.values.value(0).endsWith(QLatin1Char('%'))) {
                              if (amount > 1'000'000)
                                  return refusal(Tr::tr("A probability cannot exceed 100%."));

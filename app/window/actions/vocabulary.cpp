@@ -233,7 +233,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"view.goToIndex", "goto|jump|search index|entry"},
     {"view.why",
      "why|explain|diagnose, why no|not leader|committed|election, root cause, why "
-     "stuck|blocked|uncommitted, what happened|wrong"},
+     "stuck|blocked|uncommitted, what happened|wrong, who|which leader"},
     {"view.fullScreen", "fullscreen|maximize"},
     {"view.preferences",
      "settings|options|theme|language|font|appearance|accessibility, font|text "

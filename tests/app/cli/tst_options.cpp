@@ -244,7 +244,7 @@ private Q_SLOTS:
         row("--write", "set x 1", "does not say when");
         row("--retry", "bob@1s", "does not name a request");
         row("--retry", "bob:0@1s", "not a whole number");
-        row("--rule", "preVote@1s", "neither on nor off");
+        row("--rule", "preVote@1s", "needs =on or =off");
         row("--rule", "noRule=off@1s", "there is no rule");
         row("--rule-off", "noRule", "there is no rule");
         row("--rule-off", "saveCommitIndex", "off already");

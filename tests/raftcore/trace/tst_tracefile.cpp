@@ -237,7 +237,7 @@ private Q_SLOTS:
     void filesThatCannotBeOpenedSayWhy()
     {
         QVERIFY(contains(loadFile("/nonexistent/a.raftlog").error().message, "/nonexistent/a.raftlog"));
-        QVERIFY(contains(loadFile(m_folder.path().toStdString()).error().message, "folder"));
+        QVERIFY(contains(loadFile(m_folder.path().toStdString()).error().message, "directory"));
         QVERIFY(
             contains(FileWriter::create("/nonexistent/a.raftlog", Header()).error().message, "/nonexistent"));
     }

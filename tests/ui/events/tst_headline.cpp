@@ -151,7 +151,7 @@ private Q_SLOTS:
         };
         QVERIFY(explained(cutOff).contains(QStringLiteral("Without a majority")));
         QVERIFY(explained(alive).contains(QStringLiteral("while they hear from a leader")));
-        QVERIFY(explained(behind).contains(QStringLiteral("The later last term wins")));
+        QVERIFY(explained(behind).contains(QStringLiteral("The log with the higher last term is more up-to-date")));
         QVERIFY(explained(removed).startsWith(QStringLiteral("These entries were never committed")));
         QVERIFY(explained(vote).contains(QStringLiteral("to disk before it replies")));
         QVERIFY(explained(elected).contains(QStringLiteral("Its first entry is a no-op")));

@@ -5,6 +5,7 @@
 #include "tests/support/tracebuilder.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
+#include "ui/actions/focuspolicy.h"
 #include "ui/faults/failures.h"
 #include "ui/faults/faultform.h"
 #include "ui/faults/faultspanel.h"
@@ -16,6 +17,8 @@
 
 #include <QDoubleSpinBox>
 #include <QLabel>
+#include <QDoubleSpinBox>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSlider>
 
@@ -163,6 +166,25 @@ private Q_SLOTS:
         state.nodes[0].up = state.nodes[1].up = false;
         const QString lost = ui::hintFor(state, true);
         QVERIFY2(lost.contains(QStringLiteral("1 of 3")), qPrintable(lost));
+    }
+
+    void durationsCanBeTypedOverAWordAndWithAUnit()
+    {
+        Stage stage(raft::test::syntheticElection());
+        ui::FaultForm form(stage.session, stage.themes);
+        const ui::FocusPolicy policy(form, form);
+        form.show();
+        QList<QDoubleSpinBox*> boxes = form.findChildren<QDoubleSpinBox*>();
+        boxes.removeIf([](const QWidget* each) { return each->accessibleName() != u"Ends after"; });
+        QDoubleSpinBox* box = boxes.last();
+        for (const auto& [typed, value] : {std::pair("200", 200.0), {"1s", 1'000.0}, {"1.5 s", 1'500.0}, {"30ms", 30.0}}) {
+            box->setValue(0);
+            box->setFocus(Qt::MouseFocusReason);
+            box->findChild<QLineEdit*>()->setCursorPosition(2);
+            QTest::keyClicks(box, QString::fromLatin1(typed));
+            QTest::keyClick(box, Qt::Key_Return);
+            QCOMPARE(box->value(), value);
+        }
     }
 
     void theFormRepeatsEveryKindOfFault()
