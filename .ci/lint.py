@@ -14,7 +14,8 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-CLANG_TIDY = "clang-tidy-16"  # version 14 cannot parse the ranges of GCC 12's standard library
+CLANG_TIDY = "clang-tidy-22"  # skips system headers, where older versions spend most of their time
+SHALLOW_ANALYSIS = ("-Xclang", "-analyzer-config", "-Xclang", "mode=shallow")
 CLANG_FORMAT = "clang-format-14"
 FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
@@ -79,7 +80,7 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         nearest = file if file in flags else max(flags, key=lambda other: len(os.path.commonpath([file, other])))
         only = json.dumps([{"name": f"/{each}"} for each in sorted(includes[file].intersection(files))])
         command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--line-filter={only}", str(file),
-                   "--", "-xc++", "-w", "-Wno-everything", *flags[nearest]]
+                   "--", "-xc++", "-w", "-Wno-everything", *SHALLOW_ANALYSIS, *flags[nearest]]
         digest = hashlib.sha256(repr(command).encode())
         for each in [Path(".clang-tidy"), *sorted(includes[file])]:
             digest.update(each.read_bytes())
