@@ -81,6 +81,8 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         only = json.dumps([{"name": f"/{each}"} for each in sorted(includes[file].intersection(files))])
         command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--line-filter={only}", str(file),
                    "--", "-xc++", "-w", "-Wno-everything", *SHALLOW_ANALYSIS, *flags[nearest]]
+        if any(b"<rapidjson/" in each.read_bytes() for each in includes[file]):
+            command.append("-fdelayed-template-parsing")  # RapidJSON 1.1 has an unused template that is invalid
         digest = hashlib.sha256(repr(command).encode())
         for each in [Path(".clang-tidy"), *sorted(includes[file])]:
             digest.update(each.read_bytes())

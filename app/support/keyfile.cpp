@@ -26,7 +26,7 @@ std::string keyIn(const std::string& path, const std::string& bytes)
     const QString key = QString::fromStdString(*text);
     const bool hasAscii = std::any_of(key.begin(), key.end(), [](QChar c) { return c.unicode() < 0x80; });
     const bool isText = std::all_of(key.begin(), key.end(), [](QChar c) { return c != QChar::ReplacementCharacter && (c.isPrint() || c.isSpace()); });
-    return hasAscii && isText ? *text : bytes;
+    return hasAscii && isText && key.trimmed().toUtf8().size() >= leastKeyBytes ? *text : bytes;
 }
 
 } // namespace
