@@ -180,8 +180,11 @@ void MainWindow::makeViews()
     m_rules = new ui::RulesPanel(m_session, m_themes, this);
     auto* rules = addDock("rules", [] { return tr("Rules"); }, new Shallow(m_rules, this), Qt::RightDockWidgetArea);
     const auto makeRoomForList = [this, rules](bool isVisible) {
-        if (const int wanted = height() * 48 / 100; isVisible && !rules->isFloating() && !rules->visibleRegion().isEmpty() && rules->height() < wanted)
-            resizeDocks({rules}, {wanted}, Qt::Vertical);
+        constexpr int leastLogsHeight = 180;
+        QDockWidget* logs = dockNamed("logs");
+        const int lacking = std::min(height() / 2 - rules->height(), logs->height() - leastLogsHeight);
+        if (isVisible && lacking > 0 && logs->isVisible() && logs->x() == rules->x() && logs->y() < rules->y())
+            resizeDocks({logs, rules}, {logs->height() - lacking, rules->height() + lacking}, Qt::Vertical);
     };
     connect(rules, &QDockWidget::visibilityChanged, this, makeRoomForList, Qt::QueuedConnection);
     connect(m_rules, &ui::RulesPanel::lessonAsked, this, &MainWindow::openLesson);

@@ -26,7 +26,7 @@ public:
     LineReader& operator=(const LineReader&) = delete;
 
     // Unended: the last line has no line break, so it may be incomplete. Torn: the gzip stream is incomplete.
-    enum class Next { Line, Unended, End, Torn, TooLong, Failed };
+    enum class Next : std::uint8_t { Line, Unended, End, Torn, TooLong, Failed };
     // The next line that is not blank. It ends with "\n" and is valid until the next call.
     Next next(std::string_view& line);
     Next nextOrBlank(std::string_view& line);

@@ -217,8 +217,10 @@ std::vector<PaletteQuery::Reading> PaletteQuery::readingsFor(const PaletteComman
         static_cast<unsigned>(std::count_if(m_tokens.begin(), m_tokens.end(), [&command](const Token& token) {
             return isAmbiguous(token, command);
         }));
+    const unsigned count = 1U << std::min(ambiguous, mostAmbiguousTokens);
     std::vector<Reading> readings;
-    for (unsigned choices = 0; choices < 1U << std::min(ambiguous, mostAmbiguousTokens); ++choices)
+    readings.reserve(count);
+    for (unsigned choices = 0; choices < count; ++choices)
         readings.push_back(read(command, choices));
     return readings;
 }
