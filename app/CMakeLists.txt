@@ -2,3 +2,4 @@
 add_subdirectory(support)
 add_subdirectory(cli)
 add_subdirectory(window)
+add_subdirectory(page)

@@ -49,3 +49,6 @@ raftarium_program(raftarium-cli
   SOURCES
     main.cpp
   LINK app_cli raftarium_translations)
+add_subdirectory(course)
+add_subdirectory(outside)
+add_subdirectory(logs)

@@ -36,12 +36,11 @@ raftarium_library(app_window
     runs/recordingjudge.cpp runs/recordingjudge.h
     runs/recordingopener.cpp runs/recordingopener.h
     runs/whatif.cpp runs/whatif.h
-    scenarios/scenariocatalog.cpp scenarios/scenariocatalog.h
-    scenarios/scenariopictures.cpp scenarios/scenariopictures.h
-    scenarios/storyteller.cpp scenarios/storyteller.h
   LINK app_support app_window_tour ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector ui_logs ui_machines ui_members ui_narration ui_packets
        ui_rules ui_scenarios ui_session ui_spacetime ui_theme ui_timeline ui_tuning ui_why raftcore_scenario raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)
 add_subdirectory(actions)
 add_subdirectory(tour)
+add_subdirectory(scenarios)
+add_subdirectory(logs)

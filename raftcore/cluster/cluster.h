@@ -51,6 +51,12 @@ public:
     virtual Refusals refusals() const { return {}; }
     // What failed() has told so far: a disk may fail before anybody can be connected. Any thread.
     virtual QStringList failures() const { return {}; }
+    // Why this cluster cannot execute commands of that kind, in the user's language; empty if it can. Any thread.
+    virtual QString unsupported(const Command& /*command*/) const { return {}; }
+    // False for other people's programs: they run in real time, so pausing and slowing down affect only the picture.
+    virtual bool controlsTime() const { return true; }
+    // The end of what a node's process wrote to its standard error; empty for our own nodes. Any thread.
+    virtual QString output(const NodeId& /*node*/) const { return {}; }
 
 Q_SIGNALS:
     void grown();        // the trace has new events; at most once every 8 ms, so it can be connected to a view

@@ -15,9 +15,6 @@ raftarium_library(raftcore_trace
     foldpackets.cpp
     foldsnapshot.cpp
     history.cpp
-    import/dslogs.cpp
-    import/foreign.cpp
-    import/shiviz.cpp
     json.cpp
     jsonin.cpp
     jsonlines.cpp
@@ -31,3 +28,5 @@ raftarium_library(raftcore_trace
     store.cpp
   LINK raftcore_consensus raftcore_files ZLIB::ZLIB Threads::Threads)
 add_subdirectory(export)
+add_subdirectory(observe)
+add_subdirectory(import)

@@ -423,6 +423,13 @@ struct EventBody : std::variant<
     RAFT_SEALED_EQUALITY(EventBody)
 };
 
+// The line of another program's log that an event was read from.
+struct SourceLine {
+    std::uint32_t file = 0; // an index into Header::sources
+    std::uint32_t line = 0; // from 1; 0 = none
+    friend bool operator==(const SourceLine&, const SourceLine&) = default;
+};
+
 struct Event {
     std::uint64_t n = 0; // 1, 2, 3 … without a gap
     Time t{};            // never decreasing
@@ -431,6 +438,7 @@ struct Event {
     // Orders the inputs of a live cluster within one microsecond: this many items had been taken from the cluster's
     // queue. It is 0 when none was taken at this instant since the previous event.
     std::uint64_t order = 0;
+    SourceLine source{};
     friend bool operator==(const Event&, const Event&) = default;
 };
 

@@ -4,6 +4,7 @@
 #include "raftcore/consensus/configuration.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/tuning.h"
+#include "raftcore/trace/known.h"
 
 #include <optional>
 #include <string>
@@ -42,7 +43,13 @@ struct Header : RaftTuning {
     // The first event at which lost disks follow docs/recovery.md. 0 = never: the file predates that protocol.
     std::uint64_t recoveryFrom = 1;
     bool noAbstentions = false; // an earlier run of this cluster ruled them out (RaftOptions::mayAbstain)
+    std::optional<KnownFacts> known;  // none: all facts, or only terms and roles for Mode::Imported
+    std::vector<std::string> sources; // the log files that events were read from (Event::source)
 
+    bool knows(Known fact) const
+    {
+        return known ? known->has(fact) : mode != Mode::Imported || fact == Known::Terms || fact == Known::Roles;
+    }
     const RaftTuning& tuning() const { return *this; }
     friend bool operator==(const Header&, const Header&) = default;
 };
