@@ -4,10 +4,12 @@ raftarium_library(app_support
   SOURCES
     chaos.cpp
     chaos.h
+    commandline.cpp
     console.cpp
     console.h
     keyfile.cpp
     keyfile.h
+    progress.cpp
     recorder.cpp
     recorder.h
     recording.cpp
@@ -16,5 +18,6 @@ raftarium_library(app_support
     refusaltext.h
     units.cpp
     units.h
+    usage.cpp
     tr.h
   LINK raftcore_cluster raftcore_trace raftcore_check Qt6::Core)

@@ -5,6 +5,8 @@
 
 #include <cerrno>
 #include <cstdio>
+#include <mutex>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 namespace app::console {
@@ -13,9 +15,21 @@ namespace {
 
 std::FILE* destination = stdout;
 int firstError = 0;
+std::mutex screen;
+bool showsStatus = false;
+
+void eraseStatus()
+{
+    if (showsStatus)
+        std::fputs("\r\x1b[K", stderr);
+    showsStatus = false;
+}
 
 void put(std::string_view bytes)
 {
+    const std::lock_guard lock(screen);
+    if (showsStatus && isTerminal())
+        eraseStatus();
     if (std::fwrite(bytes.data(), 1, bytes.size(), destination) < bytes.size() && firstError == 0)
         firstError = errno;
 }
@@ -41,7 +55,29 @@ void printJson(std::string_view json)
 
 void printError(const QString& text)
 {
+    const std::lock_guard lock(screen);
+    eraseStatus();
     std::fputs(raft::files::printable(text.toStdString()).c_str(), stderr);
+}
+
+bool hasStatusLine()
+{
+    // The reader of a pipe, such as less or grep, may write to the same terminal.
+    const bool isPiped = isatty(STDOUT_FILENO) == 0 && lseek(STDOUT_FILENO, 0, SEEK_CUR) < 0;
+    return isatty(STDERR_FILENO) == 1 && !isPiped && qgetenv("TERM") != "dumb";
+}
+
+void showStatus(const QString& text)
+{
+    const std::lock_guard lock(screen);
+    eraseStatus();
+    const pid_t foreground = tcgetpgrp(STDERR_FILENO);
+    if (text.isEmpty() || (foreground > 0 && foreground != getpgrp()))
+        return;
+    winsize size{};
+    const int columns = ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
+    std::fputs(raft::files::printable(oneLine(text).left(columns - 1).toStdString()).c_str(), stderr);
+    showsStatus = true;
 }
 
 QString oneLine(QString text)

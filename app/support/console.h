@@ -14,6 +14,10 @@ void printStyled(const QString& text, const QString& style); // SGR parameters s
 void printJson(std::string_view json); // escapes control characters, so the values do not change
 void printError(const QString& text);
 
+// The status line is the last line of a terminal on standard error. Printing erases it, and so does an empty text.
+bool hasStatusLine();
+void showStatus(const QString& text);
+
 // Replaces line breaks with blanks, so that a title or a name cannot pass for a line of the program's own.
 QString oneLine(QString text);
 

@@ -34,6 +34,7 @@ raftarium_library(raftcore_cluster
     commands/commandcodec.cpp commands/commandcodec.h
     commands/commandfields.h
     commands/commandtexts.cpp commands/commandtexts.h
+    commands/nearestname.cpp
     commands/nodefields.h
     lab/lab.cpp lab/lab.h
     lab/labcluster.cpp lab/labcluster.h
