@@ -41,10 +41,16 @@ public:
     std::uint64_t suppressed() const; // found beyond the thousand that are reported
     Index chosenIndex() const;        // entries that are committed, by its own reckoning
     LinearizabilitySummary linearizability() const;
+    // For another program's run, the properties that its events allow to be judged. Empty for our own: all are.
+    std::vector<trace::Property> judged() const;
 
 private:
     class Impl;
     std::unique_ptr<Impl> m_impl;
+    std::unique_ptr<class ObservedMonitor> m_observed; // takes its place for another program's run
 };
+
+// What SafetyMonitor::judged() begins with. A message that is not recognized shortens the list.
+std::vector<trace::Property> judgedProperties(const trace::Header& header);
 
 } // namespace raft::check

@@ -22,9 +22,8 @@ struct Verdict {
     std::uint64_t recorded = 0; // violations that the trace itself tells of, from when it was made
     Index chosenIndex;          // entries committed
     std::vector<std::string> rulesOff;       // at the beginning, or at any time later
-    // Of an imported run: from which format. Its log says too little for the other properties, so only this is judged:
-    // that no term has two leaders.
-    std::string importedFrom;
+    std::string importedFrom;                // the format, for another program's run
+    std::vector<trace::Property> judged;     // as in SafetyMonitor
     bool hasEnd = false;        // the trace was closed properly
     LinearizabilitySummary linearizability;
     std::string remark;         // for a person: what the reader of a file had to say; empty if nothing

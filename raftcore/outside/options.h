@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QStringList>
+
+#include "raftcore/consensus/result.h"
+#include "raftcore/consensus/types.h"
+
+#include <map>
+
+class QCommandLineParser;
+
+namespace raft::outside {
+
+enum class Kind : std::uint8_t { Tap, Exec, Etcd };
+
+struct Options {
+    Kind kind = Kind::Exec;
+    QStringList command;        // program and arguments; empty = "go test" for Tap, and "etcd" for Etcd
+    QString directory;          // where the command runs; empty = the current directory
+    std::size_t nodes = 3;      // a lab's tests choose their own number
+    Duration delay{}, jitter{}; // added to every link
+    std::uint64_t seed = 0;     // of the network's faults; 0 = random
+    std::map<QString, QString> fields; // the program's name for a field or message → its name in Figure 2
+
+    bool play = false;          // Tap: keep one cluster running instead of running tests
+    std::uint64_t attempts = 1; // Tap: repeat the command until it fails, at most this often
+    bool untilFailure = false;  // Tap: stop after the first test that fails or violates a property
+
+    bool hasDisks = false;               // Exec: the nodes persist their state, so they can be killed
+    std::uint64_t requestsPerSecond = 5; // Exec: random reads, writes and compare-and-sets
+    Duration startTimeout{10'000'000};   // how long a node may take to come up
+};
+
+// The options that both programs share: --play, --until-failure, --max-runs, --field, --disks and --requests.
+void addOptions(QCommandLineParser& parser, std::optional<Kind> only = {});
+// Reads them into `options`, whose `kind` is set. An option of another kind is an error.
+Result<Ok> readOptions(const QCommandLineParser& parser, Options& options);
+
+} // namespace raft::outside

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/message.h"
+
+// How another program's messages are written in a trace:
+// * Index 1 is the first entry. A heartbeat without a consistency check has prevLogIndex 0, and its reply has
+//   matchIndex 0.
+// * A reply that accepts has the term of its request. A reply that rejects has the term that it states, or 0.
+// * Where the protocol pairs replies with requests, both have the same `round`, which is unique. Otherwise it is 0.
+// * EntriesAccepted acknowledges a snapshot. SnapshotReceived is a reply that does not say whether it was installed.
+// * Client traffic is a Forward with a `request` other than 0, or a ForwardResult.
+namespace raft::trace {
+
+// A message that could mean anything. After one, the checks that need every message are no longer made.
+inline Message unrecognizedMessage(std::string text)
+{
+    Forward message;
+    message.op = ForwardOp::Read;
+    message.query = std::move(text);
+    return message;
+}
+
+inline const std::string* unrecognizedText(const Message& message)
+{
+    const auto* forward = std::get_if<Forward>(&message);
+    const bool isUnrecognized = forward != nullptr && forward->op == ForwardOp::Read && forward->request == 0
+        && forward->term.isZero();
+    return isUnrecognized ? &forward->query : nullptr;
+}
+
+} // namespace raft::trace
