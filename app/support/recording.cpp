@@ -20,10 +20,12 @@ constexpr std::uint64_t portion = 50'000;
 Result<Recording> loadRecording(const QString& path, const std::function<bool(double)>& progress)
 {
     const auto goesOn = [&progress](double share) { return !progress || progress(share); };
-    auto loaded = raft::trace::loadFile(path.toStdString(), [&](double share) { return goesOn(share * shareOfReading); });
+    auto loaded = raft::trace::openFile(path.toStdString(), [&](double share) { return goesOn(share * shareOfReading); });
     if (!loaded)
         return loaded.error();
     Recording recording{std::move(*loaded), nullptr, raft::files::Reservation::forInput(path.toStdString())};
+    if (!recording.trace.store->loading().isDone)
+        return recording;
     recording.history = std::make_unique<raft::trace::History>(recording.trace.store);
     const std::uint64_t size = recording.trace.store->size();
     for (std::uint64_t n = 0; n < size;) {

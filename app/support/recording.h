@@ -9,14 +9,14 @@
 
 namespace app {
 
-// A recording as the window needs it: read, and folded once, so that every instant of it is near.
+// A recording as the window needs it. A small one is read and folded; the store of a large one is still growing.
 struct Recording {
     raft::trace::LoadedTrace trace;
-    std::unique_ptr<raft::trace::History> history; // at its end
+    std::unique_ptr<raft::trace::History> history; // at its end, or null
     raft::files::Reservation file = {};            // keeps exports from overwriting it
 };
 
-// Takes seconds for millions of events: belongs on a thread of its own. `progress` gets 0 … 1 and may return false to
+// Reads only the start of a large file, but all of a pipe. `progress` gets 0 … 1 and may return false to
 // cancel, which is an error like others.
 raft::Result<Recording> loadRecording(const QString& path, const std::function<bool(double)>& progress = {});
 

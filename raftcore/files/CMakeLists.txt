@@ -3,6 +3,7 @@
 raftarium_library(raftcore_files
   SOURCES
     decoder.cpp
+    encoding.cpp
     errortext.cpp
     input.cpp
     linereader.cpp

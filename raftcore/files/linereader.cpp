@@ -76,11 +76,20 @@ void LineReader::fill()
     if (m_atEnd)
         m_decoder.finish(m_block);
     m_unread = m_block;
+    m_hasEscapes = m_unread.find('\x1b') != std::string_view::npos;
     m_decodedBytes += m_block.size();
 }
 
 LineReader::Next LineReader::nextOrBlank(std::string_view& line)
 {
+    // Most lines need no cleaning, and so no copy.
+    if (const std::size_t size = m_unread.find('\n'); !m_hasEscapes && size != std::string_view::npos && size > 0
+        && size <= m_maxLineBytes && m_unread.front() != '\xEF' && m_unread[size - 1] > ' ') {
+        line = m_unread.substr(0, size + 1);
+        m_unread.remove_prefix(size + 1);
+        ++m_number;
+        return Next::Line;
+    }
     m_line.clear();
     bool hasBreak = false;
     while (!hasBreak && !(m_unread.empty() && m_atEnd)) {

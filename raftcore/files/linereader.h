@@ -35,6 +35,7 @@ public:
     double progress() const;                          // 0 to 1
     // The least size of the whole text, judging by the size of the file and by what has been read.
     std::uint64_t knownBytes() const;
+    std::uint64_t fileBytes() const { return m_fileBytes; } // 0 for a pipe
     const std::string& failure() const { return m_failure; }
 
 private:
@@ -50,6 +51,7 @@ private:
     std::string_view m_unread; // part of m_block
     std::string m_line;
     std::uint64_t m_number = 0;
+    bool m_hasEscapes = false; // in m_block
     bool m_atEnd = false;
     bool m_torn = false;
     std::string m_failure;

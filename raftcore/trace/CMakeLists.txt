@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: MIT
+find_path(B2_INCLUDE_DIR blake2.h REQUIRED) # libb2
 raftarium_library(raftcore_trace
   SOURCES
     binarycodec.cpp
@@ -24,9 +25,11 @@ raftarium_library(raftcore_trace
     jsonwriter.cpp
     keyvalues.cpp
     leadership.cpp
+    quickreader.cpp
     spilledlist.cpp
     store.cpp
-  LINK raftcore_consensus raftcore_files ZLIB::ZLIB Threads::Threads)
+  LINK raftcore_consensus raftcore_files ZLIB::ZLIB Threads::Threads
+  PRIVATE_LINK b2)
 add_subdirectory(export)
 add_subdirectory(observe)
 add_subdirectory(import)

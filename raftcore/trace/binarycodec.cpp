@@ -19,6 +19,7 @@ constexpr std::int64_t unzigzag(std::uint64_t value)
 
 constexpr std::uint8_t entryReference = 0; // else 1 + the entry's type …
 constexpr std::uint8_t inSession = 0x80;   // … and this bit, when `session` and `acknowledged` follow
+constexpr std::uint8_t withSource = 0x80;  // added to an event's kind when a source line follows its node
 
 } // namespace
 
@@ -32,14 +33,17 @@ void BinaryEncoder::beginChunk()
     m_pending.clear();
 }
 
-void BinaryEncoder::encode(Time sinceLast, const NodeId& node, const EventBody& body, const char* chunk, std::uint64_t order)
+void BinaryEncoder::encode(Time sinceLast, const NodeId& node, const EventBody& body, const char* chunk, std::uint64_t order,
+                           SourceLine source)
 {
     m_out.resizeDown(0);
     m_pending.clear();
     m_chunk = chunk;
-    m_out.byte(static_cast<std::uint8_t>(body.index()));
+    m_out.byte(static_cast<std::uint8_t>(body.index() | (source.line != 0 ? withSource : 0U)));
     m_out.varint(static_cast<std::uint64_t>(sinceLast.count()));
     put(node);
+    if (source.line != 0)
+        put(source);
     std::visit([this](const auto& value) { put(value); }, body);
     // Rare fields come last, and take no room in the events that lack them.
     const auto* began = std::get_if<FaultBegan>(&body);
@@ -336,11 +340,15 @@ bool BinaryDecoder::decode(std::size_t offset, std::size_t end, Time& sinceLast,
         return false;
     static constexpr auto table =
         alternativeTable<EventBody>(std::make_index_sequence<std::variant_size_v<EventBody>>{});
-    const std::uint8_t kind = byte();
+    const std::uint8_t head = byte();
+    const std::size_t kind = head & (withSource - 1U);
     if (!m_ok || kind >= table.size())
         return false;
     sinceLast = Time(static_cast<std::int64_t>(varint()));
     take(node);
+    m_source = {};
+    if ((head & withSource) != 0)
+        take(m_source);
     table[kind](*this, body);
     m_order = m_at < m_end ? varint() : 0;
     if (auto* began = std::get_if<FaultBegan>(&body)) {

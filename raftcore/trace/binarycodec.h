@@ -19,7 +19,8 @@ public:
 
     // Encodes one event into `out()`. `chunk` is where it is to be put behind `chunkSize` bytes: entries there
     // are referred to.
-    void encode(Time sinceLast, const NodeId& node, const EventBody& body, const char* chunk, std::uint64_t order = 0);
+    void encode(Time sinceLast, const NodeId& node, const EventBody& body, const char* chunk, std::uint64_t order = 0,
+                SourceLine source = {});
     const ByteBuffer& out() const { return m_out; }
     // The event was put at `offset` of the chunk; its entries can be referred to from now on.
     void commit(std::size_t offset);
@@ -83,6 +84,7 @@ public:
     // Decodes the event at `offset`, which ends before `end`; false when the bytes make no sense.
     bool decode(std::size_t offset, std::size_t end, Time& sinceLast, NodeId& node, EventBody& body);
     std::uint64_t order() const { return m_order; } // of the event that was decoded last
+    SourceLine source() const { return m_source; }
 
     template <class T>
     void take(T& value);
@@ -102,6 +104,7 @@ private:
     std::size_t m_at = 0;
     std::size_t m_end = 0;
     std::uint64_t m_order = 0;
+    SourceLine m_source;
     bool m_ok = true;
     EntryCache* m_cache;
 };

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <array>
-#include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string_view>
 
 namespace raft::trace {
@@ -12,16 +11,13 @@ namespace raft::trace {
 class Blake2b64 {
 public:
     Blake2b64();
+    ~Blake2b64();
     void add(std::string_view bytes);
     std::uint64_t value() const; // the 8 bytes read as one big-endian number, as a hex dump shows them
 
 private:
-    void compress(bool isLast);
-
-    std::array<std::uint64_t, 8> m_state;
-    std::array<unsigned char, 128> m_block{};
-    std::size_t m_filled = 0;
-    std::uint64_t m_length = 0;
+    struct State;
+    std::unique_ptr<State> m_state;
 };
 
 } // namespace raft::trace

@@ -223,6 +223,10 @@ struct FieldList<Configuration> {
                           Field{"learners", &T::learners}};
     }
 };
+template <>
+struct FieldList<SourceLine> {
+    static constexpr auto list() { return std::tuple{Field{"file", &SourceLine::file}, Field{"line", &SourceLine::line}}; }
+};
 // The next ones are written to files by hand, because their shape there differs from that in memory.
 template <>
 struct FieldList<EntryAppended> {

@@ -50,6 +50,10 @@ struct LoadedTrace {
 // its last whole line. Files are untrusted: everything is bounded and checked. `progress` gets 0 … 1 and may return
 // false to cancel.
 Result<LoadedTrace> loadFile(const std::string& path, const std::function<bool(double)>& progress = {});
+// Reads the first `firstBytes` of a file, and the rest on a thread that ends when the store's last owner drops it;
+// TraceStore::loading() tells how far it is. A damaged line after the first event ends the trace with a remark.
+Result<LoadedTrace> openFile(const std::string& path, const std::function<bool(double)>& progress = {},
+                             std::uint64_t firstBytes = 16U << 20U);
 // Streams a file's events without keeping them.
 Result<std::string> streamFile(const std::string& path, const std::function<void(const Header&)>& onHeader,
                                const std::function<bool(const Event&)>& onEvent);

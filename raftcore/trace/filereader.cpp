@@ -6,12 +6,17 @@
 #include "raftcore/trace/linereader.h"
 
 #include <algorithm>
+#include <atomic>
+#include <fstream>
 #include <optional>
+#include <thread>
 #include <utility>
 
 namespace raft::trace {
 
 namespace {
+
+constexpr const Event* noEvent = nullptr;
 
 // Reads a file from front to back and checks what no single line can say: that n has no gap, that time does not
 // fall, that the hash at the end agrees.
@@ -20,22 +25,28 @@ public:
     explicit Reading(std::string path) : m_path(std::move(path)) { }
 
     Result<Ok> open(Header& header);
-    Result<std::optional<Event>> next(); // nothing at the end
+    Result<const Event*> next(); // null at the end; valid until the next call
 
     double progress() const { return m_lines->progress(); }
     bool isCutOff() const { return !m_ended; }
     std::string remark() const;
+    std::uint64_t bytes() const { return m_bytes; }       // of the events so far
+    std::uint64_t lastLine() const { return m_lastLine; } // that held a valid event
+    bool isPipe() const { return m_lines->fileBytes() == 0; }
 
 private:
     Error at(const std::string& what) const
     {
         return Error{files::ErrorText::tr("%1, line %2: %3").arg(m_path, m_lines->number(), what)};
     }
-    Result<std::optional<Event>> take(std::string_view line);
+    Result<const Event*> take(std::string_view line);
 
     std::string m_path;
     std::unique_ptr<LineReader> m_lines;
     Blake2b64 m_hash;
+    Event m_event;
+    std::uint64_t m_bytes = 0;
+    std::uint64_t m_lastLine = 1;
     std::uint64_t m_n = 0;
     Time m_t{};
     bool m_ended = false;
@@ -72,7 +83,7 @@ Result<Ok> Reading::open(Header& header)
     return Ok{};
 }
 
-Result<std::optional<Event>> Reading::next()
+Result<const Event*> Reading::next()
 {
     std::string_view line;
     switch (m_lines->next(line)) {
@@ -82,12 +93,12 @@ Result<std::optional<Event>> Reading::next()
         if (lineFromJson(line))
             return take(line); // whole, but for its break
         m_torn = true;
-        return std::optional<Event>();
+        return noEvent;
     case LineReader::Next::End:
-        return std::optional<Event>();
+        return noEvent;
     case LineReader::Next::Torn:
         m_torn = true;
-        return std::optional<Event>();
+        return noEvent;
     case LineReader::Next::TooLong:
         return at(files::ErrorText::tr("the line is longer than %1").arg(files::sizeText(LineReader::maxLine)));
     case LineReader::Next::Failed:
@@ -96,16 +107,19 @@ Result<std::optional<Event>> Reading::next()
     return Error{files::ErrorText::tr("%1: cannot be read after line %2: %3").arg(m_path, m_lines->number(), m_lines->failure())};
 }
 
-Result<std::optional<Event>> Reading::take(std::string_view line)
+Result<const Event*> Reading::take(std::string_view line)
 {
     if (m_ended)
         return at(files::ErrorText::tr("nothing may follow the “end” line"));
-    auto read = lineFromJson(line);
-    if (!read)
-        return at(read.error().message);
-    if (!read->unknown.empty())
-        ++m_unknown;
-    Event& event = read->event;
+    if (!quickEventFromJson(line, m_event)) {
+        auto read = lineFromJson(line);
+        if (!read)
+            return at(read.error().message);
+        if (!read->unknown.empty())
+            ++m_unknown;
+        m_event = std::move(read->event);
+    }
+    const Event& event = m_event;
     if (event.n != m_n + 1)
         return at(files::ErrorText::tr("n is %1, but %2 was expected").arg(event.n, m_n + 1));
     if (event.t < m_t) {
@@ -119,7 +133,9 @@ Result<std::optional<Event>> Reading::take(std::string_view line)
     } else {
         m_hash.add(line);
     }
-    return std::optional<Event>(std::move(event));
+    m_bytes += line.size();
+    m_lastLine = m_lines->number();
+    return &event;
 }
 
 std::string Reading::remark() const
@@ -127,7 +143,7 @@ std::string Reading::remark() const
     std::string text;
     const auto add = [&](const std::string& sentence) { text += (text.empty() ? "" : " ") + sentence; };
     if (m_torn)
-        add(files::ErrorText::tr("The file ends in the middle of a line; it was read up to event %1.").arg(m_n));
+        add(files::ErrorText::tr("The file ends in the middle of a line; it was read up to line %1 (event %2).").arg(m_lastLine, m_n));
     else if (!m_ended)
         add(files::ErrorText::tr("The file has no end line, so it may be incomplete. Its last event is %1.").arg(m_n));
     if (m_hashDiffers)
@@ -137,7 +153,102 @@ std::string Reading::remark() const
     return text;
 }
 
+// The time of the last event that can be read without reading the rest; none for a compressed file.
+std::optional<Time> timeAtEndOf(const std::string& path)
+{
+    std::ifstream file(path, std::ios::binary);
+    file.seekg(-4096, std::ios::end);
+    std::optional<Time> last;
+    for (std::string line; std::getline(file, line);) {
+        if (const auto read = lineFromJson(line))
+            last = read->event.t;
+    }
+    return last;
+}
+
+// A store together with the thread that fills it.
+class GrowingTrace {
+public:
+    GrowingTrace(std::unique_ptr<Reading> from, Header header) : reading(std::move(from)), store(std::move(header)) { }
+    ~GrowingTrace()
+    {
+        m_isDropped = true;
+        if (m_thread.joinable())
+            m_thread.join();
+    }
+
+    // False when there is no more to read.
+    bool readPortion()
+    {
+        for (const std::uint64_t goal = reading->bytes() + 256 * files::limit::KiB; reading->bytes() < goal;) {
+            const auto event = reading->next();
+            if (!event) {
+                damage = event.error();
+                return finish(files::ErrorText::tr("The recording is damaged, so it was read up to line %1. %2")
+                                  .arg(reading->lastLine(), damage->message));
+            }
+            if (!*event)
+                return finish(reading->remark());
+            store.append(**event);
+        }
+        report();
+        return true;
+    }
+
+    void readInBackground(std::optional<Time> end)
+    {
+        m_end = end;
+        report();
+        m_thread = std::thread([this] {
+            while (!m_isDropped && readPortion()) { }
+        });
+    }
+
+    const std::unique_ptr<Reading> reading;
+    TraceStore store;
+    std::optional<Error> damage;
+
+private:
+    void report()
+    {
+        const double share = reading->progress();
+        const auto estimate = std::chrono::duration_cast<Time>(store.lastTime() / std::max(share, 0.001));
+        store.setLoading({false, share, m_end.value_or(estimate)});
+    }
+    bool finish(std::string remark)
+    {
+        store.setLoading({true, 1, store.lastTime(), std::move(remark)});
+        return false;
+    }
+
+    std::optional<Time> m_end;
+    std::atomic<bool> m_isDropped = false;
+    std::thread m_thread;
+};
+
 } // namespace
+
+Result<LoadedTrace> openFile(const std::string& path, const std::function<bool(double)>& progress, std::uint64_t firstBytes)
+{
+    auto reading = std::make_unique<Reading>(path);
+    Header header;
+    if (const auto opened = reading->open(header); !opened)
+        return opened.error();
+    const auto growing = std::make_shared<GrowingTrace>(std::move(reading), std::move(header));
+    const std::shared_ptr<TraceStore> store(growing, &growing->store);
+    while (growing->readPortion()) {
+        if (progress && !progress(growing->reading->progress()))
+            return Error{files::ErrorText::tr("%1: loading was canceled").arg(path)};
+        // A thread that waits for a pipe could not be stopped.
+        if (growing->reading->bytes() >= firstBytes && !growing->reading->isPipe()) {
+            growing->readInBackground(timeAtEndOf(path));
+            return LoadedTrace{store, false, {}};
+        }
+    }
+    if (growing->damage && store->size() == 0)
+        return *growing->damage;
+    return LoadedTrace{store, growing->reading->isCutOff(), store->loading().remark};
+}
 
 Result<LoadedTrace> loadFile(const std::string& path, const std::function<bool(double)>& progress)
 {

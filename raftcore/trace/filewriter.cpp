@@ -132,6 +132,8 @@ std::uint64_t fileHash(const TraceStore& store)
 Result<Ok> saveFile(const std::string& path, const TraceStore& store,
                     const std::function<bool(double)>& progress)
 {
+    if (!store.waitUntilLoaded(progress))
+        return Error{files::ErrorText::tr("%1: saving was canceled").arg(path)};
     auto writer = FileWriter::createAtomic(path, store.header());
     if (!writer)
         return writer.error();

@@ -2,7 +2,9 @@
 #include "raftcore/trace/history.h"
 
 #include <algorithm>
+#include <atomic>
 #include <map>
+#include <mutex>
 
 namespace raft::trace {
 
@@ -31,42 +33,77 @@ std::size_t costOf(const ClusterState& state)
 
 class History::Impl {
 public:
+    // States at even distances along the trace. Any thread.
+    class Keyframes {
+    public:
+        std::uint64_t spacing() const { return m_spacing.load(std::memory_order_relaxed); } // a power of two
+        std::shared_ptr<const ClusterState> atOrBefore(std::uint64_t n) const;              // null if there is none
+        void keep(const ClusterState& state);
+
+    private:
+        void thin();
+
+        mutable std::mutex m_mutex;
+        std::map<std::uint64_t, std::shared_ptr<const ClusterState>> m_states;
+        std::size_t m_bytes = 0;
+        std::atomic<std::uint64_t> m_spacing = firstSpacing;
+    };
+
     explicit Impl(std::shared_ptr<const TraceStore> s) : store(std::move(s)), current(store->header()) { }
 
     enum class Way : std::uint8_t { MayBeWalkedAgain, Onwards };
     const ClusterState& stateAfter(std::uint64_t n, Way way);
+    void apply(const Event& event);
 
     const std::shared_ptr<const TraceStore> store;
     ClusterState current;
+    std::shared_ptr<Keyframes> keyframes = std::make_shared<Keyframes>();
 
 private:
-    struct Keyframe {
-        ClusterState state;
-        std::size_t cost = 0;
-    };
-
     void foldTo(std::uint64_t n, Way way);
-    bool stepTo(std::uint64_t n);
     void restoreBefore(std::uint64_t n);
-    void keep();
     void keepNearby(std::uint64_t spacing);
-    void thin();
 
-    std::map<std::uint64_t, Keyframe>
-        m_keyframes; // after event n; the state before all events is not among them
-    std::size_t m_bytes = 0;
-    std::uint64_t m_spacing = firstSpacing;
     std::map<std::uint64_t, ClusterState> m_nearby;
 };
+
+std::shared_ptr<const ClusterState> History::Impl::Keyframes::atOrBefore(std::uint64_t n) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto after = m_states.upper_bound(n);
+    return after == m_states.begin() ? nullptr : std::prev(after)->second;
+}
+
+void History::Impl::Keyframes::keep(const ClusterState& state)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_states.contains(state.n))
+        return;
+    m_states.emplace(state.n, std::make_shared<const ClusterState>(state));
+    m_bytes += costOf(state);
+    while ((m_states.size() > maxKeyframes || m_bytes > maxKeyframeBytes) && m_states.size() > 1)
+        thin();
+}
+
+// Doubles the distance between keyframes.
+void History::Impl::Keyframes::thin()
+{
+    m_spacing = spacing() * 2;
+    std::erase_if(m_states, [this](const auto& item) {
+        const bool goes = item.first % spacing() != 0;
+        if (goes)
+            m_bytes -= costOf(*item.second);
+        return goes;
+    });
+}
 
 const ClusterState& History::Impl::stateAfter(std::uint64_t n, Way way)
 {
     n = std::min(n, store->size());
     if (n < current.n)
         restoreBefore(n);
-    else if (n - current.n > m_spacing) {
-        const auto after = m_keyframes.upper_bound(n);
-        if (after != m_keyframes.begin() && std::prev(after)->first > current.n)
+    else if (n - current.n > keyframes->spacing()) {
+        if (const auto key = keyframes->atOrBefore(n); key && key->n > current.n)
             restoreBefore(n);
     }
     if (current.n < n)
@@ -77,64 +114,35 @@ const ClusterState& History::Impl::stateAfter(std::uint64_t n, Way way)
 // The nearest state that is kept at or before event n.
 void History::Impl::restoreBefore(std::uint64_t n)
 {
-    const auto key = m_keyframes.upper_bound(n);
+    const auto key = keyframes->atOrBefore(n);
     const auto near = m_nearby.upper_bound(n);
-    const std::uint64_t keyAt = key == m_keyframes.begin() ? 0 : std::prev(key)->first;
     const std::uint64_t nearAt = near == m_nearby.begin() ? 0 : std::prev(near)->first;
-    if (nearAt > keyAt)
+    if (nearAt > (key ? key->n : 0))
         current = std::prev(near)->second;
-    else if (keyAt > 0)
-        current = std::prev(key)->second.state;
+    else if (key)
+        current = *key;
     else
         current = ClusterState(store->header());
+}
+
+void History::Impl::apply(const Event& event)
+{
+    current.apply(event);
+    if ((current.n & (keyframes->spacing() - 1)) == 0)
+        keyframes->keep(current);
 }
 
 void History::Impl::foldTo(std::uint64_t n, Way way)
 {
     // A way of many events is likely to be walked again, a little further or a little back.
     const std::uint64_t fine = std::max<std::uint64_t>(64, (n - current.n) / maxNearby);
-    const bool isLong = way == Way::MayBeWalkedAgain && n - current.n > 4 * 64 && n - current.n <= 2 * m_spacing;
-    while (current.n < n) {
-        const std::uint64_t nextKey = (current.n / m_spacing + 1) * m_spacing;
-        const std::uint64_t nextFine = isLong ? current.n + fine : n;
-        if (!stepTo(std::min({n, nextKey, nextFine})))
-            return; // a spilled part of the trace cannot be read back
-        if (current.n == nextKey)
-            keep();
-        else if (isLong && current.n == nextFine && current.n != n)
+    const bool isLong = way == Way::MayBeWalkedAgain && n - current.n > 4 * 64 && n - current.n <= 2 * keyframes->spacing();
+    const std::uint64_t from = current.n;
+    store->forEach(from + 1, n, [&](const Event& event) {
+        apply(event);
+        if (isLong && (current.n - from) % fine == 0 && current.n != n)
             keepNearby(fine);
-    }
-}
-
-bool History::Impl::stepTo(std::uint64_t n)
-{
-    const std::uint64_t wanted = n - current.n;
-    return store->forEach(current.n + 1, n, [this](const Event& event) {
-        current.apply(event);
         return true;
-    }) == wanted;
-}
-
-void History::Impl::keep()
-{
-    if (m_keyframes.contains(current.n))
-        return;
-    const std::size_t cost = costOf(current);
-    m_keyframes.emplace(current.n, Keyframe{current, cost});
-    m_bytes += cost;
-    while ((m_keyframes.size() > maxKeyframes || m_bytes > maxKeyframeBytes) && m_keyframes.size() > 1)
-        thin();
-}
-
-// Doubles the distance between keyframes.
-void History::Impl::thin()
-{
-    m_spacing *= 2;
-    std::erase_if(m_keyframes, [this](const auto& item) {
-        const bool goes = item.first % m_spacing != 0;
-        if (goes)
-            m_bytes -= item.second.cost;
-        return goes;
     });
 }
 
@@ -152,7 +160,20 @@ void History::Impl::keepNearby(std::uint64_t spacing)
 
 History::History(std::shared_ptr<const TraceStore> store) : m_impl(std::make_unique<Impl>(std::move(store)))
 { }
+History::History(History&&) noexcept = default;
 History::~History() = default;
+
+History History::sibling() const
+{
+    History other(m_impl->store);
+    other.m_impl->keyframes = m_impl->keyframes;
+    return other;
+}
+
+void History::apply(const Event& next)
+{
+    m_impl->apply(next);
+}
 
 const TraceStore& History::store() const
 {

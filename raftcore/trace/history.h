@@ -11,7 +11,11 @@ namespace raft::trace {
 class History {
 public:
     explicit History(std::shared_ptr<const TraceStore> store);
-    ~History();
+    History(History&&) noexcept;
+    virtual ~History();
+
+    // A second history of this trace, for another thread. Each uses the keyframes that the other makes.
+    History sibling() const;
 
     const TraceStore& store() const;
     // The state after event n (clamped to 0 … size()); the reference is valid until the next call. Moving forward
@@ -20,6 +24,8 @@ public:
     // The same for whoever goes on and on, as with a run that grows: three times as fast where the way is long, and
     // going back a little costs more afterwards.
     const ClusterState& walkTo(std::uint64_t n);
+    // Folds the event that follows current(), for a caller that reads the trace itself.
+    void apply(const Event& next);
     // The state after the last event with t <= time.
     const ClusterState& stateAt(Time time);
     const ClusterState& current() const;

@@ -5,6 +5,7 @@
 #include "raftcore/files/limits.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonin.h"
+#include "raftcore/trace/wordtable.h"
 
 namespace raft::trace {
 
@@ -69,6 +70,20 @@ void readConfig(JsonIn& in, const Json& document, Header& header)
     });
 }
 
+// Facts that only a later version knows are ignored.
+void readKnown(JsonIn& in, const Json& document, Header& header)
+{
+    if (!find(document, "known"))
+        return;
+    std::vector<std::string> words;
+    in.member(document, "known", words);
+    header.known.emplace();
+    for (const std::string& word : words) {
+        if (const auto fact = valueOf<Known>(knownWords, word))
+            header.known->add(*fact);
+    }
+}
+
 } // namespace
 
 Result<Header> headerFromJson(std::string_view line)
@@ -104,6 +119,8 @@ Result<Header> headerFromJson(std::string_view line)
         in.member(document, "recoveryFrom", header.recoveryFrom);
     in.member(document, "noAbstentions", header.noAbstentions);
     in.member(document, "rulesOff", header.rulesOff);
+    readKnown(in, document, header);
+    in.member(document, "sources", header.sources);
     if (const Json* schedule = find(document, "schedule"); schedule && schedule->IsArray() && !schedule->Empty() && isShallow(*schedule))
         header.schedule = serialized(*schedule);
     if (const Json* origin = find(document, "origin"); origin && origin->IsObject()) {
@@ -137,6 +154,8 @@ Result<LineRead> lineFromJson(std::string_view line)
         in.member(document, "node", event.node);
     if (find(document, "order"))
         in.member(document, "order", event.order);
+    if (const Json* source = find(document, "source"); source && source->IsObject())
+        in.members(*source, event.source);
     if (!in.isFine())
         return Error{in.error()};
     if (JsonIn::chooseByName<EventBody>(

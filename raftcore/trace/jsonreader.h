@@ -16,4 +16,8 @@ struct LineRead {
 };
 Result<LineRead> lineFromJson(std::string_view line);
 
+// Several times as fast, for the frequent kinds of events in exactly the form that toJsonLine() writes, with a line
+// break. On false, `event` is unspecified and the line is left to lineFromJson().
+bool quickEventFromJson(std::string_view line, Event& event);
+
 } // namespace raft::trace

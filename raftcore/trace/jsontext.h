@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/files/encoding.h"
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -8,9 +10,9 @@
 
 namespace raft::trace {
 
-bool isUtf8(std::string_view bytes);
-std::string toBase64(std::string_view bytes);
-std::optional<std::string> fromBase64(std::string_view text);
+using files::fromBase64;
+using files::isUtf8;
+using files::toBase64;
 std::string toHex16(std::uint64_t value);
 std::optional<std::uint64_t> fromHex16(std::string_view text); // 1 to 16 hex digits
 

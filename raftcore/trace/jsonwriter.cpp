@@ -33,6 +33,8 @@ std::string toJsonLine(const Event& event)
     std::visit([&](const auto& body) { out.body(body); }, event.body);
     if (event.order != 0)
         out.member("order", event.order);
+    if (event.source.line != 0)
+        out.member("source", event.source);
     writer.EndObject();
     return textOf(buffer);
 }
@@ -98,6 +100,18 @@ std::string toJsonLine(const Header& header)
         out.member("recoveryFrom", header.recoveryFrom);
     if (header.noAbstentions)
         out.member("noAbstentions", true);
+    if (header.known) {
+        static_assert(knownWords.size() == static_cast<std::size_t>(Known::Inputs) + 1);
+        out.key("known");
+        writer.StartArray();
+        for (std::size_t i = 0; i < knownWords.size(); ++i) {
+            if (header.known->has(static_cast<Known>(i)))
+                out.string(knownWords[i]);
+        }
+        writer.EndArray();
+    }
+    if (!header.sources.empty())
+        out.member("sources", header.sources);
     if (header.origin) {
         out.key("origin");
         writer.StartObject();

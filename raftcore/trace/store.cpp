@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <cassert>
+#include <mutex>
+#include <thread>
 
 namespace raft::trace {
 
@@ -38,7 +40,7 @@ public:
     Impl(Header h, StoreLimits l) : header(std::move(h)), limits(std::move(l)), spill(limits.spillDirectory)
     { }
 
-    std::uint64_t append(Time t, const NodeId& node, const EventBody& body, std::uint64_t order);
+    std::uint64_t append(Time t, const NodeId& node, const EventBody& body, std::uint64_t order, SourceLine source);
     std::uint64_t count() const { return published.load(std::memory_order_acquire); }
 
     // A chunk's bytes while this lives, from memory or from the file.
@@ -72,6 +74,8 @@ public:
     std::atomic<std::uint64_t> hash{0};
     std::atomic<std::size_t> memory{0};
     mutable SpillCache spillCache;
+    std::mutex loadingMutex;
+    Loading loading;
 
 private:
     void openChunk(std::uint64_t n, Time t, std::size_t needed);
@@ -127,7 +131,7 @@ void TraceStore::Impl::sweep()
                   [](const Garbage& g) { return g.chunk->pins.load(std::memory_order_seq_cst) == 0; });
 }
 
-std::uint64_t TraceStore::Impl::append(Time t, const NodeId& node, const EventBody& body, std::uint64_t order)
+std::uint64_t TraceStore::Impl::append(Time t, const NodeId& node, const EventBody& body, std::uint64_t order, SourceLine source)
 {
     const std::uint64_t n = published.load(std::memory_order_relaxed) + 1;
     const Time last(lastTime.load(std::memory_order_relaxed));
@@ -137,15 +141,15 @@ std::uint64_t TraceStore::Impl::append(Time t, const NodeId& node, const EventBo
     if (chunks.size() == 0)
         openChunk(n, t, 0);
     Chunk* chunk = &chunks.at(chunks.size() - 1);
-    m_encoder.encode(t - last, node, body, chunk->bytes.load(std::memory_order_relaxed), order);
+    m_encoder.encode(t - last, node, body, chunk->bytes.load(std::memory_order_relaxed), order, source);
     std::size_t size = m_encoder.out().size();
     if (chunk->used + size + 10 > chunk->capacity || chunk->count == Chunk::maxEvents) {
         // In a chunk of its own nothing can be referred to, so the event may become longer: it is encoded anew.
         m_encoder.beginChunk();
-        m_encoder.encode(t - last, node, body, nullptr, order);
+        m_encoder.encode(t - last, node, body, nullptr, order, source);
         size = m_encoder.out().size();
         openChunk(n, t, size + 10);
-        m_encoder.encode(t - last, node, body, nullptr, order);
+        m_encoder.encode(t - last, node, body, nullptr, order, source);
         chunk = &chunks.at(chunks.size() - 1);
     }
     char* bytes = chunk->bytes.load(std::memory_order_relaxed);
@@ -273,12 +277,34 @@ const Header& TraceStore::header() const
 
 std::uint64_t TraceStore::append(Time t, const NodeId& node, const EventBody& body)
 {
-    return m_impl->append(t, node, body, 0);
+    return m_impl->append(t, node, body, 0, {});
 }
 
 std::uint64_t TraceStore::append(const Event& event)
 {
-    return m_impl->append(event.t, event.node, event.body, event.order);
+    return m_impl->append(event.t, event.node, event.body, event.order, event.source);
+}
+
+void TraceStore::setLoading(Loading progress)
+{
+    const std::lock_guard lock(m_impl->loadingMutex);
+    m_impl->loading = std::move(progress);
+}
+
+Loading TraceStore::loading() const
+{
+    const std::lock_guard lock(m_impl->loadingMutex);
+    return m_impl->loading;
+}
+
+bool TraceStore::waitUntilLoaded(const std::function<bool(double)>& progress) const
+{
+    for (Loading now = loading(); !now.isDone; now = loading()) {
+        if (progress && !progress(now.share))
+            return false;
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    return true;
 }
 
 std::uint64_t TraceStore::size() const
@@ -314,6 +340,7 @@ bool TraceStore::read(std::uint64_t n, Event& out) const
                      out.t = t;
                      decoded = decoder.decode(at, end, since, out.node, out.body);
                      out.order = decoder.order();
+                     out.source = decoder.source();
                      return false;
                  });
     return decoded;
@@ -344,6 +371,7 @@ std::uint64_t TraceStore::forEach(std::uint64_t from, std::uint64_t to,
                 if (!goOn)
                     return false;
                 event.order = decoder.order();
+                event.source = decoder.source();
                 ++visited;
                 goOn = visit(event);
                 return goOn;

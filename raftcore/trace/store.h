@@ -15,6 +15,14 @@ struct StoreLimits {
     std::string spillDirectory;            // empty = the system's temporary directory
 };
 
+// How far a trace has been read from its file.
+struct Loading {
+    bool isDone = true;
+    double share = 1;     // of the file, 0 to 1
+    Time end{};           // of the whole recording; an estimate, until it is done
+    std::string remark{}; // once it is done: what is missing or damaged, for the user
+};
+
 // The trace in memory: append-only, compactly encoded in chunks, the oldest spilled to disk. One thread writes;
 // any number of threads read at the same time and never block it.
 class TraceStore {
@@ -28,7 +36,8 @@ public:
 
     // Writer's thread only. Numbers the event; `t` must not be below the last one. Returns its n.
     std::uint64_t append(Time t, const NodeId& node, const EventBody& body);
-    std::uint64_t append(const Event& event); // keeps its `order`, and ignores its `n`
+    std::uint64_t append(const Event& event); // keeps its `order` and `source`, and ignores its `n`
+    void setLoading(Loading progress);
 
     // Any thread.
     std::uint64_t size() const;       // events 1 … size() can be read
@@ -42,6 +51,9 @@ public:
     std::uint64_t forEach(std::uint64_t from, std::uint64_t to, const std::function<bool(const Event&)>& visit) const;
     // The first event with t >= time (size() + 1 if none). O(log n).
     std::uint64_t firstAtOrAfter(Time time) const;
+    Loading loading() const;
+    // Blocks while the file is being read. False if `progress` canceled the wait by returning false.
+    bool waitUntilLoaded(const std::function<bool(double)>& progress = {}) const;
 
 private:
     class Impl;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/files/encoding.h"
+
 #include <charconv>
 #include <cstdint>
 #include <optional>
@@ -11,7 +13,8 @@
 // writing a datagram allocates nothing.
 namespace raft::wire {
 
-bool isUtf8(std::string_view bytes); // well formed: no overlong forms, no surrogates, nothing above U+10FFFF
+using files::fromBase64;
+using files::isUtf8;
 
 inline void appendNumber(std::string& out, std::uint64_t number)
 {
@@ -37,8 +40,5 @@ void appendDense(std::string& out, std::string_view comma, std::string_view name
 
 void appendHex16(std::string& out, std::uint64_t value); // 16 digits, small letters
 std::optional<std::uint64_t> fromHex16(std::string_view text); // nothing unless exactly those
-
-// Standard base64 with padding; nothing for anything else.
-std::optional<std::string> fromBase64(std::string_view text);
 
 } // namespace raft::wire

@@ -13,6 +13,7 @@ raftarium_library(ui_theme
     thememanager.cpp
     themestyle.cpp
     themestylecontrols.cpp
+    unread.cpp
     wheelguard.cpp
     ../../resources/icons/icons.qrc
   LINK Qt6::Widgets Qt6::Svg)

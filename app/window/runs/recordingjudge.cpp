@@ -35,7 +35,10 @@ void RecordingJudge::judge(std::shared_ptr<const raft::trace::TraceStore> record
     m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     QPointer<RecordingJudge> self(this);
     m_thread.reset(QThread::create([self, isCancelled = m_isCancelled, recording = std::move(recording)] {
-        raft::check::Verdict verdict = raft::check::checkTrace(*recording, [&isCancelled](double) { return !*isCancelled; });
+        const auto goesOn = [&isCancelled](double) { return !*isCancelled; };
+        if (!recording->waitUntilLoaded(goesOn))
+            return;
+        raft::check::Verdict verdict = raft::check::checkTrace(*recording, goesOn);
         if (*isCancelled)
             return;
         Judgement made{verdict.importedFrom.empty() ? Judgement::Scope::Whole : Judgement::Scope::LeadersOnly,
