@@ -6,7 +6,7 @@ raftarium_library(raftcore_check
     clientcheck.cpp clientcheck.h
     commitcheck.cpp commitcheck.h
     determinism.cpp determinism.h
-    durations.cpp durations.h
+    durations.h
     electioncheck.cpp electioncheck.h
     entryhash.cpp entryhash.h
     history.cpp history.h
@@ -28,7 +28,7 @@ raftarium_library(raftcore_check
     seenentries.cpp seenentries.h
     snapshotcheck.cpp snapshotcheck.h
     standstillwatch.cpp standstillwatch.h
-    statistics.cpp statistics.h
+    statistics.h
     verdict.cpp verdict.h
     world.cpp world.h
-  LINK raftcore_trace)
+  LINK raftcore_trace raftcore_index) # the index only for statistics.h and durations.h

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/trace/event.h"
+#include "raftcore/index/leadership.h"
 
 #include <algorithm>
-#include <set>
 
 namespace raft::scenario {
 
@@ -18,45 +17,29 @@ public:
 
     void observe(const trace::Event& event) // each one, in order
     {
-        if (m_leading.empty())
-            m_longest = std::max(m_longest, event.t - m_leaderlessSince);
-        const bool wasLed = !m_leading.empty();
-        if (const auto* role = std::get_if<RoleChanged>(&event.body))
-            follow(event.node, *role);
-        else if (std::holds_alternative<trace::Stopped>(event.body))
-            m_leading.erase(event.node);
-        if (wasLed && m_leading.empty())
-            m_leaderlessSince = event.t;
+        if (const index::LeaderSpans& claims = m_leadership.claims(); claims.empty() || !claims.back().leader)
+            m_longest = std::max(m_longest, event.t - (claims.size() > 1 ? std::max(m_since, claims.back().from) : m_since));
+        const auto& elections = m_leadership.elections();
+        const auto* role = std::get_if<RoleChanged>(&event.body);
+        if (role && role->to == Role::Leader) {
+            m_inARow = 0;
+        } else if (role && role->to == Role::Candidate && !elections.empty() && role->term > elections.rbegin()->first) {
+            m_inARow = elections.rbegin()->second.isSplit() ? m_inARow + 1 : 0;
+            m_mostInARow = std::max(m_mostInARow, m_inARow);
+        }
+        m_leadership.observe(event);
+    }
+    void restart(Time now) // counts only what happens from now on
+    {
+        m_since = now;
+        m_longest = {};
+        m_inARow = m_mostInARow = 0;
     }
 
 private:
-    void follow(const NodeId& node, const RoleChanged& role)
-    {
-        if (role.to != Role::Leader)
-            m_leading.erase(node);
-        if (role.to == Role::Leader) {
-            m_leading.insert(node);
-            m_inARow = 0;
-            m_candidates.clear();
-            m_won = std::max(m_won, role.term);
-        } else if (role.to == Role::Candidate && role.term > m_won) {
-            if (role.term > m_term) { // the term before has brought nobody
-                m_inARow = m_candidates.size() >= 2 ? m_inARow + 1 : 0;
-                m_mostInARow = std::max(m_mostInARow, m_inARow);
-                m_term = role.term;
-                m_candidates.clear();
-            }
-            if (role.term == m_term)
-                m_candidates.insert(node);
-        }
-    }
-
-    std::set<NodeId> m_leading; // by what they believe
-    Time m_leaderlessSince{};
+    index::Leadership m_leadership;
+    Time m_since{};
     Duration m_longest{};
-    Term m_won;  // the highest that had a leader
-    Term m_term; // the highest in which somebody stood …
-    std::set<NodeId> m_candidates; // … and who
     std::uint64_t m_inARow = 0, m_mostInARow = 0;
 };
 

@@ -20,24 +20,11 @@ SpillBlocks::~SpillBlocks()
         ::close(m_file);
 }
 
-SpillBlocks::SpillBlocks(SpillBlocks&& other) noexcept
-    : m_blocks(std::move(other.m_blocks)), m_file(std::exchange(other.m_file, -1)), m_hasFailed(other.m_hasFailed)
-{
-    other.m_blocks.clear();
-}
-
-SpillBlocks& SpillBlocks::operator=(SpillBlocks&& other) noexcept
-{
-    std::swap(m_blocks, other.m_blocks);
-    std::swap(m_file, other.m_file);
-    std::swap(m_hasFailed, other.m_hasFailed);
-    return *this;
-}
-
 std::byte* SpillBlocks::add()
 {
-    if (!m_blocks.empty())
-        rest(m_blocks.back());
+    const std::scoped_lock lock(m_mutex);
+    if (m_blocks.size() > 1) // the newest values are still in use
+        rest(m_blocks[m_blocks.size() - 2]);
     if (std::byte* bytes = map()) {
         m_blocks.push_back({bytes, true});
         return bytes;
@@ -78,6 +65,7 @@ void SpillBlocks::rest(const Block& block)
 
 void SpillBlocks::rest()
 {
+    const std::scoped_lock lock(m_mutex);
     for (const Block& block : m_blocks)
         rest(block);
 }

@@ -5,6 +5,8 @@
 #include <compare>
 #include <cstddef>
 #include <iterator>
+#include <memory>
+#include <mutex>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -19,12 +21,10 @@ public:
 
     SpillBlocks() = default;
     ~SpillBlocks();
-    SpillBlocks(SpillBlocks&& other) noexcept;
-    SpillBlocks& operator=(SpillBlocks&& other) noexcept;
     SpillBlocks(const SpillBlocks&) = delete;
     SpillBlocks& operator=(const SpillBlocks&) = delete;
 
-    std::byte* add(); // one more, of zeros; the one before need not stay in memory
+    std::byte* add(); // one more, of zeros; older ones need not stay in memory
     void rest();      // nor need any of them, until somebody reads it again
 
 private:
@@ -35,13 +35,15 @@ private:
     std::byte* map();
     static void rest(const Block& block);
 
+    std::mutex m_mutex; // readers may call rest() while the writer adds
     std::vector<Block> m_blocks;
     int m_file = -1;
     bool m_hasFailed = false;
 };
 
 // A long list of plain values that only grows and is read here and there: what lies far behind does not weigh on memory.
-// Made for indexes of a run, which grow by hundreds of megabytes an hour. One thread.
+// Made for indexes of a run, which grow by hundreds of megabytes an hour.
+// A copy shares the values and must not be changed. Another thread may read it while the original grows.
 template <class T>
 class SpilledList {
     static_assert(std::is_trivially_copyable_v<T> && std::is_trivially_destructible_v<T>);
@@ -99,22 +101,33 @@ public:
     void push_back(const T& value)
     {
         if (m_size == m_blocks.size() * perBlock)
-            m_blocks.push_back(reinterpret_cast<T*>(m_memory.add()));
+            addBlock();
         (*this)[m_size++] = value;
     }
     void growTo(std::size_t size) // with zeros; never smaller
     {
         while (m_blocks.size() * perBlock < size)
-            m_blocks.push_back(reinterpret_cast<T*>(m_memory.add()));
+            addBlock();
         m_size = std::max(m_size, size);
     }
     void clear() { *this = {}; }
-    void rest() { m_memory.rest(); } // after it was read all over
+    void rest() const // after it was read all over
+    {
+        if (m_memory)
+            m_memory->rest();
+    }
 
 private:
     static constexpr std::size_t perBlock = SpillBlocks::blockBytes / sizeof(T);
 
-    SpillBlocks m_memory;
+    void addBlock()
+    {
+        if (!m_memory)
+            m_memory = std::make_shared<SpillBlocks>();
+        m_blocks.push_back(reinterpret_cast<T*>(m_memory->add()));
+    }
+
+    std::shared_ptr<SpillBlocks> m_memory;
     std::vector<T*> m_blocks;
     std::size_t m_size = 0;
 };

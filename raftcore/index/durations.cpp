@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/check/durations.h"
+#include "raftcore/index/durations.h"
 
 #include <algorithm>
 #include <bit>
 #include <cmath>
 
-namespace raft::check {
+namespace raft::index {
 
 namespace {
 
@@ -61,4 +61,15 @@ Duration Durations::percentile(double percent) const
     return m_max;
 }
 
-} // namespace raft::check
+std::vector<std::uint64_t> Durations::spread(Duration width, std::size_t steps) const
+{
+    std::vector<std::uint64_t> counts(steps);
+    const auto each = static_cast<std::uint64_t>(std::max(width, Duration(1)).count());
+    for (std::size_t bucket = 0; bucket < m_buckets.size(); ++bucket) {
+        if (const std::uint64_t step = middleOf(bucket) / each; step < steps)
+            counts[step] += m_buckets[bucket];
+    }
+    return counts;
+}
+
+} // namespace raft::index

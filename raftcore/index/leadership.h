@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/trace/event.h"
+
+#include <map>
+
+namespace raft::index {
+
+struct Reign { // one node's claim to lead, from its election until it steps down or stops
+    Term term;
+    NodeId leader;
+    Time from{};
+    std::optional<Time> to; // none: it still leads
+    friend bool operator==(const Reign&, const Reign&) = default;
+};
+
+struct Outage {
+    Duration total{}, longest{};
+    std::uint64_t times = 0;
+    friend bool operator==(const Outage&, const Outage&) = default;
+};
+
+struct LeaderSpan { // lasts until the next one begins
+    Time from{};
+    std::optional<NodeId> leader{};
+    Term term{};
+    friend bool operator==(const LeaderSpan&, const LeaderSpan&) = default;
+};
+using LeaderSpans = std::vector<LeaderSpan>;
+
+// The time without a leader, from the first span until `end`.
+Outage outageOf(const LeaderSpans& spans, Time end);
+
+// Appends a span unless it continues the last one. Of several changes at one instant, the last one counts.
+template <class Span>
+void extend(std::vector<Span>& spans, const Span& span)
+{
+    if (!spans.empty() && spans.back().from == span.from)
+        spans.pop_back();
+    Span continued = spans.empty() ? span : spans.back();
+    continued.from = span.from;
+    if (spans.empty() || continued != span)
+        spans.push_back(span);
+}
+
+struct Election { // of one term
+    Time begun{}; // when its first candidate appeared
+    std::uint64_t candidates = 0;
+    bool hasLeader = false;
+    bool isSplit() const { return !hasLeader && candidates > 1; }
+};
+
+// The elections of a run, and who claims to lead. A leader that is paused or cut off still claims to.
+class Leadership {
+public:
+    // Takes each event in order. Returns the duration of the election that the event decides, if any.
+    std::optional<Duration> observe(const trace::Event& event);
+
+    const std::map<Term, Election>& elections() const { return m_elections; }
+    const std::vector<Reign>& reigns() const { return m_reigns; }
+    const std::map<NodeId, std::size_t>& claimants() const { return m_claimants; } // now; into reigns()
+    const LeaderSpans& claims() const { return m_claims; } // the claimant with the highest term
+
+private:
+    std::map<Term, Election> m_elections;
+    std::vector<Reign> m_reigns;
+    std::map<NodeId, std::size_t> m_claimants;
+    LeaderSpans m_claims;
+};
+
+} // namespace raft::index

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/index/timeline.h"
+
+#include "raftcore/trace/clusterstate.h"
+
+#include <algorithm>
+#include <array>
+
+namespace raft::index {
+
+using namespace trace;
+
+namespace {
+
+Standing standingOf(Role role)
+{
+    switch (role) {
+    case Role::Follower:
+        return Standing::Follower;
+    case Role::PreCandidate:
+        return Standing::PreCandidate;
+    case Role::Candidate:
+        return Standing::Candidate;
+    case Role::Leader:
+        return Standing::Leader;
+    case Role::Learner:
+        return Standing::Learner;
+    }
+    return Standing::Follower;
+}
+
+bool stopsWrites(const Fault& what, const NodeId& node)
+{
+    return (std::holds_alternative<fault::StallDisk>(what) || std::holds_alternative<fault::FullDisk>(what)
+            || std::holds_alternative<fault::BrokenDisk>(what))
+        && targetOf(what) == node;
+}
+
+bool stopsPackets(const Fault& what, const NodeId& from, const NodeId& to)
+{
+    if (const auto* loss = std::get_if<fault::Loss>(&what); loss && loss->ppm >= 1'000'000)
+        return cuts(fault::Cut{loss->from, loss->to}, from, to);
+    return cuts(what, from, to) || holds(what, from, to);
+}
+
+} // namespace
+
+void Timeline::addNode(const NodeId& node, Standing standing, const Configuration& configuration)
+{
+    m_rows[node] = m_nodes.size();
+    m_nodes.push_back({node, {Span{{}, {}, standing}}});
+    m_facts.emplace_back().configuration = configuration;
+}
+
+std::optional<std::size_t> Timeline::find(const NodeId& node) const
+{
+    const auto at = m_rows.find(node);
+    return at == m_rows.end() ? std::nullopt : std::optional(at->second);
+}
+
+Term Timeline::termAfter(std::size_t row, std::uint64_t n) const
+{
+    if (row >= m_nodes.size())
+        return {};
+    const auto& terms = m_nodes[row].terms;
+    const auto after =
+        std::partition_point(terms.begin(), terms.end(), [n](const auto& each) { return each.first <= n; });
+    return after == terms.begin() ? Term() : std::prev(after)->second;
+}
+
+const FaultSpan* Timeline::fault(FaultId id, std::uint64_t n) const
+{
+    const auto found = std::find_if(m_faults.rbegin(), m_faults.rend(),
+                                    [&](const FaultSpan& span) { return span.id == id && span.began <= n; });
+    return found == m_faults.rend() ? nullptr : &*found;
+}
+
+std::size_t Timeline::spanAt(const NodeLife& node, Time time)
+{
+    const auto after = std::upper_bound(node.spans.begin(), node.spans.end(), time,
+                                        [](Time t, const Span& span) { return t < span.from; });
+    return after == node.spans.begin() ? 0 : static_cast<std::size_t>(after - node.spans.begin()) - 1;
+}
+
+Milestone Timeline::apply(const Event& event, std::size_t row)
+{
+    if (m_committers.empty())
+        m_committers.push_back({event.t});
+    if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
+        begin(*began, event);
+    } else if (const auto* healed = std::get_if<FaultHealed>(&event.body)) {
+        heal(healed->id, event);
+    } else if (const auto* violated = std::get_if<Violated>(&event.body)) {
+        m_violations.push_back({event.t, event.n, violated->property, violated->assumption.has_value()});
+    } else if (const auto* commit = std::get_if<CommitAdvanced>(&event.body);
+               commit && commit->to > highestCommit()) {
+        m_commits.push_back({event.t, commit->to});
+        return Milestone::Commit;
+    } else if (row != noRow) {
+        return applyToNode(event, row);
+    }
+    return Milestone::None;
+}
+
+Milestone Timeline::applyToNode(const Event& event, std::size_t row)
+{
+    Facts& facts = m_facts[row];
+    Milestone milestone = Milestone::None;
+    if (const auto* started = std::get_if<Started>(&event.body)) {
+        facts = {started->term, Role::Follower, true, false, facts.configuration};
+    } else if (std::holds_alternative<Stopped>(event.body)) {
+        facts.up = false;
+    } else if (std::holds_alternative<Paused>(event.body)) {
+        facts.paused = true;
+    } else if (std::holds_alternative<Resumed>(event.body)) {
+        facts.paused = false;
+    } else if (const auto* taken = std::get_if<ConfigurationTaken>(&event.body)) {
+        facts.configuration = taken->configuration;
+    } else if (const auto* term = std::get_if<TermChanged>(&event.body)) {
+        facts.term = term->to;
+        milestone = term->to > m_highestTerm ? Milestone::Term : Milestone::None;
+    } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
+        facts.role = role->to;
+        facts.term = role->term;
+        if (role->to == Role::Candidate || role->to == Role::Leader) {
+            m_elections.push_back({event.t, event.node, role->term, role->to == Role::Leader});
+            milestone = role->to == Role::Leader ? Milestone::Leader : Milestone::Election;
+        }
+    } else {
+        return milestone;
+    }
+    m_highestTerm = std::max(m_highestTerm, facts.term);
+    NodeLife& life = m_nodes[row];
+    if (life.terms.empty() || life.terms.back().second != facts.term)
+        life.terms.emplace_back(event.n, facts.term);
+    const Standing running = facts.paused ? Standing::Paused : standingOf(facts.role);
+    extend(life.spans, {event.t, facts.term, facts.up ? running : Standing::Down});
+    updateCommitter(event.t);
+    return milestone;
+}
+
+// The leader's own configuration counts, because a removed node may restart with an older one.
+bool Timeline::canCommit(std::size_t leader) const
+{
+    const Facts& own = m_facts[leader];
+    const NodeId& id = m_nodes[leader].id;
+    const auto acknowledges = [&](const NodeId& voter) -> std::optional<bool> {
+        const auto row = find(voter);
+        if (!row)
+            return false;
+        const Facts& facts = m_facts[*row];
+        const bool isRecovering = facts.role == Role::Learner && facts.configuration.isVoter(voter);
+        return facts.up && !facts.paused && !isRecovering && facts.term <= own.term
+            && std::none_of(m_acting.begin(), m_acting.end(), [&](const auto& acting) {
+                   const Fault& what = m_faults[acting.second].fault;
+                   return stopsWrites(what, voter) || stopsPackets(what, id, voter)
+                       || stopsPackets(what, voter, id);
+               });
+    };
+    return own.up && !own.paused && quorumState(own.configuration, acknowledges) == QuorumState::Won;
+}
+
+void Timeline::updateCommitter(Time time)
+{
+    LeaderSpan span{time};
+    for (const auto& [node, reign] : m_leadership.claimants()) {
+        const std::size_t row = m_rows.at(node);
+        const Term term = m_leadership.reigns()[reign].term;
+        if ((!span.leader || term > span.term) && canCommit(row)) {
+            span = {time, node, term};
+            m_lastCommitter = row;
+        }
+    }
+    extend(m_committers, span);
+}
+
+bool Timeline::isMember(std::size_t row) const
+{
+    return !m_lastCommitter || m_facts[*m_lastCommitter].configuration.isMember(m_nodes[row].id);
+}
+
+void Timeline::begin(const FaultBegan& began, const Event& event)
+{
+    std::array<bool, mostLanes> taken{};
+    for (const auto& [id, index] : m_acting)
+        taken[static_cast<std::size_t>(m_faults[index].lane)] = true;
+    int lane = 0;
+    while (lane < mostLanes - 1 && taken[static_cast<std::size_t>(lane)])
+        ++lane;
+    heal(began.id, event); // the same id again replaces it
+    m_acting[began.id] = m_faults.size();
+    m_faults.push_back({began.id, began.fault, event.t, std::nullopt, lane, event.n, 0});
+    m_lanes = std::max(m_lanes, lane + 1);
+    updateCommitter(event.t);
+}
+
+void Timeline::heal(FaultId id, const Event& event)
+{
+    const auto acting = m_acting.find(id);
+    if (acting == m_acting.end())
+        return;
+    m_faults[acting->second].to = event.t;
+    m_faults[acting->second].healed = event.n;
+    m_acting.erase(acting);
+    updateCommitter(event.t);
+}
+
+} // namespace raft::index
