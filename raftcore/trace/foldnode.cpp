@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/fold.h"
+#include "raftcore/trace/import/importer.h"
 #include "raftcore/trace/jsontext.h"
 
 #include <algorithm>
@@ -78,6 +79,12 @@ void Fold::takeSnapshot(NodeState& me, const Started& event)
 
 void Fold::on(NodeState& me, const Stopped& event)
 {
+    if (me.disk.id == unknownDisk) { // no writes were recorded, so the node keeps what it last revealed
+        me.disk.log = me.log;
+        me.disk.snapshot = me.snapshot;
+        me.disk.durable.term = me.currentTerm;
+        me.disk.durable.votedFor = me.votedFor;
+    }
     forgetVolatile(me);
     me.up = false;
     me.stopped = event.why;

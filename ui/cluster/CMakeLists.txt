@@ -32,6 +32,7 @@ raftarium_library(ui_cluster
     smalllog.h
     sprites.cpp
     sprites.h
+    stamps.cpp
     traffic.cpp
     traffic.h
     trafficpainting.cpp

@@ -17,6 +17,8 @@ namespace ui::picture {
 
 namespace {
 
+constexpr QMarginsF noticeRim(12, 4, 12, 4);
+
 QPainterPath curve(QPointF start, QPointF control, QPointF end)
 {
     QPainterPath path(start);
@@ -46,6 +48,8 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
     if (!m_sprites || m_spriteRatio != ratio) {
         m_sprites.emplace(m_theme, ratio);
         m_spriteRatio = ratio;
+        m_stamps = Stamps(ratio);
+        m_banner = {};
         m_bodies.clear();
         m_words.clear();
     }
@@ -74,6 +78,14 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
     drawCrowns(painter, picture);
     drawBanner(painter, picture);
     drawDrag(painter, picture, highlight);
+}
+
+void ClusterPainter::stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw)
+{
+    if (m_shapesOnly)
+        draw(painter);
+    else
+        m_stamps.stamp(painter, key, bounds, draw);
 }
 
 void ClusterPainter::keepLayer(const Picture& picture, double ratio)
@@ -229,31 +241,53 @@ QString ClusterPainter::wordsOfRulesOff(const std::vector<std::string>& off)
 }
 
 // In the picture itself, so that it stands in every screenshot too.
-void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture) const
+void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture)
 {
-    std::vector<QRectF> taken;
+    Banner now{{}, {}, picture.size};
     if (!picture.rulesOff.empty())
-        drawNotice(painter, picture, taken, wordsOfRulesOff(picture.rulesOff), ColorRole::Fault, ColorRole::FaultSoft);
+        now.notices.push_back({wordsOfRulesOff(picture.rulesOff), ColorRole::Fault, ColorRole::FaultSoft});
     if (picture.broken)
-        drawNotice(painter, picture, taken, Tr::tr("Property violated: %1").arg(Narrator::property(*picture.broken)), ColorRole::Alarm, ColorRole::AlarmSoft);
+        now.notices.push_back({Tr::tr("Property violated: %1").arg(Narrator::property(*picture.broken)), ColorRole::Alarm, ColorRole::AlarmSoft});
     for (const QString& badge : picture.badges)
-        drawNotice(painter, picture, taken, badge, ColorRole::Border, ColorRole::Canvas);
+        now.notices.push_back({badge});
+    for (const NodeShape& node : picture.nodes) {
+        const double r = node.radius;
+        now.nodes.insert(now.nodes.end(), {node.label, node.logRect, node.counter, {node.center.x() - r, node.center.y() - r * crownReach, 2 * r, r * (1 + crownReach)}});
+    }
+    if (now != m_banner) {
+        m_banner = std::move(now);
+        m_notices.clear();
+        std::vector<QRectF> taken;
+        for (const Notice& notice : m_banner.notices)
+            placeNotice(painter, notice, taken);
+    }
+    for (const Notice& notice : m_notices) {
+        const QRectF plate = notice.room.marginsAdded(noticeRim);
+        stamp(painter, QString::number(static_cast<int>(notice.edge)) + notice.words, plate.adjusted(-1, -1, 1, 1), [&](QPainter& on) {
+            const bool isNeutral = notice.edge == ColorRole::Border;
+            on.setFont(m_theme.font(isNeutral ? FontRole::Small : FontRole::SmallStrong));
+            const double corner = (std::ceil(QFontMetricsF(on.font()).height()) + 8) / 2;
+            on.setPen(QPen(m_theme.color(notice.edge), 1.2));
+            on.setBrush(m_theme.color(notice.ground));
+            on.drawRoundedRect(plate, corner, corner);
+            on.setPen(m_theme.color(isNeutral ? ColorRole::TextMuted : ColorRole::Text));
+            on.drawText(notice.room, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, notice.words);
+        });
+    }
 }
 
 namespace {
 
 // How much of the nodes, their words and what stands there already a notice would cover.
-double covered(const Picture& picture, const std::vector<QRectF>& taken, const QRectF& room)
+double covered(const std::vector<QRectF>& nodes, const std::vector<QRectF>& taken, const QRectF& room)
 {
     const auto common = [&room](const QRectF& other) {
         const QRectF both = room.intersected(other);
         return both.isValid() ? both.width() * both.height() : 0.0;
     };
     double area = 0;
-    for (const NodeShape& node : picture.nodes) {
-        const double r = node.radius;
-        area += common(node.label) + common(node.logRect) + common(node.counter) + common({node.center.x() - r, node.center.y() - r * crownReach, 2 * r, r * (1 + crownReach)});
-    }
+    for (const QRectF& part : nodes)
+        area += common(part);
     for (const QRectF& other : taken)
         area += 100 * common(other);
     return area;
@@ -263,19 +297,19 @@ double covered(const Picture& picture, const std::vector<QRectF>& taken, const Q
 
 // In the corner beside the node at the top, on as many lines as it needs; on one line, or below, where that would lie upon a
 // node or its words.
-void ClusterPainter::drawNotice(QPainter& painter, const Picture& picture, std::vector<QRectF>& taken, const QString& words, ColorRole edge, ColorRole ground) const
+void ClusterPainter::placeNotice(QPainter& painter, Notice notice, std::vector<QRectF>& taken)
 {
-    const bool isNeutral = edge == ColorRole::Border;
+    const QString words = notice.words;
+    const bool isNeutral = notice.edge == ColorRole::Border;
     painter.setFont(m_theme.font(isNeutral ? FontRole::Small : FontRole::SmallStrong));
     painter.setPen(m_theme.color(ColorRole::Text)); // without a pen Qt measures nothing
     constexpr double mostHeight = 0.3; // of the picture
-    constexpr QMarginsF rim(12, 4, 12, 4);
     const QFontMetricsF metrics(painter.font());
     const double line = std::ceil(metrics.height());
-    const double widest = std::max(10.0, picture.size.width() / 2 - m_theme.scaled(80));
-    double top = 12, bottom = picture.size.height() - 12 - line;
+    const double widest = std::max(10.0, m_banner.size.width() / 2 - m_theme.scaled(80));
+    double top = 12, bottom = m_banner.size.height() - 12 - line;
     for (const QRectF& other : taken) {
-        if (other.center().y() < picture.size.height() / 2)
+        if (other.center().y() < m_banner.size.height() / 2)
             top = other.bottom() + 8;
         else
             bottom = other.top() - 8 - line;
@@ -286,18 +320,13 @@ void ClusterPainter::drawNotice(QPainter& painter, const Picture& picture, std::
     };
     std::vector<std::pair<QRectF, QString>> places{onOneLine(top, widest), onOneLine(bottom, widest)};
     const QRectF whole = painter.boundingRect(QRectF(20, top, widest, 1e4), Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, words);
-    if (whole.bottom() <= mostHeight * picture.size.height())
+    if (whole.bottom() <= mostHeight * m_banner.size.height())
         places.insert(places.begin(), {whole, words});
-    const auto [room, shown] = *std::min_element(places.begin(), places.end(), [&](const auto& a, const auto& b) {
-        return covered(picture, taken, a.first.marginsAdded(rim)) < covered(picture, taken, b.first.marginsAdded(rim));
+    std::tie(notice.room, notice.words) = *std::min_element(places.begin(), places.end(), [&](const auto& a, const auto& b) {
+        return covered(m_banner.nodes, taken, a.first.marginsAdded(noticeRim)) < covered(m_banner.nodes, taken, b.first.marginsAdded(noticeRim));
     });
-    taken.push_back(room.marginsAdded(rim));
-    const double corner = (line + 8) / 2;
-    painter.setPen(QPen(m_theme.color(edge), 1.2));
-    painter.setBrush(m_theme.color(ground));
-    painter.drawRoundedRect(taken.back(), corner, corner);
-    painter.setPen(m_theme.color(isNeutral ? ColorRole::TextMuted : ColorRole::Text));
-    painter.drawText(room, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, shown);
+    taken.push_back(notice.room.marginsAdded(noticeRim));
+    m_notices.push_back(std::move(notice));
 }
 
 void ClusterPainter::drawDrag(QPainter& painter, const Picture& picture, const Highlight& highlight) const

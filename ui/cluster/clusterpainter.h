@@ -3,6 +3,7 @@
 
 #include "ui/cluster/picture.h"
 #include "ui/cluster/sprites.h"
+#include "ui/cluster/stamps.h"
 #include "ui/theme/theme.h"
 
 #include <QHash>
@@ -60,13 +61,27 @@ private:
         QSizeF room;
         LabelSide side = LabelSide::Below;
         raft::Role role = raft::Role::Follower;
-        std::tuple<bool, bool, bool, bool, bool> is; // up, paused, a member, with own settings; roles are shown
+        std::tuple<bool, bool, bool, bool, bool, bool, bool, bool> is; // the flags of the node and picture that its words depend on
         std::size_t votes = 0, needed = 0;
         std::uint64_t hidden = 0;
         std::vector<std::tuple<raft::Index, raft::Term, bool, bool>> cells;
         friend bool operator==(const Words&, const Words&) = default;
     };
 
+    struct Notice {
+        QString words;
+        ColorRole edge = ColorRole::Border, ground = ColorRole::Canvas;
+        QRectF room{};
+        friend bool operator==(const Notice&, const Notice&) = default;
+    };
+    struct Banner { // what the places of the notices follow from
+        std::vector<Notice> notices;
+        std::vector<QRectF> nodes;
+        QSizeF size;
+        friend bool operator==(const Banner&, const Banner&) = default;
+    };
+
+    void stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw);
     void keepLayer(const Picture& picture, double ratio);
     void drawLayer(QPainter& painter, const Picture& picture) const;
     void drawGround(QPainter& painter, QSizeF size) const;
@@ -80,14 +95,14 @@ private:
     void drawKeptBody(QPainter& painter, const NodeShape& node); // stamps the track and the body, drawn once per look
     void drawBody(QPainter& painter, const NodeShape& node) const;
     void drawTrack(QPainter& painter, const NodeShape& node) const;
-    void drawTimer(QPainter& painter, const NodeShape& node) const;
+    void drawTimer(QPainter& painter, const NodeShape& node, Stamps* stamps = nullptr) const;
     void drawVotes(QPainter& painter, const NodeShape& node) const;
-    void drawCrowns(QPainter& painter, const Picture& picture) const;
+    void drawCrowns(QPainter& painter, const Picture& picture);
     void drawCrownAt(QPainter& painter, QPointF base, double radius, const QColor& color, bool filled) const;
     void drawTransfer(QPainter& painter, const Picture& picture) const;
     void drawReceived(QPainter& painter, const NodeShape& node) const;
-    void drawBanner(QPainter& painter, const Picture& picture) const;
-    void drawNotice(QPainter& painter, const Picture& picture, std::vector<QRectF>& taken, const QString& words, ColorRole edge, ColorRole ground) const;
+    void drawBanner(QPainter& painter, const Picture& picture);
+    void placeNotice(QPainter& painter, Notice notice, std::vector<QRectF>& taken);
     static QString markedName(const NodeShape& node);
     static QString wordsOfRulesOff(const std::vector<std::string>& off);
     void drawKeptWords(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight); // name, role and log
@@ -110,6 +125,9 @@ private:
     double m_spriteRatio = 0;
     QHash<quint64, QPixmap> m_bodies;
     std::map<raft::NodeId, std::pair<Words, QPixmap>> m_words;
+    Stamps m_stamps;
+    Banner m_banner;
+    std::vector<Notice> m_notices; // as placed
     QPixmap m_layer;
     std::optional<Resting> m_resting;
 };

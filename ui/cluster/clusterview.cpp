@@ -69,6 +69,13 @@ void ClusterView::setShow(const picture::Show& show)
     Q_EMIT layoutChanged();
 }
 
+void ClusterView::setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&)> overlay)
+{
+    m_edit = std::move(edit);
+    m_overlay = std::move(overlay);
+    update();
+}
+
 void ClusterView::mirror(const ClusterView* original)
 {
     m_original = original;
@@ -271,6 +278,8 @@ void ClusterView::rebuild()
             look.apart.push_back(packet->packet);
     }
     m_picture = picture::build(m_session.state(), look);
+    if (m_edit)
+        m_edit(m_picture);
 }
 
 picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
@@ -283,7 +292,8 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.fade = source.m_session.clusterTimeFor(fadeOfEnded);
     look.frame = source.m_session.isRunning() ? source.m_session.clusterTimeFor(usualFrame) : raft::Duration::zero();
     look.show = source.m_show;
-    look.badges = m_session.isOpen() && m_session.header().mode != raft::trace::Mode::Imported; // whose rules are unknown
+    look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
+    look.votes = m_session.header().knows(raft::trace::Known::Votes);
     look.layout = source.m_layout;
     return look;
 }
@@ -315,6 +325,8 @@ void ClusterView::paintEvent(QPaintEvent*)
     }
     QPainter painter(this);
     m_painter.paint(painter, m_picture, highlight, devicePixelRatioF());
+    if (m_overlay)
+        m_overlay(painter, m_picture);
     if (!m_session.isOpen())
         paintNothing(painter);
     if (m_gesture == Gesture::KeyMove)

@@ -50,6 +50,9 @@ public:
     // Beside another picture, of another branch: stands, looks and moves as that one does. It must live longer.
     void mirror(const ClusterView* original);
 
+    // For lessons: `edit` changes each picture before it is drawn, and `overlay` draws on top. Either may be empty.
+    void setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&)> overlay);
+
     // For the keyboard: what else can be done with the pointer.
     void beginMoving();              // the chosen node, with the arrow keys
     void selectNextLink(int step);   // of the chosen node
@@ -141,6 +144,8 @@ private:
     ActionRegistry& m_actions;
     picture::ClusterPainter m_painter;
     picture::Picture m_picture;
+    std::function<void(picture::Picture&)> m_edit;
+    std::function<void(QPainter&, const picture::Picture&)> m_overlay;
     picture::Show m_show;
     picture::Layout m_layout, m_layoutBefore; // before a node was moved
     std::vector<Move> m_moves;

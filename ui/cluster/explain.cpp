@@ -6,6 +6,7 @@
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
 #include "ui/rules/rulesets.h"
+#include "ui/session/standing.h"
 #include "ui/session/session.h"
 
 namespace ui {
@@ -32,11 +33,17 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
     if (!node)
         return {};
     const QString name = text::of(id);
+    const Header& header = m_session.header();
+    if (!node->up && !header.knows(Known::Disks))
+        return tr("%1 is down. What its disk holds is unknown.").arg(name);
     if (!node->up)
         return tr("%1 is down. Its disk holds term %2 and the log up to index %3.")
             .arg(name, text::of(node->disk.durable.term), text::of(node->disk.durable.lastIndex));
     QStringList lines;
-    lines << tr("%1, %2 in term %3").arg(name, Narrator::role(node->role), text::of(node->currentTerm));
+    if (node->currentTerm.isZero() && !header.knows(Known::Disks))
+        lines << tr("%1 has not revealed its term yet.").arg(name);
+    else
+        lines << tr("%1, %2 in term %3").arg(name, Narrator::role(node->role), text::of(node->currentTerm));
     if (const raft::Configuration* members = m_session.state().members(); members && !members->voters.empty()) {
         if (!members->isMember(id))
             lines << tr("It is not a member of the cluster.");
@@ -47,7 +54,8 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
     }
     if (node->transfer && node->transfer->isUnderWay())
         lines << tr("It is transferring leadership to %1 and accepts no new entries in the meantime.").arg(text::of(node->transfer->to));
-    else if (const QString key = m_actions.shortcutText(QStringLiteral("node.transfer")); node->up && node->role == raft::Role::Leader && m_session.hasCluster())
+    else if (const QString key = m_actions.shortcutText(QStringLiteral("node.transfer")); node->up && node->role == raft::Role::Leader && m_session.hasCluster()
+             && m_session.unsupported(raft::cluster::command::Transfer{}).isEmpty())
         lines << (key.isEmpty() ? tr("To transfer leadership, drag the crown onto another node.")
                                 : tr("To transfer leadership, drag the crown onto another node, or select that node and press %1.").arg(key));
     if (node->incoming && node->incoming->total > 0)
@@ -62,12 +70,18 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
         lines << tr("It is paused. Packets wait in its inbox.");
     if (node->role == raft::Role::Follower && node->leader)
         lines << tr("It follows %1.").arg(text::of(*node->leader));
-    if (m_session.header().mode == raft::trace::Mode::Imported)
-        return lines.join(QLatin1Char('\n')); // no more is known
-    lines << (node->votedFor ? tr("It voted for %1 in this term.").arg(text::of(*node->votedFor))
-                             : tr("It has not voted in this term."));
-    lines << tr("Last index %1, durable up to %2, commit index %3.")
-                 .arg(text::of(node->log.lastIndex()), text::of(node->durableIndex), text::of(node->commitIndex));
+    if (node->votedFor)
+        lines << tr("It voted for %1 in this term.").arg(text::of(*node->votedFor));
+    else if (header.knows(Known::Votes))
+        lines << tr("It has not voted in this term.");
+    if (header.knows(Known::Disks)) {
+        lines << tr("Last index %1, durable up to %2, commit index %3.")
+                     .arg(text::of(node->log.lastIndex()), text::of(node->durableIndex), text::of(node->commitIndex));
+    } else if (header.knows(Known::Logs) && header.knows(Known::Commits)) {
+        lines << tr("Last known index %1, last known commit index %2.").arg(text::of(node->log.lastIndex()), text::of(node->commitIndex));
+    }
+    if (!header.knows(Known::Timers))
+        lines << tr("Its timers are unknown.");
     if (node->electionTimer) {
         lines << tr("Its election timer expires in %1.")
                      .arg(text::duration(std::max(raft::Duration::zero(), node->electionTimer->deadline - m_session.playhead())));
@@ -82,7 +96,7 @@ QString ClusterView::explainEntry(const EntryRef& ref) const
         return {};
     const raft::Entry& entry = *node->log.at(ref.index);
     return tr("Entry %1 of term %2 on %3: %4\n%5")
-        .arg(text::of(ref.index), text::of(entry.term), text::of(ref.node), Narrator::entry(entry), text::standing(ref.index, node->commitIndex, node->durableIndex));
+        .arg(text::of(ref.index), text::of(entry.term), text::of(ref.node), Narrator::entry(entry), entryStanding(m_session.header(), *node, ref.index));
 }
 
 QString ClusterView::explainPacket(const raft::PacketId& id) const

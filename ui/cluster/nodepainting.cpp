@@ -61,15 +61,19 @@ void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Pi
     }
     drawGlow(painter, node);
     drawKeptBody(painter, node);
-    drawTimer(painter, node);
+    drawTimer(painter, node, m_shapesOnly ? nullptr : &m_stamps);
     drawVotes(painter, node);
     drawReceived(painter, node);
     if (picture.labelled) {
         drawKeptWords(painter, node, picture, highlight);
     } else {
-        painter.setFont(m_theme.font(FontRole::Caption));
-        painter.setPen(m_theme.color(ColorRole::TextMuted));
-        painter.drawText(node.label, Qt::AlignCenter | Qt::TextDontClip, markedName(node));
+        const QString name = markedName(node);
+        const double overhang = m_theme.scaled(6) * static_cast<double>(name.size());
+        stamp(painter, name, node.label.adjusted(-overhang, -2, overhang, 2), [&](QPainter& on) {
+            on.setFont(m_theme.font(FontRole::Caption));
+            on.setPen(m_theme.color(ColorRole::TextMuted));
+            on.drawText(node.label, Qt::AlignCenter | Qt::TextDontClip, name);
+        });
     }
     if (picture.contents)
         drawNumbers(painter, node);
@@ -123,7 +127,8 @@ void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
     const auto quarter = [](double value) { return static_cast<quint64>((value - std::floor(value)) * 4) & 3U; };
     const quint64 key = (node.term.value() << 28U) | (static_cast<quint64>(std::lround(node.radius * 4)) << 9U) | (quarter(node.center.x()) << 7U)
                         | (quarter(node.center.y()) << 5U) | (static_cast<quint64>(node.role) << 2U) | (node.up ? 2U : 0U) | (node.paused ? 1U : 0U)
-                        | (node.voter ? 0U : quint64{1} << 62U) | (node.isTermKnown ? 0U : quint64{1} << 61U);
+                        | (node.voter ? 0U : quint64{1} << 62U) | (node.isTermKnown ? 0U : quint64{1} << 61U)
+                        | (node.showsTerm ? 0U : quint64{1} << 60U);
     const double reach = std::ceil(node.radius * 1.25) + 1;
     const QPointF corner(std::floor(node.center.x()) - reach, std::floor(node.center.y()) - reach);
     auto kept = m_bodies.constFind(key);
@@ -182,7 +187,7 @@ void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
     font.setPixelSize(std::max(9, static_cast<int>(node.radius * larger * (node.term.value() > 999 ? 0.36 : 0.5))));
     painter.setFont(font);
     painter.setPen(node.up ? m_theme.termFillText(node.term.value()) : m_theme.color(ColorRole::TextMuted));
-    if (node.up) // what is down has its cross there
+    if (node.up && node.showsTerm) // what is down has its cross there
         painter.drawText(QRectF(node.center.x() - r, node.center.y() - r, 2 * r, 2 * r), Qt::AlignCenter, node.isTermKnown ? text::of(node.term) : QStringLiteral("?"));
     if (!node.up) {
         const double arm = r * 0.62;
@@ -208,12 +213,14 @@ void ClusterPainter::drawTrack(QPainter& painter, const NodeShape& node) const
 }
 
 // … and the ring that drains in it, clockwise from the top: what is left until the node would start an election.
-void ClusterPainter::drawTimer(QPainter& painter, const NodeShape& node) const
+void ClusterPainter::drawTimer(QPainter& painter, const NodeShape& node, Stamps* stamps) const
 {
     if (!node.timerLeft || *node.timerLeft <= 0)
         return;
     const double r = node.radius * 1.06;
     const double width = std::max(2.0, node.radius * 0.085);
+    if (stamps && r < 120) // a zoomed node would need a large image
+        return stamps->arc(painter, node.center, r, width, *node.timerLeft, m_theme.termColor(node.term.value()));
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(m_theme.termColor(node.term.value()), width, Qt::SolidLine, Qt::RoundCap));
     const int span = static_cast<int>(std::lround(*node.timerLeft * 360 * 16));
@@ -256,12 +263,16 @@ void ClusterPainter::drawVotes(QPainter& painter, const NodeShape& node) const
 }
 
 // Above all that flies: a leader is found among fifty small nodes, too.
-void ClusterPainter::drawCrowns(QPainter& painter, const Picture& picture) const
+void ClusterPainter::drawCrowns(QPainter& painter, const Picture& picture)
 {
     constexpr double smallest = 18; // for a node of this radius
     for (const NodeShape& node : picture.nodes) {
-        if (node.up && node.role == Role::Leader)
-            drawCrownAt(painter, QPointF(node.center.x(), node.center.y() - node.radius * 1.13), std::max(node.radius, smallest), m_theme.termColor(node.term.value()), true);
+        if (!node.up || node.role != Role::Leader)
+            continue;
+        const QPointF base(node.center.x(), node.center.y() - node.radius * 1.13);
+        const double r = std::max(node.radius, smallest);
+        const QColor color = m_theme.termColor(node.term.value());
+        stamp(painter, color.name(), {base.x() - r / 2, base.y() - r / 2, r, r / 2 + 2}, [&](QPainter& on) { drawCrownAt(on, base, r, color, true); });
     }
 }
 

@@ -33,7 +33,8 @@ NodeShape shapeOf(const NodeState& node, const Configuration& members, const Loo
     NodeShape shape;
     shape.id = node.id;
     shape.term = node.currentTerm;
-    shape.isTermKnown = !node.currentTerm.isZero() || node.disk.id != trace::unknownDisk;
+    shape.isDiskKnown = node.disk.id != trace::unknownDisk;
+    shape.isTermKnown = !node.currentTerm.isZero() || shape.isDiskKnown;
     shape.role = node.role;
     shape.up = node.up;
     shape.paused = node.paused;
@@ -293,7 +294,8 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
         picture.nodes.push_back(std::move(shape));
     }
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-        addVotes(picture.nodes[i], state.nodes[i], picture);
+        if (look.votes)
+            addVotes(picture.nodes[i], state.nodes[i], picture);
         if (placement.labelled && picture.isInView(picture.nodes[i].center, placement.radius + placement.labelWidth * 1.5))
             addLog(picture.nodes[i], state.nodes[i], placement, look.scale);
     }

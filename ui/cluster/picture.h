@@ -41,6 +41,8 @@ struct NodeShape {
     double radius = 0;
     raft::Term term;
     bool isTermKnown = true; // else another program recorded it, and has not said yet
+    bool isDiskKnown = true; // else no entry is marked as durable or as waiting for the disk
+    bool showsTerm = true;
     raft::Role role = raft::Role::Follower;
     bool up = false;
     bool paused = false;
@@ -178,6 +180,7 @@ struct Look {
     std::vector<std::pair<raft::NodeId, QPointF>> before;
     double radiusBefore = 0;
     double way = 1;
+    bool votes = true; // the trace knows every vote, so a candidate has a tally
 };
 
 // Where a node's short name stands without labels: outside of the ring, or below the node.

@@ -66,7 +66,7 @@ void addLog(NodeShape& shape, const NodeState& node, const Placement& placement,
             continue;
         const double x = left + static_cast<double>(i - first) * (cell + gap);
         const std::shared_ptr<const raft::Entry>& entry = node.log.at(index);
-        shape.log.push_back({index, entry->term, index <= node.commitIndex, index <= node.durableIndex, QRectF(x, top, cell, placement.cell),
+        shape.log.push_back({index, entry->term, index <= node.commitIndex, !shape.isDiskKnown || index <= node.durableIndex, QRectF(x, top, cell, placement.cell),
                              placement.contents ? entry : nullptr});
     }
 }

@@ -9,6 +9,7 @@
 #include <QPainterPath>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace ui::picture {
@@ -83,6 +84,22 @@ QPointF besideLane(const FlowShape& flow, double share)
     return QPointF(-std::sin(angle), std::cos(angle)) * (flow.place * 6.0);
 }
 
+// In a large cluster a ribbon is about a pixel wide, and Qt draws hairlines many times faster than polygons.
+void drawFlowsAsLines(QPainter& painter, const Picture& picture, const Theme& theme, double calm)
+{
+    for (const FlowShape& flow : picture.flows) {
+        std::array<QPointF, 7> line;
+        const QPointF aside = besideLane(flow, 0.5);
+        for (std::size_t i = 0; i < line.size(); ++i)
+            line[i] = flow.lane.at(static_cast<double>(i) / (line.size() - 1)) + aside;
+        const double ink = (flow.faint ? 0.2 : 0.45) * calm * calm * widthOf(flow) * painter.device()->devicePixelRatioF();
+        QColor color = theme.termColor(flow.term.value());
+        color.setAlphaF(static_cast<float>(std::min(1.0, ink)));
+        painter.setPen(QPen(color, 0));
+        painter.drawPolyline(line.data(), line.size());
+    }
+}
+
 // Where nodes and their words stand: nothing is written there.
 std::vector<QRectF> takenByNodes(const Picture& picture)
 {
@@ -127,6 +144,8 @@ void ClusterPainter::drawFlows(QPainter& painter, const Picture& picture) const
     constexpr int pieces = 10;
     constexpr double manyFlows = 24; // beyond them each is finer, or they would be one
     const double calm = std::sqrt(std::min(1.0, manyFlows / std::max(1.0, static_cast<double>(picture.flows.size()))));
+    if (calm < 1 && picture.nodes.size() > 9 && !m_shapesOnly)
+        return drawFlowsAsLines(painter, picture, m_theme, calm);
     painter.setPen(Qt::NoPen);
     for (const FlowShape& flow : picture.flows) {
         const double half = widthOf(flow) / 2 * calm;
@@ -160,20 +179,34 @@ void ClusterPainter::drawFlowCounts(QPainter& painter, const Picture& picture, c
     painter.setFont(m_theme.font(FontRole::Caption));
     const QFontMetricsF metrics(painter.font());
     std::vector<QRectF> taken = takenByNodes(picture);
+    QHash<QString, double> widths;
+    const auto advance = [&](const QString& words) {
+        const auto known = widths.constFind(words);
+        return known != widths.constEnd() ? *known : *widths.insert(words, metrics.horizontalAdvance(words));
+    };
     for (const FlowShape* flow : flows) {
         const QString count = text::of(std::uint64_t{flow->count});
         const QString lost = flow->lost > 0 ? QStringLiteral("×") + text::of(std::uint64_t{flow->lost}) : QString();
         const double sprite = m_sprites->size() * 0.8, gap = lost.isEmpty() ? 0 : 4;
-        const double counted = metrics.horizontalAdvance(count), width = sprite + counted + gap + metrics.horizontalAdvance(lost) + 7;
+        const double counted = advance(count), width = sprite + counted + gap + advance(lost) + 7;
         const double share = std::min(0.9, 0.67 + 0.12 * flow->place); // not where the two directions meet
         QRectF pill(0, 0, width, metrics.height() + 3);
         pill.moveCenter(flow->lane.at(share) + besideLane(*flow, share));
+        pill.moveTopLeft(pill.topLeft().toPoint()); // so that equal counts share a stamp
         if (!isFree(pill, taken))
             continue;
         taken.push_back(pill);
-        painter.setPen(QPen(m_theme.termColor(flow->term.value()), 1));
-        painter.setBrush(m_theme.color(ColorRole::Canvas, 0.92));
-        painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+        const QColor color = m_theme.termColor(flow->term.value());
+        stamp(painter, color.name() + count + lost, {pill.topLeft() - QPointF(1, 1), pill.size() + QSizeF(2, 2)}, [&](QPainter& on) {
+            on.setPen(QPen(color, 1));
+            on.setBrush(m_theme.color(ColorRole::Canvas, 0.92));
+            on.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+            on.setFont(m_theme.font(FontRole::Caption));
+            on.setPen(m_theme.color(ColorRole::Text));
+            on.drawText(pill.adjusted(sprite, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, count);
+            on.setPen(m_theme.color(ColorRole::Fault));
+            on.drawText(pill.adjusted(sprite + counted + gap, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, lost);
+        });
         PacketShape sign;
         sign.kind = flow->kind;
         sign.term = flow->term;
@@ -181,10 +214,6 @@ void ClusterPainter::drawFlowCounts(QPainter& painter, const Picture& picture, c
         sign.bearing = flow->lane.bearing(share);
         sign.center = QPointF(pill.left() + sprite / 2 + 1, pill.center().y());
         stampPacket(painter, sign);
-        painter.setPen(m_theme.color(ColorRole::Text));
-        painter.drawText(pill.adjusted(sprite, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, count);
-        painter.setPen(m_theme.color(ColorRole::Fault));
-        painter.drawText(pill.adjusted(sprite + counted + gap, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, lost);
     }
 }
 

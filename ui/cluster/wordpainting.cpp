@@ -26,7 +26,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     const double overhang = m_theme.scaled(24); // large type may stand out of its room
     const QRectF room = node.label.united(node.logRect).united(node.counter).adjusted(-overhang, -4, overhang, 8);
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
-    Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, node.hasOwnSettings, picture.roles}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
+    Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, node.hasOwnSettings, node.isImpaired, node.voter, node.isDiskKnown, picture.roles}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
     words.cells.reserve(node.log.size());
     for (const Cell& cell : node.log)
         words.cells.emplace_back(cell.index, cell.term, cell.committed, cell.durable);
@@ -170,7 +170,7 @@ void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Hig
     }
     const double y = node.logRect.bottom() + 2.5;
     painter.setPen(QPen(m_theme.color(ColorRole::TextFaint), 1.4));
-    if (durableEnd > node.logRect.left())
+    if (node.isDiskKnown && durableEnd > node.logRect.left())
         painter.drawLine(QPointF(node.logRect.left(), y), QPointF(durableEnd, y));
     if (node.hiddenEntries > 0) {
         painter.setFont(m_theme.font(FontRole::Caption));

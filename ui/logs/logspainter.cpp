@@ -121,6 +121,8 @@ void LogsPainter::drawGround(const RowShape& row) const
 void LogsPainter::drawRow(const RowShape& row) const
 {
     const double height = m_measures.rowHeight;
+    if (row.top > m_size.height() || row.top + height < 0)
+        return;
     m_painter.save();
     m_painter.setClipRect(QRectF(m_measures.labelWidth, m_measures.headerHeight, m_size.width() - m_measures.labelWidth, m_size.height()),
                         Qt::IntersectClip);

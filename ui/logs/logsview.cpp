@@ -6,6 +6,7 @@
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
+#include "ui/session/standing.h"
 #include "ui/theme/thememanager.h"
 
 #include <QContextMenuEvent>
@@ -22,6 +23,22 @@
 namespace ui {
 
 using namespace raft::trace;
+
+namespace {
+
+// With room for the longest name and its crown.
+logs::Measures measuresFor(const ClusterState& state, const Theme& theme, int zoom)
+{
+    logs::Measures measures = logs::measuresOf(theme, zoom);
+    const QFontMetricsF metrics(theme.font(FontRole::BodyStrong));
+    for (const NodeState& node : state.nodes) {
+        if (node.id.size() > 3)
+            measures.labelWidth = std::max(measures.labelWidth, std::ceil(metrics.horizontalAdvance(text::of(node.id)) + theme.size(SizeRole::IconSmall)) + 18);
+    }
+    return measures;
+}
+
+} // namespace
 
 LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
     : QAbstractScrollArea(parent), m_session(session), m_themes(themes), m_minimap(new MinimapView(session, themes, this)), m_field(new QLineEdit(this))
@@ -77,7 +94,7 @@ void LogsView::measure()
     const std::size_t rows = m_session.state().nodes.size();
     const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 : 0; // it may come at any time
     const int room = height() - 2 * frameWidth() - map;
-    m_measures = logs::fitted(logs::measuresOf(m_themes.theme(), m_zoom), rows, room);
+    m_measures = logs::fitted(measuresFor(m_session.state(), m_themes.theme(), m_zoom), rows, room);
 }
 
 void LogsView::updateScrollBars()
@@ -141,9 +158,14 @@ logs::Layout LogsView::layoutNow() const
 logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const
 {
     logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY);
-    if (m_session.header().mode == raft::trace::Mode::Imported) { // what that leader knows of its followers is not known
-        for (logs::RowShape& row : layout.rows)
+    for (logs::RowShape& row : layout.rows) {
+        if (!m_session.header().knows(Known::Progress))
             row.next = row.match = std::nullopt;
+        if (m_session.header().knows(Known::Disks))
+            continue;
+        row.durableTo = row.durableFrom; // neither the disk's line nor hatching
+        for (logs::CellShape& cell : row.cells)
+            cell.durable = true;
     }
     return layout;
 }
@@ -168,17 +190,17 @@ void LogsView::drawEmpty(QPainter& painter) const
     const QRectF room = QRectF(viewport()->rect()).adjusted(m_measures.labelWidth + theme.scaled(8), m_measures.headerHeight, -theme.scaled(12), 0);
     painter.setFont(theme.font(FontRole::Small));
     painter.setPen(theme.color(ColorRole::TextMuted));
-    const bool isForeign = m_session.header().mode == raft::trace::Mode::Imported;
+    const bool canAppend = m_session.hasCluster() && m_session.unsupported(raft::cluster::command::AppendCommand{}).isEmpty();
     painter.drawText(room, Qt::AlignCenter | Qt::TextWordWrap,
-                     m_session.hasCluster() ? tr("No entries yet. Once there is a leader, press A to append one.")
-                         : isForeign        ? tr("No log entries were recognized in the imported file.")
-                                            : tr("No entries at this time."));
+                     !m_session.header().knows(Known::Logs) ? tr("The logs are unknown: this run does not reveal their entries.")
+                         : canAppend                        ? tr("No entries yet. Once there is a leader, press A to append one.")
+                                                            : tr("No entries at this time."));
 }
 
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
 void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
 {
-    const logs::Measures measures = logs::measuresOf(theme, m_zoom);
+    const logs::Measures measures = measuresFor(m_session.state(), theme, m_zoom);
     const double height = measures.headerHeight + static_cast<double>(m_session.state().nodes.size()) * measures.rowHeight;
     const double share = std::min(1.0, size.height() / std::max(1.0, height));
     const QSizeF room = size / share;
@@ -317,7 +339,7 @@ bool LogsView::viewportEvent(QEvent* event)
     QToolTip::showText(help->globalPos(),
                        tr("%1 · entry %2, term %3\n%4\n%5")
                            .arg(text::of(ref->node), text::of(ref->index), text::of(entry.term), Narrator::entry(entry),
-                                text::standing(ref->index, node->commitIndex, node->durableIndex)),
+                                entryStanding(m_session.header(), *node, ref->index)),
                        this);
     return true;
 }
@@ -353,10 +375,14 @@ QString LogsView::itemName(int item) const
     if (item < 0 || item >= itemCount())
         return {};
     const NodeState& node = m_session.state().nodes[static_cast<std::size_t>(item)];
-    if (node.log.lastIndex().isZero() && m_session.header().mode == raft::trace::Mode::Imported)
+    if (node.log.lastIndex().isZero() && !m_session.header().knows(Known::Logs))
         return tr("Log of %1: unknown").arg(text::of(node.id));
     if (node.log.lastIndex().isZero())
         return tr("Log of %1: empty").arg(text::of(node.id));
+    if (!m_session.header().knows(Known::Disks)) {
+        return tr("Log of %1, as far as known: last index %2, last term %3, committed up to %4")
+            .arg(text::of(node.id), text::of(node.log.lastIndex()), text::of(node.log.lastTerm()), text::of(node.commitIndex));
+    }
     return tr("Log of %1: last index %2, last term %3, durable up to %4, committed up to %5")
         .arg(text::of(node.id), text::of(node.log.lastIndex()), text::of(node.log.lastTerm()), text::of(node.durableIndex),
              text::of(node.commitIndex));

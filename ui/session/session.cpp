@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/clock.h"
 #include "raftcore/cluster/lab/labcluster.h"
+#include "ui/session/indexedhistory.h"
 
 #include <algorithm>
 
@@ -14,6 +15,7 @@ namespace cluster = raft::cluster;
 namespace {
 
 constexpr int refreshMs = 100;
+constexpr int readMs = 200;
 
 const raft::trace::ClusterState& emptyState()
 {
@@ -36,7 +38,9 @@ Session::Session(QObject* parent) : QObject(parent)
     connect(&m_frameTimer, &QTimer::timeout, this, &Session::onFrame);
     m_refreshTimer.setSingleShot(true);
     m_refreshTimer.setInterval(refreshMs);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &Session::refreshed);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &Session::onRefresh);
+    m_readTimer.setInterval(readMs);
+    connect(&m_readTimer, &QTimer::timeout, this, &Session::onRead);
 }
 
 Session::~Session() = default;
@@ -47,9 +51,13 @@ void Session::open(std::shared_ptr<cluster::Cluster> source, std::shared_ptr<con
     close();
     m_cluster = std::move(source);
     m_trace = std::move(trace);
-    m_history = history ? std::move(history) : std::make_unique<raft::trace::History>(m_trace);
+    if (dynamic_cast<IndexedHistory*>(history.get()))
+        m_history.reset(static_cast<IndexedHistory*>(history.release()));
+    else
+        m_history = std::make_unique<IndexedHistory>(history ? std::move(*history) : raft::trace::History(m_trace));
+    if (isReading())
+        m_readTimer.start();
     m_foldedTo = m_history->current().n;
-    m_waypoints.open(m_trace);
     m_bookmarks.open(m_trace);
     if (m_cluster) {
         connect(m_cluster.get(), &cluster::Cluster::grown, this, &Session::onGrown);
@@ -81,16 +89,17 @@ void Session::close()
     if (m_cluster)
         disconnect(m_cluster.get(), nullptr, this, nullptr);
     m_frameTimer.stop();
+    m_readTimer.stop();
     m_cluster.reset();
     m_history.reset();
     m_trace.reset();
     m_judgement = {};
-    m_waypoints.open(nullptr);
+    m_awaited.reset();
     m_bookmarks.open(nullptr);
     m_playhead = m_lastClock = Time{};
-    m_shownEvent = m_shownViolations = 0;
+    m_shownEvent = m_shownViolations = m_indexedTo = 0;
     m_following = true;
-    m_playing = m_backwards = m_pinnedToEvent = m_catchingUp = m_waits = m_isPlanned = false;
+    m_playing = m_backwards = m_pinnedToEvent = m_catchingUp = m_waits = m_holds = m_isPlanned = false;
     select({});
     hover({});
     m_timeMarks.pointAt({});
@@ -125,6 +134,29 @@ const raft::trace::ClusterState& Session::state() const
     return m_history ? m_history->current() : emptyState();
 }
 
+const raft::index::RunIndex& Session::index() const
+{
+    static const raft::index::RunIndex empty;
+    return m_history ? m_history->index() : empty;
+}
+
+bool Session::isReading() const
+{
+    return m_history && m_history->isReading();
+}
+
+double Session::readShare() const
+{
+    if (!isReading())
+        return 1;
+    return m_trace->loading().share * static_cast<double>(index().size()) / std::max(1.0, static_cast<double>(m_trace->size()));
+}
+
+Time Session::expectedEnd() const
+{
+    return isReading() ? std::max(m_trace->loading().end, m_trace->lastTime()) : liveEdge();
+}
+
 Time Session::clockNow() const
 {
     return m_cluster ? m_cluster->clock().now : Time{};
@@ -134,12 +166,14 @@ Time Session::liveEdge() const
 {
     if (!m_trace)
         return Time{};
+    if (isReading()) // the last instant may have more events
+        return std::max(Time{}, index().lastTime() - Time(1));
     return std::max(clockNow(), m_trace->lastTime());
 }
 
 bool Session::isAtLiveEdge() const
 {
-    return liveEdge() - m_playhead < std::chrono::milliseconds(10);
+    return m_holds || expectedEnd() - m_playhead < std::chrono::milliseconds(10);
 }
 
 raft::Duration Session::clusterTimeFor(std::chrono::milliseconds wall) const
@@ -168,40 +202,6 @@ std::optional<raft::NodeId> Session::selectedNode() const
                       m_selected);
 }
 
-void Session::submitAll(const std::vector<cluster::Command>& commands)
-{
-    if (commands.empty())
-        return;
-    if (!m_cluster) {
-        Q_EMIT commandRefused(isOpen() ? tr("This is a recording, so it cannot be changed.") : tr("No cluster is running."));
-        return;
-    }
-    const bool aboutTime = std::all_of(commands.begin(), commands.end(), &cluster::isOfTheClock);
-    if ((!m_following || m_isPlanned) && !aboutTime) {
-        Q_EMIT commandsWhileRewound(commands);
-        return;
-    }
-    submitNow(commands);
-}
-
-void Session::submitNow(const std::vector<cluster::Command>& commands)
-{
-    if (!m_cluster)
-        return;
-    for (const cluster::Command& command : commands)
-        m_cluster->submit(command);
-}
-
-void Session::setRate(double rate)
-{
-    if (m_cluster) {
-        submit(cluster::command::SetRate{rate});
-    } else {
-        m_clock.rate = rate;
-        Q_EMIT transportChanged();
-    }
-}
-
 void Session::select(const Subject& subject)
 {
     if (subject == m_selected)
@@ -225,11 +225,46 @@ void Session::onGrown()
         m_refreshTimer.start();
 }
 
+void Session::onRead()
+{
+    m_history->takeProgress();
+    m_foldedTo = index().size();
+    const bool isDone = !isReading();
+    if (isDone)
+        m_readTimer.stop();
+    if (const std::optional<Time> awaited = m_awaited) {
+        if (isDone || *awaited <= liveEdge())
+            m_awaited.reset();
+        moveTo(std::min(*awaited, liveEdge()));
+    }
+    showState(true);
+    if (!isDone)
+        return;
+    Q_EMIT transportChanged();
+    Q_EMIT readingFinished(QString::fromStdString(m_trace->loading().remark));
+}
+
+void Session::onRefresh()
+{
+    if (std::exchange(m_indexedTo, index().size()) != index().size())
+        Q_EMIT indexed();
+    Q_EMIT refreshed();
+}
+
+void Session::readClock()
+{
+    const cluster::ClockReading before = std::exchange(m_clock, m_cluster->clock());
+    if (!controlsTime() && !m_following)
+        m_clock.rate = before.rate; // the picture's own
+    if (before.paused && !m_clock.paused)
+        m_holds = false;
+}
+
 void Session::onClockChanged()
 {
     if (!m_cluster)
         return;
-    m_clock = m_cluster->clock();
+    readClock();
     Q_EMIT transportChanged();
     wake();
 }

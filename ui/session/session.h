@@ -16,7 +16,13 @@
 #include <memory>
 #include <optional>
 
+namespace raft::index {
+class RunIndex;
+}
+
 namespace ui {
+
+class IndexedHistory;
 
 // The one object that views share: the trace, the playhead, the state of the cluster at the playhead, what is
 // selected and hovered, and the way to give commands. GUI thread.
@@ -27,11 +33,19 @@ namespace ui {
 // live cluster goes on living meanwhile; a Lab, whose time is its own, waits.
 //
 // A trace may grow faster than it can be folded (a Lab at full speed): then each frame folds a portion, and what is
-// shown is the instant that the fold has come to.
+// shown is the instant that the fold has come to. A large recording grows too, while it is read in the background.
+//
+// A cluster that does not control its time always runs; pausing, stepping and slowing down move only the playhead.
 class Session : public QObject {
     Q_OBJECT
 
 public:
+    // Restricts the user's commands, other than those of the clock.
+    struct CommandPolicy {
+        std::function<QString(const raft::cluster::Command&)> forbids{};              // the reason; empty = allowed
+        std::function<bool(const std::vector<raft::cluster::Command>&)> intercepts{}; // true = it has handled them
+    };
+
     explicit Session(QObject* parent = nullptr);
     ~Session() override;
 
@@ -49,6 +63,16 @@ public:
     raft::cluster::Cluster* cluster() const { return m_cluster.get(); }
     std::shared_ptr<const raft::trace::TraceStore> trace() const { return m_trace; }
     const raft::trace::Header& header() const;
+
+    // Covers at least state().n; empty when closed. Do not keep the reference.
+    const raft::index::RunIndex& index() const;
+    // While a long run is read, the time from liveEdge() to expectedEnd() is unread. A seek there arrives when it is read.
+    bool isReading() const;
+    double readShare() const; // 0 to 1
+    raft::Time expectedEnd() const;
+
+    void setCommandPolicy(CommandPolicy policy); // outlasts open() and close()
+    QString unsupported(const raft::cluster::Command& command) const; // why the cluster or the policy refuses it, or empty
 
     // What every view draws: the state after the last event at or before the playhead. Never null once open.
     const raft::trace::ClusterState& state() const;
@@ -94,7 +118,7 @@ public Q_SLOTS:
     void seek(raft::Time time);       // leaves following unless beyond the live edge
     void seekEvent(std::uint64_t n);  // to the instant of an event, showing the state right after it
     void play();                      // space: runs or goes on from where the playhead stands
-    void pause();
+    void pause();                     // the picture stays at the instant that it shows
     void togglePlay();
     void playBackwards();             // from where the playhead stands, to the beginning
     void setStepBy(ui::Waypoint kind);
@@ -114,6 +138,10 @@ Q_SIGNALS:
     void frameChanged();     // the state or the playhead changed: the picture repaints; at most once a frame
     void refreshed();        // the same for docks: at most ten times a second
     void transportChanged(); // following, running, rate
+    void indexed();          // the index grew; at most ten times a second
+    void readingFinished(const QString& remark); // what is missing or damaged in the recording, if anything
+    void policyChanged();
+    void submitted(const std::vector<raft::cluster::Command>& commands); // to the cluster
     void selectionChanged();
     void hoverChanged();
     void commandsWhileRewound(const std::vector<raft::cluster::Command>& commands);
@@ -125,6 +153,13 @@ private:
     void onGrown();
     void onClockChanged();
     void onFrame();
+    void onRead();
+    void onRefresh();
+    void readClock();
+    bool controlsTime() const { return !m_cluster || m_cluster->controlsTime(); }
+    void steerPicture(const raft::cluster::Command& command);
+    void showEvent(std::uint64_t n);
+    std::uint64_t eventAt(raft::Time time) const;
     void wake();
     void moveTo(raft::Time time);
     bool moveNearer(raft::Time time);
@@ -136,18 +171,21 @@ private:
 
     std::shared_ptr<raft::cluster::Cluster> m_cluster;
     std::shared_ptr<const raft::trace::TraceStore> m_trace;
-    std::unique_ptr<raft::trace::History> m_history;
+    std::unique_ptr<IndexedHistory> m_history;
     Judgement m_judgement;
-    Waypoints m_waypoints;
+    CommandPolicy m_policy;
     Bookmarks m_bookmarks;
     TimeMarks m_timeMarks;
     raft::cluster::ClockReading m_clock;
     static constexpr int usualFrameMs = 16;
     QTimer m_frameTimer;   // runs only while something moves
     QTimer m_refreshTimer; // one shot: coalesces refreshed()
+    QTimer m_readTimer;    // runs while isReading()
     QElapsedTimer m_wall;  // since the last frame
     raft::Time m_playhead{};
     raft::Time m_lastClock{};  // the cluster's clock at the previous frame
+    std::optional<raft::Time> m_awaited; // an unread instant that was sought
+    std::uint64_t m_indexedTo = 0;       // at the last indexed()
     std::uint64_t m_shownEvent = 0;
     std::uint64_t m_foldedTo = 0; // the history has been walked up to this event
     std::uint64_t m_shownViolations = 0;
@@ -156,6 +194,7 @@ private:
     bool m_backwards = false;
     bool m_catchingUp = false;
     bool m_waits = false;      // a Lab that was running when the person began to look back
+    bool m_holds = false;      // paused at what was shown, a little before the cluster stopped
     bool m_isPlanned = false;
     Waypoint m_stepBy = Waypoint::Event;
     bool m_pinnedToEvent = false; // seekEvent: the state is after that event, not after all of its instant

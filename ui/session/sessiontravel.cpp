@@ -2,6 +2,9 @@
 // The playhead of a session: how it follows, seeks, plays and steps, and the frames in which it moves.
 #include "ui/session/session.h"
 
+#include "raftcore/cluster/lab/labcluster.h"
+#include "ui/session/indexedhistory.h"
+
 #include <algorithm>
 
 namespace ui {
@@ -17,9 +20,9 @@ constexpr double longestFrameSeconds = 0.1;
 // rest of the time belongs to the person.
 constexpr int busyFrameMs = 33;
 constexpr qint64 foldNs = 14'000'000;
+constexpr qint64 liveFoldNs = 100'000'000; // a Lab waits for the picture, but other clusters would run away from it
 constexpr std::uint64_t portion = 512;
 constexpr std::uint64_t atOnce = 4'096; // so many are not worth a second frame
-constexpr std::uint64_t waypointPortion = 512; // of the trace that is looked for waypoints with each frame
 
 QString noneBehind(Waypoint kind)
 {
@@ -74,13 +77,14 @@ std::optional<cluster::command::Step::Until> untilOf(Waypoint kind)
 
 void Session::follow()
 {
-    if (!m_history || (m_following && !m_pinnedToEvent))
+    if (!m_history || (m_following && !m_pinnedToEvent && !m_holds))
         return;
-    m_playing = false;
+    m_playing = m_holds = false;
     if (!m_cluster) {
-        moveTo(liveEdge());
+        seek(Time::max());
     } else {
         m_following = true;
+        readClock();
         m_lastClock = clockNow();
         if (m_waits)
             submitNow({cluster::command::Resume{}});
@@ -99,19 +103,24 @@ void Session::leavePresent()
         m_waits = !m_clock.paused; // a step that was under way is given up
     }
     m_following = false;
-    m_catchingUp = false;
+    m_catchingUp = m_holds = false;
+    m_awaited.reset();
 }
 
 void Session::seek(Time time)
 {
     if (!m_history)
         return;
+    if (time >= liveEdge())
+        m_history->finishUnlessFromFile();
     const Time edge = liveEdge();
     if (time >= edge && m_cluster) {
         follow();
         return;
     }
     leavePresent();
+    if (time > edge && isReading())
+        m_awaited = time;
     moveTo(std::clamp(time, Time{}, edge));
     Q_EMIT transportChanged();
     wake();
@@ -123,7 +132,14 @@ void Session::seekEvent(std::uint64_t n)
         return;
     leavePresent();
     m_playing = false;
-    const raft::trace::ClusterState& state = m_history->stateAfter(std::min(n, m_trace->size()));
+    showEvent(n);
+}
+
+void Session::showEvent(std::uint64_t n)
+{
+    if (n > m_history->available())
+        m_history->finishUnlessFromFile();
+    const raft::trace::ClusterState& state = m_history->stateAfter(std::min(n, m_history->available()));
     m_playhead = state.t;
     m_pinnedToEvent = true;
     showState(true);
@@ -138,7 +154,8 @@ void Session::play()
         submit(cluster::command::Resume{});
         return;
     }
-    if (!m_cluster && m_playhead >= liveEdge())
+    m_awaited.reset();
+    if (!m_cluster && !isReading() && m_playhead >= liveEdge())
         moveTo(Time{}); // a recording begins again
     m_playing = true;
     m_backwards = m_pinnedToEvent = false;
@@ -159,9 +176,14 @@ void Session::playBackwards()
 
 void Session::pause()
 {
-    if (m_following) {
+    if (m_following && controlsTime()) {
+        if (isRunning() && !isAtLiveEdge() && m_clock.rate < cluster::LabCluster::fastest) { // full speed only skips ahead
+            m_holds = true;
+            m_catchingUp = false;
+        }
         submit(cluster::command::Pause{});
     } else {
+        leavePresent();
         m_playing = false;
         Q_EMIT transportChanged();
     }
@@ -186,16 +208,25 @@ void Session::stepForwardTo(Waypoint kind)
 {
     if (!m_history)
         return;
+    if (!controlsTime())
+        pause();
+    m_history->finishUnlessFromFile();
+    m_history->indexUpTo(m_trace->size());
+    const auto next = nextWaypoint(index(), kind, state().n);
     if (m_following) {
-        if (const auto until = untilOf(kind))
+        if (m_holds && next)
+            showEvent(*next);
+        else if (const auto until = untilOf(kind))
             submit(cluster::command::Step{*until});
         else
             Q_EMIT commandRefused(tr("There is no later fault. Inject one first."));
         return;
     }
-    if (const auto next = m_waypoints.next(kind, state().n)) {
+    if (next) {
         seekEvent(*next);
-    } else if (m_cluster) { // the end of what has happened; the next step makes the cluster go on
+    } else if (isReading()) {
+        Q_EMIT commandRefused(tr("Nothing found so far. The recording is still being read."));
+    } else if (m_cluster && controlsTime()) { // the end of what has happened; the next step makes the cluster go on
         m_waits = false;
         follow();
         if (kind != Waypoint::Event)
@@ -209,7 +240,7 @@ void Session::stepBackTo(Waypoint kind)
 {
     if (!m_history)
         return;
-    if (const auto previous = m_waypoints.previous(kind, state().n))
+    if (const auto previous = previousWaypoint(index(), kind, state().n))
         seekEvent(*previous);
     else
         Q_EMIT commandRefused(noneBefore(kind));
@@ -230,7 +261,7 @@ void Session::onFrame()
 {
     const double wall = std::min(longestFrameSeconds, static_cast<double>(m_wall.nsecsElapsed()) / 1e9);
     m_wall.start();
-    if (m_following && m_cluster) {
+    if (m_following && m_cluster && !m_holds) {
         onFollowingFrame();
     } else if (m_playing) {
         onPlayingFrame(wall);
@@ -246,10 +277,10 @@ void Session::onFrame()
 
 void Session::onFollowingFrame()
 {
-    const cluster::ClockReading reading = m_cluster->clock();
+    readClock();
+    const cluster::ClockReading reading = m_clock;
     const Time target = m_lastClock; // one frame behind
     m_lastClock = reading.now;
-    m_clock = reading;
     const bool rests = reading.paused && !reading.stepping && target == reading.now;
     const bool isThere = moveNearer(target);
     if (rests && isThere && m_history->current().n >= m_trace->size())
@@ -267,14 +298,19 @@ void Session::onPlayingFrame(double wall)
         return;
     }
     const Time edge = liveEdge();
-    if (m_playhead + advance < edge) {
-        moveNearer(m_playhead + advance);
+    if (m_playhead + advance < edge || (!controlsTime() && !m_clock.paused && m_clock.rate < 1)) {
+        moveNearer(std::min(edge, m_playhead + advance));
     } else if (m_cluster) {
         follow();
-    } else if (moveNearer(edge)) {
+    } else if (moveNearer(edge) && !isReading()) {
         m_playing = false;
         Q_EMIT transportChanged();
     }
+}
+
+std::uint64_t Session::eventAt(Time time) const
+{
+    return std::min(m_trace->firstAtOrAfter(time + Time(1)) - 1, m_history->available());
 }
 
 void Session::moveTo(Time time)
@@ -282,22 +318,26 @@ void Session::moveTo(Time time)
     const bool moved = time != m_playhead || m_pinnedToEvent;
     m_playhead = time;
     m_pinnedToEvent = false;
-    m_history->stateAt(time);
+    m_history->stateAfter(eventAt(time));
     showState(moved);
 }
 
 // As far towards an instant as a frame has time for; true when it is there.
 bool Session::moveNearer(Time time)
 {
-    const std::uint64_t goal = m_trace->firstAtOrAfter(time + Time(1)) - 1;
+    if (isReading())
+        time = std::min(time, liveEdge());
+    const std::uint64_t goal = eventAt(time);
+    const qint64 budget = m_cluster && header().mode != raft::trace::Mode::Lab ? liveFoldNs : foldNs;
     QElapsedTimer timer;
     timer.start();
     if (goal > m_history->current().n + atOnce && m_foldedTo > m_history->current().n)
         m_history->stateAfter(std::min(goal, m_foldedTo)); // it was here before: keyframes are near
     bool isThere = goal <= m_history->current().n + atOnce;
-    while (!isThere && timer.nsecsElapsed() < foldNs) {
+    while (!isThere && timer.nsecsElapsed() < budget) {
         const std::uint64_t before = m_history->current().n;
         m_history->walkTo(before + portion);
+        m_history->indexUpTo(before + portion);
         isThere = goal <= m_history->current().n + atOnce || m_history->current().n == before;
     }
     if (m_catchingUp == isThere) {
@@ -314,6 +354,7 @@ bool Session::moveNearer(Time time)
 void Session::showState(bool force)
 {
     const raft::trace::ClusterState& shown = m_history->current();
+    m_history->indexUpTo(m_catchingUp ? shown.n : m_trace->size());
     if (!force && shown.n == m_shownEvent)
         return;
     m_shownEvent = shown.n;
@@ -323,8 +364,6 @@ void Session::showState(bool force)
     if (shown.violationCount > m_shownViolations)
         Q_EMIT violated();
     m_shownViolations = std::max(m_shownViolations, shown.violationCount);
-    if (!m_catchingUp)
-        m_waypoints.work(waypointPortion);
 }
 
 } // namespace ui

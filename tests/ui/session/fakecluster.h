@@ -15,6 +15,11 @@ public:
     void submit(raft::cluster::Command command) override { commands.push_back(std::move(command)); }
     QString directory() const override { return {}; }
     QStringList failures() const override { return failedBefore; }
+    bool controlsTime() const override { return !isOutside; }
+    QString unsupported(const raft::cluster::Command& command) const override
+    {
+        return isOutside && !std::holds_alternative<raft::cluster::command::HealAll>(command) ? QStringLiteral("unsupported") : QString();
+    }
 
     template <class T>
     const T* last() const
@@ -25,6 +30,7 @@ public:
     std::shared_ptr<raft::trace::TraceStore> store;
     raft::cluster::ClockReading reading{};
     std::vector<raft::cluster::Command> commands;
+    bool isOutside = false;
     QStringList failedBefore; // before anybody was connected
 };
 

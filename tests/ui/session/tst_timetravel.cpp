@@ -4,6 +4,7 @@
 #include "raftcore/cluster/lab/labcluster.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/ui/session/fakecluster.h"
+#include "ui/session/labels.h"
 #include "ui/session/session.h"
 
 #include <QSignalSpy>
@@ -15,7 +16,6 @@ using ui::Bookmark;
 using ui::Bookmarks;
 using ui::Session;
 using ui::Waypoint;
-using ui::Waypoints;
 using ui::test::FakeCluster;
 namespace command = raft::cluster::command;
 
@@ -82,15 +82,12 @@ private Q_SLOTS:
         QFETCH(int, kind);
         const auto what = static_cast<Waypoint>(kind);
         const std::vector<std::uint64_t> expected = all(what, *trace);
-        Waypoints waypoints;
-        waypoints.open(trace);
+        const auto run = ui::indexOf(*trace);
         std::vector<std::uint64_t> forward, back;
-        for (auto n = waypoints.next(what, 0); n; n = waypoints.next(what, *n))
+        for (auto n = ui::nextWaypoint(run, what, 0); n; n = ui::nextWaypoint(run, what, *n))
             forward.push_back(*n);
         QCOMPARE(forward, expected);
-        Waypoints fresh; // asked from the end at once
-        fresh.open(trace);
-        for (auto n = fresh.previous(what, trace->size() + 1); n; n = fresh.previous(what, *n))
+        for (auto n = ui::previousWaypoint(run, what, trace->size() + 1); n; n = ui::previousWaypoint(run, what, *n))
             back.insert(back.begin(), *n);
         QCOMPARE(back, expected);
     }
@@ -98,14 +95,15 @@ private Q_SLOTS:
     void aTraceThatGrowsIsReadOn()
     {
         auto store = std::make_shared<TraceStore>(trace->header());
-        Waypoints waypoints;
-        waypoints.open(store);
-        QVERIFY(!waypoints.next(Waypoint::Violation, 0));
+        Session session;
+        session.open(nullptr, store);
+        QVERIFY(!ui::nextWaypoint(session.index(), Waypoint::Violation, 0));
         store->append(Time(1), {}, Noted{"a"});
         store->append(Time(2), {}, Violated{});
-        QCOMPARE(waypoints.next(Waypoint::Violation, 0), std::optional<std::uint64_t>(2));
-        QVERIFY(!waypoints.previous(Waypoint::Violation, 2));
-        QVERIFY(!waypoints.next(Waypoint::Violation, 2));
+        session.follow();
+        QCOMPARE(ui::nextWaypoint(session.index(), Waypoint::Violation, 0), std::optional<std::uint64_t>(2));
+        QVERIFY(!ui::previousWaypoint(session.index(), Waypoint::Violation, 2));
+        QVERIFY(!ui::nextWaypoint(session.index(), Waypoint::Violation, 2));
     }
 
     void aStepGoesByWhatWasChosen()
@@ -197,6 +195,97 @@ private Q_SLOTS:
         QTRY_VERIFY(lab->clock().paused);
         QTRY_COMPARE_WITH_TIMEOUT(session.state().n, lab->trace()->size(), 60'000);
         QTRY_VERIFY(!session.isCatchingUp());
+    }
+
+    void pauseStopsAtWhatWasShown()
+    {
+        const Time shown = trace->lastTime() / 2;
+        cluster->reading = {shown, 1, false, false};
+        Session session;
+        session.open(cluster, trace);
+        const std::uint64_t n = session.state().n;
+        session.pause();
+        QVERIFY(cluster->last<command::Pause>());
+        cluster->reading = {trace->lastTime(), 1, true, false};
+        Q_EMIT cluster->clockChanged();
+        QVERIFY(QSignalSpy(&session, &Session::refreshed).wait());
+        QCOMPARE(session.playhead(), shown);
+        session.stepForward();
+        QCOMPARE(session.state().n, n + 1);
+        session.submit(command::HealAll{}); // without the question that a rewound session asks
+        QVERIFY(cluster->last<command::HealAll>());
+        QTRY_COMPARE(session.state().n, trace->size());
+    }
+
+    void anOutsideClusterIsNeverPausedOrSlowed()
+    {
+        cluster->isOutside = true;
+        cluster->reading = {Time(1000), 1, false, false};
+        Session session;
+        session.open(cluster, trace);
+        session.setRate(0.001);
+        Q_EMIT cluster->clockChanged();
+        QCOMPARE(session.rate(), 0.001);
+        QVERIFY(session.isRunning() && !session.isFollowing());
+        QTRY_VERIFY(session.playhead() > Time(1000));
+        session.follow();
+        QCOMPARE(session.rate(), 1.0);
+        session.submit(command::Pause{});
+        QVERIFY(!session.isRunning());
+        const std::uint64_t n = session.state().n;
+        session.stepForward();
+        QCOMPARE(session.state().n, n + 1);
+        QVERIFY(cluster->commands.empty());
+    }
+
+    void unsupportedAndForbiddenCommandsAreRefused()
+    {
+        cluster->isOutside = true;
+        Session session;
+        session.open(cluster, trace);
+        const QSignalSpy refused(&session, &Session::commandRefused);
+        session.submitAll({command::HealAll{}, command::Transfer{}});
+        session.setCommandPolicy({[](const auto&) { return QStringLiteral("forbidden"); }});
+        session.submit(command::HealAll{});
+        QCOMPARE(refused.size(), 2);
+        QCOMPARE(refused[0][0].toString(), QStringLiteral("unsupported"));
+        QCOMPARE(refused[1][0].toString(), QStringLiteral("forbidden"));
+        session.setCommandPolicy({{}, [](const auto&) { return true; }});
+        session.submit(command::HealAll{});
+        QVERIFY(cluster->commands.empty());
+        session.setCommandPolicy({});
+        session.submit(command::HealAll{});
+        QVERIFY(cluster->last<command::HealAll>());
+    }
+
+    void aSeekIntoUnreadTimeArrivesWhenItIsRead()
+    {
+        const auto whole = raft::test::syntheticBusyCluster(5, 12'000, 3);
+        const auto growing = std::make_shared<TraceStore>(whole->header());
+        const auto readUpTo = [&](std::uint64_t n) {
+            whole->forEach(growing->size() + 1, n, [&](const Event& event) { return growing->append(event) > 0; });
+        };
+        growing->setLoading({false, 0.1, whole->lastTime()});
+        readUpTo(1000);
+        Session session;
+        connect(&session, &Session::frameChanged, this, [&] { QVERIFY(session.state().n <= session.index().size()); });
+        const QSignalSpy finished(&session, &Session::readingFinished);
+        session.open(nullptr, growing);
+        session.open(nullptr, growing, session.takeHistory()); // as when another branch is shown meanwhile
+        QCOMPARE(session.expectedEnd(), whole->lastTime());
+        const Time middle = whole->lastTime() / 2;
+        session.seek(middle);
+        QVERIFY(session.playhead() < middle);
+        readUpTo(whole->size() - 500);
+        QTRY_COMPARE_WITH_TIMEOUT(session.playhead(), middle, 60'000);
+        QCOMPARE(session.state().highestCommit, History(whole).stateAt(middle).highestCommit);
+        session.follow();
+        QVERIFY(session.isReading() && finished.isEmpty());
+        readUpTo(whole->size());
+        growing->setLoading({true, 1, whole->lastTime(), "remark"});
+        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 60'000);
+        QCOMPARE(finished[0][0].toString(), QStringLiteral("remark"));
+        QCOMPARE(session.state().n, whole->size());
     }
 
     void bookmarksStandInTheOrderOfTimeAndAreFoundFromAnywhere()

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: MIT
+// The way of a command from the user to the cluster.
+#include "ui/session/session.h"
+
+#include <algorithm>
+
+namespace ui {
+
+namespace cluster = raft::cluster;
+
+void Session::setCommandPolicy(CommandPolicy policy)
+{
+    m_policy = std::move(policy);
+    Q_EMIT policyChanged();
+}
+
+QString Session::unsupported(const cluster::Command& command) const
+{
+    if (cluster::isOfTheClock(command))
+        return {};
+    const QString reason = m_cluster ? m_cluster->unsupported(command) : QString();
+    return reason.isEmpty() && m_policy.forbids ? m_policy.forbids(command) : reason;
+}
+
+void Session::submitAll(const std::vector<cluster::Command>& commands)
+{
+    if (commands.empty())
+        return;
+    if (!m_cluster) {
+        Q_EMIT commandRefused(isOpen() ? tr("This is a recording, so it cannot be changed.")
+                                       : tr("No cluster is running."));
+        return;
+    }
+    for (const cluster::Command& command : commands) {
+        if (const QString reason = unsupported(command); !reason.isEmpty()) {
+            Q_EMIT commandRefused(reason);
+            return;
+        }
+    }
+    const bool aboutTime = std::all_of(commands.begin(), commands.end(), &cluster::isOfTheClock);
+    // A copy, because it may replace the policy.
+    if (const auto intercepts = m_policy.intercepts; !aboutTime && intercepts && intercepts(commands))
+        return;
+    if ((!m_following || m_isPlanned) && !aboutTime) {
+        Q_EMIT commandsWhileRewound(commands);
+        return;
+    }
+    submitNow(commands);
+}
+
+void Session::submitNow(const std::vector<cluster::Command>& commands)
+{
+    if (!m_cluster)
+        return;
+    for (const cluster::Command& command : commands) {
+        if (m_holds && !std::holds_alternative<cluster::command::Pause>(command)
+            && !std::holds_alternative<cluster::command::SetRate>(command)) {
+            m_holds = false;
+            wake();
+        }
+        if (controlsTime() || !cluster::isOfTheClock(command))
+            m_cluster->submit(command);
+        else
+            steerPicture(command);
+    }
+    Q_EMIT submitted(commands);
+}
+
+void Session::setRate(double rate)
+{
+    if (m_cluster) {
+        submit(cluster::command::SetRate{rate});
+    } else {
+        m_clock.rate = rate;
+        Q_EMIT transportChanged();
+    }
+}
+
+// A command of the clock, for a cluster that cannot obey it.
+void Session::steerPicture(const cluster::Command& command)
+{
+    if (const auto* speed = std::get_if<cluster::command::SetRate>(&command)) {
+        if (m_following && speed->rate < 1) {
+            leavePresent();
+            play();
+        }
+        if (!m_following)
+            m_clock.rate = speed->rate;
+        else if (speed->rate > 1)
+            Q_EMIT commandRefused(
+                tr("This cluster runs in real time, so only its past can be shown faster."));
+        Q_EMIT transportChanged();
+    } else if (std::holds_alternative<cluster::command::Pause>(command)) {
+        pause();
+    } else if (std::holds_alternative<cluster::command::Step>(command)) {
+        stepForward();
+    } else if (!m_following) {
+        play();
+    }
+}
+
+} // namespace ui
