@@ -34,7 +34,7 @@ ServerNode* ClusterCore::anyUp(const NodeId& butNot)
         ServerNode& node = at(nodeIds()[m_turn++ % m_nodes.size()]);
         if (!node.isRunning())
             continue;
-        const bool serves = node.replica->raft().configuration().isMember(node.id());
+        const bool serves = !node.replica || node.replica->raft().configuration().isMember(node.id());
         if (serves && node.id() != butNot)
             return &node;
         if (last == nullptr || serves)

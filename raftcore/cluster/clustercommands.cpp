@@ -82,7 +82,7 @@ Result<std::vector<Command>> ClusterCore::resolveSelectors(const Command& comman
         if (!at(id).isUp())
             continue;
         context.up.push_back(id);
-        const Role role = at(id).replica->raft().role();
+        const Role role = at(id).role();
         if (role == Role::Follower)
             context.followers.push_back(id);
         else if (role == Role::Candidate || role == Role::PreCandidate)
@@ -222,8 +222,8 @@ ServerNode* ClusterCore::leader(bool whoRuns)
 {
     ServerNode* leader = nullptr;
     for (const auto& [id, node] : m_nodes) {
-        if ((whoRuns ? node->isRunning() : node->isUp()) && node->replica->raft().role() == Role::Leader &&
-            (leader == nullptr || leader->replica->raft().currentTerm() < node->replica->raft().currentTerm()))
+        if ((whoRuns ? node->isRunning() : node->isUp()) && node->role() == Role::Leader &&
+            (leader == nullptr || leader->term() < node->term()))
             leader = node.get();
     }
     return leader;
@@ -270,7 +270,8 @@ Result<Ok> ClusterCore::resumeNode(const NodeId& id)
     m_network.setPaused(id, isSlow);
     if (node.localNow() != now())
         node.tellTimers(); // its clock may have been changed meanwhile
-    tellWhatChanged(node);
+    if (node.replica)
+        tellWhatChanged(node);
     std::vector<Item> backlog = std::exchange(node.backlog, {});
     const auto firstTimer = std::stable_partition(backlog.begin(), backlog.end(), [](const Item& item) {
         return std::holds_alternative<item::DiskDone>(item);
@@ -403,7 +404,7 @@ const Configuration* ClusterCore::newestConfiguration() const
     };
     const Raft* newest = nullptr;
     for (const auto& [id, node] : m_nodes) {
-        if (!node->isUp() || node->replica->raft().configuration().voters.empty())
+        if (!node->replica || node->replica->raft().configuration().voters.empty())
             continue; // it has not heard yet who belongs to the cluster
         if (newest == nullptr || rank(node->replica->raft()) > rank(*newest))
             newest = &node->replica->raft();

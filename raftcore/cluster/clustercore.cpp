@@ -137,7 +137,10 @@ bool ClusterCore::handle(const item::RequestsWait& wait)
     const std::vector<ClientRequest> requests = std::exchange(node.requests, {});
     for (const ClientRequest& request : requests)
         recordRequest(node.id(), request);
-    node.replica->submit(node.localNow(), requests, node);
+    if (node.observed)
+        m_world.askOutside(node.id(), requests);
+    else
+        node.replica->submit(node.localNow(), requests, node);
     return true;
 }
 
@@ -261,8 +264,10 @@ void ClusterCore::carryOutFates(Fates& fates, item::PacketAtNode* packet)
                         m_world.carryToNode(over.to, over.id);
                 },
                 [&](const fate::Delivered& delivered) {
-                    m_world.packetEnded(delivered.id);
                     ServerNode& node = at(delivered.to);
+                    if (node.observed)
+                        return m_world.deliverOutside(delivered.id);
+                    m_world.packetEnded(delivered.id);
                     record(delivered.to, trace::PacketDelivered{delivered.id, delivered.from});
                     node.replica->receive(node.localNow(), delivered.from, packet->senderIncarnation, packet->message, node);
                     m_givenInput = true;
@@ -445,7 +450,8 @@ void ClusterCore::stop(ServerNode& node, Why why)
     const bool isCrash = !std::holds_alternative<why::Shutdown>(why);
     for (const auto& [client, serial] : node.takeUnanswered())
         node.answer(client, serial, RequestRejected{why::NodeStopped{}, RequestRejected::Class::OutcomeUnknown});
-    node.replica->abandonRequests(node);
+    if (node.replica)
+        node.replica->abandonRequests(node);
     for (const ClientRequest& request : node.requests) {
         recordRequest(node.id(), request);
         node.answer(request.client, request.serial,
@@ -453,7 +459,7 @@ void ClusterCore::stop(ServerNode& node, Why why)
     }
     node.requests.clear();
     node.requestsQueued = false; // what stood in line for them goes
-    node.hasForgotten = node.replica->raft().hasForgotten();
+    node.hasForgotten = node.replica && node.replica->raft().hasForgotten();
     record(node.id(), trace::Stopped{std::move(why)});
     // What the disk had reported while the node was paused is durable all the same.
     std::vector<Item> backlog = std::exchange(node.backlog, {});

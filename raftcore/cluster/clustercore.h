@@ -12,6 +12,10 @@
 #include <functional>
 #include <set>
 
+namespace raft::outside {
+class Run;
+}
+
 namespace raft::cluster {
 
 constexpr std::size_t mostNodes = 50; // of a cluster, members or not
@@ -50,6 +54,7 @@ public:
     void putAside(Aside aside) { m_aside = std::move(aside); }
     void moveTo(Time time) { m_clock.moveTo(time); }
     Time now() const { return m_clock.now(); }
+    std::uint64_t taken() const { return m_taken; } // as in trace::CommandGiven::after
 
     // A command that concerns the cluster, not its time; the error is for a person. What is asked reaches its node at
     // once, also while the clock stands, unless it may wait for the node's next turn, together with what others ask.
@@ -90,6 +95,7 @@ public:
 
 private:
     friend class Reenactor; // feeds it with what a trace recorded
+    friend class outside::Run; // feeds it with what another program does
     struct Stream {
         NodeId node;
         std::int64_t perThousandSeconds = 0;

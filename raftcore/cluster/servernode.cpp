@@ -242,6 +242,7 @@ void ServerNode::clearVolatile()
     electionRanOut = false;
     diskFails = false;
     replica.reset();
+    observed.reset();
     paused = false;
     missedSettings = false;
     inbox.clear();

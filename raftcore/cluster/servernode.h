@@ -31,7 +31,9 @@ public:
     };
 
     const NodeId& id() const { return m_id; }
-    bool isUp() const { return replica.has_value(); }
+    bool isUp() const { return replica || observed; }
+    Role role() const { return observed ? observed->first : replica->raft().role(); } // while it is up
+    Term term() const { return observed ? observed->second : replica->raft().currentTerm(); }
     bool isRunning() const { return isUp() && !paused; }
 
     // Its own clock: what the replica is told, and what it asks for.
@@ -39,6 +41,7 @@ public:
     void setClockRate(std::int64_t ratePpm); // timers and lease keep what is left of them on its clock
 
     std::optional<Replica> replica;
+    std::optional<std::pair<Role, Term>> observed; // in place of a replica, while another program's node is up
     bool paused = false;
     bool opening = false; // its disk is being opened
     Incarnation incarnation;  // how often it was started, on whichever disk

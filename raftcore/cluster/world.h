@@ -5,6 +5,7 @@
 #include "raftcore/consensus/raft.h"
 #include "raftcore/consensus/packetid.h"
 #include "raftcore/consensus/result.h"
+#include "raftcore/node/request.h"
 
 namespace raft::cluster {
 
@@ -29,6 +30,10 @@ public:
     virtual void carryDamaged(const NodeId& to, PacketId id, std::uint64_t coin) = 0;
     virtual void packetEnded(PacketId id) = 0;
     virtual std::optional<Recalled> recall(PacketId id) = 0; // one in flight, or one of the newest that have ended
+
+    // Inputs for another program's node (ServerNode::observed). The world records the packet's delivery.
+    virtual void deliverOutside(PacketId /*id*/) {}
+    virtual void askOutside(const NodeId& /*node*/, const std::vector<ClientRequest>& /*requests*/) {}
 
     // A socket and an empty disk for a node that is new. The error is for a person.
     virtual Result<Ok> addServer(const NodeId& node) = 0;
