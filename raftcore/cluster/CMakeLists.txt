@@ -32,10 +32,11 @@ raftarium_library(raftcore_cluster
     world.h
     commands/command.cpp commands/command.h
     commands/commandcodec.cpp commands/commandcodec.h
-    commands/commandfields.h
+    commands/commandfields.cpp commands/commandfields.h
     commands/commandtexts.cpp commands/commandtexts.h
     commands/nearestname.cpp
     commands/nodefields.h
+    commands/verbs.cpp commands/verbs.h commands/commandverbs.cpp commands/faultverbs.cpp
     lab/lab.cpp lab/lab.h
     lab/labcluster.cpp lab/labcluster.h
     lab/labdisk.cpp lab/labdisk.h

@@ -2,10 +2,13 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 
 #include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/cluster/commands/nearestname.h"
+#include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
+#include "raftcore/trace/wordtable.h"
 
 #include <algorithm>
 #include <array>
@@ -16,48 +19,15 @@ namespace command {
 
 namespace {
 
-constexpr std::pair<HandlePacket::What, std::string_view> hands[] = {
-    {HandlePacket::What::Drop, "drop"},
-    {HandlePacket::What::DeliverNow, "deliver-now"},
-    {HandlePacket::What::Duplicate, "duplicate"},
-    {HandlePacket::What::Hold, "hold"},
-    {HandlePacket::What::Release, "release"},
-    {HandlePacket::What::Reorder, "reorder"},
-};
-constexpr std::pair<Step::Until, std::string_view> untils[] = {
-    {Step::Until::Input, "input"},   {Step::Until::Delivery, "delivery"}, {Step::Until::Election, "election"},
-    {Step::Until::Leader, "leader"}, {Step::Until::Commit, "commit"},     {Step::Until::Term, "term"},
-    {Step::Until::Violation, "violation"},
-};
-
-template <class Table, class Enum>
-std::string_view textIn(const Table& table, Enum value)
-{
-    for (const auto& [each, text] : table) {
-        if (each == value)
-            return text;
-    }
-    return {};
-}
-template <class Enum, class Table>
-std::optional<Enum> valueIn(const Table& table, std::string_view wanted)
-{
-    for (const auto& [each, text] : table) {
-        if (text == wanted)
-            return each;
-    }
-    return std::nullopt;
-}
+constexpr std::array<std::string_view, 6> hands{"drop", "deliver-now", "duplicate", "hold", "release", "reorder"};
+constexpr std::array<std::string_view, 7> untils{"input", "delivery", "election", "leader", "commit", "term", "violation"};
 
 } // namespace
 
-std::string_view toString(HandlePacket::What what) { return textIn(hands, what); }
-std::string_view toString(Step::Until until) { return textIn(untils, until); }
-std::optional<HandlePacket::What> packetHandFromString(std::string_view text)
-{
-    return valueIn<HandlePacket::What>(hands, text);
-}
-std::optional<Step::Until> stepUntilFromString(std::string_view text) { return valueIn<Step::Until>(untils, text); }
+std::string_view toString(HandlePacket::What what) { return trace::nameOf(hands, what); }
+std::string_view toString(Step::Until until) { return trace::nameOf(untils, until); }
+std::optional<HandlePacket::What> packetHandFromString(std::string_view text) { return trace::valueOf<HandlePacket::What>(hands, text); }
+std::optional<Step::Until> stepUntilFromString(std::string_view text) { return trace::valueOf<Step::Until>(untils, text); }
 
 } // namespace command
 
@@ -68,25 +38,19 @@ using trace::JsonLines;
 
 // ---------------------------------------------------------------- writing
 
-template <class C>
-void writeFields([[maybe_unused]] trace::JsonOut& out, [[maybe_unused]] const C& given)
+// Optional fields are left out while they have their default values.
+void writeCommand(trace::JsonOut& out, Command given)
 {
-    [[maybe_unused]] const C usual{};
-    [[maybe_unused]] std::size_t place = 0;
-    std::apply(
-        [&](const auto&... field) {
-            [[maybe_unused]] const auto write = [&](const auto& each) {
-                const auto& value = given.*(each.member);
-                // What need not be given is left out when it says nothing.
-                if constexpr (std::equality_comparable<std::decay_t<decltype(value)>>) {
-                    if (place++ >= CommandShape<C>::required && value == usual.*(each.member))
-                        return;
-                }
-                out.member(each.name, value);
-            };
-            (write(field), ...);
-        },
-        CommandShape<C>::list());
+    Command blank = blankCommands()[given.index()];
+    const CommandShape shape = shapeOf(given), usual = shapeOf(blank);
+    out.text("do", shape.word);
+    for (std::size_t k = 0; k < shape.fields.size(); ++k) {
+        const auto write = [&]<class T>(T* value) {
+            if (k < shape.required || *value != *std::get<T*>(usual.fields[k].pointer))
+                out.member(shape.fields[k].name, *value);
+        };
+        std::visit(write, shape.fields[k].pointer);
+    }
 }
 
 template <class Before>
@@ -97,32 +61,20 @@ std::string written(const Command& command, Before&& before)
     trace::JsonOut out(writer);
     writer.StartObject();
     before(out);
-    out.text("do", wordOf(command));
-    std::visit([&](const auto& given) { writeFields(out, given); }, command);
+    writeCommand(out, command);
     writer.EndObject();
     return {buffer.GetString(), buffer.GetSize()};
 }
 
 // ---------------------------------------------------------------- reading
 
-template <class T>
-void addNames(std::vector<std::string_view>& names)
+std::vector<std::string_view> withNamesOf(const std::vector<CommandField>& fields, std::vector<std::string_view> names)
 {
-    std::apply([&](const auto&... field) { (names.push_back(field.name), ...); }, trace::FieldList<T>::list());
-}
-
-// Of what stands inside a command: a fault, timers and limits.
-template <class T>
-Result<Ok> checkInner(const JsonLines& lines, const Json& object, std::vector<std::string_view> names)
-{
-    addNames<T>(names);
-    return lines.only(object, names);
-}
-
-Result<Ok> checkFault(const JsonLines& lines, const Json& object, const trace::Fault& fault)
-{
-    return std::visit(
-        [&](const auto& of) { return checkInner<std::decay_t<decltype(of)>>(lines, object, {"what"}); }, fault);
+    for (const CommandField& field : fields) {
+        if (std::find(names.begin(), names.end(), field.name) == names.end())
+            names.push_back(field.name);
+    }
+    return names;
 }
 
 // A packet rule has many sides, and each says something only when it is given.
@@ -168,45 +120,60 @@ Result<Command> readTiming(const JsonLines& lines, const Json& object, Command g
     return in.isFine() ? Result<Command>(Command(std::move(timed))) : Result<Command>(lines.error(in));
 }
 
-// Commands that speak of a fault.
-template <class C>
-concept OfFault = requires(C of) { of.fault; };
-
-template <class C>
-Result<Ok> readFields(const JsonLines& lines, const Json& object, C& out)
+// A fault's verb takes the fields of the fault itself: {"do":"slow-disk","node":"S2","latencyUs":40000}.
+CommandShape shapeOfVerb(const Verb& verb, Command& given, NodeId& node)
 {
+    CommandShape shape{verb.name};
+    for (CommandField field : fieldsOf(given)) {
+        const auto* parameter = std::find_if(verb.parameters.begin(), verb.parameters.end(), [&](const Parameter& each) { return field.name == each.field; });
+        const bool isRequired = parameter != verb.parameters.end() && parameter->isPositional() && !parameter->isOptional;
+        if (isRequired && parameter->kind == Parameter::Kind::Node)
+            field = {"node", &node};
+        shape.fields.insert(isRequired ? shape.fields.begin() + static_cast<std::ptrdiff_t>(shape.required++) : shape.fields.end(), field);
+    }
+    return shape;
+}
+
+Result<Ok> readFields(const JsonLines& lines, const Json& object, const CommandShape& shape, Command& out)
+{
+    auto* tune = std::get_if<command::Tune>(&out);
+    const Json* fault = !shape.fields.empty() && shape.fields.front().name == "fault" ? trace::find(object, "fault") : nullptr;
+    const bool mayBePartial = tune != nullptr || (fault != nullptr && fault->IsObject() && isLenient(*fault));
     trace::JsonIn in;
-    [[maybe_unused]] std::size_t place = 0;
-    [[maybe_unused]] const auto read = [&](const auto& field) {
-        if (place++ < CommandShape<C>::required)
-            in.required(object, field.name, out.*(field.member));
+    for (std::size_t k = 0; k < (fault != nullptr ? 1 : shape.fields.size()); ++k) { // readTiming() reads the rest
+        const CommandField& field = shape.fields[k];
+        const auto read = [&] { std::visit([&](auto* value) { in.member(object, field.name, *value); }, field.pointer); };
+        if (bool absent = false; k < shape.required && trace::find(object, field.name) == nullptr)
+            in.required(object, field.name, absent);
+        else if (k < shape.required && !mayBePartial)
+            read();
         else
-            in.lenient([&] { in.member(object, field.name, out.*(field.member)); });
-    };
-    if constexpr (std::is_same_v<C, command::Tune>) {
-        in.lenient([&] {
-            in.required(object, "tuning", out.tuning);
-            in.member(object, "node", out.node);
-            in.member(object, "only", out.only);
-        });
-        if (in.isFine())
-            keepOmittedSettings(*trace::find(object, "tuning"), out);
-    } else if constexpr (OfFault<C>) {
-        const Json* fault = trace::find(object, "fault");
-        if (fault != nullptr && fault->IsObject() && isLenient(*fault))
-            in.lenient([&] { in.required(object, "fault", out.fault); });
-        else
-            in.required(object, "fault", out.fault);
-    } else
-        std::apply([&](const auto&... field) { (read(field), ...); }, CommandShape<C>::list());
+            in.lenient(read);
+    }
     if (!in.isFine())
         return lines.error(in);
-    if constexpr (std::is_same_v<C, command::Tune>)
-        return checkInner<RaftTuning>(lines, *trace::find(object, "tuning"), {});
-    else if constexpr (OfFault<C>)
-        return checkFault(lines, *trace::find(object, "fault"), out.fault);
-    else
+    if (fault != nullptr)
+        return lines.only(*fault, withNamesOf(fieldsOf(out), {"what"}));
+    if (tune == nullptr)
         return Ok{};
+    keepOmittedSettings(*trace::find(object, "tuning"), *tune);
+    std::vector<std::string_view> names;
+    forEachField(tune->tuning, [&names](std::string_view name, const auto&) { names.push_back(name); });
+    return lines.only(*trace::find(object, "tuning"), names);
+}
+
+bool isFaultVerb(const Verb& verb) { return verb.option.name != nullptr && verb.isFault(); }
+
+std::string unknownCommand(const std::string& word)
+{
+    std::vector<std::string> words;
+    for (const Command& blank : blankCommands())
+        words.emplace_back(wordOf(blank));
+    for (const Verb& verb : verbsAndVariants()) {
+        if (isFaultVerb(verb))
+            words.emplace_back(verb.name);
+    }
+    return withSuggestion(files::ErrorText::tr("names an unknown command: “%1”").arg(word.substr(0, 40)), word, words);
 }
 
 Result<Planned> plannedFromJson(const JsonLines& lines, const Json& object)
@@ -239,7 +206,13 @@ Result<Planned> plannedFromJson(const JsonLines& lines, const Json& object)
 
 std::string_view wordOf(const Command& command)
 {
-    return std::visit([](const auto& of) { return CommandShape<std::decay_t<decltype(of)>>::word; }, command);
+    static const std::vector<std::string_view> words = [] {
+        std::vector<std::string_view> all;
+        for (Command blank : blankCommands())
+            all.push_back(shapeOf(blank).word);
+        return all;
+    }();
+    return words[command.index()];
 }
 
 std::string toJson(const Command& command)
@@ -283,32 +256,29 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
     in.required(object, "do", word);
     if (!in.isFine())
         return lines.error(in);
-    Command command;
-    const auto wordOfType = [](auto type) { return CommandShape<typename decltype(type)::type>::word; };
-    if (!trace::JsonIn::chooseByName<Command>(word, wordOfType, command))
-        return lines.error(object, "do", files::ErrorText::tr("names an unknown command: “%1”").arg(word.substr(0, 40)));
+    const auto blank = std::find_if(blankCommands().begin(), blankCommands().end(), [&](const Command& each) { return wordOf(each) == word; });
+    const Verb* verb = blank == blankCommands().end() ? findVerbOrVariant(word) : nullptr;
+    if (blank == blankCommands().end() && (verb == nullptr || !isFaultVerb(*verb)))
+        return lines.error(object, "do", unknownCommand(word));
+    Command command = verb != nullptr ? verb->blank() : *blank;
+    NodeId node;
+    const CommandShape shape = verb != nullptr ? shapeOfVerb(*verb, command, node) : shapeOf(command);
     const bool beginsFault = faultBegunBy(command).has_value();
-    const Result<Ok> done = std::visit(
-        [&](auto& of) -> Result<Ok> {
-            using C = std::decay_t<decltype(of)>;
-            std::vector<std::string_view> names = known;
-            names.push_back("do");
-            addNames<C>(names);
-            for (const std::string_view name : timingNames) {
-                if (beginsFault && std::find(names.begin(), names.end(), name) == names.end())
-                    names.push_back(name);
-            }
-            if (Result<Ok> clean = lines.only(object, names); !clean)
-                return clean;
-            Result<Ok> read = readFields(lines, object, of);
-            const std::string withLine = files::ErrorText::tr("line %1: %2");
-            if (!read && !read.error().message.starts_with(withLine.substr(0, withLine.find('%')))) // what is missing stands nowhere: where it should
-                return lines.error(object, {}, read.error().message);
-            return read;
-        },
-        command);
-    if (!done)
-        return done.error();
+    std::vector<std::string_view> names = known;
+    names.push_back("do");
+    names = withNamesOf(shape.fields, std::move(names));
+    for (const std::string_view name : timingNames) {
+        if (beginsFault && std::find(names.begin(), names.end(), name) == names.end())
+            names.push_back(name);
+    }
+    if (const Result<Ok> clean = lines.only(object, names); !clean)
+        return clean.error();
+    if (const Result<Ok> read = readFields(lines, object, shape, command); !read) {
+        const std::string withLine = files::ErrorText::tr("line %1: %2"); // a missing field has no line of its own
+        return read.error().message.starts_with(withLine.substr(0, withLine.find('%'))) ? read.error() : lines.error(object, {}, read.error().message);
+    }
+    if (verb != nullptr && !node.isEmpty())
+        verb->parameters.begin()->setNodes(command, {node});
     return beginsFault ? readTiming(lines, object, std::move(command)) : Result<Command>(std::move(command));
 }
 

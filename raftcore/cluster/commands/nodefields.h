@@ -9,19 +9,14 @@ namespace raft::cluster {
 template <class Visitor>
 void visitNodes(Command& given, Visitor& visitor)
 {
-    const auto plain = [&visitor]<class T>(std::string_view, [[maybe_unused]] T& value) {
-        if constexpr (std::is_same_v<T, NodeId>)
-            visitor.one(value);
-        else if constexpr (std::is_same_v<T, std::vector<NodeId>>)
-            visitor.several(value);
-        else if constexpr (std::is_same_v<T, std::vector<std::vector<NodeId>>>)
-            visitor.groups(value);
-    };
-    const auto ofFault = [&plain](std::string_view, trace::Fault& fault) {
-        std::visit([&plain](auto& kind) { trace::visitFields(kind, plain); }, fault);
-    };
-    const Overloaded field{plain, ofFault};
-    std::visit([&field](auto& kind) { trace::visitFields(kind, field); }, given);
+    for (const CommandField& field : fieldsOf(given)) {
+        if (auto* node = field.as<NodeId>())
+            visitor.one(*node);
+        else if (auto* nodes = field.as<std::vector<NodeId>>())
+            visitor.several(*nodes);
+        else if (auto* groups = field.as<std::vector<std::vector<NodeId>>>())
+            visitor.groups(*groups);
+    }
 }
 
 } // namespace raft::cluster

@@ -55,7 +55,7 @@ wire::CodecOptions codecOf(const trace::Header& header)
 
 Result<Ok> checkHeader(const trace::Header& header)
 {
-    if (header.mode == trace::Mode::Imported)
+    if (!header.knows(trace::Known::Inputs))
         return text::replayOfImport();
     std::vector<NodeId> nodes = header.nodes;
     std::sort(nodes.begin(), nodes.end());

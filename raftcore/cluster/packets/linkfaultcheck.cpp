@@ -2,6 +2,7 @@
 #include "raftcore/cluster/packets/linkfaultcheck.h"
 
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/network/network.h"
 
@@ -26,27 +27,10 @@ public:
     Check(const std::vector<NodeId>& nodes, Time now) : m_nodes(nodes), m_now(now) {}
     Result<Ok> result() const { return m_error ? Result<Ok>(*m_error) : Result<Ok>(Ok{}); }
 
-    void operator()(const trace::fault::Cut& of) { links(of); }
-    void operator()(const trace::fault::Hold& of) { links(of); }
     void operator()(const trace::fault::Partition& of)
     {
         for (const std::vector<NodeId>& group : of.groups)
             nodes(group);
-    }
-    void operator()(const trace::fault::Loss& of)
-    {
-        links(of);
-        probability(of.ppm);
-    }
-    void operator()(const trace::fault::Duplicate& of)
-    {
-        links(of);
-        probability(of.ppm);
-    }
-    void operator()(const trace::fault::Corrupt& of)
-    {
-        links(of);
-        probability(of.ppm);
     }
     void operator()(const trace::fault::Burst& of)
     {
@@ -60,11 +44,6 @@ public:
         links(of);
         delay(of.delay);
         delay(of.jitter);
-    }
-    void operator()(const trace::fault::Offset& of)
-    {
-        links(of);
-        delay(of.delay);
     }
     void operator()(const trace::fault::Reorder& of)
     {
@@ -83,9 +62,12 @@ public:
     {
         links(of);
         probability(of.ppm);
-        for (const std::string& type : of.types)
-            require(kindsOf(type).has_value(), Tr::tr("“%1” is not a message type: expected one of %2.")
-                                                   .arg(QString::fromStdString(type), knownTypes()));
+        for (const std::string& type : of.types) {
+            if (kindsOf(type))
+                continue;
+            const QString message = Tr::tr("“%1” is not a message type: expected one of %2.").arg(QString::fromStdString(type), knownTypes());
+            fail(Error{withSuggestion(message.toStdString(), type, {packetTypes().begin(), packetTypes().end()})});
+        }
         require(of.until == Time{} || (of.until > of.since && of.until > m_now),
                 Tr::tr("The packet rule would end before it begins."));
         if (of.deed == trace::PacketDeed::Delay)
@@ -98,10 +80,17 @@ public:
             require(of.packets >= 1 && of.packets <= Network::mostCopies,
                     Tr::tr("A packet rule can make between 1 and %1 duplicates.").arg(Network::mostCopies));
     }
-    template <class OfANode>
-    void operator()(const OfANode&)
+    template <class Other>
+    void operator()([[maybe_unused]] const Other& of)
     {
-        fail(text::notAWorldFault());
+        if constexpr (requires { of.from; })
+            links(of);
+        else
+            fail(text::notAWorldFault());
+        if constexpr (requires { of.ppm; })
+            probability(of.ppm);
+        if constexpr (requires { of.delay; })
+            delay(of.delay);
     }
 
 private:
