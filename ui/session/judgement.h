@@ -14,11 +14,12 @@ struct Judgement {
         Trace,       // the trace's own events tell all of it
         Pending,     // a recording that is being judged
         Whole,       // a recording that was judged
-        LeadersOnly, // another program's run: whether a term had two leaders is all that its log can prove
+        LeadersOnly, // another program's run: it can prove only some properties
     };
     Scope scope = Scope::Trace;
     std::vector<raft::trace::Violated> violations{}; // that were found in a recording; each broke at the last of its events
     std::uint64_t undecided = 0; // keys for which the search for an order of the clients' requests was given up
+    std::vector<raft::trace::Property> judged{}; // for LeadersOnly: the properties that could be judged
 
     // Of those, the ones that had happened by the n-th event.
     std::vector<raft::trace::Violated> upTo(std::uint64_t n) const;
