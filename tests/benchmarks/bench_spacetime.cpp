@@ -49,7 +49,7 @@ int main(int argc, char* argv[])
     const std::uint64_t events = argc > 1 ? QByteArray(argv[1]).toULongLong() : 1'000'000;
     QTextStream out(stdout);
     const auto store = raft::test::syntheticBusyCluster(5, events);
-    DiagramIndex index;
+    FilteredRun index;
     index.open(store);
     CpuTimer timer;
     timer.start();

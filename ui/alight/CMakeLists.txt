@@ -3,11 +3,9 @@ raftarium_library(ui_alight
   SOURCES
     page.cpp
     page.h
-    pageindex.cpp
-    pageindex.h
+    uses.cpp
+    uses.h
     pageview.cpp
     pageview.h
     pagepainting.cpp
-    reader.cpp
-    reader.h
   LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)

@@ -6,7 +6,6 @@
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
-#include <QElapsedTimer>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QScrollBar>
@@ -19,8 +18,6 @@ using alight::Standing;
 
 namespace {
 
-constexpr std::uint64_t portion = 2'000;
-constexpr int portionMs = 4;
 constexpr std::chrono::milliseconds shines{1'400}; // of wall time at the present speed
 constexpr std::size_t mostUses = 5;                // listed under an open line
 
@@ -35,10 +32,8 @@ PageView::PageView(Session& session, ThemeManager& themes, QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     viewport()->setMouseTracking(true);
     setAccessibleName(tr("Raft on a page"));
-    m_work.setSingleShot(true);
-    connect(&m_work, &QTimer::timeout, this, &PageView::work);
     connect(&m_session, &Session::opened, this, &PageView::reopen);
-    connect(&m_session, &Session::refreshed, this, &PageView::work);
+    connect(&m_session, &Session::refreshed, this, &PageView::refresh);
     connect(&m_session, &Session::frameChanged, this, &PageView::updateGlows);
     connect(&m_themes, &ThemeManager::changed, this, &PageView::lay);
     reopen();
@@ -46,27 +41,10 @@ PageView::PageView(Session& session, ThemeManager& themes, QWidget* parent)
 
 void PageView::reopen()
 {
-    m_index.open(m_session.trace());
-    m_marks = {};
+    m_lastUses = {};
+    m_lastUsesAt = 0;
     m_standings = {};
     m_glows = {};
-    work();
-}
-
-// Reads new events for a few milliseconds, and comes back when the window has had its turn.
-void PageView::work()
-{
-    if (!isVisible())
-        return;
-    if (m_session.isOpen()) {
-        QElapsedTimer timer;
-        timer.start();
-        bool more = true;
-        while (more && timer.elapsed() < portionMs)
-            more = m_index.work(portion);
-        if (more)
-            m_work.start(0);
-    }
     refresh();
 }
 
@@ -80,17 +58,15 @@ void PageView::refresh()
     if (isOpen)
         since = m_session.trace()->firstAtOrAfter(std::max(raft::Time(), m_session.playhead() - m_session.clusterTimeFor(shines)));
     for (std::size_t i = 0; i < lineCount; ++i)
-        m_standings[i] = m_index.standing(static_cast<Line>(i), n, since);
+        m_standings[i] = alight::standingOf(m_session.index(), static_cast<Line>(i), n, since);
     m_rulesOff = isOpen ? m_session.state().rulesOff : std::vector<std::string>{};
     m_openUses.clear();
     m_openNext = 0;
     if (m_open) {
-        const alight::PageIndex::Uses& uses = m_index.uses(*m_open);
-        const std::size_t count = standing(*m_open).count;
-        for (std::size_t i = count; i-- > 0 && m_openUses.size() < mostUses;)
-            m_openUses.push_back(uses[i].event);
-        if (count < uses.size())
-            m_openNext = uses[count].event;
+        const raft::index::EventSet uses = alight::usesOf(m_session.index(), *m_open);
+        for (std::uint64_t use = uses.before(n + 1); use != 0 && m_openUses.size() < mostUses; use = uses.before(use))
+            m_openUses.push_back(use);
+        m_openNext = uses.after(n);
     }
     lay();
     updateGlows();
@@ -106,22 +82,18 @@ void PageView::updateGlows()
     const auto length = static_cast<double>(std::max<std::int64_t>(1, m_session.clusterTimeFor(shines).count()));
     bool changed = false;
     for (std::size_t i = 0; i < lineCount; ++i) {
-        const auto line = static_cast<Line>(i);
-        const std::size_t count = m_index.countUpTo(line, n);
-        double glow = 0;
-        if (count > 0) {
-            const std::uint64_t last = m_index.uses(line)[count - 1].event;
-            if (m_marks[i].event != last) {
-                raft::trace::Event event;
-                m_marks[i] = {last, m_session.trace()->read(last, event) ? event.t : raft::Time()};
-            }
-            glow = std::clamp(1 - static_cast<double>((now - m_marks[i].at).count()) / length, 0.0, 1.0);
+        std::optional<raft::Time>& used = m_lastUses[i];
+        if (n != m_lastUsesAt) {
+            const std::uint64_t last = alight::usesOf(m_session.index(), static_cast<Line>(i)).before(n + 1);
+            used = last == 0 ? std::nullopt : std::optional(m_session.index().events().timeOf(last));
         }
+        double glow = used ? std::clamp(1 - static_cast<double>((now - *used).count()) / length, 0.0, 1.0) : 0;
         if (m_themes.theme().reducedMotion() && glow > 0)
             glow = 1; // a plain mark
         changed = changed || glow != m_glows[i];
         m_glows[i] = glow;
     }
+    m_lastUsesAt = n;
     if (changed)
         viewport()->update();
 }
@@ -132,9 +104,8 @@ QString PageView::introduction() const
 {
     if (!m_session.isOpen())
         return tr("Start a cluster or open a recording. Each rule lights up here when a node uses it.");
-    const std::uint64_t size = m_session.trace()->size();
-    if (m_index.lookedAt() < size && size - m_index.lookedAt() > portion)
-        return tr("Reading the run: %1%").arg(m_index.lookedAt() * 100 / size);
+    if (!m_session.header().knows(raft::trace::Known::Reasons))
+        return tr("This run does not record why its nodes acted. A rule lights up only when an event shows it, so a dark rule may still have been used.");
     return tr("The rules of the paper's Figure 2, plus extensions. A rule lights up in the term's color when a node uses it. Click a rule to see its latest uses.");
 }
 
@@ -158,6 +129,8 @@ QString PageView::smallPrint(Line line) const
 {
     const Standing& now = standing(line);
     const QString section = alight::section(line);
+    if (now.count == 0 && !m_session.index().knows(raft::trace::Known::Reasons))
+        return tr("%1 · use unknown", "section of the paper").arg(section);
     if (now.count == 0)
         return tr("%1 · not used yet", "section of the paper").arg(section);
     const QString who = now.nodes.size() > 4 ? tr("%n nodes", nullptr, static_cast<int>(now.nodes.size())) : text::nodes(now.nodes);
@@ -330,7 +303,7 @@ void PageView::focusOutEvent(QFocusEvent* event)
 void PageView::showEvent(QShowEvent* event)
 {
     QAbstractScrollArea::showEvent(event);
-    work();
+    refresh();
 }
 
 void PageView::resizeEvent(QResizeEvent* event)

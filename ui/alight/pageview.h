@@ -3,10 +3,9 @@
 
 #include <QAbstractScrollArea> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QHash>
-#include <QTimer>
 
 #include "ui/accessible/items.h"
-#include "ui/alight/pageindex.h"
+#include "ui/alight/uses.h"
 #include "ui/narration/narrator.h"
 
 namespace ui {
@@ -23,7 +22,6 @@ class PageView : public QAbstractScrollArea, public accessible::Items {
 public:
     PageView(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
-    const alight::PageIndex& index() const { return m_index; }
     // How brightly a line shines at the playhead, 0 … 1.
     double glow(alight::Line line) const { return m_glows[static_cast<std::size_t>(line)]; }
     const alight::Standing& standing(alight::Line line) const { return m_standings[static_cast<std::size_t>(line)]; }
@@ -67,13 +65,8 @@ private:
         std::optional<raft::Rule> rule{};   // of Switch
         double textHeight = 0;              // of Line: what follows is its small print
     };
-    struct Mark { // the time of the last use of a line, read from the trace once
-        std::uint64_t event = 0;
-        raft::Time at{};
-    };
 
     void reopen();
-    void work();
     void refresh();      // counts, names, the open line
     void updateGlows();  // with every frame
     void lay();
@@ -94,11 +87,11 @@ private:
 
     Session& m_session;
     ThemeManager& m_themes;
-    alight::PageIndex m_index;
     Narrator m_narrator;
     std::array<alight::Standing, alight::lineCount> m_standings;
     std::array<double, alight::lineCount> m_glows{};
-    std::array<Mark, alight::lineCount> m_marks;
+    std::array<std::optional<raft::Time>, alight::lineCount> m_lastUses; // up to event m_lastUsesAt
+    std::uint64_t m_lastUsesAt = 0;
     std::vector<Row> m_rows;
     std::vector<std::size_t> m_items; // rows that can be chosen, in order
     std::optional<alight::Line> m_open;
@@ -108,7 +101,6 @@ private:
     int m_current = -1, m_hovered = -1;
     mutable QHash<QString, double> m_heights; // of words in a column; they are laid out ten times a second
     double m_heightsWidth = 0;
-    QTimer m_work; // reads on when the window has had its turn
 };
 
 } // namespace ui

@@ -21,18 +21,9 @@ raftarium_library(ui_charts
     curveschart.h
     curvespane.cpp
     curvespane.h
-    histogram.cpp
-    histogram.h
     latencyplot.cpp
     leaderplot.cpp
     nodesplot.cpp
-    packetsizes.cpp
-    packetsizes.h
     plots.h
-    samples.cpp
-    samples.h
-    samplesreign.cpp
-    series.cpp
-    series.h
     trafficplot.cpp
-  LINK raftcore_wire ui_session ui_theme ui_narration Qt6::Widgets Qt6::Charts)
+  LINK ui_session ui_theme ui_narration Qt6::Widgets Qt6::Charts)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/charts/chartcanvas.h"
 
-#include "ui/theme/theme.h"
+#include "ui/theme/unread.h"
 
 #include <QtCharts/QChart>
 #include <QtCharts/QLegend>
@@ -172,11 +172,20 @@ void ChartCanvas::drawSpread(QPainter& painter) const
         painter.fillRect(QRectF(left, area.bottom() - static_cast<double>(i + 1) * step, m_spread[i] * (m_spreadWidth - m_gap), step), m_spreadColor);
 }
 
+void ChartCanvas::setUnread(std::optional<Time> from, const Theme& theme)
+{
+    if (from || m_unread)
+        viewport()->update();
+    m_unread = from ? std::optional(std::pair(*from, theme)) : std::nullopt;
+}
+
 void ChartCanvas::drawForeground(QPainter* painter, const QRectF& rect)
 {
     QChartView::drawForeground(painter, rect);
     drawSpread(*painter);
     const QRectF area = plot();
+    if (m_unread && m_unread->first < m_window.to)
+        paintUnread(*painter, QRectF(QPointF(xOf(std::max(m_unread->first, m_window.from)), area.top()), area.bottomRight()), m_unread->second);
     const auto line = [&](Time time, const QPen& pen) {
         if (time < m_window.from || time > m_window.to)
             return;

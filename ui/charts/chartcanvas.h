@@ -5,6 +5,7 @@
 
 #include "ui/charts/chartpoints.h"
 #include "ui/theme/focusframe.h"
+#include "ui/theme/theme.h"
 
 #include <optional>
 #include <vector>
@@ -12,8 +13,6 @@
 class QValueAxis;
 
 namespace ui {
-
-class Theme;
 
 // One chart in the program's clothes: time across, the playhead upon it. A click, a drag or the arrow keys move it.
 class ChartCanvas : public QChartView {
@@ -28,6 +27,7 @@ public:
     // The chart takes the series; they share the two axes.
     void addSeries(QAbstractSeries* series);
     void setWindow(const charts::Window& window);
+    void setUnread(std::optional<raft::Time> from, const Theme& theme);
     void setScale(const charts::Scale& scale);
     int ticks() const; // of the axis of values, for which there is room
     void hideValues(); // no axis of values
@@ -70,6 +70,7 @@ private:
     QValueAxis* m_times;
     QValueAxis* m_values;
     charts::Window m_window{raft::Time{}, raft::Time(1'000'000)};
+    std::optional<std::pair<raft::Time, Theme>> m_unread;
     charts::Scale m_scale;
     std::vector<double> m_spread;
     QColor m_spreadColor;

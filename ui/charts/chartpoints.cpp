@@ -173,7 +173,7 @@ Rates ratesAt(const Counts& counts, const Window& window, Time time)
     return columnRates(counts, static_cast<std::size_t>(std::max<std::int64_t>(0, time / column)) * buckets, buckets);
 }
 
-std::vector<QList<QPointF>> ribbons(const std::vector<Reign>& reigns, const Window& window, Time until, int colors)
+std::vector<QList<QPointF>> ribbons(const std::vector<LeaderSpan>& reigns, const Window& window, Time until, int colors)
 {
     std::vector<QList<QPointF>> all(static_cast<std::size_t>(colors));
     const Time end = std::min(window.to, until);
@@ -183,17 +183,20 @@ std::vector<QList<QPointF>> ribbons(const std::vector<Reign>& reigns, const Wind
         if (!reigns[i].leader || to <= from)
             continue;
         QList<QPointF>& ribbon = all[static_cast<std::size_t>((reigns[i].term.value() + static_cast<std::uint64_t>(colors) - 1) % static_cast<std::uint64_t>(colors))];
-        ribbon.append({{seconds(from), 0}, {seconds(from), 1}, {seconds(to), 1}, {seconds(to), 0}});
+        if (!ribbon.isEmpty() && seconds(from) - ribbon.last().x() < (window.toSeconds() - window.fromSeconds()) / 2'000)
+            ribbon.last().rx() = ribbon[ribbon.size() - 2].rx() = seconds(to); // the gap is too narrow to see
+        else
+            ribbon.append({{seconds(from), 0}, {seconds(from), 1}, {seconds(to), 1}, {seconds(to), 0}});
     }
     return all;
 }
 
-QList<QPointF> outageCurve(const std::vector<Reign>& reigns, Duration before, const Window& window, Time until)
+QList<QPointF> outageCurve(const std::vector<LeaderSpan>& reigns, const Window& window, Time until)
 {
     QList<QPointF> points;
     const Time end = std::min(window.to, until);
     const double nearest = (window.toSeconds() - window.fromSeconds()) / 600; // closer together, nobody sees them
-    Duration sum = before;
+    Duration sum{};
     for (std::size_t i = 0; i < reigns.size() && reigns[i].from < end; ++i) {
         const Time from = reigns[i].from;
         const Time to = i + 1 < reigns.size() ? std::min(end, reigns[i + 1].from) : end;
@@ -211,10 +214,10 @@ QList<QPointF> outageCurve(const std::vector<Reign>& reigns, Duration before, co
     return points;
 }
 
-std::vector<double> distribution(const Histogram& histogram, double top)
+std::vector<double> distribution(const Durations& histogram, double top)
 {
     constexpr std::size_t steps = 24;
-    const auto width = static_cast<std::uint64_t>(std::max(1.0, top * 1e3 / steps));
+    const Duration width(static_cast<std::int64_t>(top * 1e3 / steps));
     const std::vector<std::uint64_t> counts = histogram.spread(width, steps);
     const std::uint64_t most = *std::max_element(counts.begin(), counts.end());
     std::vector<double> shares;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "ui/charts/samples.h"
+#include "raftcore/index/runindex.h"
 
 #include <QList>
 #include <QPointF>
@@ -9,6 +9,19 @@
 #include <array>
 
 namespace ui::charts {
+
+using raft::index::Counts;
+using raft::index::Durations;
+using raft::index::Fate;
+using raft::index::fateCount;
+using raft::index::LeaderSpan;
+using raft::index::NodeTracks;
+using raft::index::Sample;
+using raft::index::Samples;
+using raft::index::Timings;
+using raft::index::Track;
+using raft::index::Traffic;
+using raft::index::trafficCount;
 
 // The points that the charts draw, as plain data. x is cluster time in seconds.
 
@@ -52,11 +65,11 @@ Layers layersOf(const Counts& counts, const Window& window, raft::Time until, do
 Rates ratesAt(const Counts& counts, const Window& window, raft::Time time);
 
 // For each colour of the cycle of terms the ribbon of the leaders of such terms, between 0 and 1.
-std::vector<QList<QPointF>> ribbons(const std::vector<Reign>& reigns, const Window& window, raft::Time until, int colors);
+std::vector<QList<QPointF>> ribbons(const std::vector<LeaderSpan>& reigns, const Window& window, raft::Time until, int colors);
 // The time without a leader that could commit, summed up: it rises while nobody can. In seconds; `before`: what had been
 // summed up before the first reign.
-QList<QPointF> outageCurve(const std::vector<Reign>& reigns, raft::Duration before, const Window& window, raft::Time until);
+QList<QPointF> outageCurve(const std::vector<LeaderSpan>& reigns, const Window& window, raft::Time until);
 // How often which durations came, in steps of an axis of milliseconds that ends at `top`: shares of the most frequent one.
-std::vector<double> distribution(const Histogram& histogram, double top);
+std::vector<double> distribution(const Durations& histogram, double top);
 
 } // namespace ui::charts

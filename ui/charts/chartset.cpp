@@ -21,7 +21,7 @@ namespace ui {
 namespace {
 
 // In the settings.
-constexpr std::array<const char*, ChartsView::ChartCount> chartIds{"terms", "commits", "behind", "entries", "latency", "elections", "messages",
+constexpr std::array<const char*, ChartsView::ChartCount> chartIds{"terms", "commits", "behind", "entries", "latency", "requests", "elections", "messages",
                                                                    "bytes", "fates", "writes", "pending", "outages", "leaders"};
 constexpr QLatin1String shownKey("charts/shown");
 
@@ -36,6 +36,7 @@ std::unique_ptr<Plot> ChartsView::makePlot(Chart chart, ThemeManager& themes, QW
     case Behind: return std::make_unique<NodesPlot>(NodesPlot::What::Behind, pane);
     case Entries: return std::make_unique<TrafficPlot>(TrafficPlot::What::Entries, pane);
     case Latency: return std::make_unique<LatencyPlot>(LatencyPlot::What::Commits, pane);
+    case Requests: return std::make_unique<LatencyPlot>(LatencyPlot::What::Requests, pane);
     case Elections: return std::make_unique<LatencyPlot>(LatencyPlot::What::Elections, pane);
     case Messages: return std::make_unique<TrafficPlot>(TrafficPlot::What::Messages, pane);
     case Bytes: return std::make_unique<TrafficPlot>(TrafficPlot::What::Bytes, pane);
@@ -57,6 +58,7 @@ QString ChartsView::nameOf(Chart chart)
     case Behind: return tr("Commit lag");
     case Entries: return tr("Throughput");
     case Latency: return tr("Commit latency");
+    case Requests: return tr("Request latency");
     case Elections: return tr("Elections");
     case Messages: return tr("Messages");
     case Bytes: return tr("Bytes");
@@ -68,6 +70,30 @@ QString ChartsView::nameOf(Chart chart)
     case ChartCount: break;
     }
     return tr("Leaders");
+}
+
+bool ChartsView::isKnown(Chart chart) const
+{
+    using raft::trace::Known;
+    const raft::index::RunIndex& run = m_session.index();
+    switch (chart) {
+    case Terms: return run.knows(Known::Terms);
+    case Commits:
+    case Behind:
+    case Entries: return run.knows(Known::Commits);
+    case Latency: return run.knows(Known::Commits) && run.knows(Known::Logs);
+    case Requests: return run.knows(Known::Clients);
+    case Messages:
+    case Fates: return run.knows(Known::Messages);
+    case Bytes: return run.knows(Known::Messages) && run.knows(Known::Rules); // the sizes are those of our own protocol
+    case Writes:
+    case Pending: return run.knows(Known::Disks);
+    case Elections:
+    case Outages:
+    case Leaders:
+    case ChartCount: break;
+    }
+    return run.knows(Known::Roles);
 }
 
 Plot& ChartsView::plot(Chart chart)

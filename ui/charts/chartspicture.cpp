@@ -29,8 +29,6 @@ ThemePreference preferenceFor(ThemeKind kind)
     return ThemePreference::Light;
 }
 
-constexpr std::uint64_t wholePortion = 20'000;
-
 // One chart with its title, its figures and its legend, in a place of the picture.
 void drawPane(QPainter& painter, ChartPane& pane, const QString& title, const QRectF& place, const Theme& theme)
 {
@@ -84,12 +82,10 @@ void ChartsView::drawOn(QPainter& painter, QSizeF paper, const Theme& theme)
     const QSizeF size = paper / share;
     painter.save();
     painter.scale(share, share);
-    while (m_session.isOpen() && m_samples.work(wholePortion)) { }
     ThemeManager themes; // of the file alone
     themes.setFontScale(theme.scale());
     themes.setPreference(preferenceFor(theme.kind()));
     QWidget holder;
-    const PlotInput now = input();
     const double margin = theme.size(SizeRole::GapLarge), gap = 2 * theme.size(SizeRole::Gap);
     const bool hasRibbon = !m_shown.empty() && m_shown.back() == Leaders;
     const int charts = static_cast<int>(m_shown.size()) - (hasRibbon ? 1 : 0);
@@ -102,8 +98,7 @@ void ChartsView::drawOn(QPainter& painter, QSizeF paper, const Theme& theme)
         const std::unique_ptr<Plot> plot = makePlot(chart, themes, &holder);
         plot->takeTheme(theme);
         plot->pane()->canvas()->takeTheme(theme);
-        plot->pane()->canvas()->setWindow(now.window);
-        plot->update(now);
+        fill(chart, *plot, theme);
         plot->pane()->canvas()->setInstants(m_session.playhead(), {});
         const bool isLast = i == charts - 1 && i % columns == 0; // alone in its row
         const QRectF place = chart == Leaders ? QRectF(margin, size.height() - margin - ribbon, size.width() - 2 * margin, ribbon)

@@ -6,12 +6,11 @@
 #include "ui/charts/chartpane.h"
 #include "ui/charts/plots.h"
 #include "ui/narration/text.h"
-#include "ui/session/session.h"
+#include "ui/session/runextent.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
 #include <QComboBox>
-#include <QElapsedTimer>
 #include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
@@ -32,9 +31,6 @@ using raft::Time;
 
 namespace {
 
-constexpr std::uint64_t livePortion = 2'000;
-constexpr int portionMs = 4;
-constexpr std::uint64_t longRead = 20'000; // events that are not read yet and worth a word
 constexpr int updateMs = 230; // four to five times a second
 constexpr std::array<std::int64_t, 4> spans{0, 60, 10, 1}; // in seconds; 0 is the whole run
 constexpr double narrowest = 200; // of a chart, at scale 1 …
@@ -58,7 +54,6 @@ ChartsView::ChartsView(Session& session, ThemeManager& themes, QWidget* parent)
     , m_all(new QWidget)
     , m_grid(nullptr)
     , m_nothing(new QLabel(m_all))
-    , m_reading(new QLabel(this))
 {
     m_grid = new QGridLayout(m_all);
     m_all->setObjectName(QStringLiteral("charts"));
@@ -95,16 +90,11 @@ ChartsView::ChartsView(Session& session, ThemeManager& themes, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addLayout(top);
-    setKind(m_reading, "muted");
-    m_reading->hide();
-    layout->addWidget(m_reading);
     makeBrush(layout);
     layout->addWidget(m_scroll, 1);
     m_timer.setSingleShot(true);
     m_timer.setInterval(updateMs);
-    m_work.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &ChartsView::work);
-    connect(&m_work, &QTimer::timeout, this, &ChartsView::work);
+    connect(&m_timer, &QTimer::timeout, this, &ChartsView::updatePlots);
     connect(m_span, &QComboBox::currentIndexChanged, this, &ChartsView::updatePlots);
     connect(&m_themes, &ThemeManager::changed, this, &ChartsView::takeTheme);
     connect(&m_session, &Session::opened, this, &ChartsView::open);
@@ -177,7 +167,6 @@ void ChartsView::takeTheme()
     m_grid->setVerticalSpacing(gap * 3 / 2);
     layout()->itemAt(0)->layout()->setContentsMargins(margin, theme.pixels(SizeRole::Gap), margin, 0);
     m_brushRow->layout()->setContentsMargins(margin, 0, margin, 0);
-    m_reading->setContentsMargins(margin, 0, margin, 0);
     for (const auto& [chart, plot] : m_plots)
         plot->takeTheme(theme);
     m_columns = 0;
@@ -225,15 +214,14 @@ void ChartsView::resizeEvent(QResizeEvent* event)
 
 void ChartsView::open()
 {
-    m_samples.open(m_session.trace());
     setBrush(std::nullopt);
-    work();
+    updatePlots();
 }
 
 void ChartsView::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    work();
+    updatePlots();
 }
 
 void ChartsView::wake()
@@ -242,44 +230,32 @@ void ChartsView::wake()
         m_timer.start();
 }
 
-// Reads new events for a few milliseconds, and comes back when the window has had its turn.
-void ChartsView::work()
-{
-    if (!isVisible() || !m_session.isOpen())
-        return;
-    QElapsedTimer timer;
-    timer.start();
-    bool more = true;
-    while (more && timer.elapsed() < portionMs)
-        more = m_samples.work(livePortion);
-    if (more)
-        m_work.start(0);
-    if (!more || !m_timer.isActive()) {
-        updatePlots();
-        if (more)
-            m_timer.start();
-    }
-}
-
 // What was not read yet is not drawn: the curves end there.
 PlotInput ChartsView::input() const
 {
-    const Time edge = m_session.liveEdge();
+    const RunExtent extent = extentOf(m_session);
+    const Time edge = extent.end;
     charts::Window window = charts::wholeWindow(edge);
     const std::int64_t span = spans[static_cast<std::size_t>(std::clamp(m_span->currentIndex(), 0, static_cast<int>(spans.size()) - 1))];
     if (const Duration length = std::chrono::seconds(span); span > 0 && edge > length)
         window = {edge - length, edge};
-    const bool isReading = m_session.isOpen() && m_samples.lookedAt() < m_session.trace()->size();
-    return {m_samples, window, isReading ? m_samples.readTo() : edge, m_session.selectedNode()};
+    return {m_session.index(), window, extent.known, m_session.selectedNode()};
 }
 
-void ChartsView::showReading()
+void ChartsView::fill(Chart chart, Plot& plot, const Theme& theme) const
 {
-    const std::uint64_t size = m_session.trace()->size();
-    const bool isLong = m_samples.lookedAt() + longRead < size;
-    if (isLong)
-        m_reading->setText(tr("Reading the run: %1%").arg(m_samples.lookedAt() * 100 / size));
-    m_reading->setVisible(isLong);
+    const PlotInput now = input();
+    plot.pane()->canvas()->setWindow(now.window);
+    plot.pane()->canvas()->setUnread(extentOf(m_session).hasUnread ? std::optional(now.until) : std::nullopt, theme);
+    if (isKnown(chart)) {
+        if (chart == Outages || chart == Leaders) // these have no text of their own to replace the one below
+            plot.pane()->setEmptyText({});
+        plot.update(now);
+        return;
+    }
+    plot.update({raft::index::RunIndex(), now.window, {}, {}});
+    plot.pane()->setFigures({});
+    plot.pane()->setEmptyText(tr("Unknown: this run does not record it."));
 }
 
 void ChartsView::updatePlots()
@@ -287,13 +263,8 @@ void ChartsView::updatePlots()
     if (!isVisible() || !m_session.isOpen())
         return;
     ++m_updates;
-    showReading();
-    const PlotInput now = input();
-    for (const Chart chart : m_shown) {
-        Plot& each = plot(chart);
-        each.pane()->canvas()->setWindow(now.window);
-        each.update(now);
-    }
+    for (const Chart chart : m_shown)
+        fill(chart, plot(chart), m_themes.theme());
     showInstants();
 }
 
@@ -370,7 +341,7 @@ void ChartsView::askWhy()
 
 QString ChartsView::explain(Chart chart, Time time)
 {
-    const QString values = plot(chart).explain(input(), time);
+    const QString values = isKnown(chart) && time <= input().until ? plot(chart).explain(input(), time) : QString();
     return values.isEmpty() ? text::clock(time) : tr("%1\n%2", "instant, values").arg(text::clock(time), values);
 }
 

@@ -4,7 +4,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "ui/charts/samples.h"
+#include "raftcore/consensus/types.h"
 
 #include <map>
 #include <memory>
@@ -36,7 +36,7 @@ class ChartsView : public QWidget {
 
 public:
     // In the order in which they are shown; the ribbon of leaders lies under all.
-    enum Chart { Terms, Commits, Behind, Entries, Latency, Elections, Messages, Bytes, Fates, Writes, Pending, Outages, Leaders, ChartCount };
+    enum Chart { Terms, Commits, Behind, Entries, Latency, Requests, Elections, Messages, Bytes, Fates, Writes, Pending, Outages, Leaders, ChartCount };
 
     ChartsView(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
     ~ChartsView() override;
@@ -47,7 +47,6 @@ public:
     void setShown(std::vector<Chart> charts);
     void load(const QSettings& settings); // which are shown
     void save(QSettings& settings) const;
-    const charts::Samples& samples() const { return m_samples; }
     std::uint64_t updates() const { return m_updates; } // how often the charts were drawn anew
     QString explain(Chart chart, raft::Time time); // what a tool tip says
     void setSpan(int index); // of the box: the whole run, or the last …
@@ -71,9 +70,9 @@ protected:
 private:
     void open();
     void wake();
-    void work();
     void updatePlots();
-    void showReading();
+    void fill(Chart chart, Plot& plot, const Theme& theme) const;
+    bool isKnown(Chart chart) const;
     void showInstants();
     void makeBrush(QBoxLayout* layout);
     void showBrush();
@@ -91,7 +90,6 @@ private:
 
     Session& m_session;
     ThemeManager& m_themes;
-    charts::Samples m_samples;
     std::map<Chart, std::unique_ptr<Plot>> m_plots; // those that were ever shown
     std::vector<Chart> m_shown;
     QLabel* m_spanLabel;
@@ -107,9 +105,7 @@ private:
     QWidget* m_all;
     QGridLayout* m_grid;
     QLabel* m_nothing; // while no chart is chosen
-    QLabel* m_reading; // while there is much to be read
     QTimer m_timer; // until the next update
-    QTimer m_work;  // reads on when the window has had its turn
     int m_columns = 0;
     std::uint64_t m_updates = 0;
 };

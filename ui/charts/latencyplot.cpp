@@ -21,8 +21,8 @@ LatencyPlot::LatencyPlot(What what, ChartPane* pane)
     , m_dots(new QScatterSeries)
 {
     pane->canvas()->addSeries(m_dots);
-    for (const double share : {0.5, 0.95, 0.99}) {
-        m_levels.push_back({share, new QLineSeries});
+    for (const double percent : {50.0, 95.0, 99.0}) {
+        m_levels.push_back({percent, new QLineSeries});
         pane->canvas()->addSeries(m_levels.back().line);
     }
 }
@@ -30,17 +30,19 @@ LatencyPlot::LatencyPlot(What what, ChartPane* pane)
 const Timings& LatencyPlot::timingsOf(const Samples& samples) const
 {
     switch (m_what) {
-    case What::Commits: return samples.latencies();
-    case What::Elections: return samples.elections();
-    case What::Writes: return samples.writes();
+    case What::Commits: return samples.commits;
+    case What::Requests: return samples.requests;
+    case What::Elections: return samples.elections;
+    case What::Writes: return samples.writes;
     }
-    return samples.latencies();
+    return samples.commits;
 }
 
 QString LatencyPlot::title() const
 {
     switch (m_what) {
     case What::Commits: return tr("Commit latency (ms)");
+    case What::Requests: return tr("Request latency (ms)");
     case What::Elections: return tr("Election duration (ms)");
     case What::Writes: return tr("Disk write latency (ms)");
     }
@@ -57,7 +59,7 @@ void LatencyPlot::takeTheme(const Theme& theme)
     m_levels[1].line->setPen(QPen(faint, 1.3, Qt::DotLine));
     m_levels[2].line->setPen(QPen(faint, 1.3, Qt::DashDotDotLine));
     m_shade = mixed(theme.color(ColorRole::Surface), accent, 0.5);
-    const QString each = m_what == What::Commits ? tr("request") : m_what == What::Elections ? tr("election") : tr("write");
+    const QString each = m_what == What::Commits ? tr("entry") : m_what == What::Requests ? tr("request") : m_what == What::Elections ? tr("election") : tr("write");
     pane()->legend()->setItems({{each, accent, LegendItem::Shape::Dot, Qt::NoPen},
                                 {tr("median"), text, LegendItem::Shape::None, Qt::DashLine},
                                 {tr("p95"), faint, LegendItem::Shape::None, Qt::DotLine},
@@ -67,14 +69,14 @@ void LatencyPlot::takeTheme(const Theme& theme)
 
 void LatencyPlot::update(const PlotInput& input)
 {
-    const Timings& timings = timingsOf(input.samples);
-    const Histogram& all = timings.histogram;
+    const Timings& timings = timingsOf(input.run.samples());
+    const Durations& all = timings.durations;
     const QList<QPointF> points = dots(timings.track, input.window);
     double highest = 0;
     for (const QPointF& point : points)
         highest = std::max(highest, point.y());
     for (const Level& level : m_levels) {
-        const double y = static_cast<double>(all.percentile(level.share)) / 1e3;
+        const double y = static_cast<double>(all.percentile(level.percent).count()) / 1e3;
         level.line->replace(QList<QPointF>{{input.window.fromSeconds(), y}, {input.window.toSeconds(), y}});
         level.line->setVisible(all.count() > 0);
         highest = std::max(highest, y);
@@ -88,16 +90,17 @@ void LatencyPlot::update(const PlotInput& input)
     pane()->setFigures(all.count() == 0 ? QString() : figures(all));
 }
 
-QString LatencyPlot::figures(const Histogram& all) const
+QString LatencyPlot::figures(const Durations& all) const
 {
-    const auto after = [&all](double share) { return text::duration(Duration(static_cast<std::int64_t>(all.percentile(share)))); };
-    return tr("p50 %1 · p95 %2 · p99 %3", "median, 95th and 99th percentile").arg(after(0.5), after(0.95), after(0.99));
+    const auto after = [&all](double percent) { return text::duration(all.percentile(percent)); };
+    return tr("p50 %1 · p95 %2 · p99 %3", "median, 95th and 99th percentile").arg(after(50), after(95), after(99));
 }
 
 QString LatencyPlot::emptyText() const
 {
     switch (m_what) {
-    case What::Commits: return tr("No requests have completed yet. Append an entry.");
+    case What::Commits: return tr("Nothing is committed yet. Append an entry.");
+    case What::Requests: return tr("No requests have completed yet. Append an entry.");
     case What::Elections: return tr("No elections yet.");
     case What::Writes: return tr("No disk writes yet.");
     }
@@ -106,7 +109,7 @@ QString LatencyPlot::emptyText() const
 
 QString LatencyPlot::explain(const PlotInput& input, Time time) const
 {
-    const std::vector<Sample>& samples = timingsOf(input.samples).track.samples();
+    const std::vector<Sample>& samples = timingsOf(input.run.samples()).track.samples();
     const auto after = std::lower_bound(samples.begin(), samples.end(), time, [](const Sample& s, Time t) { return s.at < t; });
     auto nearest = after;
     if (after == samples.end() || (after != samples.begin() && time - std::prev(after)->at < after->at - time))
@@ -116,7 +119,8 @@ QString LatencyPlot::explain(const PlotInput& input, Time time) const
     const QString took = text::duration(Duration(static_cast<std::int64_t>(std::llround(nearest->value * 1e3))));
     const QString at = text::clock(nearest->at);
     switch (m_what) {
-    case What::Commits: return tr("completed at %1, took %2").arg(at, took);
+    case What::Commits: return tr("committed at %1, took %2").arg(at, took);
+    case What::Requests: return tr("completed at %1, took %2").arg(at, took);
     case What::Elections: return tr("won at %1, took %2", "an election").arg(at, took);
     case What::Writes: return tr("durable at %1, took %2").arg(at, took);
     }

@@ -97,7 +97,7 @@ void NodesPlot::takeTheme(const Theme& theme)
 
 void NodesPlot::dress(const PlotInput& input)
 {
-    const std::vector<NodeTracks>& nodes = input.samples.nodes();
+    const std::vector<NodeTracks>& nodes = input.run.samples().nodes;
     const bool many = nodes.size() > mostStyledNodes;
     QList<LegendItem> legend;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -126,8 +126,8 @@ void NodesPlot::updateTermDots(const PlotInput& input, double lift)
     if (m_terms.empty())
         return;
     std::vector<QList<QPointF>> points(m_terms.size());
-    for (std::size_t i = 0; i < input.samples.nodes().size(); ++i) {
-        for (const QPointF& dot : dots(input.samples.nodes()[i].term, input.window, 300)) {
+    for (std::size_t i = 0; i < input.run.samples().nodes.size(); ++i) {
+        for (const QPointF& dot : dots(input.run.samples().nodes[i].term, input.window, 300)) {
             const auto term = static_cast<std::uint64_t>(dot.y());
             if (term > 0)
                 points[(term - 1) % points.size()].append(dot + QPointF(0, lift * static_cast<double>(i)));
@@ -139,7 +139,7 @@ void NodesPlot::updateTermDots(const PlotInput& input, double lift)
 
 void NodesPlot::update(const PlotInput& input)
 {
-    const std::vector<NodeTracks>& nodes = input.samples.nodes();
+    const std::vector<NodeTracks>& nodes = input.run.samples().nodes;
     addNodes(nodes.size());
     dress(input);
     std::vector<Track> rooms(nodes.size());
@@ -151,7 +151,7 @@ void NodesPlot::update(const PlotInput& input)
             highest = std::max(highest, sample.value);
     }
     if (m_what == What::Terms || m_what == What::Commits)
-        highest = static_cast<double>(m_what == What::Terms ? input.samples.highestTerm().value() : input.samples.highestCommit().value());
+        highest = static_cast<double>(m_what == What::Terms ? input.run.timeline().highestTerm().value() : input.run.timeline().highestCommit().value());
     const Scale scale = scaleFor(highest, true, pane()->canvas()->ticks());
     const double lift = liftOf(nodes.size(), scale);
     for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -171,7 +171,7 @@ void NodesPlot::update(const PlotInput& input)
 void NodesPlot::sumUp(const PlotInput& input, double highest)
 {
     const auto most = [&input](const auto& level) {
-        const std::vector<NodeTracks>& nodes = input.samples.nodes();
+        const std::vector<NodeTracks>& nodes = input.run.samples().nodes;
         const auto found = std::max_element(nodes.begin(), nodes.end(), [&](const NodeTracks& a, const NodeTracks& b) { return level(a) < level(b); });
         return found == nodes.end() || level(*found) <= 0 ? nullptr : &*found;
     };
@@ -180,14 +180,14 @@ void NodesPlot::sumUp(const PlotInput& input, double highest)
     switch (m_what) {
     case What::Terms:
         empty = tr("No elections yet.");
-        figures = tr("latest term: %1").arg(text::of(input.samples.highestTerm()));
+        figures = tr("latest term: %1").arg(text::of(input.run.timeline().highestTerm()));
         break;
     case What::Commits:
         empty = tr("Nothing is committed yet. Append an entry.");
-        figures = tr("committed up to %1").arg(text::of(input.samples.highestCommit()));
+        figures = tr("committed up to %1").arg(text::of(input.run.timeline().highestCommit()));
         break;
     case What::Behind:
-        empty = input.samples.highestCommit().isZero() ? tr("Nothing is committed yet. Append an entry.") : tr("No node has fallen behind.");
+        empty = input.run.timeline().highestCommit().isZero() ? tr("Nothing is committed yet. Append an entry.") : tr("No node has fallen behind.");
         if (const NodeTracks* last = most([](const NodeTracks& node) { return node.behind.now(); }))
             figures = tr("%1 is behind by %2", "a node; so many entries").arg(text::of(last->id), told(last->behind.now()));
         else
@@ -221,7 +221,7 @@ QString NodesPlot::explain(const PlotInput& input, raft::Time time) const
 {
     // Nodes that agree share a line.
     std::map<double, std::vector<raft::NodeId>, std::greater<>> byValue;
-    for (const NodeTracks& node : input.samples.nodes()) {
+    for (const NodeTracks& node : input.run.samples().nodes) {
         Track room;
         if (const auto value = trackOf(node, room).valueAt(time))
             byValue[*value].push_back(node.id);

@@ -17,7 +17,7 @@ class ChartPane;
 
 // What one chart is drawn from.
 struct PlotInput {
-    const charts::Samples& samples;
+    const raft::index::RunIndex& run;
     charts::Window window;
     raft::Time until{}; // the newest instant that is known: of the run, or as far as it was read
     std::optional<raft::NodeId> selected;
@@ -105,7 +105,7 @@ class LatencyPlot : public Plot {
     Q_DECLARE_TR_FUNCTIONS(ui::LatencyPlot)
 
 public:
-    enum class What { Commits, Elections, Writes };
+    enum class What { Commits, Requests, Elections, Writes };
     LatencyPlot(What what, ChartPane* pane);
 
     void update(const PlotInput& input) override;
@@ -115,11 +115,11 @@ public:
 
 private:
     struct Level {
-        double share;
+        double percent;
         QLineSeries* line;
     };
     const charts::Timings& timingsOf(const charts::Samples& samples) const;
-    QString figures(const charts::Histogram& all) const;
+    QString figures(const charts::Durations& all) const;
     QString emptyText() const;
 
     What m_what;
@@ -149,7 +149,7 @@ private:
     Ribbon m_gap;
 };
 
-// The time without such a leader, summed up over the run.
+// The time without such a leader, and the time without any, summed up over the run.
 class OutagePlot : public Plot {
     Q_DECLARE_TR_FUNCTIONS(ui::OutagePlot)
 
@@ -164,6 +164,7 @@ public:
 private:
     QLineSeries* m_edge;
     QAreaSeries* m_sum;
+    QLineSeries* m_leaderless;
 };
 
 // A figure with as many decimals as are worth reading.

@@ -85,12 +85,12 @@ TrafficPlot::TrafficPlot(What what, ChartPane* pane) : Plot(pane), m_what(what)
 const Counts& TrafficPlot::countsOf(const Samples& samples) const
 {
     switch (m_what) {
-    case What::Messages: return samples.traffic();
-    case What::Bytes: return samples.bytes();
-    case What::Fates: return samples.fates();
-    case What::Entries: return samples.committed();
+    case What::Messages: return samples.traffic;
+    case What::Bytes: return samples.bytes;
+    case What::Fates: return samples.fates;
+    case What::Entries: return samples.committed;
     }
-    return samples.traffic();
+    return samples.traffic;
 }
 
 QString TrafficPlot::title() const
@@ -153,7 +153,7 @@ void TrafficPlot::takeTheme(const Theme& theme)
 
 void TrafficPlot::update(const PlotInput& input)
 {
-    const Counts& counts = countsOf(input.samples);
+    const Counts& counts = countsOf(input.run.samples());
     const Layers layers = layersOf(counts, input.window, input.until, m_what == What::Bytes ? kibibyte : 1);
     QList<QPointF> ground;
     for (const QPointF& point : layers.upper[0])
@@ -193,7 +193,7 @@ QString TrafficPlot::emptyText() const
 
 QString TrafficPlot::explain(const PlotInput& input, Time time) const
 {
-    const Rates rates = ratesAt(countsOf(input.samples), input.window, time);
+    const Rates rates = ratesAt(countsOf(input.run.samples()), input.window, time);
     QStringList lines;
     for (std::size_t i = m_layers.size(); i-- > 0;) {
         if (rates[i] > 0)

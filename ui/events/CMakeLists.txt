@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_events
   SOURCES
-    eventindex.cpp
-    eventindex.h
+    eventrows.cpp
+    eventrows.h
     eventlist.cpp
     eventlist.h
     eventsview.cpp

@@ -9,7 +9,6 @@
 
 #include <QClipboard>
 #include <QContextMenuEvent>
-#include <QElapsedTimer>
 #include <QGuiApplication>
 #include <QHelpEvent>
 #include <QMenu>
@@ -21,8 +20,7 @@ namespace ui {
 
 namespace {
 
-constexpr std::uint64_t portion = 2'000; // events between two looks at the time
-constexpr int portionMs = 4;
+constexpr int pollMs = 20;
 constexpr qsizetype mostStories = 2'000;
 constexpr double narrow = 290; // at scale 1: then the sentence needs the room of the time, which the tool tip tells
 constexpr int mostLines = 3;   // of a sentence; the reason stands at its end
@@ -41,7 +39,7 @@ EventList::EventList(Session& session, ThemeManager& themes, QWidget* parent)
     takeTheme();
     connect(&m_themes, &ThemeManager::changed, this, &EventList::takeTheme);
     connect(&m_session, &Session::opened, this, [this] {
-        m_index.open(m_session.trace());
+        m_index.open(m_session.trace(), m_session.index());
         m_stories.clear();
         m_rows = 0;
         verticalScrollBar()->setValue(0);
@@ -50,9 +48,10 @@ EventList::EventList(Session& session, ThemeManager& themes, QWidget* parent)
     const auto repaint = [this] { viewport()->update(); };
     connect(&m_session, &Session::selectionChanged, this, repaint);
     connect(&m_session, &Session::hoverChanged, this, repaint);
-    connect(&m_work, &QTimer::timeout, this, &EventList::work);
+    m_poll.setSingleShot(true);
+    connect(&m_poll, &QTimer::timeout, this, &EventList::refresh);
     if (m_session.isOpen())
-        m_index.open(m_session.trace());
+        m_index.open(m_session.trace(), m_session.index());
 }
 
 void EventList::takeTheme()
@@ -91,21 +90,9 @@ void EventList::refresh()
 {
     if (!isVisible() || !m_session.isOpen())
         return;
-    work();
-}
-
-// Looks at new events for a few milliseconds, and comes back when the window has had its turn.
-void EventList::work()
-{
-    QElapsedTimer timer;
-    timer.start();
-    bool more = true;
-    while (more && timer.elapsed() < portionMs)
-        more = m_index.work(portion);
-    if (!more)
-        m_work.stop();
-    else if (!m_work.isActive())
-        m_work.start(0);
+    m_index.update(m_session.index());
+    if (m_index.isSearching())
+        m_poll.start(pollMs);
     updateRows();
     viewport()->update();
     Q_EMIT rowsChanged();
@@ -135,7 +122,7 @@ void EventList::resizeEvent(QResizeEvent* event)
 
 std::uint64_t EventList::eventOfRow(std::size_t row) const
 {
-    return row < m_rows ? m_index.shown()[m_rows - 1 - row] : 0;
+    return row < m_rows ? m_index.at(m_rows - 1 - row) : 0;
 }
 
 const EventList::Told& EventList::told(std::uint64_t n) const
@@ -153,7 +140,12 @@ const EventList::Told& EventList::told(std::uint64_t n) const
     if (repeats > 0)
         story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{repeats + 1}), story.sentence);
     const double room = viewport()->width() - theme.scaled(10) - columnsFor(story.subject).sentence;
-    return *m_stories.insert(n, {event, story, inLines(story.sentence, theme.font(FontRole::Small), std::max(room, theme.scaled(40)), mostLines), repeats});
+    QString source;
+    if (const auto& files = m_session.header().sources; event.source.line != 0 && event.source.file < files.size()) {
+        const std::string& path = files[event.source.file];
+        source = QStringLiteral("%1:%2").arg(text::plain(path.substr(path.rfind('/') + 1), 60), QString::number(event.source.line));
+    }
+    return *m_stories.insert(n, {event, story, inLines(story.sentence, theme.font(FontRole::Small), std::max(room, theme.scaled(40)), mostLines), repeats, source});
 }
 
 // ------------------------------------------------------------ where rows stand
@@ -175,7 +167,8 @@ EventList::Columns EventList::columnsFor(const QString& subject) const
 
 double EventList::heightOf(std::size_t row) const
 {
-    const auto lines = told(eventOfRow(row)).lines.size();
+    const Told& words = told(eventOfRow(row));
+    const auto lines = words.lines.size() + (words.source.isEmpty() ? 0 : 1);
     return m_rowHeight + static_cast<double>(std::max<qsizetype>(1, lines) - 1) * m_lineHeight;
 }
 
@@ -207,7 +200,8 @@ QString EventList::rowText(std::size_t row) const
 QString EventList::inOneLine(std::uint64_t n) const
 {
     const Told& words = told(n);
-    return tr("%1  %2  %3", "time, who, what").arg(text::clock(words.event.t), words.story.subject, words.story.sentence);
+    const QString line = tr("%1  %2  %3", "time, who, what").arg(text::clock(words.event.t), words.story.subject, words.story.sentence);
+    return words.source.isEmpty() ? line : line + QStringLiteral("  ") + words.source;
 }
 
 // ------------------------------------------------------------ painting
@@ -222,7 +216,7 @@ void EventList::paintEvent(QPaintEvent*)
         painter.setFont(theme.font(FontRole::Small));
         painter.setPen(theme.color(ColorRole::TextMuted));
         painter.drawText(viewport()->rect().adjusted(16, 12, -16, -12), Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap,
-                         m_work.isActive()                  ? tr("Searching…")
+                         m_index.isSearching()             ? tr("Searching…")
                          : m_index.filter().text.isEmpty() ? tr("No events yet. Use the filters above to show more.")
                                                            : tr("No events up to the playhead match your search."));
         return;
@@ -264,7 +258,7 @@ void EventList::drawRow(QPainter& painter, std::size_t row, const QRectF& area) 
     if (alarm)
         dot = theme.color(ColorRole::Alarm);
     else if (story.category != Category::Faults && !event.node.isEmpty())
-        dot = theme.termColor(m_index.termOf(event.node, n).value()); // of then, not of the playhead
+        dot = theme.termColor(m_index.termOf(n).value()); // of then, not of the playhead
     painter.setPen(Qt::NoPen);
     painter.setBrush(dot);
     painter.drawEllipse(QPointF(line.left() + columns.dot, line.center().y()), 3, 3);
@@ -277,6 +271,30 @@ void EventList::drawRow(QPainter& painter, std::size_t row, const QRectF& area) 
     painter.setPen(alarm ? theme.color(ColorRole::Alarm) : theme.color(story.weight == Weight::Headline ? ColorRole::Text : ColorRole::TextMuted));
     for (qsizetype i = 0; i < words.lines.size(); ++i)
         painter.drawText(behind(columns.sentence).translated(0, static_cast<double>(i) * m_lineHeight), Qt::AlignVCenter | Qt::AlignLeft, words.lines[i]);
+    if (words.source.isEmpty())
+        return;
+    QFont font = painter.font();
+    font.setUnderline(true);
+    painter.setFont(font);
+    painter.setPen(theme.color(ColorRole::Accent));
+    const QRectF link = linkOf(words, area);
+    painter.drawText(link, Qt::AlignVCenter | Qt::AlignLeft, QFontMetricsF(font).elidedText(words.source, Qt::ElideLeft, link.width()));
+}
+
+QRectF EventList::linkOf(const Told& words, const QRectF& area) const
+{
+    const double left = columnsFor(words.story.subject).sentence;
+    const double width = QFontMetricsF(m_themes.theme().font(FontRole::Small)).horizontalAdvance(words.source) + 2;
+    return {left, area.bottom() - (m_rowHeight + m_lineHeight) / 2, std::min(width, area.right() - left), m_lineHeight};
+}
+
+bool EventList::isOverLink(QPointF point) const
+{
+    const std::vector<Row> rows = rowsInSight();
+    return std::any_of(rows.begin(), rows.end(), [&](const Row& row) {
+        const Told& words = told(eventOfRow(row.row));
+        return !words.source.isEmpty() && linkOf(words, row.area).contains(point);
+    });
 }
 
 // ------------------------------------------------------------ pointer and keys
@@ -292,8 +310,14 @@ std::optional<std::size_t> EventList::rowAt(QPointF point) const
 
 void EventList::mousePressEvent(QMouseEvent* event)
 {
-    if (const auto row = rowAt(event->position()))
-        m_session.select(EventRef{eventOfRow(*row)});
+    const auto row = rowAt(event->position());
+    if (!row)
+        return;
+    const std::uint64_t n = eventOfRow(*row);
+    const bool followsLink = event->button() == Qt::LeftButton && isOverLink(event->position());
+    m_session.select(EventRef{n});
+    if (followsLink)
+        Q_EMIT sourceRequested(told(n).event.source);
 }
 
 void EventList::mouseDoubleClickEvent(QMouseEvent* event)
@@ -305,6 +329,7 @@ void EventList::mouseDoubleClickEvent(QMouseEvent* event)
 void EventList::mouseMoveEvent(QMouseEvent* event)
 {
     const auto row = rowAt(event->position());
+    viewport()->setCursor(isOverLink(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
     m_session.hover(row ? hoverOf(*row) : Subject{});
 }
 
@@ -332,10 +357,12 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Go to this event"), this, [this, n] { m_session.seekEvent(n); });
     menu->addAction(tr("Ask why"), this, [this, n] { Q_EMIT whyWanted(EventRef{n}); });
+    if (!told(n).source.isEmpty())
+        menu->addAction(tr("Show source line"), this, [this, line = told(n).event.source] { Q_EMIT sourceRequested(line); });
     menu->addAction(tr("Copy as text"), this, [this, n] {
         QGuiApplication::clipboard()->setText(inOneLine(n));
     });
-    if (!m_index.filter().packets && !m_index.filter().details) {
+    if (m_index.filter().canFold()) {
         menu->addSeparator();
         menu->addAction(m_index.filter().folds ? tr("Unfold repeats") : tr("Fold repeats"), this, [this] {
             events::Filter filter = m_index.filter();

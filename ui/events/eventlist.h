@@ -6,7 +6,7 @@
 #include <QTimer>
 
 #include "ui/accessible/items.h"
-#include "ui/events/eventindex.h"
+#include "ui/events/eventrows.h"
 #include "ui/session/selection.h"
 #include "ui/theme/focusframe.h"
 
@@ -25,7 +25,7 @@ class EventList : public QAbstractScrollArea, public accessible::Items {
 public:
     EventList(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
-    const events::EventIndex& index() const { return m_index; }
+    const events::EventRows& index() const { return m_index; }
     void setFilter(const events::Filter& filter);
     std::size_t rows() const { return m_rows; }
     std::uint64_t eventOfRow(std::size_t row) const; // its n; row 0 is the newest
@@ -44,6 +44,7 @@ public:
 Q_SIGNALS:
     void rowsChanged(); // their number, or how far the search has come
     void whyWanted(const ui::Subject& subject);
+    void sourceRequested(raft::trace::SourceLine line);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -75,6 +76,7 @@ private:
         Story story;
         QStringList lines; // the sentence, broken for the room behind the subject
         std::size_t repeats = 0; // folded into this row, up to the playhead
+        QString source;          // "lab.log:120", a link below the sentence; empty if it has none
     };
     struct Columns { // from the left of a row, in pixels
         double timeWidth = 0; // 0: there is no room for it
@@ -87,7 +89,6 @@ private:
 
     void takeTheme();
     void refresh();
-    void work();
     void updateRows();
     void selectRow(std::ptrdiff_t row);
     std::ptrdiff_t selectedRow() const;
@@ -96,6 +97,8 @@ private:
     std::size_t firstAbove(std::size_t row) const; // of the rows that fill the view when this one stands at its bottom
     Columns columnsFor(const QString& subject) const;
     std::optional<std::size_t> rowAt(QPointF point) const;
+    QRectF linkOf(const Told& words, const QRectF& area) const;
+    bool isOverLink(QPointF point) const;
     Subject hoverOf(std::size_t row) const; // what it tells of: its packet where it has one, else itself
     void drawRow(QPainter& painter, std::size_t row, const QRectF& area) const;
     const Told& told(std::uint64_t n) const;
@@ -103,8 +106,8 @@ private:
 
     Session& m_session;
     ThemeManager& m_themes;
-    events::EventIndex m_index;
-    QTimer m_work; // zero interval, runs while there are events to look at
+    events::EventRows m_index;
+    QTimer m_poll; // while a search runs
     std::size_t m_rows = 0;
     double m_rowHeight = 22, m_lineHeight = 15; // of a row with one line, and of each more
     mutable QHash<quint64, Told> m_stories; // of the rows in sight; thrown away when it has grown

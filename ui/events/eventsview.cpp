@@ -66,6 +66,7 @@ EventsView::EventsView(Session& session, ThemeManager& themes, QWidget* parent)
     });
     connect(&themes, &ThemeManager::changed, this, &EventsView::fold, Qt::QueuedConnection);
     connect(m_list, &EventList::rowsChanged, this, &EventsView::showCount);
+    connect(m_list, &EventList::sourceRequested, this, &EventsView::sourceRequested);
     retranslate();
 }
 

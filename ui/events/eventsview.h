@@ -23,6 +23,9 @@ public:
 
     QSize minimumSizeHint() const override;
 
+Q_SIGNALS:
+    void sourceRequested(raft::trace::SourceLine line);
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;

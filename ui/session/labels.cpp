@@ -175,11 +175,14 @@ RunIndex indexOf(const TraceStore& trace)
 KnownPacket knownPacket(const TraceStore& trace, const RunIndex& run, raft::PacketId id)
 {
     Event event;
-    const auto original = run.packets().find({id.number, 0});
-    const auto* sent = original && trace.read(run.packets()[*original].sentN, event)
-        ? std::get_if<PacketSent>(&event.body)
-        : nullptr;
-    return sent ? KnownPacket{event.node, std::make_shared<const raft::Message>(sent->msg)} : KnownPacket();
+    const auto listed = run.packets().find(id);
+    if (!listed || !trace.read(run.packets()[*listed].sentN, event))
+        return {};
+    if (const auto* sent = std::get_if<PacketSent>(&event.body))
+        return {event.node, std::make_shared<const raft::Message>(sent->msg)};
+    if (const auto* copy = std::get_if<PacketDuplicated>(&event.body); copy && copy->from && copy->msg)
+        return {*copy->from, std::make_shared<const raft::Message>(*copy->msg)};
+    return id.copies > 0 ? knownPacket(trace, run, {id.number, 0}) : KnownPacket();
 }
 
 Narrator narratorFor(const TraceStore& trace, const RunIndex& run)

@@ -5,10 +5,9 @@ raftarium_library(ui_spacetime
     cone.h
     diagramgeometry.cpp
     diagramgeometry.h
-    diagramindex.cpp
-    diagramindex.h
+    filteredrun.cpp
+    filteredrun.h
     diagramlayout.cpp
-    diagramlists.cpp
     diagrampainter.cpp
     diagrampainter.h
     linepainting.cpp

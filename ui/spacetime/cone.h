@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "ui/spacetime/diagramindex.h"
+#include "ui/spacetime/filteredrun.h"
 
 namespace ui::spacetime {
 
@@ -37,6 +37,6 @@ struct ConeOf {
 };
 
 // Follows messages that arrived between two instants, and at most so many each way.
-Cone coneOf(const DiagramIndex& index, const ConeOf& of, std::int64_t from, std::int64_t to, std::size_t most = 50'000);
+Cone coneOf(const FilteredRun& index, const ConeOf& of, std::int64_t from, std::int64_t to, std::size_t most = 50'000);
 
 } // namespace ui::spacetime

@@ -35,7 +35,7 @@ double Frame::acrossOf(std::size_t lane, MarkRow row) const
     return centre(lane) + (row == MarkRow::Below ? away : -away);
 }
 
-Frame frameOf(const DiagramIndex& index, const Measures& measures, QSizeF size, Direction direction, const Range& range, double scroll)
+Frame frameOf(const FilteredRun& index, const Measures& measures, QSizeF size, Direction direction, const Range& range, double scroll)
 {
     Frame frame;
     frame.direction = direction;
@@ -66,7 +66,7 @@ Frame frameOf(const DiagramIndex& index, const Measures& measures, QSizeF size, 
 
 // ------------------------------------------------------------ one message
 
-LineShape shapeOf(const DiagramIndex& index, std::uint32_t number, const Frame& frame, Time edge)
+LineShape shapeOf(const FilteredRun& index, std::uint32_t number, const Frame& frame, Time edge)
 {
     const MessageLine& line = index.lines()[number];
     LineShape shape;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "ui/spacetime/diagramindex.h"
+#include "ui/spacetime/filteredrun.h"
 #include "ui/timeline/timelinegeometry.h"
 
 #include <QLineF>
@@ -132,10 +132,10 @@ struct Detail { // how many messages of a kind are drawn as lines at most
     std::size_t lines = 600;
 };
 
-Frame frameOf(const DiagramIndex& index, const Measures& measures, QSizeF size, Direction direction, const Range& range, double scroll);
-Diagram layOut(const DiagramIndex& index, const Measures& measures, const Frame& frame, raft::Time edge, const Detail& detail = {});
+Frame frameOf(const FilteredRun& index, const Measures& measures, QSizeF size, Direction direction, const Range& range, double scroll);
+Diagram layOut(const FilteredRun& index, const Measures& measures, const Frame& frame, raft::Time edge, const Detail& detail = {});
 // The two ends of a message, in points; its far end is where it was lost, or how far it has come at `edge`.
-LineShape shapeOf(const DiagramIndex& index, std::uint32_t line, const Frame& frame, raft::Time edge);
+LineShape shapeOf(const FilteredRun& index, std::uint32_t line, const Frame& frame, raft::Time edge);
 
 enum class Part : std::uint8_t { Nothing, Axis, Label, Lane, Fault, Violation, Mark, Line };
 struct Hit {

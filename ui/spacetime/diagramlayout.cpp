@@ -38,7 +38,7 @@ std::size_t firstFrom(std::size_t first, std::size_t size, std::int64_t at, Time
 
 class Layouter {
 public:
-    Layouter(const DiagramIndex& index, const Measures& measures, const Frame& frame, Time edge, const Detail& detail)
+    Layouter(const FilteredRun& index, const Measures& measures, const Frame& frame, Time edge, const Detail& detail)
         : m_index(index), m_measures(measures), m_frame(frame), m_edge(edge), m_detail(detail)
     {
         m_diagram.frame = frame;
@@ -102,7 +102,7 @@ private:
                 addLine(list[i]);
         }
         std::size_t early = 0;
-        m_index.forEachUnderWayAt(from, [&](std::uint32_t number) {
+        m_index.lines().forEachUnderWayAt(from, [&](std::uint32_t number) {
             const MessageLine& line = m_index.lines()[number];
             if (!m_index.filter().passes(line))
                 return;
@@ -123,7 +123,7 @@ private:
     }
 
     template <class TimeOf>
-    void flow(const DiagramIndex::Numbers& list, std::size_t first, std::size_t last, TimeOf timeOf, float weight)
+    void flow(const FilteredRun::Numbers& list, std::size_t first, std::size_t last, TimeOf timeOf, float weight)
     {
         Flow& flow = m_diagram.flow;
         if (flow.columns == 0) {
@@ -155,7 +155,7 @@ private:
     // The losses of what flows; each place stands for those within a few pixels, at the lane that sent them.
     void losses(const std::array<bool, categoryCount>& isDense)
     {
-        const auto& lost = m_index.lost();
+        const auto& lost = m_index.lines().lost();
         const auto timeOf = [&](std::size_t i) { return m_index.lines()[lost[i]].endAt; };
         std::size_t at = firstFrom(0, lost.size(), m_frame.range.from.count(), timeOf);
         const std::int64_t to = m_frame.range.to.count();
@@ -170,7 +170,7 @@ private:
             for (std::size_t s = 0; s < looked; ++s) {
                 const std::uint32_t number = lost[at + s * (next - at) / looked];
                 const MessageLine& line = m_index.lines()[number];
-                if (!isDense[static_cast<std::size_t>(line.category)] || !isSeen(line))
+                if (!isDense[static_cast<std::size_t>(line.category)] || !isSeen(line) || !m_index.filter().passes(line))
                     continue;
                 if (shapeOfLane[line.from] < m_diagram.losses.size()) {
                     ++m_diagram.losses[shapeOfLane[line.from]].count;
@@ -184,43 +184,93 @@ private:
         }
     }
 
+    // The marks of one row of a lane that share a place. The one with the highest rank stands for them.
+    struct Group {
+        std::uint64_t until = 0; // the first event that is too late for it
+        std::uint64_t best = 0;  // the mark is the first event of class `id` from here on
+        std::uint32_t id = 0, count = 0;
+        int rank = 0;
+    };
+
     void marks()
     {
-        for (const LaneShape& lane : m_diagram.lanes) {
-            for (const MarkRow row : {MarkRow::Below, MarkRow::Above, MarkRow::On})
-                marksOf(lane.lane, row);
+        const raft::index::EventTable& events = m_index.events();
+        const raft::Term term(m_index.filter().term.value_or(0));
+        const int lowestRank = m_frame.hasRows() ? 1 : 5; // in a crowd, what is of little weight is left out
+        std::vector<std::optional<MarkKind>> kinds; // by class; none if it is not drawn
+        for (const raft::index::EventClass& each : events.classes()) {
+            const auto kind = each.row < m_index.lanes() && m_frame.showsLane(each.row) ? markOf(each.label) : std::nullopt;
+            kinds.push_back(kind && rankOf(*kind) >= lowestRank && m_index.filter().passes(*kind, each.row, term) ? kind : std::nullopt);
         }
+        m_groups.resize(m_index.lanes() * markRows);
+        constexpr std::uint64_t block = raft::index::EventTable::blockSize;
+        const std::uint64_t end = events.firstAtOrAfter(m_frame.range.to + Duration(1));
+        for (std::uint64_t n = events.firstAtOrAfter(m_frame.range.from); n < end; ++n) {
+            const std::uint64_t last = n + block - 1;
+            // A block of events that is narrower than a mark is taken whole, by its counts.
+            if (n % block == 1 && last < end && m_frame.alongOf(events.timeOf(last)) - m_frame.alongOf(events.timeOf(n)) < m_frame.small / 2) {
+                for (std::uint32_t id = 0; id < kinds.size(); ++id) {
+                    if (const auto kind = kinds[id])
+                        gather(id, *kind, n, last, events.countInBlocks(id, last / block) - events.countInBlocks(id, n / block));
+                }
+                n = last;
+            } else if (const auto kind = kinds[events.classId(n)]) {
+                gather(events.classId(n), *kind, n, n, 1);
+            }
+        }
+        for (const Group& group : m_groups)
+            place(group);
+        const auto order = [](const MarkShape& mark) { return std::tuple(mark.lane, rowOf(mark.kind) == MarkRow::On, rowOf(mark.kind), mark.n); };
+        std::sort(m_diagram.marks.begin(), m_diagram.marks.end(), [&](const MarkShape& a, const MarkShape& b) { return order(a) < order(b); });
         std::size_t several = 0;
         for (const MarkShape& mark : m_diagram.marks)
             several += mark.count > 3 ? 1U : 0U;
         m_diagram.isFar = 2 * several > m_diagram.marks.size();
     }
 
-    void marksOf(std::size_t lane, MarkRow row)
+    // Adds `count` marks of one class, which lie among the events first … last.
+    void gather(std::uint32_t id, MarkKind kind, std::uint64_t first, std::uint64_t last, std::uint32_t count)
     {
-        const MarkList& list = m_index.marks(lane, row);
-        const auto timeOf = [&](std::size_t i) { return list.all()[i].at; };
-        const std::int64_t to = m_frame.range.to.count();
-        const bool isCrowded = !m_frame.hasRows(); // then what is of little weight is left out
-        std::size_t at = list.firstFrom(m_frame.range.from.count());
-        while (at < list.all().size() && timeOf(at) <= to) {
-            const double x = m_frame.alongOf(timeOf(at));
-            const std::int64_t until = std::max(timeOf(at) + 1, m_frame.timeAt(x + (row == MarkRow::On ? m_frame.glyph : m_frame.small)).count());
-            const std::size_t next = firstFrom(at, list.all().size(), until, timeOf);
-            constexpr int weighty = 5;
-            if (const auto best = list.highest(at, next); best && (!isCrowded || list.rankAt(*best) >= weighty)) {
-                const Mark& mark = list.all()[*best];
-                m_diagram.marks.push_back({m_frame.at(m_frame.alongOf(mark.at), m_frame.acrossOf(lane, row)), mark.n, lane, mark.kind(), mark.term(),
-                                           static_cast<std::uint32_t>(next - at)});
-            }
-            at = next;
+        const raft::index::EventTable& events = m_index.events();
+        const std::size_t lane = events.classes()[id].row;
+        if (count == 0)
+            return;
+        if (const auto term = m_index.filter().term) {
+            const raft::Term nearest = std::min(std::max(raft::Term(*term), m_index.lives().termAfter(lane, first)), m_index.lives().termAfter(lane, last));
+            if (!m_index.filter().passes(kind, lane, nearest))
+                return;
+        }
+        Group& group = m_groups[lane * markRows + static_cast<std::size_t>(rowOf(kind))];
+        if (first >= group.until) {
+            place(group);
+            const Time at = events.timeOf(first);
+            const double width = rowOf(kind) == MarkRow::On ? m_frame.glyph : m_frame.small;
+            group = {events.firstAtOrAfter(std::max(at + Duration(1), m_frame.timeAt(m_frame.alongOf(at) + width)))};
+        }
+        group.count += count;
+        if (rankOf(kind) > group.rank)
+            group = {group.until, first, id, group.count, rankOf(kind)};
+    }
+
+    void place(const Group& group)
+    {
+        const raft::index::EventTable& events = m_index.events();
+        const std::uint64_t last = std::min(events.size(), group.best + raft::index::EventTable::blockSize);
+        for (std::uint64_t n = group.best; group.count > 0 && n <= last; ++n) {
+            const auto kind = events.classId(n) == group.id && m_index.showsMark(n) ? markOf(events.classOf(n).label) : std::nullopt;
+            if (!kind)
+                continue;
+            const std::size_t lane = events.classOf(n).row;
+            m_diagram.marks.push_back({m_frame.at(m_frame.alongOf(events.timeOf(n)), m_frame.acrossOf(lane, rowOf(*kind))), static_cast<std::uint32_t>(n), lane,
+                                       *kind, static_cast<std::uint32_t>(m_index.lives().termAfter(lane, n).value()), group.count});
+            return;
         }
     }
 
     void faults()
     {
         const auto& all = m_index.lives().faults();
-        std::array<double, timeline::TimelineModel::mostLanes> filled{};
+        std::array<double, timeline::Timeline::mostLanes> filled{};
         for (std::size_t i = 0; i < all.size(); ++i) {
             const Time end = all[i].to.value_or(m_edge);
             if (all[i].from > m_frame.range.to || end < m_frame.range.from)
@@ -255,17 +305,18 @@ private:
             m_diagram.ticks.push_back({m_frame.alongOf(at), Time(at)});
     }
 
-    const DiagramIndex& m_index;
+    const FilteredRun& m_index;
     const Measures& m_measures;
     const Frame& m_frame;
     const Time m_edge;
     const Detail& m_detail;
     Diagram m_diagram;
+    std::vector<Group> m_groups; // the open one of each lane and row
 };
 
 } // namespace
 
-Diagram layOut(const DiagramIndex& index, const Measures& measures, const Frame& frame, Time edge, const Detail& detail)
+Diagram layOut(const FilteredRun& index, const Measures& measures, const Frame& frame, Time edge, const Detail& detail)
 {
     return Layouter(index, measures, frame, edge, detail).run();
 }

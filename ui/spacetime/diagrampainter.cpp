@@ -243,7 +243,7 @@ void DiagramPainter::drawLabels(raft::Time playhead, std::optional<std::size_t> 
     m_painter.setClipRect(m_frame.rect(0, m_frame.lanesFrom, m_frame.from, m_frame.lanesTo - m_frame.lanesFrom));
     for (const LaneShape& shape : m_diagram.lanes) {
         const timeline::NodeLife& life = nodes[shape.lane];
-        const timeline::Span& span = life.spans[timeline::TimelineModel::spanAt(life, playhead)];
+        const timeline::Span& span = life.spans[timeline::Timeline::spanAt(life, playhead)];
         const double gap = m_theme.scaled(3);
         const QRectF box = m_frame.rect(gap, m_frame.centre(shape.lane) - m_frame.pitch / 2 + gap / 2, m_frame.from - 3 * gap, m_frame.pitch - gap);
         if (chosen == shape.lane) {

@@ -13,7 +13,7 @@ Measures measuresOf(const Theme& theme, Direction direction);
 // Draws what was laid out, on whatever it is given: the screen, a picture, an SVG or PDF file.
 class DiagramPainter {
 public:
-    DiagramPainter(QPainter& painter, const Theme& theme, const DiagramIndex& index, const Diagram& diagram, MarkSprites& sprites)
+    DiagramPainter(QPainter& painter, const Theme& theme, const FilteredRun& index, const Diagram& diagram, MarkSprites& sprites)
         : m_painter(painter), m_theme(theme), m_index(index), m_diagram(diagram), m_frame(diagram.frame), m_sprites(sprites)
     {
     }
@@ -50,7 +50,7 @@ private:
 
     QPainter& m_painter;
     const Theme& m_theme;
-    const DiagramIndex& m_index;
+    const FilteredRun& m_index;
     const Diagram& m_diagram;
     const Frame& m_frame;
     MarkSprites& m_sprites;

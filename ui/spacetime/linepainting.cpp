@@ -107,7 +107,7 @@ void DiagramPainter::drawLines()
     };
     QHash<quint64, Batch> batches;
     QList<const LineShape*> others;
-    const auto isFaint = [this](const LineShape& shape) { return m_index.lines()[shape.line].category == Category::Heartbeats; };
+    const auto isFaint = [this](const LineShape& shape) { return m_index.lines()[shape.line].category == heartbeats; };
     for (const bool faint : {true, false}) {
         batches.clear();
         others.clear();
@@ -191,7 +191,7 @@ void DiagramPainter::drawEnd(const LineShape& shape, double width, double alpha)
     const QPointF at = shape.style == LineStyle::Whole ? shape.from + way * 0.34 : shape.to;
     if (!clips(m_painter) && !isWithin(m_frame, at))
         return;
-    const double radius = m_frame.glyph * (line.category == Category::Heartbeats ? 0.42 : 0.46);
+    const double radius = m_frame.glyph * (line.category == heartbeats ? 0.42 : 0.46);
     m_sprites.drawMessageAt(m_painter, at, line.kind, line.term, radius, std::atan2(way.y(), way.x()) * 180 / M_PI);
 }
 

@@ -3,22 +3,7 @@
 
 namespace ui::spacetime {
 
-using namespace raft::trace;
-using raft::Role;
-
 namespace {
-
-std::optional<MarkKind> ofRole(const raft::RoleChanged& role)
-{
-    switch (role.to) {
-    case Role::Leader: return MarkKind::Elected;
-    case Role::Candidate: return MarkKind::Campaign;
-    case Role::PreCandidate: return MarkKind::PreCampaign;
-    case Role::Follower:
-    case Role::Learner: break;
-    }
-    return role.from == Role::Leader || role.from == Role::Candidate ? std::optional(MarkKind::SteppedDown) : std::nullopt;
-}
 
 struct Shape {
     MarkRow row;
@@ -58,34 +43,6 @@ Shape shapeOf(MarkKind kind)
 }
 
 } // namespace
-
-std::optional<MarkKind> markOf(const Event& event)
-{
-    using Result = std::optional<MarkKind>;
-    return std::visit(raft::Overloaded{
-                          [](const Started&) -> Result { return MarkKind::Started; },
-                          [](const Stopped&) -> Result { return MarkKind::Stopped; },
-                          [](const Paused&) -> Result { return MarkKind::Paused; },
-                          [](const Resumed&) -> Result { return MarkKind::Resumed; },
-                          [](const TimerFired& e) -> Result { return e.timer == raft::Timer::Election ? Result(MarkKind::Timeout) : std::nullopt; },
-                          [](const raft::TermChanged&) -> Result { return MarkKind::NewTerm; },
-                          [](const raft::RoleChanged& e) -> Result { return ofRole(e); },
-                          [](const raft::VoteDecided& e) -> Result { return e.granted ? MarkKind::VoteGranted : MarkKind::VoteRefused; },
-                          [](const raft::EntryAppended&) -> Result { return MarkKind::Appended; },
-                          [](const raft::LogTruncated&) -> Result { return MarkKind::Truncated; },
-                          [](const raft::CommitAdvanced&) -> Result { return MarkKind::Committed; },
-                          [](const WriteDurable&) -> Result { return MarkKind::Durable; },
-                          [](const DiskError&) -> Result { return MarkKind::DiskTrouble; },
-                          [](const DiskChanged&) -> Result { return MarkKind::DiskTrouble; },
-                          [](const Requested&) -> Result { return MarkKind::Asked; },
-                          [](const Responded& e) -> Result { return e.outcome == Outcome::Ok ? MarkKind::Answered : MarkKind::Refused; },
-                          [](const raft::SnapshotNoted&) -> Result { return MarkKind::Snapshot; },
-                          [](const raft::ConfigurationTaken& e) -> Result { return e.index.isZero() ? std::nullopt : Result(MarkKind::Members); },
-                          [](const AdminGiven&) -> Result { return MarkKind::ByHand; },
-                          [](const auto&) -> Result { return std::nullopt; },
-                      },
-                      event.body);
-}
 
 MarkRow rowOf(MarkKind kind)
 {

@@ -36,7 +36,7 @@ QString SpaceTimeView::explainLine(std::uint32_t number) const
     const QString from = text::of(nodes[line.from].id), to = text::of(nodes[line.to].id);
     raft::trace::Event event;
     QString says = Narrator::messageName(line.kind);
-    if (const auto original = line.copies > 0 ? m_index.lineOf({line.number, 0}) : std::optional(number); original && m_index.read(m_index.lines()[*original].sentN, event)) {
+    if (const auto original = line.copies > 0 ? m_index.lines().find({line.number, 0}) : std::optional(number); original && m_index.read(m_index.lines()[*original].sentN, event)) {
         if (const auto* sent = std::get_if<raft::trace::PacketSent>(&event.body))
             says = Narrator::message(sent->msg);
     }
@@ -66,7 +66,7 @@ QString SpaceTimeView::explainLine(std::uint32_t number) const
 QString SpaceTimeView::explainLane(std::size_t lane, Time time) const
 {
     const timeline::NodeLife& life = m_index.lives().nodes()[lane];
-    const timeline::Span& span = life.spans[timeline::TimelineModel::spanAt(life, time)];
+    const timeline::Span& span = life.spans[timeline::Timeline::spanAt(life, time)];
     const QString node = text::of(life.id), term = text::of(span.term);
     switch (span.standing) {
     case Standing::Absent: return tr("%1 has not started yet").arg(node);
@@ -92,6 +92,8 @@ QString SpaceTimeView::explain(QPointF point)
 {
     const Hit hit = hitAt(point);
     const Frame frame = frameNow();
+    if (m_hasUnread && frame.timeAt(frame.along(point)) > m_drawnEdge)
+        return {};
     switch (hit.part) {
     case Part::Mark: {
         const MarkShape& mark = m_diagram.marks[hit.index];
@@ -115,7 +117,7 @@ QString SpaceTimeView::explain(QPointF point)
 namespace {
 
 // The events in sight, in their order: marks, and messages where they are sent.
-std::vector<std::uint64_t> eventsIn(const Diagram& diagram, const DiagramIndex& index)
+std::vector<std::uint64_t> eventsIn(const Diagram& diagram, const FilteredRun& index)
 {
     std::vector<std::uint64_t> events;
     for (const MarkShape& mark : diagram.marks)
@@ -144,7 +146,7 @@ QString SpaceTimeView::itemName(int item) const
         return explainLane(number, m_session.playhead());
     const auto events = eventsIn(m_diagram, m_index);
     const std::uint64_t n = events[std::min(number - m_index.lanes(), events.size() - 1)];
-    const auto line = m_index.lineOfEvent(n);
+    const auto line = m_index.lines().ofEvent(n);
     return line ? explainLine(*line) : explainEvent(n);
 }
 

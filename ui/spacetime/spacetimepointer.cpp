@@ -29,13 +29,13 @@ std::optional<SpaceTimeView::Place> SpaceTimeView::placeOf(const Subject& subjec
         return Place{of.sentN, of.from, Time(of.sentAt), line};
     };
     if (const auto* packet = std::get_if<PacketRef>(&subject)) {
-        const auto line = m_index.lineOf(packet->packet);
+        const auto line = m_index.lines().find(packet->packet);
         return line ? std::optional(ofLine(*line)) : std::nullopt;
     }
     const auto* chosen = std::get_if<EventRef>(&subject);
     if (!chosen)
         return std::nullopt;
-    if (const auto line = m_index.lineOfEvent(chosen->n)) {
+    if (const auto line = m_index.lines().ofEvent(chosen->n)) {
         Place place = ofLine(*line);
         if (const MessageLine& of = m_index.lines()[*line]; of.endN == chosen->n) { // its end was chosen
             place.n = of.endN;
@@ -52,7 +52,7 @@ std::optional<SpaceTimeView::Place> SpaceTimeView::placeOf(const Subject& subjec
 
 Subject SpaceTimeView::subjectOf(const Hit& hit) const
 {
-    const timeline::TimelineModel& lives = m_index.lives();
+    const timeline::Timeline& lives = m_index.lives();
     switch (hit.part) {
     case Part::Mark: return EventRef{m_diagram.marks[hit.index].n};
     case Part::Line: return PacketRef{m_index.lines()[m_diagram.lines[hit.index].line].packet()};

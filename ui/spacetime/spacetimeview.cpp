@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/spacetime/spacetimeview.h"
 
-#include "ui/session/session.h"
+#include "ui/session/runextent.h"
 #include "ui/theme/thememanager.h"
+#include "ui/theme/unread.h"
 
 #include <QPaintEvent>
 #include <QPainter>
@@ -19,9 +20,6 @@ using namespace spacetime;
 
 namespace {
 
-constexpr std::uint64_t portion = 2'000;
-constexpr int portionMs = 4;
-constexpr int longReadMs = 150;       // while a long trace is being read, it is drawn so seldom
 constexpr Duration firstLength{500'000};
 constexpr Duration shortest{40};
 constexpr double playheadAt = 0.86;   // of what is seen, while it follows
@@ -38,14 +36,12 @@ SpaceTimeView::SpaceTimeView(Session& session, ThemeManager& themes, QWidget* pa
     setFocusPolicy(Qt::StrongFocus);
     viewport()->setMouseTracking(true);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    m_work.setSingleShot(true);
     m_later.setSingleShot(true);
-    connect(&m_work, &QTimer::timeout, this, &SpaceTimeView::work);
     connect(&m_later, &QTimer::timeout, this, &SpaceTimeView::onFrame);
     connect(&m_themes, &ThemeManager::changed, this, &SpaceTimeView::takeTheme);
     connect(&m_session, &Session::opened, this, &SpaceTimeView::open);
-    connect(&m_session, &Session::refreshed, this, &SpaceTimeView::refresh);
-    connect(&m_session, &Session::transportChanged, this, &SpaceTimeView::refresh);
+    connect(&m_session, &Session::refreshed, this, &SpaceTimeView::onFrame);
+    connect(&m_session, &Session::transportChanged, this, &SpaceTimeView::onFrame);
     connect(&m_session, &Session::frameChanged, this, &SpaceTimeView::onFrame);
     connect(&m_session, &Session::selectionChanged, this, &SpaceTimeView::onSelectionChanged);
     connect(&m_session, &Session::hoverChanged, this, &SpaceTimeView::onHoverChanged);
@@ -98,7 +94,10 @@ QSize SpaceTimeView::minimumSizeHint() const
 
 void SpaceTimeView::open()
 {
-    m_index.open(m_session.trace());
+    m_index.open(m_session.trace(), m_session.index());
+    m_diagram = {};
+    takeRun();
+    updateScrollBar();
     m_cone.reset();
     m_selected.reset();
     m_hovered.reset();
@@ -108,47 +107,32 @@ void SpaceTimeView::open()
     m_whole = m_session.isOpen() && !m_session.hasCluster(); // a recording is looked at from afar first
     m_range = {Time{}, Time(firstLength)};
     redraw();
-    refresh();
+    onFrame();
     Q_EMIT changed();
 }
 
 void SpaceTimeView::showEvent(QShowEvent* event)
 {
     QAbstractScrollArea::showEvent(event);
-    refresh();
-}
-
-void SpaceTimeView::refresh()
-{
-    if (!isVisible() || !m_session.isOpen())
-        return;
-    if (!m_work.isActive())
-        work();
     onFrame();
 }
 
-// Reads new events for a few milliseconds, and comes back when the window has had its turn.
-void SpaceTimeView::work()
+bool SpaceTimeView::takeRun()
 {
-    if (!isVisible() || !m_session.isOpen())
-        return;
-    QElapsedTimer timer;
-    timer.start();
+    const RunExtent extent = extentOf(m_session);
     const std::size_t lanesBefore = m_index.lanes();
-    bool more = true;
-    while (more && timer.elapsed() < portionMs)
-        more = m_index.work(portion);
+    const bool hasGrown = m_index.update(m_session.index());
     if (m_index.lanes() != lanesBefore)
         updateScrollBar();
-    if (more)
-        m_work.start(0);
-    if (m_index.revision() != m_drawnRevision && (!more || !m_sinceDrawn.isValid() || m_sinceDrawn.elapsed() >= longReadMs))
-        onFrame();
+    const bool seesEdge = (extent.known != m_drawnEdge || extent.hasUnread != m_hasUnread) && std::min(extent.known, m_drawnEdge) < m_range.to;
+    m_drawnEdge = extent.known;
+    m_hasUnread = extent.hasUnread;
+    return hasGrown || seesEdge;
 }
 
 Range SpaceTimeView::whole() const
 {
-    return timeline::wholeRun(m_session.liveEdge());
+    return timeline::wholeRun(extentOf(m_session).end);
 }
 
 // Where what is seen moves to, so that the playhead stays in it. By whole pixels: then lines do not tremble.
@@ -184,11 +168,9 @@ void SpaceTimeView::onFrame()
             m_later.start(static_cast<int>(pause / 1'000'000) + 1);
         return;
     }
-    if (m_session.isFollowing() && !m_work.isActive())
-        m_index.work(portion);
+    const bool hasChanged = takeRun();
     const Range range = followed();
-    const bool seesEdge = m_session.liveEdge() != m_drawnEdge && std::min(m_session.liveEdge(), m_drawnEdge) < range.to;
-    if (range == m_range && m_index.revision() == m_drawnRevision && !seesEdge)
+    if (range == m_range && !hasChanged)
         return;
     const bool moves = range != m_range;
     m_range = range;
@@ -325,14 +307,19 @@ void SpaceTimeView::drawResting()
     const double ratio = devicePixelRatioF();
     m_resting = QPixmap((QSizeF(viewport()->size()) * ratio).toSize());
     m_resting.setDevicePixelRatio(ratio);
-    m_drawnEdge = m_session.liveEdge();
     m_diagram = layOut(m_index, m_measures, frameNow(), m_drawnEdge);
     QPainter painter(&m_resting);
     DiagramPainter(painter, m_themes.theme(), m_index, m_diagram, *m_sprites).draw();
-    m_drawnRevision = m_index.revision();
+    drawUnread(painter, m_diagram.frame, m_themes.theme());
     m_sinceDrawn.start();
     m_drawNs = timer.nsecsElapsed();
     updateCone();
+}
+
+void SpaceTimeView::drawUnread(QPainter& painter, const Frame& frame, const Theme& theme) const
+{
+    if (const double from = std::max(frame.from, frame.alongOf(m_drawnEdge)); m_hasUnread && from < frame.to)
+        paintUnread(painter, frame.rect(from, frame.faultsFrom, frame.to - from, frame.lanesTo - frame.faultsFrom), theme);
 }
 
 void SpaceTimeView::paintEvent(QPaintEvent*)
@@ -394,16 +381,16 @@ void SpaceTimeView::drawOn(QPainter& painter, QSizeF size)
 
 void SpaceTimeView::drawOn(QPainter& painter, QSizeF size, const Theme& theme)
 {
-    if (!isVisible()) { // it has not looked at the run meanwhile
-        while (m_index.work(portion)) { }
+    if (takeRun() || !isVisible()) {
         m_range = followed();
         redraw();
     }
     const Frame frame = frameOf(m_index, measuresOf(theme, m_direction), size, m_direction, m_range, scrolled());
-    const Diagram picture = layOut(m_index, measuresOf(theme, m_direction), frame, m_session.liveEdge());
+    const Diagram picture = layOut(m_index, measuresOf(theme, m_direction), frame, m_drawnEdge);
     MarkSprites sprites = MarkSprites::shapesOnly(theme);
     DiagramPainter of(painter, theme, m_index, picture, sprites);
     of.draw();
+    drawUnread(painter, frame, theme);
     of.drawLabels(std::clamp(m_session.playhead(), m_range.from, m_range.to), {});
     of.drawPlayhead(m_session.playhead());
 }

@@ -31,7 +31,7 @@ public:
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
-    const spacetime::DiagramIndex& index() const { return m_index; }
+    const spacetime::FilteredRun& index() const { return m_index; }
     const spacetime::Diagram& diagram(); // as it is drawn now
     spacetime::Range range() const { return m_range; }
     bool showsWholeRun() const { return m_whole; }
@@ -92,8 +92,8 @@ private:
     void takeTheme();
     void retranslate();
     void open();
-    void refresh();
-    void work();
+    bool takeRun(); // true if what is in sight may have changed
+    void drawUnread(QPainter& painter, const spacetime::Frame& frame, const Theme& theme) const;
     void onFrame();
     void redraw();
     void updateScrollBar();
@@ -127,7 +127,7 @@ private:
 
     Session& m_session;
     ThemeManager& m_themes;
-    spacetime::DiagramIndex m_index;
+    spacetime::FilteredRun m_index;
     spacetime::Measures m_measures;
     spacetime::Direction m_direction = spacetime::Direction::Rightwards;
     spacetime::Range m_range;
@@ -137,11 +137,11 @@ private:
     std::unique_ptr<spacetime::MarkSprites> m_sprites;
     spacetime::Diagram m_diagram;  // as the resting picture shows it
     QPixmap m_resting;             // null: to be drawn anew
-    std::uint64_t m_drawnRevision = 0;
+    bool m_hasUnread = false;      // beyond m_drawnEdge
     raft::Time m_drawnEdge{};
     qint64 m_drawNs = 0;           // what the last drawing took
     QElapsedTimer m_sinceDrawn;
-    QTimer m_work, m_later;        // reads on; draws what came too soon after the last time
+    QTimer m_later;                // draws what came too soon after the last time
     Drag m_drag = Drag::None;
     QPointF m_dragFrom;
     bool m_dragged = false;

@@ -10,8 +10,6 @@ raftarium_library(ui_timeline
     timelinegeometry.cpp
     timelinegeometry.h
     timelineitems.cpp
-    timelinemodel.cpp
-    timelinemodel.h
     timelinepainter.cpp
     timelinepainter.h
     timelinepointer.cpp

@@ -19,16 +19,16 @@ constexpr std::size_t mostMerged = 4'096; // stretches in one pixel that are loo
 constexpr Duration shortestRun{200'000}; // a run that has just begun is drawn as if it had lasted so long …
 constexpr Duration calmRun{1'000'000};   // … and up to here the scale changes in steps
 
-template <class Mark>
-std::size_t firstFrom(const std::vector<Mark>& marks, Time time)
+template <class Marks>
+std::size_t firstFrom(const Marks& marks, Time time)
 {
-    const auto at = std::lower_bound(marks.begin(), marks.end(), time, [](const Mark& mark, Time t) { return mark.at < t; });
+    const auto at = std::lower_bound(marks.begin(), marks.end(), time, [](const auto& mark, Time t) { return mark.at < t; });
     return static_cast<std::size_t>(at - marks.begin());
 }
 
 // Calls visit(first, end, x) for the marks in range, once for all those that lie within `apart` pixels.
-template <class Mark, class Visit>
-void forEachMark(const std::vector<Mark>& marks, const Range& range, const Frame& frame, double apart, Visit visit)
+template <class Marks, class Visit>
+void forEachMark(const Marks& marks, const Range& range, const Frame& frame, double apart, Visit visit)
 {
     std::size_t at = firstFrom(marks, range.from);
     while (at < marks.size() && marks[at].at <= range.to) {
@@ -39,10 +39,10 @@ void forEachMark(const std::vector<Mark>& marks, const Range& range, const Frame
     }
 }
 
-void layOutFaults(const TimelineModel& model, const Range& range, Time edge, Layout& layout)
+void layOutFaults(const Timeline& model, const Range& range, Time edge, Layout& layout)
 {
     const Frame& frame = layout.frame;
-    std::array<double, TimelineModel::mostLanes> filled{};
+    std::array<double, Timeline::mostLanes> filled{};
     for (std::size_t i = 0; i < model.faults().size(); ++i) {
         const FaultSpan& fault = model.faults()[i];
         const Time end = fault.to.value_or(edge);
@@ -80,7 +80,7 @@ std::vector<BandShape> layOutBands(const NodeLife& node, const Range& range, Tim
 {
     std::vector<BandShape> bands;
     const Time end = std::min(range.to, edge);
-    std::size_t at = TimelineModel::spanAt(node, range.from);
+    std::size_t at = Timeline::spanAt(node, range.from);
     while (at < node.spans.size() && node.spans[at].from < end) {
         const Span& span = node.spans[at];
         const bool isLast = at + 1 == node.spans.size();
@@ -93,7 +93,7 @@ std::vector<BandShape> layOutBands(const NodeLife& node, const Range& range, Tim
             continue;
         }
         // Goes on with the stretch that holds the next pixel; the highest standing in this one is shown.
-        const std::size_t next = std::max(at + 1, TimelineModel::spanAt(node, timeAt(left + 1, range, frame)));
+        const std::size_t next = std::max(at + 1, Timeline::spanAt(node, timeAt(left + 1, range, frame)));
         const Span& shown = *std::max_element(node.spans.begin() + static_cast<std::ptrdiff_t>(at),
                                               node.spans.begin() + static_cast<std::ptrdiff_t>(std::min(next, at + mostMerged)),
                                               [](const Span& a, const Span& b) { return a.standing < b.standing; });
@@ -127,7 +127,7 @@ Range wholeRun(Time edge)
     return {Time{}, end + end / 64};
 }
 
-Frame frameOf(const TimelineModel& model, const Measures& measures, QSizeF size)
+Frame frameOf(const Timeline& model, const Measures& measures, QSizeF size)
 {
     Frame frame;
     frame.left = measures.labelWidth;
@@ -203,7 +203,7 @@ QString tickText(Time at, Duration step)
     return QCoreApplication::translate("ui::timeline", "%1 s").arg(locale.toString(static_cast<double>(at.count()) / 1e6, 'f', decimals));
 }
 
-Layout layOut(const TimelineModel& model, const Measures& measures, QSizeF size, const Range& range, Time edge, double scroll)
+Layout layOut(const Timeline& model, const Measures& measures, QSizeF size, const Range& range, Time edge, double scroll)
 {
     Layout layout;
     layout.frame = frameOf(model, measures, size);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/index/timeline.h"
 #include "ui/session/bookmarks.h"
-#include "ui/timeline/timelinemodel.h"
 
 #include <QRectF>
 #include <QSizeF>
@@ -11,6 +11,14 @@
 #include <vector>
 
 namespace ui::timeline {
+
+using raft::index::ElectionMark;
+using raft::index::FaultSpan;
+using raft::index::NodeLife;
+using raft::index::Span;
+using raft::index::Standing;
+using raft::index::Timeline;
+using raft::index::ViolationMark;
 
 // The timeline as plain data. Only what is visible is laid out, and what is narrower than a pixel is merged, so that a
 // long run costs no more than a short one. Lengths in pixels.
@@ -106,7 +114,7 @@ std::vector<BookmarkShape> layOutBookmarks(const std::vector<Bookmark>& bookmark
 
 // The whole run, with a little room at its end.
 Range wholeRun(raft::Time edge);
-Frame frameOf(const TimelineModel& model, const Measures& measures, QSizeF size);
+Frame frameOf(const Timeline& model, const Measures& measures, QSizeF size);
 double xOf(raft::Time time, const Range& range, const Frame& frame);
 raft::Time timeAt(double x, const Range& range, const Frame& frame); // beyond the ends, too; never below 0
 inline constexpr raft::Duration shortestRange{1'000};
@@ -119,6 +127,6 @@ std::vector<BandShape> layOutBands(const NodeLife& node, const Range& range, raf
 raft::Duration niceStep(raft::Duration atLeast);
 QString tickText(raft::Time at, raft::Duration step);
 
-Layout layOut(const TimelineModel& model, const Measures& measures, QSizeF size, const Range& range, raft::Time edge, double scroll);
+Layout layOut(const Timeline& model, const Measures& measures, QSizeF size, const Range& range, raft::Time edge, double scroll);
 
 } // namespace ui::timeline

@@ -16,7 +16,7 @@ using namespace timeline;
 
 QString TimelineView::describeNode(const NodeLife& life, Time time) const
 {
-    const std::size_t at = TimelineModel::spanAt(life, time);
+    const std::size_t at = Timeline::spanAt(life, time);
     const Span& span = life.spans[at];
     const Time to = at + 1 < life.spans.size() ? life.spans[at + 1].from : m_edge;
     const QString node = text::of(life.id);

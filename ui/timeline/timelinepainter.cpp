@@ -60,7 +60,7 @@ Measures measuresOf(const Theme& theme)
     return m;
 }
 
-TimelinePainter::TimelinePainter(QPainter& painter, const Theme& theme, const TimelineModel& model, const Layout& layout)
+TimelinePainter::TimelinePainter(QPainter& painter, const Theme& theme, const Timeline& model, const Layout& layout)
     : m_painter(painter)
     , m_theme(theme)
     , m_model(model)

@@ -13,7 +13,7 @@ namespace ui::timeline {
 // Draws what rests on the timeline: everything but the playhead. The view keeps it in a pixmap.
 class TimelinePainter {
 public:
-    TimelinePainter(QPainter& painter, const Theme& theme, const TimelineModel& model, const Layout& layout);
+    TimelinePainter(QPainter& painter, const Theme& theme, const Timeline& model, const Layout& layout);
 
     void draw(const QRectF& area, const std::optional<raft::NodeId>& selected);
 
@@ -29,7 +29,7 @@ private:
 
     QPainter& m_painter;
     const Theme& m_theme;
-    const TimelineModel& m_model;
+    const Timeline& m_model;
     const Layout& m_layout;
     QFont m_bandFont;
     QFont m_labelFont;

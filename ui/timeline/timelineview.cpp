@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/timeline/timelineview.h"
 
-#include "ui/session/session.h"
+#include "ui/session/runextent.h"
 #include "ui/theme/thememanager.h"
+#include "ui/theme/unread.h"
 #include "ui/timeline/markpainting.h"
 #include "ui/timeline/timelinepainter.h"
 
@@ -19,14 +20,6 @@ using raft::Duration;
 using raft::Time;
 using namespace timeline;
 
-namespace {
-
-constexpr std::uint64_t portion = 2'000;
-constexpr int portionMs = 4;
-constexpr int redrawMs = 100; // while a long trace is being read
-
-} // namespace
-
 TimelineView::TimelineView(Session& session, ThemeManager& themes, QWidget* parent)
     : QAbstractScrollArea(parent), m_session(session), m_themes(themes)
 {
@@ -37,8 +30,6 @@ TimelineView::TimelineView(Session& session, ThemeManager& themes, QWidget* pare
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     viewport()->setMouseTracking(true);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    m_work.setSingleShot(true);
-    connect(&m_work, &QTimer::timeout, this, &TimelineView::work);
     connect(&m_themes, &ThemeManager::changed, this, &TimelineView::takeTheme);
     connect(&m_session, &Session::opened, this, &TimelineView::open);
     connect(&m_session, &Session::refreshed, this, &TimelineView::refresh);
@@ -111,7 +102,9 @@ QSize TimelineView::minimumSizeHint() const
 
 void TimelineView::open()
 {
-    m_model.open(m_session.trace());
+    m_model = m_session.index().timeline();
+    m_indexed = 0;
+    m_edge = m_unreadTo = {};
     m_whole = m_keepsUp = true;
     m_drag = Drag::None;
     m_range = wholeRun(edge());
@@ -122,7 +115,7 @@ void TimelineView::open()
 
 Time TimelineView::edge() const
 {
-    return m_session.liveEdge();
+    return extentOf(m_session).end;
 }
 
 void TimelineView::showEvent(QShowEvent* event)
@@ -135,36 +128,23 @@ void TimelineView::refresh()
 {
     if (!isVisible() || !m_session.isOpen())
         return;
-    if (!m_work.isActive())
-        work();
     updateRange();
     movePlayhead();
 }
 
-// Reads new events for a few milliseconds, and comes back when the window has had its turn.
-void TimelineView::work()
-{
-    if (!isVisible())
-        return;
-    QElapsedTimer timer;
-    timer.start();
-    const int lanesBefore = m_model.lanes();
-    bool more = true;
-    while (more && timer.elapsed() < portionMs)
-        more = m_model.work(portion);
-    if (more)
-        m_work.start(0);
-    if (m_model.lanes() != lanesBefore)
-        updateGeometry();
-    if (m_model.revision() != m_drawnRevision && (!more || m_sinceDrawn.elapsed() >= redrawMs)) {
-        updateScrollBar();
-        redraw();
-    }
-}
-
 void TimelineView::updateRange()
 {
-    const Time end = edge();
+    const RunExtent extent = extentOf(m_session);
+    const Time end = extent.end, unreadTo = extent.hasUnread ? end : Time();
+    const bool hasGrown = m_indexed != m_session.index().size();
+    if (hasGrown) {
+        const int lanesBefore = m_model.lanes();
+        m_model = m_session.index().timeline();
+        m_indexed = m_session.index().size();
+        if (m_model.lanes() != lanesBefore)
+            updateGeometry();
+        updateScrollBar();
+    }
     const Range whole = wholeRun(end);
     Range range = m_range;
     if (m_whole) {
@@ -176,10 +156,11 @@ void TimelineView::updateRange()
         else if (!m_session.isFollowing() && m_session.playhead() > range.to)
             range = moved(range, m_session.playhead() - range.from - range.length() / 20, whole);
     }
-    if (range == m_range && end == m_edge)
+    if (range == m_range && extent.known == m_edge && unreadTo == m_unreadTo && !hasGrown)
         return;
+    m_edge = extent.known;
+    m_unreadTo = unreadTo;
     m_range = range;
-    m_edge = end;
     redraw();
 }
 
@@ -196,7 +177,6 @@ void TimelineView::setRange(const Range& range)
     m_whole = m_range == whole;
     const Time playhead = m_session.playhead();
     m_keepsUp = m_whole || (playhead >= m_range.from && playhead <= m_range.to);
-    m_edge = edge();
     redraw();
 }
 
@@ -268,7 +248,8 @@ void TimelineView::drawResting()
     const Layout layout = layoutNow();
     Q_EMIT spanChanged(m_range.from, m_range.to, layout.frame.left, layout.frame.right);
     TimelinePainter(painter, m_themes.theme(), m_model, layout).draw(QRectF(viewport()->rect()), m_session.selectedNode());
-    m_drawnRevision = m_model.revision();
+    if (const Frame& frame = layout.frame; m_unreadTo > m_edge && m_edge < m_range.to)
+        paintUnread(painter, QRectF(QPointF(std::max(frame.left, xOf(m_edge, m_range, frame)), frame.faults.top()), frame.commits.bottomRight()), m_themes.theme());
     m_sinceDrawn.start();
     ++m_drawings;
 }
@@ -368,7 +349,7 @@ void TimelineView::drawOverview(QPainter& painter) const
 {
     const Theme& theme = m_themes.theme();
     const Frame frame = frameOf(m_model, m_measures, viewport()->size());
-    const Range whole = wholeRun(m_edge);
+    const Range whole = wholeRun(edge());
     const double y = frame.axis.bottom() - theme.scaled(2.5);
     const double left = xOf(m_range.from, whole, frame);
     const double right = std::max(left + theme.scaled(8), xOf(m_range.to, whole, frame));

@@ -4,7 +4,6 @@
 #include <QAbstractScrollArea>
 #include <QElapsedTimer>
 #include <QPixmap>
-#include <QTimer>
 
 #include "ui/accessible/items.h"
 #include "ui/session/selection.h"
@@ -29,7 +28,7 @@ public:
     QSize minimumSizeHint() const override;
     int readableHeight() const; // rows with their names and numbers; with very large type the minimum is less
 
-    const timeline::TimelineModel& model() const { return m_model; }
+    const timeline::Timeline& model() const { return m_model; }
     timeline::Range range() const { return m_range; }
     bool showsWholeRun() const { return m_whole; }
     void showWholeRun();
@@ -79,7 +78,6 @@ private:
     void retranslate();
     void open();
     void refresh();
-    void work();
     void updateRange();
     void updateScrollBar();
     void redraw();
@@ -107,16 +105,16 @@ private:
 
     Session& m_session;
     ThemeManager& m_themes;
-    timeline::TimelineModel m_model;
+    timeline::Timeline m_model;
     timeline::Measures m_measures;
     timeline::Range m_range;
-    raft::Time m_edge{};          // as last drawn
+    raft::Time m_edge{};          // how far m_model is known to hold
+    raft::Time m_unreadTo{};      // nothing is unread unless this is beyond m_edge
     bool m_whole = true;
     bool m_keepsUp = true;        // a part of the run is shown, and moves along with the playhead
     QPixmap m_resting;            // null: to be drawn anew
-    std::uint64_t m_drawnRevision = 0;
+    std::uint64_t m_indexed = 0;  // the events that m_model covers
     std::uint64_t m_drawings = 0;
-    QTimer m_work;                // reads on when the window has had its turn
     QElapsedTimer m_sinceDrawn;
     double m_drawnPlayhead = -1;
     Drag m_drag = Drag::None;

@@ -217,7 +217,7 @@ void TransportBar::showTime()
         return;
     }
     const QString clock = clockText();
-    const bool hasTimings = m_session.header().mode != raft::trace::Mode::Imported; // another program's are not known
+    const bool hasTimings = m_session.header().knows(raft::trace::Known::Timers);
     const QString full = hasTimings ? tr("%1 · %2", "timings, instant").arg(configText(), clock) : clock;
     const QFontMetrics metrics(m_time->font());
     QString shown = tr("%1 s").arg(secondsText(m_session.playhead()));

@@ -73,7 +73,7 @@ struct Answer {
     QString verdict; // what is the case, then its cause
     std::vector<Reason> reasons;
     QString help;    // what a person can do about it; may be empty
-    QString limit;   // what was not looked at; empty when everything was
+    QString limit;   // what the run does not record; empty for our own nodes
     friend bool operator==(const Answer&, const Answer&) = default;
     QString toText() const;
 };

@@ -140,12 +140,12 @@ bool hadConfiguration(const NodeState& node, Term term)
 // Who counted for a node when it campaigned, at an event of the past. What it has now, unless that came later.
 Configuration configurationThen(const Evidence& evidence, const NodeId& id, Term term, std::uint64_t n)
 {
-    const auto isOf = [id](const trace::Event& event) { return event.node == id && std::holds_alternative<ConfigurationTaken>(event.body); };
+    const Evidence::Events changes = evidence.all<ConfigurationTaken>(id);
     const NodeState* node = evidence.state.node(id);
     if (node && hadConfiguration(*node, term))
         return node->configuration;
-    if (const std::uint64_t newest = evidence.last("configuration " + id.toString(), isOf); newest > n) {
-        if (const auto then = evidence.as<ConfigurationTaken>(evidence.last({}, isOf, n)))
+    if (const std::uint64_t newest = evidence.last(changes); newest > n) {
+        if (const auto then = evidence.as<ConfigurationTaken>(evidence.last(changes, {}, {}, n)))
             return then->configuration;
     }
     return node ? node->configuration : Configuration();
@@ -180,15 +180,14 @@ Reason furtherOnes(const Campaign& campaign, Standing standing, const std::vecto
 std::optional<Campaign> lastCampaign(const Evidence& evidence, const std::optional<NodeId>& candidate, std::uint64_t upTo)
 {
     const std::string key = "campaign " + (candidate ? candidate->toString() : std::string("*"));
-    const std::uint64_t began = evidence.last(key, [&](const trace::Event& event) { return isOwnVote(event) && (!candidate || event.node == *candidate); }, upTo);
+    const std::uint64_t began = evidence.last(evidence.all<VoteDecided>(candidate.value_or(NodeId())), key, isOwnVote, upTo);
     const auto event = evidence.event(began);
     if (!event)
         return std::nullopt;
     const auto& vote = std::get<VoteDecided>(event->body);
     Campaign campaign{event->node, vote.term, vote.pre, began, 0, configurationThen(evidence, event->node, vote.term, began)};
-    campaign.ended = evidence.first(began + 1, evidence.state.n, [&](const trace::Event& later) {
-        return later.node == campaign.candidate
-            && (std::holds_alternative<RoleChanged>(later.body) || std::holds_alternative<TermChanged>(later.body) || std::holds_alternative<Stopped>(later.body) || isOwnVote(later));
+    campaign.ended = evidence.first(evidence.all<RoleChanged, TermChanged, Stopped, VoteDecided>(campaign.candidate), began + 1, evidence.state.n, [&](const trace::Event& later) {
+        return !std::holds_alternative<VoteDecided>(later.body) || isOwnVote(later);
     });
     return campaign;
 }
@@ -197,9 +196,9 @@ std::vector<Ballot> ballotsOf(const Evidence& evidence, const Campaign& campaign
 {
     const std::uint64_t to = campaign.ended == 0 ? evidence.state.n : campaign.ended;
     const auto talks = evidence.talks(
-        campaign.candidate, campaign.began, to, [&](const Message& m) { return isRequestOf(m, campaign); }, [&](const Message& m) { return isGrantOf(m, campaign); });
+        Category::Elections, campaign.candidate, campaign.began, to, [&](const Message& m) { return isRequestOf(m, campaign); }, [&](const Message& m) { return isGrantOf(m, campaign); });
     std::map<NodeId, std::pair<std::uint64_t, bool>> decisions;
-    evidence.each(campaign.began, to, [&](const trace::Event& event) {
+    evidence.each(evidence.all<VoteDecided, MessageIgnored>(), campaign.began, to, [&](const trace::Event& event) {
         const auto* vote = std::get_if<VoteDecided>(&event.body);
         if (vote && vote->candidate == campaign.candidate && vote->pre == campaign.pre && vote->term == campaign.term)
             decisions[event.node] = {event.n, vote->granted};

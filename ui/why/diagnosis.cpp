@@ -40,26 +40,13 @@ std::vector<Suspect> suspectsSince(const Evidence& evidence, std::uint64_t from)
         if (isRecovering(evidence, node))
             add(fault::Wipe{node.id}, 0);
     }
-    std::deque<std::pair<FaultId, std::uint64_t>> healed;
-    std::map<FaultId, std::uint64_t> injected;
-    evidence.store.forEach(std::max(from, state.n - std::min(state.n, recentEvents)) + 1, state.n,
-                           [&](const trace::Event& event) {
-                               if (const auto* began = std::get_if<FaultBegan>(&event.body))
-                                   injected[began->id] = event.n;
-                               else if (const auto* end = std::get_if<FaultHealed>(&event.body))
-                                   healed.emplace_front(end->id, event.n);
-                               return true;
-                           });
-    healed.resize(std::min(healed.size(), mostHealed));
-    for (const auto& [id, end] : healed) {
-        const auto begins = [wanted = id](const trace::Event& event) {
-            const auto* began = std::get_if<FaultBegan>(&event.body);
-            return began && began->id == wanted;
-        };
-        const std::uint64_t n =
-            injected.contains(id) ? injected[id] : evidence.last("fault " + std::to_string(id), begins);
-        if (const auto began = evidence.as<FaultBegan>(n)) {
-            Suspect& suspect = add(began->fault, n);
+    const Evidence::Events heals = evidence.all<FaultHealed>();
+    std::uint64_t end = heals.before(state.n + 1);
+    for (std::size_t i = 0; i < mostHealed && end > from; ++i, end = heals.before(end)) {
+        const auto healed = evidence.as<FaultHealed>(end);
+        const auto* span = healed ? evidence.run.timeline().fault(healed->id, end) : nullptr;
+        if (const auto began = span ? evidence.as<FaultBegan>(span->began) : std::nullopt) {
+            Suspect& suspect = add(began->fault, span->began);
             suspect.repeat = began->repeat;
             suspect.healed = end;
         }

@@ -272,7 +272,7 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
 {
     const QString entry = text::of(ref.index), who = text::of(ref.node);
     const auto commits = [&](const NodeId& id) {
-        return evidence.last("commit " + id.toString() + ' ' + std::to_string(ref.index.value()), [&](const trace::Event& event) {
+        return evidence.last(evidence.all<CommitAdvanced>(id), "commit " + id.toString() + ' ' + std::to_string(ref.index.value()), [&](const trace::Event& event) {
             const auto* commit = std::get_if<CommitAdvanced>(&event.body);
             return event.node == id && commit && commit->from < ref.index && commit->to >= ref.index;
         });
@@ -335,15 +335,15 @@ std::uint64_t truncationOf(const Evidence& evidence, const EntryRef& ref, std::u
         const auto* cut = std::get_if<LogTruncated>(&event.body);
         return event.node == ref.node && cut && cut->from <= ref.index;
     };
-    const std::uint64_t cut = evidence.last("truncate " + ref.node.toString() + ' ' + std::to_string(ref.index.value()), isCut);
-    const std::uint64_t appended = cut <= 1 ? 0 : evidence.last({}, [&](const trace::Event& event) {
+    const std::uint64_t cut = evidence.last(evidence.all<LogTruncated>(ref.node), "truncate " + ref.node.toString() + ' ' + std::to_string(ref.index.value()), isCut);
+    const std::uint64_t appended = cut <= 1 ? 0 : evidence.last(evidence.all<EntryAppended, Loaded>(ref.node), {}, [&](const trace::Event& event) {
         const auto* entry = std::get_if<EntryAppended>(&event.body);
         const auto* loaded = std::get_if<Loaded>(&event.body);
         return event.node == ref.node && ((entry && entry->index == ref.index) || (loaded && loaded->index == ref.index));
     }, cut - 1);
     if (appendedAt)
         *appendedAt = appended;
-    return appended == 0 ? 0 : evidence.first(appended + 1, cut, isCut);
+    return appended == 0 ? 0 : evidence.first(evidence.all<LogTruncated>(ref.node), appended + 1, cut, isCut);
 }
 
 void answerRemoved(const Evidence& evidence, const EntryRef& ref, Answer& answer)
@@ -406,7 +406,7 @@ void answerCompacted(const Evidence& evidence, const EntryRef& ref, Answer& answ
     answer.verdict = node.snapshot ? Tr::tr("%2 replaced entry %1 with a snapshot, which covers the log up to index %3. Its log now starts at index %4.")
                                          .arg(text::of(ref.index), text::of(ref.node), text::of(node.snapshot->index), text::of(node.log.firstIndex()))
                                    : Tr::tr("%1's log starts at index %2.").arg(text::of(ref.node), text::of(node.log.firstIndex()));
-    const std::uint64_t n = evidence.last("snapshot " + ref.node.toString() + ' ' + std::to_string(ref.index.value()), [&](const trace::Event& event) {
+    const std::uint64_t n = evidence.last(evidence.all<SnapshotNoted>(ref.node), "snapshot " + ref.node.toString() + ' ' + std::to_string(ref.index.value()), [&](const trace::Event& event) {
         const auto* noted = std::get_if<SnapshotNoted>(&event.body);
         return event.node == ref.node && noted && noted->what != SnapshotNoted::What::Sending && noted->index >= ref.index;
     });
@@ -445,7 +445,7 @@ void answerBehind(const Evidence& evidence, const NodeId& id, Answer& answer)
         auto talks = talksAbout(evidence, *leader, next);
         answer.reasons.push_back(entryWaits(evidence, *leader, node, next, talks[id]));
         // What the leader sends may be refused until it has found where the logs agree.
-        const std::uint64_t n = evidence.last("refused " + id.toString(), [&](const trace::Event& event) {
+        const std::uint64_t n = evidence.last(evidence.all<MessageIgnored>(id), "refused " + id.toString(), [&](const trace::Event& event) {
             const auto* ignored = std::get_if<MessageIgnored>(&event.body);
             return event.node == id && ignored && (std::holds_alternative<raft::why::LogTooShort>(ignored->why) || std::holds_alternative<raft::why::TermMismatch>(ignored->why));
         });

@@ -59,14 +59,14 @@ void tellRule(const Evidence& evidence, const NodeId& node, Rule rule, std::vect
 void tellVote(const Evidence& evidence, const trace::Event& event, const VoteDecided& vote, std::vector<Reason>& reasons)
 {
     if (const auto* already = std::get_if<raft::why::AlreadyVoted>(&vote.why)) {
-        const std::uint64_t n = evidence.last({}, [&](const trace::Event& one) {
+        const std::uint64_t n = evidence.last(evidence.all<VoteDecided>(event.node), {}, [&](const trace::Event& one) {
             const auto* given = std::get_if<VoteDecided>(&one.body);
             return one.node == event.node && given && given->granted && !given->pre && given->term == vote.term && given->candidate == already->votedFor;
         }, event.n - 1);
         if (n != 0)
             reasons.push_back({Tr::tr("%1 voted for %3 in term %2 at %4.").arg(text::of(event.node), text::of(vote.term), text::of(already->votedFor), text::clock(evidence.timeOf(n))), cite::paper("5.2"), n, NodeRef{already->votedFor}, {}, Weight::Plain});
     } else if (const auto* alive = std::get_if<raft::why::LeaderAlive>(&vote.why); alive && !alive->leader.isEmpty()) {
-        const std::uint64_t n = evidence.last({}, [&](const trace::Event& one) {
+        const std::uint64_t n = evidence.last(evidence.all<PacketDelivered>(event.node), {}, [&](const trace::Event& one) {
             const auto* arrived = std::get_if<PacketDelivered>(&one.body);
             return arrived && one.node == event.node && arrived->from == alive->leader;
         }, event.n - 1);
@@ -141,14 +141,14 @@ Reason lossReason(const Evidence& evidence, const NodeId& from, const NodeId& to
             return blockReason(fault, from, to);
     }
     for (std::uint64_t upTo = n; upTo > 0; --upTo) {
-        upTo = evidence.last({}, [&](const trace::Event& event) {
+        upTo = evidence.last(evidence.all<FaultBegan>(), {}, [&](const trace::Event& event) {
             const auto* fault = std::get_if<FaultBegan>(&event.body);
             return fault && (isCut ? cuts(fault->fault, from, to) : explainsLoss(evidence.state, fault->fault, {from, to}, cause));
         }, upTo);
         const auto event = evidence.event(upTo);
         if (!event)
             return unknown;
-        const bool wasHealed = evidence.first(upTo + 1, n, [id = std::get<FaultBegan>(event->body).id](const trace::Event& other) {
+        const bool wasHealed = evidence.first(evidence.all<FaultHealed>(), upTo + 1, n, [id = std::get<FaultBegan>(event->body).id](const trace::Event& other) {
             const auto* healed = std::get_if<FaultHealed>(&other.body);
             return healed && healed->id == id;
         }) != 0;
@@ -166,7 +166,7 @@ void tellReply(const Evidence& evidence, const PacketStory& packet, std::vector<
         return;
     const NodeId asker = packet.from, asked = packet.to;
     const Message& request = *packet.msg;
-    const std::uint64_t n = evidence.first(packet.trip.ended + 1, evidence.state.n, [&](const trace::Event& event) {
+    const std::uint64_t n = evidence.first(evidence.all<PacketSent>(asked), packet.trip.ended + 1, evidence.state.n, [&](const trace::Event& event) {
         const auto* sent = std::get_if<PacketSent>(&event.body);
         if (!sent || event.node != asked || sent->to != asker || isRequest(sent->msg))
             return false;
@@ -185,7 +185,7 @@ void tellReply(const Evidence& evidence, const PacketStory& packet, std::vector<
             return (yes && yes->pre == vote->pre && yes->term == vote->term) || (no && no->pre == vote->pre);
         }
         return std::holds_alternative<SnapshotReceived>(sent->msg) || std::holds_alternative<EntriesAccepted>(sent->msg);
-    });
+    }, "reply");
     const auto sent = evidence.as<PacketSent>(n);
     if (!sent) {
         const NodeState* node = evidence.state.node(asked);
@@ -282,7 +282,7 @@ void answerPacket(const Evidence& evidence, PacketId id, Answer& answer)
     case Trip::Fate::Delivered:
         answer.verdict = Tr::tr("%1 from %2 reached %3 at %4.").arg(what, from, to, text::clock(trip.endedAt));
         // What the receiver made of it stands right behind.
-        evidence.each(trip.ended + 1, trip.ended + 12, [&, over = false](const trace::Event& event) mutable {
+        evidence.each({evidence.run.events(), [](const auto&) { return true; }}, trip.ended + 1, trip.ended + 12, [&, over = false](const trace::Event& event) mutable {
             over = over || event.node != packet->to || std::holds_alternative<PacketDelivered>(event.body) || std::holds_alternative<TimerFired>(event.body);
             if (over || evidence.narrator().weightOf(event) == ui::Weight::Detail)
                 return;
@@ -362,7 +362,7 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
         const auto* response = std::get_if<Responded>(&later.body);
         return response && response->client == request->client && response->serial == request->serial;
     };
-    const std::uint64_t answered = evidence.first(n + 1, evidence.state.n, isAnswer);
+    const std::uint64_t answered = evidence.first(evidence.all<Responded>(), n + 1, evidence.state.n, isAnswer, "answer");
     if (const auto response = evidence.event(answered)) {
         answer.verdict = told(evidence.narrator().tell(*response));
         const auto& body = std::get<Responded>(response->body);
@@ -392,10 +392,10 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
     if (!isThroughLog)
         return tellWaitForLeader(evidence, node, leader, n, answer);
     // The entry that came of it, in the log of whoever leads.
-    const std::uint64_t appended = evidence.first(n + 1, evidence.state.n, [&](const trace::Event& later) {
+    const std::uint64_t appended = evidence.first(evidence.all<EntryAppended>(), n + 1, evidence.state.n, [&](const trace::Event& later) {
         const auto* entry = std::get_if<EntryAppended>(&later.body);
         return entry && entry->entry->client == request->client && entry->entry->serial == request->serial;
-    });
+    }, "entry");
     const auto entry = evidence.event(appended);
     if (!entry) {
         answer.reasons.push_back({Tr::tr("It has not been appended to any log."), {}, n, NodeRef{event->node}, {}, Weight::Blocks});

@@ -14,82 +14,51 @@ namespace ui::why {
 using namespace raft;
 using namespace raft::trace;
 
-namespace {
-
-constexpr std::uint64_t blockEvents = 4'096; // events that are looked at together, from the newest block to the oldest
-
-} // namespace
-
-Evidence::Evidence(const ClusterState& now, Time at, const TraceStore& trace, Memory* memory, std::uint64_t furthest)
-    : state(now), playhead(at), store(trace), m_memory(memory), m_reach(furthest)
+Evidence::Evidence(const ClusterState& now, Time at, const TraceStore& trace, const raft::index::RunIndex& index, Memory* remembered)
+    : state(now), playhead(at), store(trace), run(index), memory(remembered)
 {
 }
 
-// Forward within a block is how a trace is read fast.
-std::uint64_t Evidence::search(std::uint64_t from, std::uint64_t to, const Test& test) const
+Evidence::Events Evidence::select(bool (raft::index::EventClass::*isKind)() const, const NodeId& node) const
 {
-    for (std::uint64_t top = to; top >= from && top > 0;) {
-        const std::uint64_t low = top >= from + blockEvents ? top - blockEvents + 1 : from;
-        std::uint64_t found = 0;
-        store.forEach(low, top, [&](const trace::Event& event) {
-            if (test(event))
-                found = event.n;
-            return true;
-        });
-        if (found != 0)
-            return found;
-        top = low - 1;
-    }
-    return 0;
+    const auto row = run.timeline().find(node);
+    return {run.events(), [&](const raft::index::EventClass& one) { return (one.*isKind)() && (node.isEmpty() || row == one.row); }};
 }
 
-std::uint64_t Evidence::last(const std::string& key, const Test& test, std::uint64_t upTo) const
+std::uint64_t Evidence::last(const Events& events, const std::string& key, const Test& test, std::uint64_t upTo) const
 {
     const std::uint64_t top = upTo == 0 ? state.n : std::min(upTo, state.n);
-    const std::uint64_t low = floor(top);
-    Memory::Found* known = m_memory && upTo == 0 ? &m_memory->found[key] : nullptr;
-    const auto result = [&](std::uint64_t n) {
-        m_wasCut = m_wasCut || (n == 0 && low > 1);
-        return n;
-    };
-    if (known && known->to != 0) {
-        if (top <= known->to && (known->n != 0 ? known->n <= top : known->from <= low))
-            return result(known->n);
-        if (top > known->to && top - known->to <= m_reach) {
-            if (const std::uint64_t newer = search(known->to + 1, top, test); newer != 0)
-                known->n = newer;
-            known->to = top;
-            return result(known->n);
+    Memory::Found once;
+    Memory::Found& known = memory && upTo == 0 && !key.empty() ? memory->found[key] : once;
+    if (known.n > top)
+        known = {};
+    trace::Event one;
+    for (std::uint64_t n = events.before(top + 1); n > known.to && store.read(n, one); n = events.before(n)) {
+        if (!test || test(one)) {
+            known.n = n;
+            break;
         }
     }
-    const std::uint64_t n = search(low, top, test);
-    if (known)
-        *known = {n, low, top};
-    return result(n);
+    known.to = std::max(known.to, top);
+    return known.n;
 }
 
-std::uint64_t Evidence::first(std::uint64_t from, std::uint64_t to, const Test& test) const
-{
-    std::uint64_t found = 0;
-    const std::uint64_t top = std::min({to, state.n, from + m_reach});
-    store.forEach(std::max<std::uint64_t>(1, from), top, [&](const trace::Event& event) {
-        if (!test(event))
-            return true;
-        found = event.n;
-        return false;
-    });
-    m_wasCut = m_wasCut || (found == 0 && top < std::min(to, state.n));
-    return found;
-}
-
-void Evidence::each(std::uint64_t from, std::uint64_t to, const std::function<void(const trace::Event&)>& visit) const
+std::uint64_t Evidence::first(const Events& events, std::uint64_t from, std::uint64_t to, const Test& test, const std::string& key) const
 {
     const std::uint64_t top = std::min(to, state.n);
-    const std::uint64_t low = std::max(from, floor(top));
-    m_wasCut = m_wasCut || low > std::max<std::uint64_t>(1, from);
-    store.forEach(low, top, [&](const trace::Event& event) {
-        visit(event);
-        return true;
+    Memory::Found once;
+    Memory::Found& known = memory && !key.empty() ? memory->found[key + " from " + std::to_string(from)] : once;
+    trace::Event one;
+    for (std::uint64_t n = events.after(std::max(from, known.to + 1) - 1); known.n == 0 && n != 0 && n <= top && store.read(n, one); n = events.after(n))
+        known = {!test || test(one) ? n : 0, n};
+    return known.n <= top ? known.n : 0;
+}
+
+void Evidence::each(const Events& events, std::uint64_t from, std::uint64_t to, const std::function<void(const trace::Event&)>& visit) const
+{
+    first(events, from, to, [&](const trace::Event& one) {
+        visit(one);
+        return false;
     });
 }
 
@@ -112,14 +81,20 @@ Time Evidence::timeOf(std::uint64_t n) const
 
 // ------------------------------------------------------------ packets
 
-std::map<NodeId, Talk> Evidence::talks(const NodeId& asker, std::uint64_t from, std::uint64_t to, const IsMessage& isRequest,
+std::map<NodeId, Talk> Evidence::talks(Category category, const NodeId& asker, std::uint64_t from, std::uint64_t to, const IsMessage& isRequest,
                                        const IsMessage& isReply) const
 {
     struct Leg {
         NodeId peer;
         bool isReply = false;
     };
-    const std::uint64_t low = std::max(from, to > recentEvents ? to - recentEvents : 1);
+    const Events traffic(run.events(), [category](const raft::index::EventClass& one) {
+        const auto own = static_cast<Category>(one.label.category);
+        return one.is<PacketSent, PacketDuplicated, PacketDelivered, PacketLost>() && (own == Category::Heartbeats ? Category::Replication : own) == category;
+    });
+    constexpr std::uint64_t newest = 20'000; // unanswered requests are sent again, so the last one is among these
+    const std::uint64_t count = traffic.countUpTo(to);
+    const std::uint64_t low = std::max(from, count > newest ? traffic.at(count - newest) : 1);
     std::map<NodeId, Talk> talks;
     std::map<PacketId, Leg> legs;
     const auto end = [&](PacketId id, const trace::Event& event, std::optional<LossCause> lost) {
@@ -140,7 +115,7 @@ std::map<NodeId, Talk> Evidence::talks(const NodeId& asker, std::uint64_t from, 
         trip.ended = event.n;
         trip.endedAt = event.t;
     };
-    each(low, to, [&](const trace::Event& event) {
+    each(traffic, low, to, [&](const trace::Event& event) {
         if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
             const bool asks = event.node == asker && isRequest(sent->msg);
             const bool answers = sent->to == asker && isReply(sent->msg);
@@ -164,58 +139,15 @@ std::map<NodeId, Talk> Evidence::talks(const NodeId& asker, std::uint64_t from, 
 
 std::optional<PacketStory> Evidence::packet(PacketId id) const
 {
-    const auto of = [](const PacketState& found) {
-        PacketStory story{found.from, found.to, found.msg, found.sentAt, {}, found.isCopy};
-        story.trip.packet = found.id;
-        story.trip.fate = Trip::Fate::Flying;
-        story.trip.sent = found.event;
-        return story;
-    };
-    if (const auto flying = state.inFlight.find(id); flying != state.inFlight.end())
-        return of(flying->second);
-    for (const EndedPacket& ended : state.ended) {
-        if (ended.packet.id != id)
-            continue;
-        PacketStory story = of(ended.packet);
-        story.trip.fate = ended.lost ? Trip::Fate::Lost : Trip::Fate::Delivered;
-        story.trip.cause = ended.lost.value_or(LossCause::Loss);
-        story.trip.ended = ended.event;
-        story.trip.endedAt = ended.endedAt;
-        return story;
-    }
-    // A copy says what its original said.
-    const std::uint64_t n = last("sent " + std::to_string(id.number), [id](const trace::Event& event) {
-        const auto* sent = std::get_if<PacketSent>(&event.body);
-        return sent && sent->id.number == id.number;
-    });
-    const auto sent = event(n);
-    if (!sent)
+    const auto listed = run.packets().find(id);
+    const raft::index::Packet found = listed ? run.packets()[*listed] : raft::index::Packet();
+    const KnownPacket contents = knownPacket(store, run, id);
+    if (!contents.msg || found.sentN > state.n)
         return std::nullopt;
-    const auto& body = std::get<PacketSent>(sent->body);
-    PacketStory story{sent->node, body.to, std::make_shared<const Message>(body.msg), sent->t, {}, id.copies > 0};
-    story.trip.packet = id;
-    story.trip.sent = n;
-    story.trip.fate = Trip::Fate::Flying;
-    story.trip.ended = first(n + 1, state.n, [id](const trace::Event& event) {
-        const auto* arrived = std::get_if<PacketDelivered>(&event.body);
-        const auto* lost = std::get_if<PacketLost>(&event.body);
-        return (arrived && arrived->id == id) || (lost && lost->id == id);
-    });
-    if (const auto ended = event(story.trip.ended)) {
-        const auto* lost = std::get_if<PacketLost>(&ended->body);
-        story.trip.fate = lost ? Trip::Fate::Lost : Trip::Fate::Delivered;
-        story.trip.cause = lost ? lost->cause : LossCause::Loss;
-        story.trip.endedAt = ended->t;
-    }
-    return story;
-}
-
-Narrator Evidence::narrator() const
-{
-    return Narrator([this](PacketId id) -> KnownPacket {
-        const auto story = packet(id);
-        return story ? KnownPacket{story->from, story->msg} : KnownPacket{};
-    }, [this] { return &store; });
+    Trip trip{Trip::Fate::Flying, id, found.sentN};
+    if (!found.isUnderWay() && found.endN <= state.n)
+        trip = {found.hasArrived() ? Trip::Fate::Delivered : Trip::Fate::Lost, id, found.sentN, found.endN, Time(found.endAt), found.cause};
+    return PacketStory{contents.from, run.timeline().nodes()[found.to].id, contents.msg, Time(found.sentAt), trip, id.copies > 0};
 }
 
 // The events by which a node handles one input stand together, with no other node's between them.
@@ -247,11 +179,6 @@ QString Evidence::whyOf(std::uint64_t n, const Why& why) const
 {
     const auto event = std::holds_alternative<raft::why::ElectionTimeout>(why) ? this->event(n) : std::nullopt;
     return event && as<AdminGiven>(causeOf(*event)) ? Tr::tr("its election timer was triggered manually") : Narrator::why(why);
-}
-
-QString Evidence::limit() const
-{
-    return m_wasCut ? Tr::tr("This answer covers only the last %1 events before the playhead.").arg(text::of(m_reach)) : QString();
 }
 
 // ------------------------------------------------------------ rules and majorities
@@ -391,11 +318,9 @@ namespace {
 // A start that fails stops a node once more: it is down since the first time after it last ran.
 Reason notUp(const Evidence& evidence, const NodeId& id)
 {
-    const auto stops = [id](const trace::Event& event) { return event.node == id && std::holds_alternative<Stopped>(event.body); };
-    const auto runs = [id](const trace::Event& event) { return event.node == id && (std::holds_alternative<trace::Started>(event.body) || std::holds_alternative<TimerSet>(event.body)); };
-    const std::uint64_t last = evidence.last("stopped " + id.toString(), stops);
-    const std::uint64_t ran = last == 0 ? 0 : evidence.last("ran " + id.toString(), runs);
-    const std::uint64_t n = ran == 0 ? last : evidence.first(ran + 1, last, stops);
+    const Evidence::Events stops = evidence.all<Stopped>(id);
+    const std::uint64_t last = evidence.last(stops), ran = evidence.last(evidence.all<trace::Started, TimerSet>(id));
+    const std::uint64_t n = ran == 0 ? last : evidence.first(stops, ran + 1, last);
     const auto stopped = evidence.as<Stopped>(n), again = evidence.as<Stopped>(last);
     const QString who = text::of(id), since = text::clock(evidence.timeOf(n));
     const QString words = !stopped || !again ? Tr::tr("%1 is down.").arg(who)
@@ -412,7 +337,7 @@ Reason notRunning(const Evidence& evidence, const NodeState& node)
     const NodeId id = node.id;
     if (!node.up)
         return notUp(evidence, id);
-    const std::uint64_t n = evidence.last("paused " + id.toString(), [id](const trace::Event& event) { return event.node == id && std::holds_alternative<Paused>(event.body); });
+    const std::uint64_t n = evidence.last(evidence.all<Paused>(id));
     const QString words = n == 0 ? Tr::tr("%1 is paused, so its incoming messages are queued.").arg(text::of(id))
                                  : Tr::tr("%1 has been paused since %2, so its incoming messages are queued.").arg(text::of(id), text::clock(evidence.timeOf(n)));
     return {words, {}, n, NodeRef{id}, {}, Reason::Weight::Blocks};

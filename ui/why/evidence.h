@@ -2,8 +2,7 @@
 #pragma once
 
 #include "raftcore/trace/clusterstate.h"
-#include "raftcore/trace/store.h"
-#include "ui/narration/narrator.h"
+#include "ui/session/labels.h"
 #include "ui/why/answer.h"
 
 #include <functional>
@@ -12,19 +11,16 @@
 
 namespace ui::why {
 
-// How far back an answer looks for what led to something.
-inline constexpr std::uint64_t reach = 200'000;
-// The same for searches that are not remembered, and so run twice a second while the cluster runs.
-inline constexpr std::uint64_t recentEvents = 20'000;
-
 // What searches of a trace have found, so that the next one about the same thing looks at new events only. Belongs to
 // one trace: clear it when another is shown.
 struct Memory {
     struct Found {
-        std::uint64_t n = 0; // 0 = nothing …
-        std::uint64_t from = 0, to = 0; // … among these
+        std::uint64_t n = 0;  // 0 = nothing …
+        std::uint64_t to = 0; // … up to this event
     };
     std::map<std::string, Found> found;
+    raft::index::RunIndex ownIndex;
+    std::pair<std::uint64_t, Answer> span; // the last answer about a time range, and the last event that it covers
 };
 
 // What became of a message between two nodes.
@@ -53,19 +49,26 @@ struct PacketStory {
     bool isCopy = false;
 };
 
-// All that an answer may rest on: the state at the playhead and the events before it. Searches are bounded, and one that
-// ends without a find because of that says so. GUI thread.
+// All that an answer may rest on: the state at the playhead and the events before it. A search covers the whole run,
+// and reads only the events that the index lists for its kinds and node. GUI thread.
 class Evidence {
 public:
-    Evidence(const raft::trace::ClusterState& state, raft::Time playhead, const raft::trace::TraceStore& store, Memory* memory = nullptr,
-             std::uint64_t furthest = reach);
+    Evidence(const raft::trace::ClusterState& now, raft::Time at, const raft::trace::TraceStore& trace, const raft::index::RunIndex& index,
+             Memory* remembered = nullptr);
 
-    using Test = std::function<bool(const raft::trace::Event&)>;
-    // The newest event up to `upTo` (0 = the state's last) that passes; 0 when there is none. `key` names the test.
-    std::uint64_t last(const std::string& key, const Test& test, std::uint64_t upTo = 0) const;
-    // The first one in from … to; 0 when there is none.
-    std::uint64_t first(std::uint64_t from, std::uint64_t to, const Test& test) const;
-    void each(std::uint64_t from, std::uint64_t to, const std::function<void(const raft::trace::Event&)>& visit) const;
+    Evidence(const raft::trace::ClusterState& now, raft::Time at, const raft::trace::TraceStore& trace, Memory* remembered) : Evidence(now, at, trace, remembered->ownIndex = indexOf(trace), remembered) { }
+    using Events = raft::index::EventSet;
+    template <class... Body>
+    Events all(const raft::NodeId& node = {}) const // of any node if none is given
+    {
+        return select(&raft::index::EventClass::is<Body...>, node);
+    }
+    using Test = std::function<bool(const raft::trace::Event&)>; // an empty one passes all
+    // These return the newest event up to `upTo` (0 = the state's last), or the first in from … to, that passes; 0 if none
+    // does. A search that may read many events should have a `key` that names it, so that its result is remembered.
+    std::uint64_t last(const Events& events, const std::string& key = {}, const Test& test = {}, std::uint64_t upTo = 0) const;
+    std::uint64_t first(const Events& events, std::uint64_t from, std::uint64_t to, const Test& test = {}, const std::string& key = {}) const;
+    void each(const Events& events, std::uint64_t from, std::uint64_t to, const std::function<void(const raft::trace::Event&)>& visit) const;
     std::optional<raft::trace::Event> event(std::uint64_t n) const;
     std::uint64_t firstAt(raft::Time time) const; // the first event at or after this instant
     raft::Time timeOf(std::uint64_t n) const;
@@ -77,31 +80,25 @@ public:
         return body ? std::optional<Body>(*body) : std::nullopt;
     }
 
-    // What `asker` asked each of the others since an event, or in the last 20,000 of them, and what they answered.
+    // What `asker` asked each of the others last, and what they answered.
     using IsMessage = std::function<bool(const raft::Message&)>;
-    std::map<raft::NodeId, Talk> talks(const raft::NodeId& asker, std::uint64_t from, std::uint64_t to, const IsMessage& isRequest, const IsMessage& isReply) const;
+    std::map<raft::NodeId, Talk> talks(Category category, const raft::NodeId& asker, std::uint64_t from, std::uint64_t to, const IsMessage& isRequest, const IsMessage& isReply) const;
     std::optional<PacketStory> packet(raft::PacketId id) const;
-    Narrator narrator() const;
+    Narrator narrator() const { return narratorFor(store, run); }
 
     // The input that made a node do what event n tells: a packet that was delivered to it, a timer, a client or the disk.
     std::uint64_t causeOf(const raft::trace::Event& event) const;
     // The reason of event n, as Narrator::why() has it; but an election timer that was fired by hand is named.
     QString whyOf(std::uint64_t n, const raft::Why& why) const;
 
-    bool wasCut() const { return m_wasCut; } // a search ended at its bound without a find
-    QString limit() const;                   // that, in words
-
     const raft::trace::ClusterState& state;
     const raft::Time playhead;
     const raft::trace::TraceStore& store;
+    const raft::index::RunIndex& run;
+    Memory* const memory; // may be null
 
 private:
-    std::uint64_t floor(std::uint64_t top) const { return top > m_reach ? top - m_reach + 1 : 1; }
-    std::uint64_t search(std::uint64_t from, std::uint64_t to, const Test& test) const;
-
-    Memory* m_memory;
-    std::uint64_t m_reach;
-    mutable bool m_wasCut = false;
+    Events select(bool (raft::index::EventClass::*isKind)() const, const raft::NodeId& node) const;
 };
 
 // ------------------------------------------------------------ what answers have in common

@@ -24,7 +24,7 @@ using Weight = Reason::Weight;
 void tellBeginning(const Evidence& evidence, const NodeId& id, std::uint64_t won, std::vector<Reason>& reasons)
 {
     const auto became = [&](Role to, std::uint64_t before) {
-        return evidence.last({}, [&](const trace::Event& event) {
+        return evidence.last(evidence.all<RoleChanged>(id), {}, [&](const trace::Event& event) {
             const auto* role = std::get_if<RoleChanged>(&event.body);
             return event.node == id && role && role->to == to;
         }, before);
@@ -45,12 +45,7 @@ std::optional<trace::Event> endOfLeadership(const Evidence& evidence, const trac
         const auto* role = std::get_if<RoleChanged>(&event.body);
         return event.node == elected.node && ((role && role->from == Role::Leader) || std::holds_alternative<Stopped>(event.body));
     };
-    const std::uint64_t last = evidence.last("unseated " + elected.node.toString(), ends);
-    if (last < elected.n)
-        return std::nullopt;
-    // A node may also stop after it has stepped down, or more than once.
-    const bool isStop = evidence.as<Stopped>(last).has_value();
-    return evidence.event(isStop ? evidence.first(std::max(elected.n, last - std::min(last, recentEvents)), last, ends) : last);
+    return evidence.event(evidence.first(evidence.all<RoleChanged, Stopped>(elected.node), elected.n + 1, evidence.state.n, ends));
 }
 
 // The election timeout that led up to an event of a node.
@@ -150,7 +145,7 @@ void tellMinority(const Evidence& evidence, const NodeState& leader, std::vector
 
 std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo)
 {
-    return evidence.last("elected", [](const trace::Event& event) {
+    return evidence.last(evidence.all<RoleChanged>(), "elected", [](const trace::Event& event) {
         const auto* role = std::get_if<RoleChanged>(&event.body);
         return role && role->to == Role::Leader;
     }, upTo);
@@ -160,10 +155,10 @@ std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo)
 uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
 {
     const auto elected = evidence.event(lastElected(evidence));
-    if (!elected && !evidence.wasCut())
+    if (!elected) {
         reasons.push_back({Tr::tr("No leader has been elected in this run yet."), {}, 0, {}, {}, Weight::Plain});
-    if (!elected)
         return 0;
+    }
     const QString who = text::of(elected->node), term = text::of(std::get<RoleChanged>(elected->body).term);
     const auto end = endOfLeadership(evidence, *elected);
     if (!end) {
@@ -192,7 +187,7 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
     if (why && !higher)
         return addSentence(answer.verdict, Tr::tr("%1 stopped being the leader at %2: %3.").arg(text::of(leader->id), text::clock(end->t), Narrator::why(*why)));
     const Term next = higher ? higher->messageTerm : std::get<RoleChanged>(election->body).term.next();
-    const auto began = evidence.event(evidence.last("began term " + std::to_string(next.value()), [next](const trace::Event& event) {
+    const auto began = evidence.event(evidence.last(evidence.all<TermChanged>(), "began term " + std::to_string(next.value()), [next](const trace::Event& event) {
         const auto* changed = std::get_if<TermChanged>(&event.body);
         return changed && changed->to == next && (std::holds_alternative<raft::why::ElectionTimeout>(changed->why) || std::holds_alternative<raft::why::PreVoteWon>(changed->why));
     }));
@@ -211,7 +206,7 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
 void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer)
 {
     const ClusterState& state = evidence.state;
-    if (n <= 1 || state.n - n > recentEvents || evidence.playhead - evidence.timeOf(n) > 10 * state.tuning.electionTimeoutMax)
+    if (n <= 1 || evidence.playhead - evidence.timeOf(n) > 10 * state.tuning.electionTimeoutMax)
         return;
     Answer before;
     tellLeaderLoss(evidence, lastElected(evidence, n - 1), before);
@@ -256,7 +251,7 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
     const NodeState& leader = *state.node(id);
     const QString who = text::of(id), term = text::of(leader.currentTerm);
     // It may be far back: since its first commit each node may have applied a long log.
-    const std::uint64_t won = evidence.first(evidence.firstAt(leader.roleSince), state.n, [&](const trace::Event& event) {
+    const std::uint64_t won = evidence.first(evidence.all<RoleChanged>(id), evidence.firstAt(leader.roleSince), state.n, [&](const trace::Event& event) {
         const auto* role = std::get_if<RoleChanged>(&event.body);
         return event.node == id && role && role->to == Role::Leader;
     });

@@ -16,7 +16,7 @@ using Weight = Reason::Weight;
 
 std::uint64_t termRise(const Evidence& evidence, const NodeId& id, Term term)
 {
-    return evidence.last("term " + id.toString() + ' ' + std::to_string(term.value()), [&](const trace::Event& event) {
+    return evidence.last(evidence.all<TermChanged>(id), "term " + id.toString() + ' ' + std::to_string(term.value()), [&](const trace::Event& event) {
         const auto* changed = std::get_if<TermChanged>(&event.body);
         return event.node == id && changed && changed->to == term;
     });
@@ -31,7 +31,7 @@ void answerDown(const Evidence& evidence, const NodeId& id, Answer& answer)
     answer.verdict = down.sentence;
     if (const auto stopped = evidence.event(down.event)) {
         Reason event = down;
-        const std::uint64_t deed = evidence.first(evidence.firstAt(stopped->t), down.event, [&](const trace::Event& one) { // in the same instant
+        const std::uint64_t deed = evidence.first(evidence.all<FaultBegan>(), evidence.firstAt(stopped->t), down.event, [&](const trace::Event& one) { // in the same instant
             const auto* began = std::get_if<FaultBegan>(&one.body);
             return began && targetOf(began->fault) == id;
         });

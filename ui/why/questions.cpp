@@ -9,6 +9,7 @@
 #include "ui/why/noleader.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why {
 
@@ -211,6 +212,35 @@ Question aboutSpan(const Span& span)
     return {Ask::Span, {}, span, Tr::tr("What happened from %1 to %2?").arg(text::clock(span.from), text::clock(span.to))};
 }
 
+namespace {
+
+// Recorded events alone answer these. The other answers reason about timers, disks and rules.
+bool isAnsweredByEvents(Ask ask)
+{
+    constexpr std::array asks{Ask::Down, Ask::Paused, Ask::Term, Ask::Committed, Ask::Removed, Ask::Compacted, Ask::Event, Ask::Packet, Ask::Span};
+    return std::find(asks.begin(), asks.end(), ask) != asks.end();
+}
+
+// Lists what is known without naming a cause, which could accuse another program falsely.
+void answerWithFacts(const Evidence& evidence, Answer& answer)
+{
+    answer.verdict = Tr::tr("The cause is unknown. These are the active faults and the latest election events.");
+    std::set<std::uint64_t> events;
+    const Evidence::Events elections = evidence.all<RoleChanged, VoteDecided, Stopped>();
+    for (std::uint64_t n = elections.before(evidence.state.n + 1); n != 0 && events.size() < 8; n = elections.before(n))
+        events.insert(n);
+    for (const ActiveFault& fault : evidence.state.faults)
+        events.insert(fault.event);
+    for (const std::uint64_t n : events) {
+        if (const auto event = evidence.event(n))
+            answer.reasons.push_back(eventReason(evidence, *event));
+    }
+    if (events.empty())
+        answer.verdict = Tr::tr("No election or fault has been recorded yet.");
+}
+
+} // namespace
+
 Answer answerTo(const Question& question, const Evidence& evidence)
 {
     Answer answer;
@@ -224,6 +254,13 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     if ((node || entry) && !state) {
         answer.verdict = Tr::tr("This node does not exist at the playhead.");
         return answer;
+    }
+    if (!evidence.run.knows(Known::Timers) || !evidence.run.knows(Known::Rules)) {
+        answer.limit = Tr::tr("This run does not record its nodes' timers and rules.");
+        if (!isAnsweredByEvents(question.ask) && !(question.ask == Ask::Leads && evidence.run.knows(Known::Votes))) {
+            answerWithFacts(evidence, answer);
+            return answer;
+        }
     }
     switch (question.ask) {
     case Ask::NoLeader: leaderInForce(evidence.state) ? answerLeads(evidence, leaderInForce(evidence.state)->id, answer) : answerNoLeader(evidence, answer); break;
@@ -247,7 +284,6 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     case Ask::Request: if (event) answerRequest(evidence, event->n, answer); break;
     case Ask::Span: answerSpan(evidence, question.span, answer); break;
     }
-    answer.limit = evidence.limit();
     return answer;
 }
 

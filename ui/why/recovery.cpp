@@ -14,7 +14,7 @@ namespace {
 
 std::uint64_t lastForcedRecovery(const Evidence& evidence)
 {
-    return evidence.last("forced", [](const trace::Event& event) {
+    return evidence.last(evidence.all<AdminGiven>(), "forced", [](const trace::Event& event) {
         const auto* given = std::get_if<AdminGiven>(&event.body);
         return given && given->what == "force-recovery";
     });
@@ -24,12 +24,7 @@ std::uint64_t lastForcedRecovery(const Evidence& evidence)
 bool tellForcedRecovery(const Evidence& evidence, Answer& answer)
 {
     const auto forced = evidence.event(lastForcedRecovery(evidence));
-    const auto ends = [&](const trace::Event& event) {
-        return event.node == forced->node
-            && (std::holds_alternative<CommitAdvanced>(event.body)
-                || std::holds_alternative<Stopped>(event.body));
-    };
-    if (!forced || evidence.first(forced->n, evidence.state.n, ends) != 0)
+    if (!forced || evidence.first(evidence.all<CommitAdvanced, Stopped>(forced->node), forced->n, evidence.state.n) != 0)
         return false;
     addSentence(answer.verdict,
                 Tr::tr("Force recovery is in progress: %1 needs replies from a majority of the voters, "
@@ -52,11 +47,7 @@ bool mayAbstain(const ClusterState& state)
 std::optional<trace::Event> lostWrites(const Evidence& evidence, const NodeState& node)
 {
     const auto event =
-        evidence.event(evidence.last("log of " + node.id.toString(), [&](const trace::Event& one) {
-            return one.node == node.id
-                && (std::holds_alternative<DiskChanged>(one.body)
-                    || std::holds_alternative<EntryAppended>(one.body));
-        }));
+        evidence.event(evidence.last(evidence.all<DiskChanged, EntryAppended>(node.id)));
     return event && std::holds_alternative<DiskChanged>(event->body) ? event : std::nullopt;
 }
 

@@ -147,7 +147,7 @@ Reason missing(const Evidence& evidence, const NodeState& leader, const NodeId& 
 std::uint64_t replicatingSince(const Evidence& evidence, const NodeState& leader, Index index)
 {
     const NodeId id = leader.id;
-    const std::uint64_t appended = evidence.last("append " + id.toString() + ' ' + std::to_string(index.value()), [&](const trace::Event& event) {
+    const std::uint64_t appended = evidence.last(evidence.all<EntryAppended>(id), "append " + id.toString() + ' ' + std::to_string(index.value()), [&](const trace::Event& event) {
         const auto* entry = std::get_if<EntryAppended>(&event.body);
         return event.node == id && entry && entry->index == index;
     });
@@ -157,7 +157,7 @@ std::uint64_t replicatingSince(const Evidence& evidence, const NodeState& leader
 std::map<NodeId, Talk> talksAbout(const Evidence& evidence, const NodeState& leader, Index index)
 {
     return evidence.talks(
-        leader.id, replicatingSince(evidence, leader, index), evidence.state.n, [&](const Message& m) { return carries(m, leader.currentTerm, index); }, [&](const Message& m) { return acknowledges(m, leader.currentTerm, index); });
+        Category::Replication, leader.id, replicatingSince(evidence, leader, index), evidence.state.n, [&](const Message& m) { return carries(m, leader.currentTerm, index); }, [&](const Message& m) { return acknowledges(m, leader.currentTerm, index); });
 }
 
 std::optional<std::vector<NodeId>> hearsOnly(const ClusterState& state, const NodeState& leader)

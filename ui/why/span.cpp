@@ -28,7 +28,6 @@ struct Happened {
     Tally campaigns, leaders, unseated, terms, lost, faults, healed, stops, starts, truncations, refusals, violations, excused, unknown;
     Term from, to;
     std::uint64_t committed = 0, firstCommit = 0;
-    std::uint64_t sent = 0, events = 0;
     std::map<LossCause, Tally> causes;
     std::uint64_t slowest = 0; // the response that took longest …
     Duration slowestTook{};
@@ -39,13 +38,10 @@ struct Happened {
 
 void Happened::take(const trace::Event& event, Term& highest, Index& commit)
 {
-    ++events;
     std::visit(Overloaded{
-                   [&](const VoteDecided& e) {
-                       if (e.candidate == event.node && !e.pre)
-                           campaigns.add(event.n);
-                   },
                    [&](const RoleChanged& e) {
+                       if (e.to == Role::Candidate)
+                           campaigns.add(event.n);
                        if (e.to == Role::Leader)
                            leaders.add(event.n);
                        if (e.from == Role::Leader)
@@ -67,7 +63,6 @@ void Happened::take(const trace::Event& event, Term& highest, Index& commit)
                            firstCommit = firstCommit == 0 ? event.n : firstCommit;
                        }
                    },
-                   [&](const PacketSent&) { ++sent; },
                    [&](const PacketLost& e) {
                        lost.add(event.n);
                        causes[e.cause].add(event.n);
@@ -128,7 +123,7 @@ Index committedBefore(const Evidence& evidence, std::uint64_t n)
         const auto* commit = std::get_if<CommitAdvanced>(&event.body);
         return commit && std::holds_alternative<raft::why::QuorumReached>(commit->why);
     };
-    const auto last = n <= 1 ? std::nullopt : evidence.as<CommitAdvanced>(evidence.last({}, isByMajority, n - 1));
+    const auto last = n <= 1 ? std::nullopt : evidence.as<CommitAdvanced>(evidence.last(evidence.all<CommitAdvanced>(), {}, isByMajority, n - 1));
     return last ? last->to : Index();
 }
 
@@ -138,6 +133,14 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
 {
     const std::uint64_t from = evidence.store.firstAtOrAfter(span.from);
     const std::uint64_t to = std::min(evidence.state.n, evidence.store.firstAtOrAfter(span.to + Time(1)) - 1);
+    if (evidence.memory && evidence.memory->span.first == to && evidence.memory->span.second.question == answer.question) {
+        answer = evidence.memory->span.second;
+        return;
+    }
+    const Evidence::Events sent = evidence.all<PacketSent>();
+    const Evidence::Events notable(evidence.run.events(), [](const raft::index::EventClass& event) {
+        return static_cast<ui::Weight>(event.label.weight) == ui::Weight::Headline || event.is<TermChanged, PacketLost, MessageIgnored, FaultHealed>();
+    });
     Happened all;
     Term highest;
     Index commit;
@@ -146,7 +149,7 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
     std::set<std::pair<int, std::uint64_t>> ranked;
     if (from <= to) {
         commit = committedBefore(evidence, from);
-        evidence.each(from, to, [&](const trace::Event& event) {
+        evidence.each(notable, from, to, [&](const trace::Event& event) {
             all.take(event, highest, commit);
             if (narrator.weightOf(event) != ui::Weight::Headline)
                 return;
@@ -156,12 +159,14 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
         });
     }
     const QString begin = text::clock(span.from), end = text::clock(span.to), took = text::duration(span.to - span.from);
-    if (all.events == 0) {
+    if (from > to) {
         answer.verdict = Tr::tr("Nothing happened from %1 to %2.").arg(begin, end);
         return;
     }
+    const auto ifKnown = [&](Known fact, std::uint64_t number) { return evidence.run.knows(fact) ? text::of(number) : Tr::tr("unknown", "a number"); };
     answer.verdict = Tr::tr("From %1 to %2 (%3). Entries committed: %4; packets sent: %5; packets lost: %6.", "time, time, duration")
-                         .arg(begin, end, took, text::of(all.committed), text::of(all.sent), text::of(all.lost.count));
+                         .arg(begin, end, took, ifKnown(Known::Commits, all.committed), ifKnown(Known::Messages, sent.countUpTo(to) - sent.countUpTo(from - 1)),
+                              ifKnown(Known::Messages, all.lost.count));
     const auto add = [&](const Tally& tally, const QString& sentence, Citation citation, Weight weight) {
         if (tally.count > 0)
             answer.reasons.push_back({sentence, citation, tally.first, EventRef{tally.first}, {}, weight});
@@ -193,6 +198,8 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
         if (const auto event = evidence.event(n))
             answer.reasons.push_back(eventReason(evidence, *event));
     }
+    if (evidence.memory)
+        evidence.memory->span = {to, answer};
 }
 
 } // namespace ui::why

@@ -121,7 +121,7 @@ private Q_SLOTS:
 
     void aRibbonForEveryColourOfTheCycle()
     {
-        const std::vector<Reign> reigns{{0s, std::nullopt, {}}, {1s, NodeId("S1"), Term(1)}, {3s, std::nullopt, {}}, {4s, NodeId("S2"), Term(9)}};
+        const std::vector<LeaderSpan> reigns{{0s, std::nullopt, {}}, {1s, NodeId("S1"), Term(1)}, {3s, std::nullopt, {}}, {4s, NodeId("S2"), Term(9)}};
         const auto all = ribbons(reigns, {0s, 10s}, 5s, 8);
         QCOMPARE(all.size(), std::size_t{8});
         QCOMPARE(all[0], (QList<QPointF>{{1, 0}, {1, 1}, {3, 1}, {3, 0}, {4, 0}, {4, 1}, {5, 1}, {5, 0}}));
@@ -130,7 +130,7 @@ private Q_SLOTS:
 
     void theTimeWithoutALeaderIsSummedUp()
     {
-        const std::vector<Reign> reigns{{0s, std::nullopt, {}}, {1s, NodeId("S1"), Term(1)}, {3s, std::nullopt, {}}, {4s, NodeId("S2"), Term(9)}};
+        const std::vector<LeaderSpan> reigns{{0s, std::nullopt, {}}, {1s, NodeId("S1"), Term(1)}, {3s, std::nullopt, {}}, {4s, NodeId("S2"), Term(9)}};
         QCOMPARE(outageCurve(reigns, 0s, {0s, 10s}, 5s), (QList<QPointF>{{0, 0}, {1, 1}, {3, 1}, {4, 2}, {5, 2}}));
         QCOMPARE(outageCurve(reigns, 7s, {3'500ms, 10s}, 5s), (QList<QPointF>{{3.5, 8.5}, {4, 9}, {5, 9}})); // the beginning counts too
         QVERIFY(outageCurve(reigns, 0s, {6s, 10s}, 5s).isEmpty());
@@ -138,7 +138,7 @@ private Q_SLOTS:
 
     void aDistributionIsMeasuredByItsMostFrequentStep()
     {
-        Histogram histogram;
+        Durations histogram;
         QVERIFY(distribution(histogram, 24).empty());
         for (int i = 0; i < 10; ++i)
             histogram.add(3'500);

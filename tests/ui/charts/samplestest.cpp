@@ -84,7 +84,7 @@ private Q_SLOTS:
     void percentilesAreRightWithinAFewPercent()
     {
         QFETCH(double, share);
-        Histogram histogram;
+        Durations histogram;
         for (std::uint64_t us = 1; us <= 50'000; ++us)
             histogram.add(us);
         const double expected = std::max(1.0, share * 50'000);
@@ -93,7 +93,7 @@ private Q_SLOTS:
 
     void smallAndHugeDurationsAreCountedToo()
     {
-        Histogram histogram;
+        Durations histogram;
         QCOMPARE(histogram.percentile(0.5), std::uint64_t{0});
         histogram.add(0);
         histogram.add(7);
@@ -110,7 +110,7 @@ private Q_SLOTS:
         run.append();
         run.append();
         const Samples samples = read(run.store());
-        for (const NodeTracks& node : samples.nodes()) {
+        for (const NodeTracks& node : samples.nodes) {
             QCOMPARE(node.term.samples().back().value, 1.0);
             QCOMPARE(node.commit.samples().back().value, 2.0);
             QCOMPARE(node.commit.samples().front().value, 0.0);
@@ -126,7 +126,7 @@ private Q_SLOTS:
         run.heartbeat();
         const Samples samples = read(run.store());
         Counts::Bucket sums{};
-        for (const Counts::Bucket& bucket : samples.traffic().buckets()) {
+        for (const Counts::Bucket& bucket : samples.traffic.buckets()) {
             for (std::size_t i = 0; i < trafficCount; ++i)
                 sums[i] += bucket[i];
         }
@@ -146,7 +146,7 @@ private Q_SLOTS:
         run.trace->respond("S1", "you", 2, 0, Outcome::Refused); // not a commit
         run.trace->respond("S1", "you", 3, 1);                   // nobody asked
         const Samples samples = read(run.store());
-        QCOMPARE(samples.latencies().histogram.count(), std::uint64_t{1});
+        QCOMPARE(samples.latencies().durations.count(), std::uint64_t{1});
         QCOMPARE(samples.latencies().track.samples().size(), std::size_t{1});
         QCOMPARE(samples.latencies().track.samples()[0].value, 4.01);
     }
@@ -176,12 +176,12 @@ private Q_SLOTS:
         run.elect(0);
         const double took = static_cast<double>(run.trace->now().count()) / 1e3 - 100;
         const Samples samples = read(run.store());
-        QCOMPARE(samples.elections().histogram.count(), std::uint64_t{1});
-        QVERIFY(std::abs(samples.elections().track.samples()[0].value - took) < 1);
+        QCOMPARE(samples.elections.durations.count(), std::uint64_t{1});
+        QVERIFY(std::abs(samples.elections.track.samples()[0].value - took) < 1);
         run.waitUntil(900);
         run.elect(1); // while the old one could still commit: from its own beginning
         const Samples later = read(run.store());
-        QCOMPARE(later.elections().histogram.count(), std::uint64_t{2});
+        QCOMPARE(later.elections().durations.count(), std::uint64_t{2});
         QVERIFY(later.elections().track.samples()[1].value < 60);
     }
 
@@ -203,9 +203,9 @@ private Q_SLOTS:
         for (int i = 0; i < 4; ++i)
             run.append();
         const Samples samples = read(run.store());
-        QCOMPARE(samples.nodes()[0].behind.now(), 0.0);
-        QCOMPARE(samples.nodes()[1].behind.now(), 0.0);
-        QCOMPARE(samples.nodes()[2].behind.now(), 4.0);
+        QCOMPARE(samples.nodes[0].behind.now(), 0.0);
+        QCOMPARE(samples.nodes[1].behind.now(), 0.0);
+        QCOMPARE(samples.nodes[2].behind.now(), 4.0);
         run.trace->start("S3"); // it has forgotten its commit index, and holds the entries still
         QCOMPARE(read(run.store()).nodes()[2].behind.now(), 4.0);
     }
@@ -213,7 +213,7 @@ private Q_SLOTS:
     void aWriteTakesUntilItIsDurable()
     {
         ui::test::SampleRun run(3);
-        const std::uint64_t before = read(run.store()).writes().histogram.count();
+        const std::uint64_t before = read(run.store()).writes().durations.count();
         run.trace->write("S1");
         run.trace->wait(3ms);
         run.trace->write("S1");
@@ -221,9 +221,9 @@ private Q_SLOTS:
         run.trace->wait(2ms);
         run.trace->durable("S1"); // both
         const Samples samples = read(run.store());
-        QCOMPARE(samples.nodes()[0].pending.now(), 0.0);
-        QCOMPARE(samples.writes().histogram.count(), before + 2);
-        QVERIFY(std::abs(samples.writes().track.samples().back().value - 2) < 0.1);
+        QCOMPARE(samples.nodes[0].pending.now(), 0.0);
+        QCOMPARE(samples.writes.durations.count(), before + 2);
+        QVERIFY(std::abs(samples.writes.track.samples().back().value - 2) < 0.1);
         run.trace->write("S2");
         run.trace->stop("S2"); // nobody waits for it any more
         QCOMPARE(read(run.store()).nodes()[1].pending.now(), 0.0);
@@ -239,11 +239,11 @@ private Q_SLOTS:
         beat.leaderId = NodeId("S1");
         run.trace->lose(run.trace->send("S1", "S2", beat));
         const Samples samples = read(run.store());
-        const auto fate = [&](Fate which) { return samples.fates().totals()[static_cast<std::size_t>(which)]; };
+        const auto fate = [&](Fate which) { return samples.fates.totals()[static_cast<std::size_t>(which)]; };
         QCOMPARE(fate(Fate::ByChance), std::uint64_t{1});
-        QCOMPARE(fate(Fate::Delivered), samples.traffic().total() - 1);
-        const std::uint64_t beats = samples.traffic().totals()[static_cast<std::size_t>(Traffic::Heartbeats)];
-        const std::uint64_t bytes = samples.bytes().totals()[static_cast<std::size_t>(Traffic::Heartbeats)];
+        QCOMPARE(fate(Fate::Delivered), samples.traffic.total() - 1);
+        const std::uint64_t beats = samples.traffic.totals()[static_cast<std::size_t>(Traffic::Heartbeats)];
+        const std::uint64_t bytes = samples.bytes.totals()[static_cast<std::size_t>(Traffic::Heartbeats)];
         QVERIFY2(bytes > 150 * beats && bytes < 400 * beats, qPrintable(QString::number(bytes / beats)));
     }
 
@@ -275,10 +275,10 @@ private Q_SLOTS:
         run.waitUntil(2'000);
         const Samples samples = read(run.store());
         std::vector<std::optional<NodeId>> leaders;
-        for (const Reign& reign : samples.reigns())
+        for (const LeaderSpan& reign : samples.reigns())
             leaders.push_back(reign.leader);
         QCOMPARE(leaders, (std::vector<std::optional<NodeId>>{std::nullopt, NodeId("S1"), std::nullopt, NodeId("S2")}));
-        const Samples::Outage outage = samples.outage(2s);
+        const raft::index::Outage outage = samples.outage(2s);
         QCOMPARE(outage.times, 2);
         QVERIFY(outage.longest > 500ms && outage.longest < 520ms);
         QVERIFY(outage.total > 620ms && outage.total < 660ms);

@@ -3,7 +3,7 @@
 
 #include "raftcore/trace/clusterstate.h"
 #include "tests/support/synthetictrace.h"
-#include "ui/events/eventindex.h"
+#include "ui/events/eventrows.h"
 
 using namespace raft::trace;
 using namespace ui::events;
@@ -11,7 +11,7 @@ using ui::Category;
 
 namespace {
 
-void workAll(EventIndex& index)
+void workAll(EventRows& index)
 {
     while (index.work(5'000)) {
     }
@@ -27,7 +27,7 @@ private Q_SLOTS:
 
     void itComesInPortions()
     {
-        EventIndex index;
+        EventRows index;
         index.open(trace);
         QVERIFY(index.work(100));
         QCOMPARE(index.lookedAt(), 100U);
@@ -42,7 +42,7 @@ private Q_SLOTS:
 
     void anEventKeepsTheTermOfItsTime()
     {
-        EventIndex index;
+        EventRows index;
         index.open(trace);
         workAll(index);
         ClusterState state(trace->header());
@@ -63,7 +63,7 @@ private Q_SLOTS:
 
     void aCategoryShowsItsEventsAndNoOthers()
     {
-        EventIndex index;
+        EventRows index;
         index.open(trace);
         Filter filter;
         filter.set(Category::Elections, true);
@@ -86,7 +86,7 @@ private Q_SLOTS:
 
     void searchFindsWordsInAnyCase()
     {
-        EventIndex index;
+        EventRows index;
         index.open(trace);
         Filter filter = Filter::standard();
         filter.text = QStringLiteral("BECOMES LEADER of");
@@ -107,7 +107,7 @@ private Q_SLOTS:
 
     void anArrivalIsToldByWhatWasSent()
     {
-        EventIndex index;
+        EventRows index;
         index.open(trace);
         workAll(index);
         int told = 0;
@@ -131,7 +131,7 @@ private Q_SLOTS:
         store->append(raft::Time(1), raft::NodeId("S2"), PacketSent{id, raft::NodeId("S1"), raft::VoteAccepted{}});
         store->append(raft::Time(2), raft::NodeId("S1"), PacketLost{id, raft::LossCause::Cut});
         store->append(raft::Time(3), raft::NodeId("S1"), PacketLost{raft::PacketId{8, 0}, raft::LossCause::Cut}); // of nobody knows whom
-        EventIndex index;
+        EventRows index;
         index.open(store);
         workAll(index);
         Event event;
@@ -157,7 +157,7 @@ private Q_SLOTS:
         store->append(raft::Time(2'500'000), {}, FaultHealed{1});
         lose(2'500, "S2");
         lose(9'000, "S2"); // after a long silence
-        EventIndex index;
+        EventRows index;
         index.open(store);
         workAll(index);
         QCOMPARE(index.shown(), (std::vector<std::uint32_t>{2, 4, 201, 203, 205}));
@@ -180,7 +180,7 @@ private Q_SLOTS:
         store->append(raft::Time(2), {}, FaultBegan{2, loss(6)});
         store->append(raft::Time(3), {}, FaultHealed{2}); // two deeds, though time stands still
         store->append(raft::Time(3), {}, FaultBegan{3, fault::Duplicate{{}, {}, 10'000}});
-        EventIndex index;
+        EventRows index;
         index.open(store);
         workAll(index);
         QCOMPARE(index.shown(), (std::vector<std::uint32_t>{1, 3, 4, 5}));
@@ -196,7 +196,7 @@ private Q_SLOTS:
         const auto store = std::make_shared<TraceStore>(header);
         for (int i = 0; i < 200'000; ++i)
             store->append(raft::Time(i), raft::NodeId("S1"), TimerFired{raft::Timer::Heartbeat});
-        EventIndex index;
+        EventRows index;
         index.open(store);
         std::uint64_t portions = 1;
         while (index.work(2'000))

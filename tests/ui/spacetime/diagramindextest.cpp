@@ -17,9 +17,9 @@ using raft::PacketId;
 
 namespace {
 
-DiagramIndex indexOf(const std::shared_ptr<const TraceStore>& store, std::uint64_t portion = 1'000'000)
+FilteredRun indexOf(const std::shared_ptr<const TraceStore>& store, std::uint64_t portion = 1'000'000)
 {
-    DiagramIndex index;
+    FilteredRun index;
     index.open(store);
     while (index.work(portion)) { }
     return index;
@@ -121,13 +121,13 @@ private Q_SLOTS:
     void everyPacketIsALineWithItsFate()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
-        const DiagramIndex index = indexOf(store, 777);
+        const FilteredRun index = indexOf(store, 777);
         const auto naive = readNaively(*store);
         QCOMPARE(index.lines().size(), naive.size());
         QVERIFY(naive.size() > 1'000);
         std::size_t lost = 0;
         for (const auto& [packet, of] : naive) {
-            const auto at = index.lineOf(packet);
+            const auto at = index.lines().find(packet);
             QVERIFY(at);
             const MessageLine& line = index.lines()[*at];
             QVERIFY(line.packet() == packet);
@@ -138,17 +138,17 @@ private Q_SLOTS:
             QCOMPARE(line.fate == Fate::Lost, of.lost);
             QCOMPARE(index.lives().nodes()[line.from].id, of.from);
             QCOMPARE(index.lives().nodes()[line.to].id, of.to);
-            QCOMPARE(index.lineOfEvent(of.sentN), at);
+            QCOMPARE(index.lines().ofEvent(of.sentN), at);
             lost += of.lost ? 1U : 0U;
         }
         QVERIFY(lost > 0);
-        QCOMPARE(index.lost().size(), lost);
+        QCOMPARE(index.lines().lost().size(), lost);
     }
 
     void everyMarkedEventIsAMarkInItsOrder()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
-        const DiagramIndex index = indexOf(store);
+        const FilteredRun index = indexOf(store);
         std::map<std::pair<std::size_t, MarkRow>, std::vector<std::uint32_t>> naive;
         store->forEach(1, store->size(), [&](const Event& event) {
             if (const auto kind = markOf(event); kind && !event.node.isEmpty())
@@ -169,7 +169,7 @@ private Q_SLOTS:
     void whatWasUnderWayAtAnInstantIsFoundWithoutLookingAtAll()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
-        const DiagramIndex index = indexOf(store);
+        const FilteredRun index = indexOf(store);
         for (int i = 1; i < 20; ++i) {
             const std::int64_t at = store->lastTime().count() * i / 20;
             std::set<std::uint32_t> naive, found;
@@ -178,7 +178,7 @@ private Q_SLOTS:
                 if (of.sentAt < at && (of.isUnderWay() || of.endAt >= at))
                     naive.insert(line);
             }
-            index.forEachUnderWayAt(at, [&](std::uint32_t line) { found.insert(line); });
+            index.lines().forEachUnderWayAt(at, [&](std::uint32_t line) { found.insert(line); });
             QCOMPARE(found, naive);
         }
     }
@@ -206,7 +206,7 @@ private Q_SLOTS:
     void aFilterShowsWhatPassesAndAlwaysTheCrashes()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
-        DiagramIndex index = indexOf(store);
+        FilteredRun index = indexOf(store);
         Filter filter;
         filter.categories = 0;
         filter.set(Category::Elections, true);
@@ -240,7 +240,7 @@ private Q_SLOTS:
     void causesAndEffectsAreThoseOfHappenedBefore()
     {
         const auto store = handWritten();
-        const DiagramIndex index = indexOf(store);
+        const FilteredRun index = indexOf(store);
         std::size_t limited = 0;
         for (std::uint64_t n = 1; n <= store->size(); ++n) {
             Event event;
@@ -272,8 +272,8 @@ private Q_SLOTS:
     void aLostMessageInfluencesNobody()
     {
         const auto store = handWritten();
-        const DiagramIndex index = indexOf(store);
-        const auto& lost = index.lost();
+        const FilteredRun index = indexOf(store);
+        const auto& lost = index.lines().lost();
         QCOMPARE(lost.size(), std::size_t{1});
         const MessageLine& line = index.lines()[lost.front()];
         const Cone cone = coneOf(index, {line.from, line.sentN, line.sentAt, line.to, 0, 0}, 0, MessageLine::never);
@@ -285,7 +285,7 @@ private Q_SLOTS:
     void aConeStopsWhereItWasTold()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
-        const DiagramIndex index = indexOf(store);
+        const FilteredRun index = indexOf(store);
         const Mark& mark = index.marks(0, MarkRow::On).all().back();
         const Cone cone = coneOf(index, {0, mark.n, mark.at, 0, mark.n, mark.at}, 0, MessageLine::never, 5);
         QVERIFY(!cone.pastIsWhole);
@@ -294,7 +294,7 @@ private Q_SLOTS:
     void stepsGoFromEventToEventOfALane()
     {
         const auto store = handWritten();
-        const DiagramIndex index = indexOf(store);
+        const FilteredRun index = indexOf(store);
         std::set<std::uint64_t> naive; // of S2: its marks, what it sends and what reaches it
         store->forEach(1, store->size(), [&](const Event& event) {
             const bool isPacket = std::holds_alternative<PacketSent>(event.body) || std::holds_alternative<PacketDelivered>(event.body);
@@ -314,7 +314,7 @@ private Q_SLOTS:
     void anEventCostsFewBytes()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 100'000);
-        const DiagramIndex index = indexOf(store);
+        const FilteredRun index = indexOf(store);
         const double each = static_cast<double>(index.bytes()) / static_cast<double>(store->size());
         QVERIFY2(each < 40, qPrintable(QString::number(each)));
     }

@@ -32,7 +32,7 @@ struct World {
     Range whole() const { return timeline::wholeRun(store->lastTime()); }
 
     std::shared_ptr<const TraceStore> store;
-    DiagramIndex index;
+    FilteredRun index;
 };
 
 // A busy cluster whose monitor cries out now and then.

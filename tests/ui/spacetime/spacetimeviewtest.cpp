@@ -235,7 +235,7 @@ private Q_SLOTS:
         const auto chips = world.panel.findChildren<QToolButton*>();
         const auto chip = std::find_if(chips.begin(), chips.end(), [](const QToolButton* button) { return button->text() == Narrator::category(Category::Heartbeats); });
         QVERIFY(chip != chips.end() && (*chip)->isChecked());
-        const auto isHeartbeat = [&](const LineShape& shape) { return world.view.index().lines()[shape.line].category == Category::Heartbeats; };
+        const auto isHeartbeat = [&](const LineShape& shape) { return world.view.index().lines()[shape.line].category == heartbeats; };
         const auto count = [&] {
             const auto& lines = world.view.diagram().lines;
             return std::count_if(lines.begin(), lines.end(), isHeartbeat);

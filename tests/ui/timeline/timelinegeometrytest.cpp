@@ -14,9 +14,9 @@ using raft::Time;
 
 namespace {
 
-TimelineModel read(const std::shared_ptr<TraceStore>& store)
+Timeline read(const std::shared_ptr<TraceStore>& store)
 {
-    TimelineModel model;
+    Timeline model;
     model.open(store);
     while (model.work(1'000'000)) { }
     return model;
@@ -43,7 +43,7 @@ private Q_SLOTS:
     void bandsFillTheTimeUpToTheEdgeWithoutAGap()
     {
         const auto store = ui::test::SampleRun::study().store();
-        const TimelineModel model = read(store);
+        const Timeline model = read(store);
         const Time edge = store->lastTime();
         const Range range = wholeRun(edge);
         const Layout layout = layOut(model, measures, {1440, 200}, range, edge, 0);
@@ -61,7 +61,7 @@ private Q_SLOTS:
 
     void onlyWhatIsVisibleIsLaidOut()
     {
-        const TimelineModel model = read(manyTerms(10'000, 1'000));
+        const Timeline model = read(manyTerms(10'000, 1'000));
         const Layout layout = layOut(model, measures, {600, 200}, {Time(5'000'000), Time(5'010'000)}, Time(10'000'000), 0);
         QVERIFY(layout.rows[0].bands.size() >= 10 && layout.rows[0].bands.size() <= 12);
         QCOMPARE(layout.rows[0].bands.front().term, Term(5'000));
@@ -70,7 +70,7 @@ private Q_SLOTS:
 
     void whatIsNarrowerThanAPixelIsMerged()
     {
-        const TimelineModel model = read(manyTerms(200'000, 50));
+        const Timeline model = read(manyTerms(200'000, 50));
         const Time edge(10'000'000);
         QElapsedTimer timer;
         timer.start();
@@ -87,7 +87,7 @@ private Q_SLOTS:
         store->append(Time(10'005), NodeId("S1"), raft::RoleChanged{raft::Role::Candidate, raft::Role::Leader, Term(1'000), {}});
         store->append(Time(10'006), NodeId("S1"), raft::RoleChanged{raft::Role::Leader, raft::Role::Follower, Term(1'000), {}});
         store->append(Time(10'010), NodeId("S1"), raft::TermChanged{Term(1'000), Term(1'001), {}});
-        const TimelineModel model = read(store);
+        const Timeline model = read(store);
         const Layout layout = layOut(model, measures, {800, 200}, {Time(0), Time(10'000'000)}, Time(10'000'000), 0);
         const auto& bands = layout.rows[0].bands;
         QVERIFY(std::any_of(bands.begin(), bands.end(), [](const BandShape& band) { return band.standing == Standing::Leader; }));
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QFETCH(qint64, from);
         QFETCH(qint64, to);
         QFETCH(qint64, time);
-        const TimelineModel model = read(manyTerms(1, 1));
+        const Timeline model = read(manyTerms(1, 1));
         const Frame frame = frameOf(model, measures, {1000, 200});
         const Range range{Time(from), Time(to)};
         const Time back = timeAt(xOf(Time(time), range, frame), range, frame);
@@ -173,7 +173,7 @@ private Q_SLOTS:
     void ticksStandApartAndHaveAsManyDecimalsAsTheyNeed()
     {
         QLocale::setDefault(QLocale::c());
-        const TimelineModel model = read(manyTerms(1, 1));
+        const Timeline model = read(manyTerms(1, 1));
         const Layout layout = layOut(model, measures, {1000, 200}, {Time(3'000'000), Time(3'100'000)}, Time(5'000'000), 0);
         QVERIFY(layout.ticks.size() >= 4);
         for (std::size_t i = 1; i < layout.ticks.size(); ++i)
@@ -185,7 +185,7 @@ private Q_SLOTS:
     void rowsShrinkAndThenScroll()
     {
         const auto frameFor = [](std::size_t nodes, double height) {
-            TimelineModel model;
+            Timeline model;
             model.open(ui::test::SampleRun(nodes).store());
             return frameOf(model, measures, {1000, height});
         };
@@ -206,7 +206,7 @@ private Q_SLOTS:
 
     void scrolledRowsAreLaidOutWhereTheyAreSeen()
     {
-        TimelineModel model;
+        Timeline model;
         model.open(ui::test::SampleRun(12).store());
         const Layout layout = layOut(model, measures, {1000, 100}, {Time(0), Time(1'000'000)}, Time(1'000), 45);
         QCOMPARE(layout.rows.front().node, NodeId("S6"));
@@ -216,7 +216,7 @@ private Q_SLOTS:
     void faultsLieInTheirLanesFromBeginningToEnd()
     {
         const auto store = ui::test::SampleRun::study().store();
-        const TimelineModel model = read(store);
+        const Timeline model = read(store);
         const Range range = wholeRun(store->lastTime());
         const Layout layout = layOut(model, measures, {1440, 200}, range, store->lastTime(), 0);
         QCOMPARE(layout.faults.size(), model.faults().size());
@@ -236,7 +236,7 @@ private Q_SLOTS:
         run.waitUntil(60'000);
         run.heartbeat();
         const auto store = run.store();
-        const TimelineModel model = read(store);
+        const Timeline model = read(store);
         const Layout layout = layOut(model, measures, {1000, 200}, wholeRun(store->lastTime()), store->lastTime(), 0);
         QCOMPARE(layout.marks.size(), std::size_t{1});
         QVERIFY(model.elections()[layout.marks[0].election].won);

@@ -14,9 +14,9 @@ using namespace std::chrono_literals;
 
 namespace {
 
-TimelineModel read(const std::shared_ptr<TraceStore>& store, std::uint64_t portion = 1'000'000)
+Timeline read(const std::shared_ptr<TraceStore>& store, std::uint64_t portion = 1'000'000)
 {
-    TimelineModel model;
+    Timeline model;
     model.open(store);
     while (model.work(portion)) { }
     return model;
@@ -45,7 +45,7 @@ private Q_SLOTS:
         run.kill(0, 1);
         run.waitUntil(700);
         run.restart(0, 1);
-        const TimelineModel model = read(run.store());
+        const Timeline model = read(run.store());
         QCOMPARE(model.nodes().size(), std::size_t{3});
         const NodeLife& life = model.nodes()[0];
         using enum Standing;
@@ -68,7 +68,7 @@ private Q_SLOTS:
         store->append(Time(5), NodeId("S1"), started);
         store->append(Time(9), NodeId("S1"), Paused{});
         store->append(Time(9), NodeId("S1"), Resumed{});
-        const TimelineModel model = read(store);
+        const Timeline model = read(store);
         QCOMPARE(model.nodes()[0].spans, (std::vector{Span{Time(0), Term(0), Standing::Down}, Span{Time(5), Term(3), Standing::Follower}}));
     }
 
@@ -79,7 +79,7 @@ private Q_SLOTS:
         run.trace->pause("S2");
         run.waitUntil(300);
         run.trace->resume("S2");
-        const TimelineModel model = read(run.store());
+        const Timeline model = read(run.store());
         const std::vector<Span>& spans = model.nodes()[1].spans;
         QVERIFY(spans[spans.size() - 2].standing == Standing::Paused);
         QCOMPARE(spans[spans.size() - 2].term, Term(1));
@@ -89,8 +89,8 @@ private Q_SLOTS:
     void portionsOfAnySizeGiveTheSameModel()
     {
         const auto store = ui::test::SampleRun::study().store();
-        const TimelineModel whole = read(store);
-        const TimelineModel small = read(store, 7);
+        const Timeline whole = read(store);
+        const Timeline small = read(store, 7);
         QCOMPARE(small.lookedAt(), store->size());
         for (std::size_t i = 0; i < whole.nodes().size(); ++i)
             QCOMPARE(small.nodes()[i].spans, whole.nodes()[i].spans);
@@ -102,7 +102,7 @@ private Q_SLOTS:
     void workLooksAtNoMoreEventsThanAsked()
     {
         const auto store = ui::test::SampleRun::study().store();
-        TimelineModel model;
+        Timeline model;
         model.open(store);
         QVERIFY(model.work(10));
         QCOMPARE(model.lookedAt(), std::uint64_t{10});
@@ -110,7 +110,7 @@ private Q_SLOTS:
 
     void electionsAreMarkedWhereTheyBeginAndWhereTheyAreWon()
     {
-        const TimelineModel model = read(ui::test::SampleRun::study().store());
+        const Timeline model = read(ui::test::SampleRun::study().store());
         std::vector<std::pair<std::uint64_t, bool>> marks;
         for (const ElectionMark& mark : model.elections())
             marks.emplace_back(mark.term.value(), mark.won);
@@ -132,7 +132,7 @@ private Q_SLOTS:
         run.fault(3, pause("S3")); // the upper lane is free again
         run.fault(4, pause("S1"));
         run.fault(5, pause("S2")); // no lane is left: the last one holds it too
-        const TimelineModel model = read(run.store());
+        const Timeline model = read(run.store());
         std::vector<int> lanes;
         for (const FaultSpan& fault : model.faults())
             lanes.push_back(fault.lane);
@@ -148,7 +148,7 @@ private Q_SLOTS:
         run.elect(0);
         run.append();
         run.append();
-        const TimelineModel model = read(run.store());
+        const Timeline model = read(run.store());
         QCOMPARE(model.commits().size(), std::size_t{2});
         QCOMPARE(model.commits()[0].index, raft::Index(1));
         QCOMPARE(model.commits()[1].index, raft::Index(2));
@@ -161,7 +161,7 @@ private Q_SLOTS:
         violated.property = Property::LogMatching;
         run.trace->add("S1", violated);
         run.trace->add("S9", Started{});
-        const TimelineModel model = read(run.store());
+        const Timeline model = read(run.store());
         QCOMPARE(model.violations().size(), std::size_t{1});
         QVERIFY(model.violations()[0].property == Property::LogMatching);
         QCOMPARE(model.nodes().back().id, NodeId("S9"));
@@ -170,7 +170,7 @@ private Q_SLOTS:
 
     void anotherTraceBeginsAnew()
     {
-        TimelineModel model = read(ui::test::SampleRun::study().store());
+        Timeline model = read(ui::test::SampleRun::study().store());
         const std::uint64_t revision = model.revision();
         model.open(ui::test::SampleRun(3).store());
         QVERIFY(model.revision() > revision);
@@ -183,10 +183,10 @@ private Q_SLOTS:
     void spanAtFindsTheStretchThatHoldsAnInstant()
     {
         NodeLife life{NodeId("S1"), {Span{}, Span{Time(10), Term(1), {}}, Span{Time(20), Term(2), {}}}};
-        QCOMPARE(TimelineModel::spanAt(life, Time(0)), std::size_t{0});
-        QCOMPARE(TimelineModel::spanAt(life, Time(9)), std::size_t{0});
-        QCOMPARE(TimelineModel::spanAt(life, Time(10)), std::size_t{1});
-        QCOMPARE(TimelineModel::spanAt(life, Time(99)), std::size_t{2});
+        QCOMPARE(Timeline::spanAt(life, Time(0)), std::size_t{0});
+        QCOMPARE(Timeline::spanAt(life, Time(9)), std::size_t{0});
+        QCOMPARE(Timeline::spanAt(life, Time(10)), std::size_t{1});
+        QCOMPARE(Timeline::spanAt(life, Time(99)), std::size_t{2});
     }
 };
 

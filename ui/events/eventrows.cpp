@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: MIT
+#include "ui/events/eventrows.h"
+
+#include <algorithm>
+
+namespace ui::events {
+
+using namespace raft::trace;
+
+namespace {
+
+template <class T>
+const T* as(const Event& event)
+{
+    return std::get_if<T>(&event.body);
+}
+
+std::optional<raft::PacketId> endedPacket(const Event& event)
+{
+    if (const auto* e = as<PacketDelivered>(event))
+        return e->id;
+    if (const auto* e = as<PacketLost>(event))
+        return e->id;
+    if (const auto* e = as<PacketDuplicated>(event))
+        return e->id;
+    return std::nullopt;
+}
+
+std::size_t countUpToIn(const std::vector<std::uint32_t>& numbers, std::uint64_t n)
+{
+    return static_cast<std::size_t>(std::upper_bound(numbers.begin(), numbers.end(), n) - numbers.begin());
+}
+
+} // namespace
+
+std::optional<raft::PacketId> packetOf(const Event& event)
+{
+    if (const auto* e = as<PacketSent>(event))
+        return e->id;
+    if (const auto* e = as<PacketDue>(event))
+        return e->id;
+    return endedPacket(event);
+}
+
+void Filter::set(Category category, bool on)
+{
+    const std::uint32_t bit = 1U << static_cast<unsigned>(category);
+    categories = on ? categories | bit : categories & ~bit;
+}
+
+Filter Filter::standard()
+{
+    Filter filter;
+    for (const Category category : {Category::Elections, Category::Replication, Category::Clients, Category::Faults, Category::Safety, Category::Members, Category::Snapshots})
+        filter.set(category, true);
+    return filter;
+}
+
+void EventRows::open(std::shared_ptr<const TraceStore> store, const raft::index::RunIndex& run)
+{
+    m_search = {};
+    m_store = std::move(store);
+    m_run = {};
+    m_folded.clear();
+    setFilter(m_filter);
+    update(run);
+}
+
+void EventRows::setFilter(const Filter& filter)
+{
+    m_search = {};
+    m_filter = filter;
+    m_found.clear();
+    m_searched = 0;
+    select();
+    search();
+}
+
+void EventRows::update(const raft::index::RunIndex& run)
+{
+    if (isSearching()) {
+        if (m_finishedAt == 0)
+            return;
+        m_search.join();
+        m_found.insert(m_found.end(), m_finding.begin(), m_finding.end());
+        m_searched = m_finishedAt;
+    }
+    if (run.size() > m_run.size()) {
+        const auto& repeats = run.events().repeats();
+        for (std::size_t i = m_run.events().repeats().size(); i < repeats.size(); ++i)
+            m_folded[repeats[i].first].push_back(repeats[i].n);
+        m_run = run;
+        select();
+    }
+    search();
+}
+
+void EventRows::select()
+{
+    const auto row = m_filter.node ? m_run.timeline().find(*m_filter.node) : std::nullopt;
+    m_passing = raft::index::EventSet(m_run.events(), [&](const raft::index::EventClass& each) {
+        return m_filter.has(static_cast<Category>(each.label.category)) && (!m_filter.node || row == each.row)
+            && (m_filter.details || static_cast<Weight>(each.label.weight) != Weight::Detail)
+            && (m_filter.packets || !each.is<PacketSent, PacketDelivered, PacketDuplicated>())
+            && !(each.label.isRepeat && m_filter.folds && m_filter.canFold());
+    });
+    // Moving a slider heals one fault and injects the next in the same instant. Only the second gets a row.
+    m_hidden.clear();
+    const auto& faults = m_run.timeline().faults();
+    for (const raft::index::FaultSpan& old : faults) {
+        const auto next = std::partition_point(faults.begin(), faults.end(), [&](const auto& span) { return span.began <= old.healed; });
+        if (next != faults.end() && next->began == old.healed + 1 && next->from == old.to && isSamePlace(next->fault, old.fault)
+            && next->began <= m_run.events().size() && m_passing.contains(old.healed))
+            m_hidden.push_back(static_cast<std::uint32_t>(old.healed));
+    }
+    std::sort(m_hidden.begin(), m_hidden.end());
+}
+
+// Searches the next part of the run, so that the first matches appear early.
+void EventRows::search()
+{
+    constexpr std::uint64_t part = 500'000, instant = 2'000; // events
+    const std::uint64_t to = std::min(m_run.events().size(), m_searched + part);
+    if (m_filter.text.isEmpty() || to == m_searched)
+        return;
+    const auto find = [this, to](const std::stop_token& stop, Numbers* found) {
+        const Narrator teller = narrator();
+        Event each;
+        for (std::uint64_t n = m_passing.after(m_searched); n != 0 && n <= to && !stop.stop_requested() && event(n, each); n = m_passing.after(n)) {
+            const Story story = teller.tell(each);
+            if (story.sentence.contains(m_filter.text, Qt::CaseInsensitive) || story.subject.contains(m_filter.text, Qt::CaseInsensitive))
+                found->push_back(static_cast<std::uint32_t>(n));
+        }
+        m_finishedAt = to;
+    };
+    if (to - m_searched <= instant) {
+        find({}, &m_found);
+        m_searched = to;
+        return;
+    }
+    m_finding.clear();
+    m_finishedAt = 0;
+    m_search = std::jthread(find, &m_finding);
+}
+
+std::size_t EventRows::countUpTo(std::uint64_t n) const
+{
+    return m_filter.text.isEmpty() ? m_passing.countUpTo(n) - countUpToIn(m_hidden, n) : countUpToIn(m_found, n);
+}
+
+std::uint64_t EventRows::at(std::size_t position) const
+{
+    if (!m_filter.text.isEmpty())
+        return position < m_found.size() ? m_found[position] : 0;
+    for (std::size_t skipped = 0;;) {
+        const std::uint64_t n = m_passing.at(position + skipped);
+        const std::size_t hidden = countUpToIn(m_hidden, n);
+        if (hidden <= skipped)
+            return n;
+        skipped = hidden;
+    }
+}
+
+std::size_t EventRows::repeatsOf(std::uint64_t first, std::uint64_t n) const
+{
+    const auto found = m_folded.find(first);
+    return found != m_folded.end() && m_filter.folds && m_filter.canFold() ? countUpToIn(found->second, n) : 0;
+}
+
+raft::Term EventRows::termOf(std::uint64_t n) const
+{
+    return m_run.timeline().termAfter(m_run.events().classOf(n).row, n);
+}
+
+} // namespace ui::events

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "ui/session/labels.h"
+
+#include <QString>
+
+#include <atomic>
+#include <thread>
+
+namespace ui::events {
+
+// What of a trace a person wants to read.
+struct Filter {
+    std::uint32_t categories = 0; // bit i = Category i
+    bool packets = false;         // also what merely leaves and arrives
+    bool details = false;         // also what is of little weight: timers set, writes begun, progress noted
+    QString text;                 // in the subject or the sentence; case does not matter
+    std::optional<raft::NodeId> node;
+    bool folds = true; // repeats share the row of their first event, where canFold()
+    friend bool operator==(const Filter&, const Filter&) = default;
+
+    bool has(Category category) const { return (categories >> static_cast<unsigned>(category)) & 1U; }
+    bool canFold() const { return !packets && !details && text.isEmpty(); }
+    void set(Category category, bool on);
+    static Filter standard();
+};
+
+// The packet that an event tells of: its leaving, its way, its end.
+std::optional<raft::PacketId> packetOf(const raft::trace::Event& event);
+
+// The events that pass a filter, oldest first. The index answers every filter at once, except a search for text,
+// which needs the sentences and runs in the background.
+class EventRows {
+public:
+    void open(std::shared_ptr<const raft::trace::TraceStore> store, const raft::index::RunIndex& run);
+    void update(const raft::index::RunIndex& run); // takes a later snapshot, and what the search has found
+    void setFilter(const Filter& filter);
+    const Filter& filter() const { return m_filter; }
+    bool isSearching() const { return m_search.joinable(); }
+    std::uint64_t lookedAt() const { return m_filter.text.isEmpty() ? m_run.size() : m_searched; }
+
+    std::size_t countUpTo(std::uint64_t n) const;
+    std::uint64_t at(std::size_t position) const;
+    // How many events up to event n are folded into the row of event `first`, not counting that one.
+    std::size_t repeatsOf(std::uint64_t first, std::uint64_t n) const;
+    bool event(std::uint64_t n, raft::trace::Event& out) const { return m_store && m_store->read(n, out); }
+    Narrator narrator() const { return narratorFor(*m_store, m_run); }
+    raft::Term termOf(std::uint64_t n) const; // of the event's node, right after it
+
+private:
+    using Numbers = std::vector<std::uint32_t>;
+
+    void select();
+    void search();
+
+    std::shared_ptr<const raft::trace::TraceStore> m_store;
+    raft::index::RunIndex m_run; // does not change while a search runs
+    Filter m_filter = Filter::standard();
+    raft::index::EventSet m_passing{m_run.events(), {}};
+    Numbers m_hidden;                                    // of those
+    std::unordered_map<std::uint64_t, Numbers> m_folded; // by the event that they repeat
+    Numbers m_found, m_finding;                          // the second belongs to the running search
+    std::uint64_t m_searched = 0;
+    std::atomic<std::uint64_t> m_finishedAt{0}; // the last event of the running search, once it is done
+    std::jthread m_search;
+};
+
+} // namespace ui::events
