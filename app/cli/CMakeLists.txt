@@ -15,22 +15,18 @@ raftarium_library(app_cli
     labcommand.h
     limits.cpp
     limits.h
-    linkschedule.cpp
-    linkschedule.h
     livecommand.cpp
     livecommand.h
     liveoptions.cpp
     liveoptions.h
     runoptions.cpp
     runoptions.h
-    nodefaultoptions.cpp nodefaultoptions.h
     schedule.cpp
     scenariocommand.cpp
     scenariocommand.h
     schedule.h
     schedulecheck.cpp
     schedulecheck.h
-    scheduleparts.h
     soakcommand.cpp
     soakcommand.h
     statstext.cpp
@@ -43,6 +39,7 @@ raftarium_library(app_cli
     tracecommand.h
     values.cpp
     values.h
+    verboption.cpp verboption.h
     tr.h
   LINK app_support ui_narration raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
 raftarium_program(raftarium-cli

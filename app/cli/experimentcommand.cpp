@@ -2,9 +2,11 @@
 #include "app/cli/experimentcommand.h"
 
 #include "app/cli/commandfiles.h"
-#include "app/cli/help.h"
 #include "app/cli/interrupt.h"
 #include "app/cli/runoptions.h"
+#include "app/cli/tr.h"
+#include "app/support/progress.h"
+#include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/files/limits.h"
 #include "raftcore/files/output.h"
 #include "raftcore/soak/experimentfile.h"
@@ -35,32 +37,20 @@ struct ExperimentArguments {
 
 Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
 {
-    QCommandLineParser parser;
+    app::CommandLine parser(experimentUsage());
+    if (const auto read = parser.read(arguments); !read)
+        return read.error();
     QString list;
     for (const soak::Experiment& each : soak::experiments())
-        list += QStringLiteral("\n  %1: %2").arg(QString::fromUtf8(each.name.data(), qsizetype(each.name.size())),
-                                                 QString::fromUtf8(each.about.data(), qsizetype(each.about.size())));
-    parser.setApplicationDescription(ExperimentTr::tr("Varies one setting over many runs in the Lab and measures each run. The same arguments give the same results.\n"
-                                            "Experiments:") + list);
-    addHelpOption(parser);
-    parser.addPositionalArgument(QStringLiteral("experiment"), ExperimentTr::tr("The experiment to run."));
-    parser.addOptions({
-        option(QStringLiteral("trials"), "Number of runs per group.", QStringLiteral("n")),
-        option(QStringLiteral("seed"), "Seed for all random choices.", QStringLiteral("n"), QStringLiteral("1")),
-        option(QStringLiteral("only"), "Run only this group, such as 150-200. Can be repeated.", QStringLiteral("group")),
-        option(QStringLiteral("jobs"), "Number of parallel runs.", QStringLiteral("n")),
-        option(QStringLiteral("csv"), "Write all measurements to this file; - is standard output.", QStringLiteral("file")),
-    });
-    if (!parser.parse(arguments))
-        return error(parser.errorText());
-    showHelpIfAsked(parser, QStringLiteral("experiment"));
+        list += QStringLiteral("\n  %1: %2").arg(QString::fromUtf8(each.name), QString::fromUtf8(each.about));
     const QStringList names = parser.positionalArguments();
     if (names.size() != 1)
         return error(ExperimentTr::tr("expected one of these experiments:") + list);
     ExperimentArguments result;
     result.experiment = soak::findExperiment(names.constFirst().toStdString());
     if (result.experiment == nullptr)
-        return error(ExperimentTr::tr("there is no experiment “%1”. Choose one of:").arg(names.constFirst()) + list);
+        return error(app::withSuggestion(ExperimentTr::tr("there is no experiment “%1”.").arg(names[0]), names[0], experimentUsage().choices)
+                     + QLatin1Char(' ') + ExperimentTr::tr("Choose one of:") + list);
     result.trials = result.experiment->trials;
     result.jobs = std::max(1U, std::thread::hardware_concurrency());
     const std::vector<std::string> known = result.experiment->groups();
@@ -71,7 +61,7 @@ Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
     reader.read(QStringLiteral("only"), result.groups, [&](const QString& text) -> Result<std::vector<std::string>> {
         std::vector<std::string> groups = result.groups;
         if (std::find(known.begin(), known.end(), text.toStdString()) == known.end())
-            return error(ExperimentTr::tr("“%1” is not a group of this experiment").arg(text));
+            return raft::Error{raft::withSuggestion(ExperimentTr::tr("“%1” is not a group of this experiment").arg(text).toStdString(), text.toStdString(), known)};
         groups.push_back(text.toStdString());
         return groups;
     });
@@ -88,6 +78,34 @@ QString inTable(std::optional<double> value)
 
 } // namespace
 
+app::Usage experimentUsage()
+{
+    QStringList names;
+    QString details = Tr::tr("The same arguments give the same results.");
+    for (const soak::Experiment& each : soak::experiments()) {
+        names << QString::fromUtf8(each.name);
+        details += u' ' + Tr::tr("“%1” measures %2.").arg(names.constLast(), QString::fromUtf8(each.about));
+    }
+    const std::vector<app::Option> options{
+        {QStringLiteral("trials"), QStringLiteral("N"), Tr::tr("The number of runs per group.")},
+        {QStringLiteral("seed"), QStringLiteral("N"), Tr::tr("The seed for all random choices."),
+         QStringLiteral("1")},
+        {QStringLiteral("only"), QStringLiteral("GROUP"),
+         Tr::tr("Run only this group, such as 150-200. Can be repeated.")},
+        jobsOption(),
+        {QStringLiteral("csv"), QStringLiteral("FILE"),
+         Tr::tr("Write all measurements to this file. “-” is standard output.")}};
+    return {QStringLiteral("raftarium-cli experiment"),
+            QStringLiteral("NAME"),
+            Tr::tr("Vary one setting over many runs in the Lab."),
+            details,
+            {{Tr::tr("Options"), options}},
+            {QStringLiteral("raftarium-cli experiment elections --trials 10"),
+             QStringLiteral("raftarium-cli experiment elections --only 150-200 --trials 100"),
+             QStringLiteral("raftarium-cli experiment latency --trials 2 --csv latency.csv")},
+            names};
+}
+
 int runExperiment(const QStringList& arguments)
 {
     const auto parsed = parseExperiment(arguments);
@@ -103,8 +121,13 @@ int runExperiment(const QStringList& arguments)
     watchForInterrupt();
     QElapsedTimer clock;
     clock.start();
+    app::Progress progress(ExperimentTr::tr("Measuring"));
+    const auto report = [&progress](double done) {
+        progress.set(done);
+        return !isInterrupted();
+    };
     const std::vector<soak::Group> groups = soak::conduct(*parsed->experiment, parsed->groups, parsed->seed, parsed->trials,
-                                                          parsed->jobs, [](double) { return !isInterrupted(); });
+                                                          parsed->jobs, report);
     if (groups.empty()) {
         Terminal::problem(ExperimentTr::tr("interrupted"));
         return 3;

@@ -3,12 +3,13 @@
 
 #include "app/cli/banner.h"
 #include "app/cli/commandfiles.h"
-#include "app/cli/help.h"
 #include "app/cli/interrupt.h"
 #include "app/cli/runoptions.h"
 #include "app/cli/schedulecheck.h"
 #include "app/cli/summary.h"
 #include "app/cli/timingwatch.h"
+#include "app/cli/tr.h"
+#include "app/support/progress.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/files/output.h"
@@ -66,22 +67,9 @@ void addChaos(LabArguments& arguments, bool beyondModel)
 
 Result<LabArguments> parseLab(const QStringList& arguments)
 {
-    QCommandLineParser parser;
-    parser.setApplicationDescription(
-        LabTr::tr("Runs a Raft cluster in virtual time, as fast as possible. The same arguments always give the same run\n"
-               "and the same event hash.\n"
-               "Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the run failed."));
-    addHelpOption(parser);
-    addRunOptions(parser);
-    parser.addOptions({{QStringLiteral("chaos"), LabTr::tr("Inject the random faults that “soak” uses for this seed. All are within Raft's fault model.")},
-                       {QStringLiteral("beyond-model"), LabTr::tr("With --chaos: also inject faults outside Raft's fault model.")},
-                       {QStringLiteral("schedule"), LabTr::tr("Run the timed commands in this file (docs/scenarios.md)."), QStringLiteral("file")},
-                       {QStringLiteral("save-schedule"), LabTr::tr("Save all commands to this file, so that --schedule can repeat the run."), QStringLiteral("file")}});
-    if (!parser.parse(arguments))
-        return error(parser.errorText());
-    showHelpIfAsked(parser, QStringLiteral("lab"));
-    if (!parser.positionalArguments().isEmpty())
-        return error(LabTr::tr("unexpected argument “%1”; see raftarium-cli lab --help").arg(parser.positionalArguments().constFirst()));
+    app::CommandLine parser(labUsage());
+    if (const auto read = parser.read(arguments); !read)
+        return read.error();
     LabArguments result;
     result.lab.delay = result.lab.jitter = result.lab.diskLatency = raft::Duration{};
     OptionReader reader(parser);
@@ -162,7 +150,9 @@ Result<raft::Ok> play(Lab& lab, const LabArguments& arguments, Follower& followe
 {
     auto next = arguments.schedule.begin();
     Result<raft::Ok> done = raft::Ok{};
+    app::Progress progress(LabTr::tr("Running"));
     while (!isInterrupted() && lab.now() < arguments.runFor && done) {
+        progress.set(static_cast<double>(lab.now().count()) / static_cast<double>(arguments.runFor.count()));
         const raft::Time commandAt = next == arguments.schedule.end() ? raft::Time::max() : next->at;
         lab.runUntil(std::min({lab.now() + portion, commandAt, arguments.runFor}));
         done = follower.follow();
@@ -192,6 +182,35 @@ void summarize(const Lab& lab, Follower& follower, std::int64_t nanoseconds)
 }
 
 } // namespace
+
+app::Usage labUsage()
+{
+    const app::OptionGroup cluster =
+        clusterGroup({{QStringLiteral("for"), QStringLiteral("TIME"),
+                       Tr::tr("Stop after this much cluster time."), QStringLiteral("60s")},
+                      {QStringLiteral("seed"), QStringLiteral("N"),
+                       Tr::tr("The seed for timeouts and the network."), QStringLiteral("1")},
+                      {QStringLiteral("chaos"),
+                       {},
+                       Tr::tr("Inject random faults. They are the ones that “soak” uses for this seed, all "
+                              "within Raft's fault model.")}},
+                     {{QStringLiteral("beyond-model"),
+                       {},
+                       Tr::tr("With --chaos: also inject faults outside Raft's fault model.")},
+                      {QStringLiteral("schedule"), QStringLiteral("FILE"),
+                       Tr::tr("Run the timed commands in this file (docs/scenarios.md).")},
+                      {QStringLiteral("save-schedule"), QStringLiteral("FILE"),
+                       Tr::tr("Save all commands to this file, so that --schedule can repeat the run.")}});
+    return {
+        QStringLiteral("raftarium-cli lab"),
+        {},
+        Tr::tr("Run a cluster in virtual time, as fast as possible."),
+        Tr::tr("The same arguments always give the same run. The exit code is 1 if a property was violated."),
+        singleRunGroups(cluster),
+        {QStringLiteral("raftarium-cli lab --for 5s --append 20/s --kill-leader-at 2s"),
+         QStringLiteral("raftarium-cli lab --for 5s --isolate leader,for=1s,every=2s@1s"),
+         QStringLiteral("raftarium-cli lab --seed 7 --for 10s --chaos --quiet --trace run.raftlog")}};
+}
 
 int runLab(const QStringList& arguments)
 {

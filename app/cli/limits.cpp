@@ -2,6 +2,7 @@
 #include "app/cli/limits.h"
 
 #include "app/cli/values.h"
+#include "app/support/commandline.h"
 #include "app/support/units.h"
 
 #include <QCoreApplication>
@@ -71,7 +72,7 @@ const std::vector<Limit>& limits()
     using T = RaftTuning;
     static const std::vector<Limit> all{
         {"election", "Range of the election timeout.", "min-max", "150ms-300ms", &setElection},
-        {"heartbeat", "Heartbeat interval.", "time", "50ms", &setHeartbeat},
+        {"heartbeat", "Heartbeat interval. It must be shorter than the election timeout.", "time", "50ms", &setHeartbeat},
         {"snapshot-entries", "Take a snapshot after this many entries; 0 = never.", "n", "10000", &setCount<&T::snapshotEntries, 0>},
         {"snapshot-bytes", "Take a snapshot after this many bytes of entries; 0 = never.", "bytes", "64MiB", &setBytes<&T::snapshotBytes, 0>},
         {"kept-entries", "Number of entries to keep in the log although a snapshot covers them.", "n", "64", &setCount<&T::keptEntries, 0>},
@@ -98,7 +99,8 @@ Result<RaftTuning> withSettings(RaftTuning tuning, const QString& settings)
                 found = &limit;
         }
         if (found == nullptr || !setting.contains(QLatin1Char('=')))
-            return error(LimitTr::tr("“%1” is not a timer or limit; expected name=value with one of these names: %2").arg(setting, names.join(QStringLiteral(", "))));
+            return error(app::withSuggestion(LimitTr::tr("“%1” is not a timer or limit; expected name=value with one of these names: %2").arg(setting, names.join(QStringLiteral(", "))),
+                                             found ? QString() : name, names));
         if (const auto set = found->set(tuning, setting.section(QLatin1Char('='), 1)); !set)
             return set.error();
         any = true;

@@ -2,13 +2,11 @@
 #include "app/cli/liveoptions.h"
 
 #include "app/cli/tr.h"
-#include "app/cli/help.h"
 #include "app/cli/limits.h"
+#include "app/cli/livecommand.h"
 #include "app/cli/values.h"
 #include "app/support/keyfile.h"
 #include "app/support/units.h"
-
-#include <QCommandLineParser>
 
 namespace cli {
 
@@ -16,21 +14,6 @@ using raft::Error;
 using raft::Result;
 
 namespace {
-
-void addOptions(QCommandLineParser& parser)
-{
-    parser.setApplicationDescription(Tr::tr("Runs a real Raft cluster over UDP, narrates it, and checks its safety.\nExit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the cluster could not run."));
-    addHelpOption(parser);
-    parser.addOptions({
-        option(QStringLiteral("rate"), "The speed, in cluster seconds per real second: 0.001 to 10.", QStringLiteral("r"), QStringLiteral("1")),
-        option(QStringLiteral("chaos"), "Inject random faults, drawn from this seed.", QStringLiteral("seed")),
-        option(QStringLiteral("data"), "Keep the disks in this directory. An existing cluster there is reopened.", QStringLiteral("dir")),
-        QCommandLineOption(QStringLiteral("memory"), Tr::tr("Keep the disks in memory: nothing is durable.")),
-        option(QStringLiteral("listen"), "Bind to this address instead of loopback; needs --key-file.", QStringLiteral("address")),
-        option(QStringLiteral("key-file"), "A file with the key that authenticates every datagram (at least 16 bytes).", QStringLiteral("file")),
-    });
-    addRunOptions(parser);
-}
 
 void readCluster(OptionReader& reader, raft::cluster::LiveOptions& cluster)
 {
@@ -54,16 +37,39 @@ void readCluster(OptionReader& reader, raft::cluster::LiveOptions& cluster)
 
 } // namespace
 
+app::Usage liveUsage()
+{
+    const app::OptionGroup cluster = clusterGroup(
+        {{QStringLiteral("for"), QStringLiteral("TIME"), Tr::tr("Stop after this much cluster time.")},
+         {QStringLiteral("rate"), QStringLiteral("R"), Tr::tr("The speed, 0.001 to 10 times real time."),
+          QStringLiteral("1")},
+         {QStringLiteral("data"), QStringLiteral("DIR"),
+          Tr::tr("Keep the disks in this directory. A cluster already there is reopened with its own nodes, "
+                 "timers, limits and rules. By default, disks are temporary.")}},
+        {{QStringLiteral("seed"), QStringLiteral("N"),
+          Tr::tr("The seed for timeouts and the network. The default is random.")},
+         {QStringLiteral("chaos"), QStringLiteral("SEED"),
+          Tr::tr("Inject random faults, drawn from this seed.")},
+         {QStringLiteral("memory"), {}, Tr::tr("Keep the disks in memory: nothing is durable.")},
+         {QStringLiteral("listen"), QStringLiteral("ADDRESS"),
+          Tr::tr("Bind to this address instead of loopback; needs --key-file.")},
+         {QStringLiteral("key-file"), QStringLiteral("FILE"),
+          Tr::tr("A file with the key that authenticates every datagram (at least 16 bytes).")}});
+    return {QStringLiteral("raftarium-cli live"),
+            {},
+            Tr::tr("Run a real cluster over UDP and describe what happens."),
+            Tr::tr("Ctrl+C ends the run with a summary. The exit code is 1 if a property was violated."),
+            singleRunGroups(cluster),
+            {QStringLiteral("raftarium-cli live --for 3s --kill-leader-at 1s --trace run.raftlog"),
+             QStringLiteral("raftarium-cli live --nodes 3 --for 2s --append 20/s --data my-cluster"),
+             QStringLiteral("raftarium-cli live --for 2s --add S6@500ms --members S2,S3,S4,S5,S6@1s")}};
+}
+
 Result<LiveArguments> parseLiveArguments(const QStringList& arguments)
 {
-    QCommandLineParser parser;
-    addOptions(parser);
-    if (!parser.parse(arguments))
-        return error(parser.errorText());
-    showHelpIfAsked(parser, QStringLiteral("live"));
-    if (!parser.positionalArguments().isEmpty())
-        return error(Tr::tr("unexpected argument “%1”; see raftarium-cli live --help").arg(parser.positionalArguments().constFirst()));
-
+    app::CommandLine parser(liveUsage());
+    if (const auto read = parser.read(arguments); !read)
+        return read.error();
     LiveArguments result;
     result.cluster.rate = 1;
     result.cluster.delay = result.cluster.jitter = result.cluster.diskLatency = raft::Duration{};

@@ -3,6 +3,7 @@
 
 #include "app/cli/tr.h"
 #include "app/cli/limits.h"
+#include "app/cli/verboption.h"
 #include "raftcore/consensus/ruleset.h"
 
 #include <QHash>
@@ -11,10 +12,7 @@
 
 namespace cli {
 
-QCommandLineOption option(const QString& name, const char* description, const QString& value, const QString& byDefault)
-{
-    return QCommandLineOption(name, Tr::tr(description), value, byDefault);
-}
+using raft::cluster::Verb;
 
 OptionReader::OptionReader(const QCommandLineParser& parser) : m_parser(parser)
 {
@@ -29,12 +27,12 @@ OptionReader::OptionReader(const QCommandLineParser& parser) : m_parser(parser)
 void OptionReader::read(std::vector<Timed>& schedule)
 {
     QHash<QString, qsizetype> seen;
-    const bool tunesSingleNodes = !m_parser.values(QStringLiteral("tune")).filter(QStringLiteral("node=")).isEmpty();
+    const bool tunesSingleNodes = m_parser.optionNames().contains(u"tune") && !m_parser.values(QStringLiteral("tune")).filter(QStringLiteral("node=")).isEmpty();
     for (const QString& name : m_parser.optionNames()) {
-        for (const ScheduledOption& option : scheduledOptions()) {
-            if (m_error || name != QLatin1String(option.name))
+        for (const Verb& verb : raft::cluster::verbsAndVariants()) {
+            if (m_error || name != QLatin1String(verb.option.name))
                 continue;
-            auto result = parseScheduled(option, m_parser.values(name).at(seen[name]++), tunesSingleNodes);
+            auto result = parseScheduled(verb, m_parser.values(name).at(seen[name]++), tunesSingleNodes);
             if (!result)
                 m_error = error(QStringLiteral("--%1: %2").arg(name, QString::fromStdString(result.error().message)));
             else
@@ -56,54 +54,79 @@ raft::Result<raft::RuleBook> withoutRule(raft::RuleBook rules, const QString& na
     return rules;
 }
 
-void addRuleOptions(QCommandLineParser& parser)
-{
-    parser.addOptions({
-        option(QStringLiteral("rules"), "The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).",
-               QStringLiteral("set"), QStringLiteral("production")),
-        option(QStringLiteral("rule-off"), "Turn off a rule of Raft. Can be given more than once.", QStringLiteral("name")),
-    });
-}
-
 void readRules(OptionReader& reader, raft::RuleBook& rules)
 {
     reader.read(QStringLiteral("rules"), rules, [](const QString& name) -> raft::Result<raft::RuleBook> {
         const auto set = raft::ruleSetFromString(name.toStdString());
         if (!set)
-            return error(Tr::tr("“%1” is not a rule set: expected figure-2 or production").arg(name));
+            return error(app::withSuggestion(Tr::tr("“%1” is not a rule set: expected figure-2 or production").arg(name), name,
+                                             {QStringLiteral("figure-2"), QStringLiteral("production")}));
         return raft::rulesOf(*set);
     });
     reader.read(QStringLiteral("rule-off"), rules, [&rules](const QString& name) { return withoutRule(rules, name); });
 }
 
-void addClusterOptions(QCommandLineParser& parser)
+app::OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Option> more)
 {
-    const QString time = QStringLiteral("time");
-    parser.addOptions({
-        option(QStringLiteral("nodes"), "The number of nodes, 1 to 50.", QStringLiteral("n"), QStringLiteral("5")),
-        option(QStringLiteral("for"), "Stop after this much cluster time, such as 10s. By default, live runs until Ctrl+C and the Lab runs for 60s.", time),
-        option(QStringLiteral("delay"), "The one-way delay of every link.", time, QStringLiteral("0ms")),
-        option(QStringLiteral("jitter"), "The delay varies by up to this much in either direction.", time, QStringLiteral("0ms")),
-        option(QStringLiteral("disk-latency"), "The minimum time that a disk write takes.", time, QStringLiteral("0ms")),
-        option(QStringLiteral("trace"), "Record the run to a .raftlog or .raftlog.gz file; - is standard output.", QStringLiteral("file")),
-        QCommandLineOption(QStringLiteral("quiet"), Tr::tr("Print only the final summary.")),
-    });
-    addRuleOptions(parser);
-    for (const Limit& limit : limits())
-        parser.addOption(option(QLatin1String(limit.name), limit.description, QLatin1String(limit.value), QLatin1String(limit.byDefault)));
+    common.insert(common.begin(), {QStringLiteral("nodes"), QStringLiteral("N"), Tr::tr("The number of nodes, 1 to 50."), QStringLiteral("5")});
+    common.push_back({QStringLiteral("rule-off"), QStringLiteral("RULE"),
+                      Tr::tr("Turn off a rule of Raft; see “help rules”. Can be repeated."), {}, ruleNames()});
+    more.push_back({QStringLiteral("rules"), QStringLiteral("SET"),
+                    Tr::tr("The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness)."),
+                    QStringLiteral("production"), {QStringLiteral("figure-2"), QStringLiteral("production")}});
+    return {Tr::tr("Cluster"), std::move(common), std::move(more)};
 }
 
-void addRunOptions(QCommandLineParser& parser)
+app::OptionGroup tuningGroup()
 {
-    addClusterOptions(parser);
-    parser.addOptions({
-        option(QStringLiteral("seed"), "The seed for election timeouts and random network behavior.", QStringLiteral("n")),
-        QCommandLineOption(QStringLiteral("json"), Tr::tr("Print one JSON line per event instead of sentences.")),
-        QCommandLineOption(QStringLiteral("no-color"), Tr::tr("Do not use colors, even on a terminal.")),
-        QCommandLineOption(QStringLiteral("verbose"), Tr::tr("Print every event, including packets, timers and repeats.")),
-    });
-    for (const ScheduledOption& scheduled : scheduledOptions())
-        parser.addOption(option(QLatin1String(scheduled.name), scheduled.description, QLatin1String(scheduled.value)));
+    const QString time = QStringLiteral("TIME"), none = QStringLiteral("0ms");
+    std::vector<app::Option> options{
+        {QStringLiteral("delay"), time, Tr::tr("The one-way delay of every link."), none},
+        {QStringLiteral("jitter"), time, Tr::tr("The delay varies by up to this much in either direction."), none},
+        {QStringLiteral("disk-latency"), time, Tr::tr("The minimum time that a disk write takes."), none}};
+    for (const Limit& limit : limits())
+        options.push_back({QLatin1String(limit.name), QString::fromLatin1(limit.value).toUpper(), QString::fromUtf8(limit.description), QLatin1String(limit.byDefault)});
+    return {Tr::tr("Delays, timers and limits"), {}, options, QStringLiteral("tuning")};
+}
+
+app::OptionGroup outputGroup()
+{
+    return {Tr::tr("Output"),
+            {{QStringLiteral("trace"), QStringLiteral("FILE"), Tr::tr("Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.")},
+             {QStringLiteral("quiet"), {}, Tr::tr("Print only the final summary.")},
+             {QStringLiteral("json"), {}, Tr::tr("Print one line of JSON per event.")}},
+            {{QStringLiteral("verbose"), {},
+              Tr::tr("Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.")},
+             {QStringLiteral("no-color"), {}, Tr::tr("Do not use colors. The NO_COLOR environment variable has the same effect.")}}};
+}
+
+std::vector<app::OptionGroup> scheduleGroups(const QStringList& common, const QStringList& only)
+{
+    app::OptionGroup faults{Tr::tr("Faults"), {}, {}, QStringLiteral("faults")};
+    app::OptionGroup others{Tr::tr("Clients and administration"), {}, {}, QStringLiteral("clients")};
+    for (const Verb& verb : raft::cluster::verbsAndVariants()) {
+        const QString name = QString::fromLatin1(verb.option.name);
+        if (name.isEmpty() || (!only.isEmpty() && !only.contains(name)))
+            continue;
+        app::OptionGroup& group = verb.group < Verb::Group::Clients ? faults : others;
+        (common.contains(name) ? group.common : group.more).push_back(optionFor(verb));
+    }
+    std::vector groups{others, faults};
+    std::erase_if(groups, [](const app::OptionGroup& group) { return group.common.empty() && group.more.empty(); });
+    return groups;
+}
+
+std::vector<app::OptionGroup> singleRunGroups(const app::OptionGroup& cluster)
+{
+    auto groups = scheduleGroups(QStringLiteral("append write kill kill-leader-at isolate partition loss heal-at").split(u' '));
+    groups.insert(groups.begin(), cluster);
+    groups.insert(groups.end(), {tuningGroup(), outputGroup()});
+    return groups;
+}
+
+app::Option jobsOption()
+{
+    return {QStringLiteral("jobs"), QStringLiteral("N"), Tr::tr("The number of parallel runs. The default is one per core.")};
 }
 
 void readShow(const QCommandLineParser& parser, Show& show)

@@ -4,10 +4,9 @@
 #include "app/cli/schedule.h"
 #include "app/cli/terminal.h"
 #include "app/cli/values.h"
+#include "app/support/commandline.h"
 #include "app/support/units.h"
 #include "raftcore/consensus/tuning.h"
-
-#include <QCommandLineParser>
 
 #include <optional>
 #include <string>
@@ -15,9 +14,6 @@
 
 // What the commands that run a cluster have in common on the command line.
 namespace cli {
-
-QCommandLineOption option(const QString& name, const char* description, const QString& value,
-                          const QString& byDefault = {}); // the description is translated as one of cli::live
 
 // Collects the first error, so that parsing reads as a list.
 class OptionReader {
@@ -53,9 +49,15 @@ struct Show {
     bool quiet = false; // only the summary
 };
 
-void addClusterOptions(QCommandLineParser& parser); // what every run has: see readRun
-void addRunOptions(QCommandLineParser& parser);     // those, and what belongs to a single run
-void addRuleOptions(QCommandLineParser& parser);    // --rules and --rule-off
+// What readRun() reads, after the command's own options.
+app::OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Option> more = {});
+app::OptionGroup tuningGroup();
+app::OptionGroup outputGroup(); // what readShow() reads
+// Faults and timed commands. `common` names the options that --help shows; `only` limits those that exist at all.
+std::vector<app::OptionGroup> scheduleGroups(const QStringList& common, const QStringList& only = {});
+std::vector<app::OptionGroup> singleRunGroups(const app::OptionGroup& cluster); // all of the above
+app::Option jobsOption();
+
 void readRules(OptionReader& reader, raft::RuleBook& rules);
 void readShow(const QCommandLineParser& parser, Show& show);
 void readSeed(OptionReader& reader, std::uint64_t& seed);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/cluster/commands/command.h"
+#include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/trace/clusterstate.h"
 
@@ -19,17 +19,8 @@ struct Timed {
     std::function<raft::cluster::Command(const raft::trace::ClusterState&)> make;
 };
 
-// An option of `raftarium-cli live` that makes something happen; all may be given several times.
-struct ScheduledOption {
-    const char* name;
-    const char* description; // for --help
-    const char* value;       // what stands for its value there
-    raft::Result<Timed> (*parse)(const QString& text);
-};
-const std::vector<ScheduledOption>& scheduledOptions();
-
 // Reads one value of an option, with the settings that options share: for=, every= and times= of any fault, and node= of
 // --rule and --tune. `tunesSingleNodes` says that some node of this run gets timers of its own.
-raft::Result<std::vector<Timed>> parseScheduled(const ScheduledOption& option, const QString& text, bool tunesSingleNodes);
+raft::Result<std::vector<Timed>> parseScheduled(const raft::cluster::Verb& verb, const QString& text, bool tunesSingleNodes);
 
 } // namespace cli

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/schedulecheck.h"
 
+#include "app/cli/tr.h"
+#include "app/cli/values.h"
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/cluster/packets/linkfaultcheck.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/cluster/servername.h"
@@ -47,6 +50,19 @@ raft::trace::Fault withoutSelectors(raft::trace::Fault fault)
     return fault;
 }
 
+Result<raft::Ok> checkNodeName(const NodeId& id, const std::vector<NodeId>& known)
+{
+    if (std::find(known.begin(), known.end(), id) != known.end())
+        return raft::Ok{};
+    if (!raft::cluster::isSelector(id))
+        return raft::Error{raft::withSuggestion(raft::cluster::text::unknownNode(id).message, id.view(),
+                                                {"leader", "candidate", "follower-1", "followers", "minority", "majority", "random-1", "others"})};
+    const QString name = QString::fromStdString(id.toString());
+    if (name.startsWith(u"follower-") && name.section(u'-', 1).toULongLong() > known.size())
+        return error(Tr::tr("“%1” can never match a node in a cluster of %2.").arg(name).arg(known.size()));
+    return raft::Ok{};
+}
+
 } // namespace
 
 Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::vector<NodeId>& nodes, const std::vector<raft::cluster::Planned>& planned)
@@ -68,8 +84,8 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
         const auto* inflict = std::get_if<raft::cluster::command::Inflict>(&commands[k]);
         const bool isOfLinks = inflict != nullptr && !raft::trace::targetOf(inflict->fault);
         for (const NodeId& id : raft::scenario::nodesIn(commands[k])) {
-            if (std::find(known.begin(), known.end(), id) == known.end() && !raft::cluster::isSelector(id))
-                return raft::cluster::text::unknownNode(id);
+            if (const auto possible = checkNodeName(id, known); !possible)
+                return possible.error();
         }
         if (!isOfLinks)
             continue;

@@ -3,10 +3,10 @@
 
 #include "app/cli/banner.h"
 #include "app/cli/commandfiles.h"
-#include "app/cli/help.h"
 #include "app/cli/interrupt.h"
 #include "app/cli/runoptions.h"
-#include "app/support/console.h"
+#include "app/cli/tr.h"
+#include "app/support/progress.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/soak/asscenario.h"
 #include "raftcore/soak/shrink.h"
@@ -33,8 +33,6 @@ namespace {
 struct SoakTr {
     Q_DECLARE_TR_FUNCTIONS(cli::soak)
 };
-
-constexpr qint64 reportInterval = 5'000; // ms
 
 struct SoakArguments {
     raft::cluster::LabOptions lab;
@@ -64,42 +62,37 @@ Result<std::pair<std::uint64_t, std::uint64_t>> parseSeeds(const QString& text)
     return std::pair{*first, *last};
 }
 
-void addSoakOptions(QCommandLineParser& parser)
+std::vector<app::OptionGroup> soakGroups()
 {
-    addHelpOption(parser);
-    addClusterOptions(parser);
-    parser.addOptions({
-        option(QStringLiteral("seeds"), "Number of seeds, or a range such as 100-199.", QStringLiteral("n"), QStringLiteral("100")),
-        option(QStringLiteral("jobs"), "Number of parallel runs.", QStringLiteral("n"), QString::number(std::max(1U, std::thread::hardware_concurrency()))),
-        QCommandLineOption(QStringLiteral("same-members"), SoakTr::tr("Do not request membership changes, leadership transfers or snapshots.")),
-        QCommandLineOption(QStringLiteral("beyond-model"), SoakTr::tr("Also inject faults outside Raft's fault model, such as lying disks and large clock drift. The violations they cause are not bugs.")),
-        QCommandLineOption(QStringLiteral("lost-disks"), SoakTr::tr("Wipe disks and change members together, instead of the usual faults. --for then defaults to 8s.")),
-        option(QStringLiteral("scenario"), "Save the run that was found as a scenario in this file (default: found-SEED.json).", QStringLiteral("file")),
-        QCommandLineOption(QStringLiteral("no-shrink"), SoakTr::tr("Do not shrink the run that was found.")),
-    });
+    app::OptionGroup tuning = tuningGroup();
+    for (app::Option& option : tuning.more) {
+        for (const auto& [name, value] : {std::pair("delay", "5ms"), {"jitter", "4ms"}, {"disk-latency", "2ms"}, {"snapshot-entries", "200"}}) {
+            if (option.name == QLatin1String(name))
+                option.byDefault = QLatin1String(value);
+        }
+    }
+    return {clusterGroup({{QStringLiteral("for"), QStringLiteral("TIME"), Tr::tr("The length of each run."), QStringLiteral("60s")}}),
+            {Tr::tr("Runs"),
+             {{QStringLiteral("seeds"), QStringLiteral("N"), Tr::tr("A count, or a range such as 100-199."), QStringLiteral("100")},
+              jobsOption(),
+              {QStringLiteral("same-members"), {}, Tr::tr("Skip membership changes, transfers and snapshots.")},
+              {QStringLiteral("beyond-model"), {},
+               Tr::tr("Also inject faults outside Raft's fault model. Lying disks and large clock drift are examples. The violations they cause are not bugs.")},
+              {QStringLiteral("lost-disks"), {},
+               Tr::tr("Wipe disks while the membership changes. This replaces the usual faults, and --for defaults to 8s. Cannot be used with --beyond-model.")}}},
+            tuning,
+            {Tr::tr("Output"),
+             {{QStringLiteral("scenario"), QStringLiteral("FILE"), Tr::tr("Save the run that was found as this scenario. The default is found-SEED.json.")},
+              {QStringLiteral("trace"), QStringLiteral("FILE"), Tr::tr("Record the run that was found.")},
+              {QStringLiteral("no-shrink"), {}, Tr::tr("Do not shrink the run that was found.")},
+              {QStringLiteral("quiet"), {}, Tr::tr("Do not show progress.")}}}};
 }
 
 Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
 {
-    QCommandLineParser parser;
-    if (isSearch) {
-        QString goals;
-        for (const std::string& example : soak::goalExamples())
-            goals += QStringLiteral("\n  ") + QString::fromStdString(example);
-        parser.setApplicationDescription(SoakTr::tr("Runs seeds with random faults until one reaches the goal, then shrinks that run.\n"
-                                                "Exit code: 0 = found, 1 = not found, 2 = invalid arguments.\nExample goals:") + goals);
-        parser.addPositionalArgument(QStringLiteral("goal"), SoakTr::tr("What to look for, in quotes."));
-    } else {
-        parser.setApplicationDescription(
-            SoakTr::tr("Runs seeds in the Lab, each with its own random faults, and checks every property after every event.\n"
-                   "Each run then heals a random majority, which must elect a leader, commit, converge and become stable.\n"
-                   "The soak stops at the first seed that fails and shrinks that run.\n"
-                   "Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments."));
-    }
-    addSoakOptions(parser);
-    if (!parser.parse(arguments))
-        return error(parser.errorText());
-    showHelpIfAsked(parser, isSearch ? QStringLiteral("search") : QStringLiteral("soak"));
+    app::CommandLine parser(isSearch ? searchUsage() : soakUsage());
+    if (const auto read = parser.read(arguments); !read)
+        return read.error();
     SoakArguments result;
     QStringList names = parser.positionalArguments();
     if (isSearch) {
@@ -110,8 +103,6 @@ Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
             return goal.error();
         result.goal = std::move(*goal);
     }
-    if (!names.isEmpty())
-        return error(SoakTr::tr("unexpected argument “%1”; see --help").arg(names.constFirst()));
     result.lab.delay = raft::Duration(5'000);
     result.lab.jitter = raft::Duration(4'000);
     result.lab.diskLatency = raft::Duration(2'000);
@@ -157,9 +148,10 @@ public:
     void run()
     {
         m_clock.start();
+        app::Progress progress(SoakTr::tr("Seeds"));
         std::vector<std::thread> threads;
         for (std::uint64_t k = 0; k < m_arguments.jobs; ++k)
-            threads.emplace_back([this] { work(); });
+            threads.emplace_back([this, &progress] { work(progress); });
         for (std::thread& thread : threads)
             thread.join();
     }
@@ -203,7 +195,7 @@ private:
 
     double seconds() const { return std::max(static_cast<double>(m_clock.nsecsElapsed()) / 1e9, 1e-9); }
 
-    void work()
+    void work(app::Progress& progress)
     {
         for (;;) {
             const std::uint64_t seed = m_next.fetch_add(1);
@@ -222,7 +214,8 @@ private:
                 m_stopAt = seed;
             }
             sumUp();
-            report();
+            if (!m_arguments.isQuiet)
+                progress.set(m_all.runs, m_arguments.last - m_arguments.first + 1);
         }
     }
 
@@ -237,25 +230,12 @@ private:
         }
     }
 
-    void report()
-    {
-        const std::int64_t now = m_clock.elapsed();
-        if (m_arguments.isQuiet || now - m_reported < reportInterval)
-            return;
-        m_reported = now;
-        const QString line = SoakTr::tr("%1 of %2 seeds, %3 times real time")
-                                 .arg(ui::text::of(m_all.runs), ui::text::of(m_arguments.last - m_arguments.first + 1),
-                                      QString::number(m_all.clusterSeconds() / seconds(), 'f', 0));
-        app::console::printError(line + QLatin1Char('\n'));
-    }
-
     const SoakArguments& m_arguments;
     Terminal& m_terminal;
     QElapsedTimer m_clock;
     std::atomic<std::uint64_t> m_next;
     std::atomic<std::uint64_t> m_stopAt{~std::uint64_t{0}};
     std::mutex m_mutex;
-    std::int64_t m_reported = 0;
     Sums m_all;                            // of every run
     Sums m_sums;                           // of the seeds up to m_summed
     std::uint64_t m_summed;
@@ -274,15 +254,10 @@ void tell(Terminal& terminal, const Seeds::Hit& hit)
 void makeSmall(Terminal& terminal, const SoakArguments& arguments, Seeds::Hit& hit)
 {
     constexpr std::uint64_t mostTries = 2'000;
-    QElapsedTimer sinceReport;
-    sinceReport.start();
-    const auto report = [&](std::uint64_t tries, std::size_t operations) {
-        if (!arguments.isQuiet && sinceReport.hasExpired(reportInterval)) {
-            sinceReport.start();
-            const QString line = SoakTr::tr("Shrinking: %1 of at most %2 runs, operations left: %3")
-                                     .arg(ui::text::of(tries), ui::text::of(mostTries), ui::text::of(operations));
-            app::console::printError(line + QLatin1Char('\n'));
-        }
+    app::Progress progress(SoakTr::tr("Shrinking, run"));
+    const auto report = [&](std::uint64_t tries, std::size_t) {
+        if (!arguments.isQuiet)
+            progress.set(tries, 0);
         return !isInterrupted();
     };
     soak::Shrunk shrunk = soak::shrink(hit.of, hit.found(), arguments.goal ? &*arguments.goal : nullptr, mostTries, report);
@@ -367,6 +342,39 @@ int runSeeds(const QStringList& arguments, bool isSearch)
 }
 
 } // namespace
+
+app::Usage soakUsage()
+{
+    return {
+        QStringLiteral("raftarium-cli soak"),
+        {},
+        Tr::tr("Test many seeds with random faults."),
+        Tr::tr("Every property is checked after every event. The soak stops at the first seed that fails, "
+               "shrinks that run, saves it as a scenario, and exits with code 1.\nEach run ends by healing a "
+               "random majority, which must elect a leader, commit, converge and become stable."),
+        soakGroups(),
+        {QStringLiteral("raftarium-cli soak --seeds 10 --for 10s"),
+         QStringLiteral("raftarium-cli soak --seeds 100-104 --nodes 3 --for 10s --rules figure-2"),
+         QStringLiteral("raftarium-cli soak --seeds 5 --lost-disks")}};
+}
+
+app::Usage searchUsage()
+{
+    QStringList goals;
+    for (const std::string& example : soak::goalExamples())
+        goals << QString::fromStdString(example);
+    return {QStringLiteral("raftarium-cli search"),
+            QStringLiteral("GOAL"),
+            Tr::tr("Find a run that reaches a goal."),
+            Tr::tr("Seeds with random faults run until one does; that run is shrunk and saved as a scenario. "
+                   "The exit code is 1 if none does. Example goals: %1.")
+                .arg(goals.join(u"; ")),
+            soakGroups(),
+            {QStringLiteral("raftarium-cli search 'two leaders at once' --for 10s"),
+             QStringLiteral("raftarium-cli search 'a split vote' --rules figure-2 --scenario split.json"),
+             QStringLiteral("raftarium-cli search 'a violation' --rule-off electionRestriction --no-shrink")},
+            goals};
+}
 
 int runSoak(const QStringList& arguments) { return runSeeds(arguments, false); }
 int runSearch(const QStringList& arguments) { return runSeeds(arguments, true); }

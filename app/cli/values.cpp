@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/values.h"
 
-#include "app/support/units.h"
+#include "raftcore/cluster/commands/nearestname.h"
+#include "ui/narration/rules.h"
 
 #include <QCoreApplication>
 
@@ -60,46 +61,27 @@ Result<std::vector<NodeId>> parseNodes(const QString& text)
     return nodes;
 }
 
-Result<raft::Rule> parseRule(const QString& name)
+QStringList ruleNames()
 {
     QStringList names;
     for (const raft::RuleInfo& info : raft::allRules())
-        names.append(QString::fromUtf8(info.name.data(), static_cast<qsizetype>(info.name.size())));
-    const auto rule = raft::ruleFromString(name.trimmed().toStdString());
-    if (!rule)
-        return error(ValueTr::tr("there is no rule “%1”; the rules are %2").arg(name, names.join(QStringLiteral(", "))));
-    return *rule;
+        names << QString::fromUtf8(info.name);
+    return names;
 }
 
-Result<Moment> parseMoment(const QString& text, const QString& example, const QStringList& names,
-                           std::optional<raft::Time> otherwise)
+Result<raft::Rule> parseRule(const QString& name)
 {
-    Moment moment;
-    const qsizetype at = text.lastIndexOf(QLatin1Char('@'));
-    QStringList rest;
-    if (at >= 0) {
-        rest = text.mid(at + 1).split(QLatin1Char(','));
-        moment.what = text.left(at).trimmed();
-        const auto time = app::parseDuration(rest.takeFirst());
-        if (!time)
-            return error(ValueTr::tr("“%1” has an invalid time: %2").arg(text, QString::fromStdString(time.error().message)));
-        moment.at = *time;
-    } else if (otherwise) {
-        rest = text.split(QLatin1Char(','));
-        moment.what = rest.takeFirst().trimmed();
-        moment.at = *otherwise;
-    } else {
-        return error(ValueTr::tr("“%1” does not say when: expected something like %2").arg(text, example));
-    }
-    for (const QString& setting : rest) {
-        const QString name = setting.section(QLatin1Char('='), 0, 0).trimmed();
-        if (!names.contains(name)) {
-            const QString known = names.isEmpty() ? ValueTr::tr("nothing") : names.join(QStringLiteral(", "));
-            return error(ValueTr::tr("“%1” cannot be set here (allowed: %2): expected something like %3").arg(name, known, example));
-        }
-        moment.settings.insert(name, setting.section(QLatin1Char('='), 1).trimmed());
-    }
-    return moment;
+    if (const auto rule = raft::ruleFromString(name.trimmed().toStdString()))
+        return *rule;
+    // People also type the title that the window shows: "persist-votes" for durableVote.
+    std::vector<std::string> spellings;
+    for (const raft::RuleInfo& info : raft::allRules())
+        spellings.insert(spellings.end(), {std::string(info.name), ui::rules::title(info.rule).toStdString()});
+    const auto nearest = std::find(spellings.begin(), spellings.end(), raft::nearestName(name.toStdString(), spellings));
+    if (nearest == spellings.end())
+        return error(ValueTr::tr("there is no rule “%1”; the rules are %2").arg(name, ruleNames().join(QStringLiteral(", "))));
+    return error(ValueTr::tr("there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.")
+                     .arg(name, ruleNames().at((nearest - spellings.begin()) / 2)));
 }
 
 } // namespace cli

@@ -5,7 +5,6 @@
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/types.h"
 
-#include <QHash>
 #include <QString>
 #include <QStringList>
 
@@ -20,16 +19,7 @@ raft::Result<std::uint64_t> parseNumber(const QString& text, std::uint64_t least
 raft::Result<raft::NodeId> parseNode(const QString& text);
 // "S1,S2,S3"; nobody twice.
 raft::Result<std::vector<raft::NodeId>> parseNodes(const QString& text);
+QStringList ruleNames();
 raft::Result<raft::Rule> parseRule(const QString& name);
-
-// "WHAT@TIME,name=value,name": what is to happen, when, and how.
-struct Moment {
-    QString what;
-    raft::Time at{};
-    QHash<QString, QString> settings; // a name without a value: empty
-};
-// Without “@” the time is `otherwise`, and an error when there is none. Only `names` may be set.
-raft::Result<Moment> parseMoment(const QString& text, const QString& example, const QStringList& names = {},
-                                 std::optional<raft::Time> otherwise = {});
 
 } // namespace cli
