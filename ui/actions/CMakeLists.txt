@@ -7,10 +7,11 @@ raftarium_library(ui_actions
     commandpalette.cpp
     focuspolicy.cpp
     fuzzymatch.cpp
+    obstacles.cpp
     palettecommand.cpp
     palettedelegate.cpp
     palettemodel.cpp
     palettequery.cpp
     palettesearch.cpp
     shortcutoverview.cpp
-  LINK ui_theme Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_cluster Qt6::Widgets)

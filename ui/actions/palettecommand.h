@@ -56,6 +56,7 @@ struct PaletteCommand {
     int bias = 0;                                  // added to its score; a matching word is worth 20
     std::optional<QRegularExpression> textPattern; // it is offered only for queries that match
     std::function<PaletteOffer(const PaletteArguments&)> offer;
+    std::function<std::optional<QString>()> unavailable = {}; // why no choice of nodes can enable it
 };
 
 // Everything that the palette can find.

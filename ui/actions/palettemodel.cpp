@@ -92,6 +92,8 @@ PaletteRow PaletteModel::rowOf(const PaletteMatch& match, const QString& typed) 
         offer.reason = tr("No node matches “%1” right now.").arg(given.emptySelector);
     else if (!lacksNode(match))
         offer = command.offer(given);
+    else if (command.unavailable && given.on.value_or(true))
+        offer.reason = command.unavailable().value_or(QString());
 
     PaletteRow row;
     if (usesDefaults && command.asksForValue)

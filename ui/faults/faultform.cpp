@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/faultform.h"
 
+#include "ui/actions/obstacles.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -60,8 +61,11 @@ private:
 
 FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_kind(new QComboBox(this)), m_meaning(new QLabel(this)),
-      m_add(new QPushButton(this))
+      m_add(new QPushButton(this)), m_obstacle(new QLabel(this))
 {
+    m_obstacle->setTextFormat(Qt::PlainText);
+    m_obstacle->setWordWrap(true);
+    m_obstacle->setFont(m_themes.theme().font(FontRole::Caption));
     m_meaning->setWordWrap(true);
     m_meaning->setFont(m_themes.theme().font(FontRole::Caption));
     m_kind->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the panel is narrow, whatever the names are
@@ -73,26 +77,33 @@ FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
     layout->addWidget(m_meaning);
     layout->addWidget(m_questions);
     layout->addWidget(m_add);
+    layout->addWidget(m_obstacle);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultForm::showKind);
-    connect(m_add, &QPushButton::clicked, this, &FaultForm::inject);
+    connect(m_add, &QPushButton::clicked, this, [this] { m_session.submit(currentCommand()); });
+    connect(&m_session, &Session::policyChanged, this, &FaultForm::showObstacle);
     retranslate();
 }
 
-void FaultForm::inject()
+raft::cluster::Command FaultForm::currentCommand() const
 {
     namespace command = raft::cluster::command;
-    const auto made = fault();
-    if (!made)
-        return;
+    const raft::trace::Fault made = fault().value_or(raft::trace::Fault());
     const auto duration = [](const Row& row) { return raft::Duration(static_cast<std::int64_t>(row.answer().number)); };
     const bool repeats = m_every.answer().number > 0;
     const bool isTimed = repeats || m_lasts.answer().number > 0;
-    if (const auto* down = std::get_if<raft::trace::fault::Down>(&*made); down && !isTimed)
-        m_session.submit(command::KillNode{down->node});
-    else if (const auto* pause = std::get_if<raft::trace::fault::Pause>(&*made); pause && !isTimed)
-        m_session.submit(command::PauseNode{pause->node});
-    else
-        m_session.submit(command::Inflict{*made, duration(m_lasts), duration(m_every), repeats ? m_times.answer().number : 0});
+    if (const auto* down = std::get_if<raft::trace::fault::Down>(&made); down && !isTimed)
+        return command::KillNode{down->node};
+    if (const auto* pause = std::get_if<raft::trace::fault::Pause>(&made); pause && !isTimed)
+        return command::PauseNode{pause->node};
+    return command::Inflict{made, duration(m_lasts), duration(m_every), repeats ? m_times.answer().number : 0};
+}
+
+void FaultForm::showObstacle()
+{
+    const QString reason = missingSupport(m_session, currentCommand()).value_or(QString());
+    m_add->setEnabled(reason.isEmpty());
+    m_obstacle->setText(reason);
+    m_obstacle->setHidden(reason.isEmpty());
 }
 
 // Only a repeating fault has rounds, and each round must end before the next begins.
@@ -212,6 +223,9 @@ void FaultForm::showKind()
         if (auto* box = qobject_cast<QComboBox*>(row.editor)) { // a long choice must not widen the panel
             box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
             box->setMinimumContentsLength(8);
+            connect(box, &QComboBox::currentIndexChanged, this, &FaultForm::showObstacle);
+        } else if (auto* spin = qobject_cast<QDoubleSpinBox*>(row.editor)) {
+            connect(spin, &QDoubleSpinBox::valueChanged, this, &FaultForm::showObstacle);
         }
         auto* label = new QLabel(field.label, m_questions);
         label->setBuddy(row.editor);
@@ -227,12 +241,12 @@ void FaultForm::showKind()
     m_times = add({tr("Rounds"), Field::Kind::Count, 0, 0, 1'000'000, tr("until healed")});
     linkTiming();
     setTabOrder(before, m_add);
+    showObstacle();
 }
 
 void FaultForm::refresh()
 {
-    m_add->setEnabled(m_session.hasCluster());
-    m_add->setToolTip(m_session.hasCluster() ? QString() : tr("To inject faults into a recording, fork it first."));
+    showObstacle();
     std::vector<raft::NodeId> nodes;
     if (m_session.isOpen()) {
         for (const raft::trace::NodeState& node : m_session.state().nodes)

@@ -3,6 +3,7 @@
 
 #include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
+#include "raftcore/cluster/commands/command.h"
 #include "ui/faults/faultkinds.h"
 
 #include <functional>
@@ -47,7 +48,8 @@ private:
     Row makeRow(const faults::Field& field);
     Row makeEnd(const faults::Field& field);
     void linkTiming();
-    void inject();
+    raft::cluster::Command currentCommand() const;
+    void showObstacle();
     void retranslate();
 
     Session& m_session;
@@ -58,6 +60,7 @@ private:
     QLabel* m_meaning = nullptr;
     QWidget* m_questions = nullptr;
     QPushButton* m_add = nullptr;
+    QLabel* m_obstacle = nullptr;
     std::vector<Row> m_rows;
     Row m_lasts, m_every, m_times; // how long the fault lasts and how it repeats, whatever its kind
 };

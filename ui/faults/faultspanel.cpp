@@ -2,6 +2,7 @@
 #include "ui/faults/faultspanel.h"
 
 #include "ui/actions/actionregistry.h"
+#include "ui/actions/obstacles.h"
 #include "ui/faults/faultform.h"
 #include "ui/faults/hints.h"
 #include "ui/faults/linkmatrix.h"
@@ -58,6 +59,24 @@ const T* onAllLinks(const raft::trace::ClusterState& state)
             return found;
     }
     return nullptr;
+}
+
+bool canTryAnything(const Session& session)
+{
+    return !missingSupport(session, command::KillLeader{}) && !missingSupport(session, command::CutLink{});
+}
+
+QString noFaultsText(const Session& session)
+{
+    if (!session.isOpen())
+        return FaultsPanel::tr("There is no cluster yet. Press Ctrl+N to start one.");
+    if (!session.header().knows(raft::trace::Known::Faults))
+        return FaultsPanel::tr("Unknown. This run does not record its faults.");
+    if (canTryAnything(session))
+        return FaultsPanel::tr("None. Cut a link above, or press L to kill the leader.");
+    if (session.hasCluster() || !session.header().knows(raft::trace::Known::Inputs))
+        return FaultsPanel::tr("There are no active faults.");
+    return FaultsPanel::tr("None. To inject faults into a recording, fork it with Ctrl+B.");
 }
 
 void clear(QLayout* layout)
@@ -117,7 +136,11 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry&
     m_sums->setWordWrap(true);
     layout->addWidget(m_sums);
     layout->addStretch(1);
-    connect(&m_session, &Session::refreshed, this, &FaultsPanel::refresh);
+    connect(&m_session, &Session::refreshed, this, [this] {
+        if (isVisible())
+            refresh();
+    });
+    connect(&m_session, &Session::policyChanged, this, &FaultsPanel::refresh);
     connect(&m_session, &Session::opened, this, [this] {
         m_shownFaults.clear();
         clear(m_wrong->layout());
@@ -225,19 +248,21 @@ void FaultsPanel::refreshKnobs()
     const auto* delay = onAllLinks<fault::Delay>(state);
     const auto* loss = onAllLinks<fault::Loss>(state);
     const auto* duplicate = onAllLinks<fault::Duplicate>(state);
-    const bool isKnown = header.mode != raft::trace::Mode::Imported;
-    const auto set = [this, isKnown](Knob& knob, std::int64_t amount) {
+    const bool isKnown = header.knows(raft::trace::Known::Faults);
+    const auto set = [this, isKnown](Knob& knob, const raft::trace::Fault& kind, std::int64_t amount) {
         if (!knob.slider->isSliderDown()) {
             knob.amount = amount;
             knob.slider->setValue(static_cast<int>(std::min<std::int64_t>(amount / knob.step, knob.slider->maximum())));
         }
-        knob.slider->setEnabled(m_session.hasCluster());
+        const auto obstacle = missingSupport(m_session, command::Inflict{kind});
+        knob.slider->setEnabled(!obstacle);
+        knob.slider->setToolTip(obstacle.value_or(QString()));
         knob.value->setText(isKnown ? knob.words(knob.amount) : tr("unknown"));
     };
-    set(m_delay, (delay ? delay->delay : header.delay).count());
-    set(m_jitter, (delay ? delay->jitter : header.jitter).count());
-    set(m_loss, loss ? static_cast<std::int64_t>(loss->ppm) : 0);
-    set(m_duplicates, duplicate ? static_cast<std::int64_t>(duplicate->ppm) : 0);
+    set(m_delay, fault::Delay{}, (delay ? delay->delay : header.delay).count());
+    set(m_jitter, fault::Delay{}, (delay ? delay->jitter : header.jitter).count());
+    set(m_loss, fault::Loss{}, loss ? static_cast<std::int64_t>(loss->ppm) : 0);
+    set(m_duplicates, fault::Duplicate{}, duplicate ? static_cast<std::int64_t>(duplicate->ppm) : 0);
     m_settling = false;
 }
 
@@ -257,11 +282,7 @@ void FaultsPanel::refreshFaults()
     decltype(m_shownFaults) now;
     for (const raft::trace::ActiveFault& active : wrong)
         now.emplace_back(active.id, active.fault);
-    const bool isImported = m_session.header().mode == raft::trace::Mode::Imported;
-    m_nothingWrong->setText(m_session.hasCluster() ? tr("None. Cut a link above, or press L to kill the leader.")
-                            : isImported           ? tr("None. This log was imported from another program and is read-only.")
-                            : m_session.isOpen()   ? tr("None. To inject faults into a recording, fork it with Ctrl+B.")
-                                                   : tr("There is no cluster yet. Press Ctrl+N to start one."));
+    m_nothingWrong->setText(noFaultsText(m_session));
     std::vector<faults::Failure> failures = faults::failuresIn(m_session.state());
     const bool isAnythingWrong = !now.empty() || !failures.empty();
     m_nothingWrong->setVisible(!isAnythingWrong);
@@ -317,6 +338,12 @@ void FaultsPanel::breakWords()
         chip->ensurePolished(); // it may have another font then
         chip->setText(withoutMnemonic(inLines(chip->property("words").toString(), chip->font(), std::max(40, room), mostLines).join(QLatin1Char('\n'))));
     }
+}
+
+void FaultsPanel::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    refresh();
 }
 
 void FaultsPanel::resizeEvent(QResizeEvent* event)

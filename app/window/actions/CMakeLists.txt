@@ -7,14 +7,13 @@ target_sources(app_window PRIVATE
   faultactions.cpp
   memberactions.cpp
   nodeactions.cpp
-  nodefaultactions.cpp
-  nodefaults.h
   palette.cpp palette.h
   palettefaults.cpp
   palettesettings.cpp
   palettewindow.cpp
   runactions.cpp
   timeactions.cpp
+  verbactions.cpp verbactions.h
   viewactions.cpp
   vocabulary.cpp)
 target_link_libraries(app_window PUBLIC raftcore_export)

@@ -3,7 +3,7 @@
 
 #include "app/window/tr.h"
 #include "ui/actions/actionregistry.h"
-#include "ui/session/session.h"
+#include "ui/actions/obstacles.h"
 
 namespace app {
 
@@ -27,6 +27,12 @@ ActionBuilder& ActionBuilder::words(const char* title, const char* description)
 ActionBuilder& ActionBuilder::title(std::function<QString()> title)
 {
     m_spec.title = std::move(title);
+    return *this;
+}
+
+ActionBuilder& ActionBuilder::englishTitle(const char* title)
+{
+    m_spec.englishTitle = QString::fromUtf8(title);
     return *this;
 }
 
@@ -67,7 +73,10 @@ ActionBuilder& ActionBuilder::unless(Forbidden forbidden)
 
 ActionBuilder& ActionBuilder::unlessFor(std::function<std::optional<QString>(const QVariant& target)> forbidden)
 {
-    m_spec.forbidden = std::move(forbidden);
+    m_spec.forbidden = [first = m_spec.forbidden, second = std::move(forbidden)](const QVariant& target) {
+        const std::optional<QString> reason = first ? first(target) : std::nullopt;
+        return reason ? reason : second(target);
+    };
     return *this;
 }
 
@@ -125,14 +134,12 @@ raft::NodeId nodeOf(const QVariant& target)
 
 Forbidden needsCluster(const ui::Session& session)
 {
-    return [&session]() -> std::optional<QString> {
-        if (session.hasCluster())
-            return std::nullopt;
-        if (session.header().mode == raft::trace::Mode::Imported)
-            return Tr::tr("This log was imported from another program and is read-only.");
-        return session.isOpen() ? Tr::tr("A recording is read-only. Fork it to continue the run in the Lab.")
-                                : Tr::tr("There is no cluster yet.");
-    };
+    return [&session] { return ui::missingCluster(session); };
+}
+
+Forbidden needsSupport(const ui::Session& session, raft::cluster::Command given)
+{
+    return [&session, asked = std::move(given)] { return ui::missingSupport(session, asked); };
 }
 
 } // namespace app

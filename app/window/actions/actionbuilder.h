@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/consensus/types.h"
+#include "raftcore/cluster/commands/command.h"
 #include "ui/actions/actionspec.h"
 
 namespace ui {
@@ -22,12 +22,13 @@ public:
 
     ActionBuilder& words(const char* title, const char* description = nullptr);
     ActionBuilder& title(std::function<QString()> title);
+    ActionBuilder& englishTitle(const char* title);
     ActionBuilder& description(std::function<QString()> description);
     ActionBuilder& titleFor(const char* title); // "Kill %1": the action is done to a target
     ActionBuilder& titleFor(std::function<QString(const QString& label)> title);
     ActionBuilder& keys(QList<QKeySequence> keys);
     ActionBuilder& iconNow(std::function<QString()> icon);
-    ActionBuilder& unless(Forbidden forbidden);
+    ActionBuilder& unless(Forbidden forbidden); // conditions add up, and the first that applies gives the reason
     ActionBuilder& unlessFor(std::function<std::optional<QString>(const QVariant& target)> forbidden);
     ActionBuilder& checkedIf(std::function<bool()> checked);
     ActionBuilder& harmful();
@@ -60,5 +61,7 @@ raft::NodeId nodeOf(const QVariant& target); // what an action on a node is done
 
 // "A recording is read-only. …" where there is no cluster to act on.
 Forbidden needsCluster(const ui::Session& session);
+// The same, or why this cluster or exercise does not take the command.
+Forbidden needsSupport(const ui::Session& session, raft::cluster::Command given);
 
 } // namespace app

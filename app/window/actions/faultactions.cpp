@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/actions/actions.h"
 
-#include "app/window/actions/actionbuilder.h"
+#include "app/window/actions/verbactions.h"
 #include "app/window/tr.h"
 #include "ui/faults/failures.h"
 #include "ui/faults/hints.h"
@@ -19,12 +19,8 @@ namespace command = raft::cluster::command;
 void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds)
 {
     const ActionMenu menu(registry, "faults", QT_TRANSLATE_NOOP("app::actions", "&Faults"));
-    menu.action("faults.partition", "arrows-split")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Partition…"), QT_TRANSLATE_NOOP("app::actions", "Splits the nodes into groups that cannot reach each other."))
-        .keys({QKeySequence(Qt::Key_P)})
-        .harmful()
-        .unless(needsCluster(session))
-        .does(deeds.partition);
+    const VerbMenu described{registry, session, "faults"};
+    described.action("partition").words(QT_TRANSLATE_NOOP("app::actions", "Partition…")).does(deeds.partition);
     bool first = true;
     for (const ui::faults::Preset preset : ui::faults::allPresets()) {
         menu.action(QStringLiteral("faults.preset.") + ui::faults::presetId(preset), "cut")
@@ -32,23 +28,15 @@ void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, con
             .description([preset] { return ui::faults::presetDescription(preset); })
             .harmful()
             .separated(std::exchange(first, false))
-            .unless([preset, &session, recording = needsCluster(session)]() -> std::optional<QString> {
-                if (auto no = recording())
-                    return no;
-                return ui::faults::obstacleTo(preset, session.state());
-            })
+            .unless(needsSupport(session, command::Inflict{raft::trace::fault::Partition{}}))
+            .unless([preset, &session] { return ui::faults::obstacleTo(preset, session.state()); })
             .does([preset, &session] {
                 if (const auto fault = ui::faults::faultOf(preset, session.state()))
                     session.submit(command::Inflict{*fault});
             });
     }
-    menu.action("faults.healAll", "bandage")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Heal all"), QT_TRANSLATE_NOOP("app::actions", "Ends all faults, and restarts or resumes every member of the cluster."))
-        .keys({QKeySequence(Qt::Key_H)})
-        .separated()
-        .unless([&session, recording = needsCluster(session)]() -> std::optional<QString> {
-            if (auto no = recording())
-                return no;
+    described.action("heal-all")
+        .unless([&session]() -> std::optional<QString> {
             const raft::trace::ClusterState& state = session.state();
             const bool isAnyHeld = std::any_of(state.inFlight.begin(), state.inFlight.end(), [](const auto& each) { return ui::isHeld(each.second); });
             const bool isNothingWrong = !isAnyHeld && state.repeating.empty() && ui::wrongNow(state).empty() && ui::faults::failuresIn(state).empty();

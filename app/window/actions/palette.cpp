@@ -4,6 +4,7 @@
 #include "app/support/units.h"
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/tr.h"
+#include "ui/actions/obstacles.h"
 #include "ui/session/session.h"
 
 #include <cmath>
@@ -59,6 +60,10 @@ std::function<ui::PaletteOffer(const ui::PaletteArguments&)> submitting(ui::Sess
         const auto commands = commandsFor(given, amounts);
         if (!commands)
             return {QString::fromStdString(commands.error().message)};
+        for (const raft::cluster::Command& each : *commands) {
+            if (const auto no = ui::missingSupport(session, each))
+                return {*no};
+        }
         return {{}, [&session, all = *commands] { session.submitAll(all); }};
     };
 }

@@ -21,7 +21,7 @@ raft::Duration durationOf(std::uint64_t amount);
 std::vector<raft::NodeId> nodesNamed(const QStringList& names);
 raft::Error refusal(const QString& reason);
 
-// Submits what `make` returns. It is disabled without a cluster, with an invalid value, or if `make` fails.
+// Submits what `make` returns. It is disabled if a value is invalid, `make` fails, or a command is not supported.
 std::function<ui::PaletteOffer(const ui::PaletteArguments&)> submitting(ui::Session& session,
                                                                         MakeCommands make);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Faults in the palette: "cut s1 -> s2 for 200ms every 1s", "slow disk leader 400ms", "loss off".
-#include "app/window/actions/nodefaults.h"
 #include "app/window/actions/palette.h"
+#include "app/window/actions/verbactions.h"
 #include "app/window/tr.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
@@ -85,24 +85,28 @@ Result<Commands> healing(const ClusterState& state, const PaletteArguments& give
     return commands;
 }
 
-Result<Commands> injecting(const ui::Session& session, const PaletteArguments& given,
-                           const std::vector<Fault>& faults)
+Result<Commands> injecting(const ui::Session& session, const PaletteArguments& given, const Commands& faults)
 {
+    const auto* first = std::get_if<command::Inflict>(&faults.front());
+    const command::Inflict usual = first ? *first : command::Inflict{};
     if (!given.on.value_or(true))
-        return healing(session.state(), given, whatOf(faults.front()));
-    const auto lasts = amountOf(given.lasts.isEmpty() ? QStringLiteral("0") : given.lasts);
-    const auto every = amountOf(given.every.isEmpty() ? QStringLiteral("0") : given.every);
+        return healing(session.state(), given, whatOf(usual.fault));
+    const auto lasts = amountOf(given.lasts.isEmpty() ? QString::number(usual.lasts.count()) : given.lasts);
+    const auto every = amountOf(given.every.isEmpty() ? QString::number(usual.every.count()) : given.every);
     if (!lasts || !every)
         return lasts ? every.error() : lasts.error();
+    if (!given.lasts.isEmpty() && *lasts == 0)
+        return refusal(Tr::tr("“%1” is not a valid value.").arg(given.lasts));
     if (*every > 0 && (*lasts == 0 || *lasts >= *every))
         return refusal(Tr::tr("A fault must end before it repeats, as in “for 200ms every 1s”."));
     Commands commands;
     QString reason;
-    for (const Fault& each : faults) {
-        if (const auto no = obstacleToFault(session, each))
+    for (const raft::cluster::Command& each : faults) {
+        const raft::cluster::Command timed = withTiming(each, durationOf(*lasts), durationOf(*every));
+        if (const auto no = obstacleToCommand(session, timed))
             reason = *no;
         else
-            commands.emplace_back(command::Inflict{each, durationOf(*lasts), durationOf(*every)});
+            commands.push_back(timed);
     }
     if (commands.empty())
         return refusal(reason);
@@ -122,28 +126,28 @@ void makeFaultCommand(PaletteCommand& entry, ui::Session& session, MakeCommands 
             offer.title = nodes.isEmpty() ? Tr::tr("Heal “%1”").arg(title)
                                           : Tr::tr("Heal “%1” on %2", "fault, nodes").arg(title, nodes);
         else if (titleFor)
-            offer.title = Tr::tr(titleFor).arg(nodes);
+            offer.title = Verb::tr(titleFor).arg(nodes);
         return offer;
     };
 }
 
-MakeCommands onEachNode(const ui::Session& session,
-                        const std::function<Fault(const NodeId&, std::uint64_t)>& make)
+MakeCommands onEachNode(const ui::Session& session, const Verb& verb)
 {
-    return [&session, make](const PaletteArguments& given, const Amounts& amounts) {
-        std::vector<Fault> faults;
+    return [&session, &verb](const PaletteArguments& given, const Amounts& amounts) {
+        raft::cluster::Command made = verb.suggestion();
+        if (!amounts.empty())
+            verb.amount()->setNumber(made, amounts.front());
+        Commands faults;
         for (const NodeId& node : nodesNamed(given.nodes()))
-            faults.push_back(make(node, amounts.empty() ? 0 : amounts.front()));
+            faults.push_back(aimedAt(node, verb, made, session));
         return injecting(session, given, faults);
     };
 }
 
 // Kill and Pause are ordinary commands until they get a duration.
-template <class Kind>
-void allowDuration(PaletteCommand& entry, ui::Session& session)
+void allowDuration(PaletteCommand& entry, ui::Session& session, const Verb& verb)
 {
-    const auto timed = submitting(
-        session, onEachNode(session, [](const NodeId& node, std::uint64_t) -> Fault { return Kind{node}; }));
+    const auto timed = submitting(session, onEachNode(session, verb));
     entry.isTimed = true;
     entry.offer = [plain = entry.offer, timed](const PaletteArguments& given) {
         ui::PaletteOffer offer = plain(given);
@@ -170,120 +174,46 @@ fault::Delay delayOn(const ui::Session& session, const Direction& link)
     return now;
 }
 
-template <class Kind>
-Fault onLinks(const Direction& link, std::uint64_t)
+Result<Commands> onLinks(const ui::Session& session, const Verb& verb, PaletteArguments given, std::uint64_t amount)
 {
-    return Kind{link.from, link.to};
+    // A network has jitter without a fault, too, so there may be nothing to heal.
+    if (verb.name == "jitter" && !given.on.value_or(true)) {
+        amount = 0;
+        given.on = true;
+    }
+    if (given.values.value(0).endsWith(QLatin1Char('%'))) {
+        if (amount > 1'000'000)
+            return refusal(Tr::tr("A probability cannot exceed 100%."));
+        if (amount == 0)
+            given.on = false;
+    }
+    if (given.sides.size() > 1 && given.nodes().size() == 1)
+        return refusal(Tr::tr("A link needs two different nodes."));
+    Commands faults;
+    for (const Direction& link : directionsOf(given)) {
+        raft::cluster::Command& made = faults.emplace_back(verb.suggestion());
+        verb.parameters.begin()[0].setNodes(made, link.from);
+        verb.parameters.begin()[1].setNodes(made, link.to);
+        if (verbOf(made).name == "delay")
+            made = command::Inflict{delayOn(session, link)};
+        if (verb.amount())
+            verb.amount()->setNumber(made, amount);
+    }
+    return injecting(session, given, faults);
 }
 
-template <class Kind>
-Fault onLinksWith(const Direction& link, std::uint64_t amount)
+void addLinkFault(const PaletteSection& section, ui::Session& session, const Verb& verb)
 {
-    return Kind{link.from, link.to, amount};
-}
-
-struct LinkFault {
-    const char* id;
-    const char* title;
-    const char* description;
-    const char* defaultValue; // a fault without a value needs both ends of the link
-    std::function<Fault(const Direction&, std::uint64_t amount)> make;
-};
-
-std::vector<LinkFault> linkFaults(const ui::Session& session)
-{
-    const auto changing = [&session](raft::Duration fault::Delay::*part) {
-        return [&session, part](const Direction& link, std::uint64_t amount) -> Fault {
-            fault::Delay delay = delayOn(session, link);
-            delay.*part = durationOf(amount);
-            return delay;
-        };
-    };
-    return {
-        {"network.cut", QT_TRANSLATE_NOOP("app::actions", "Cut link"),
-         QT_TRANSLATE_NOOP("app::actions",
-                           "Drops all packets between two nodes. “S1 -> S2” cuts one direction only."),
-         nullptr, onLinks<fault::Cut>},
-        {"network.flap", QT_TRANSLATE_NOOP("app::actions", "Flap link"),
-         QT_TRANSLATE_NOOP("app::actions",
-                           "Cuts and restores a link repeatedly. The default is “for 500ms every 1s”."),
-         nullptr, onLinks<fault::Cut>},
-        {"network.hold", QT_TRANSLATE_NOOP("app::actions", "Hold link"),
-         QT_TRANSLATE_NOOP("app::actions", "Packets between two nodes wait until you release the link."),
-         nullptr, onLinks<fault::Hold>},
-        {"network.delay", QT_TRANSLATE_NOOP("app::actions", "Set network delay"),
-         QT_TRANSLATE_NOOP("app::actions",
-                           "The time that a packet takes to arrive. Name nodes to change only their links."),
-         "50ms", changing(&fault::Delay::delay)},
-        {"network.jitter", QT_TRANSLATE_NOOP("app::actions", "Set jitter"),
-         QT_TRANSLATE_NOOP("app::actions", "How much the delay varies from packet to packet."), "10ms",
-         changing(&fault::Delay::jitter)},
-        {"network.offset", QT_TRANSLATE_NOOP("app::actions", "Add extra delay"),
-         QT_TRANSLATE_NOOP("app::actions", "Adds a fixed time to the current delay."), "50ms",
-         [](const Direction& link, std::uint64_t amount) -> Fault {
-             return fault::Offset{link.from, link.to, durationOf(amount)};
-         }},
-        {"network.loss", QT_TRANSLATE_NOOP("app::actions", "Set packet loss"),
-         QT_TRANSLATE_NOOP("app::actions", "The probability that a packet is dropped."), "10%",
-         onLinksWith<fault::Loss>},
-        {"network.burst", QT_TRANSLATE_NOOP("app::actions", "Set burst loss"),
-         QT_TRANSLATE_NOOP("app::actions",
-                           "The probability that a packet starts a burst of about five dropped packets."),
-         "2%",
-         [](const Direction& link, std::uint64_t amount) -> Fault {
-             return fault::Burst{link.from, link.to, amount, 200'000};
-         }},
-        {"network.duplicate", QT_TRANSLATE_NOOP("app::actions", "Duplicate packets"),
-         QT_TRANSLATE_NOOP("app::actions", "The probability that a packet is duplicated."), "10%",
-         onLinksWith<fault::Duplicate>},
-        {"network.reorder", QT_TRANSLATE_NOOP("app::actions", "Reorder packets"),
-         QT_TRANSLATE_NOOP("app::actions", "The probability that a packet is overtaken by the next one."),
-         "20%",
-         [](const Direction& link, std::uint64_t amount) -> Fault {
-             return fault::Reorder{link.from, link.to, amount, 1, std::chrono::milliseconds(200)};
-         }},
-        {"network.corrupt", QT_TRANSLATE_NOOP("app::actions", "Corrupt packets"),
-         QT_TRANSLATE_NOOP("app::actions",
-                           "The probability that a packet is damaged and fails its checksum."),
-         "5%", onLinksWith<fault::Corrupt>},
-        {"network.rate", QT_TRANSLATE_NOOP("app::actions", "Limit bandwidth"),
-         QT_TRANSLATE_NOOP("app::actions", "The number of packets per second that a link can carry."), "50/s",
-         onLinksWith<fault::Rate>},
-    };
-}
-
-void addLinkFault(const PaletteSection& section, ui::Session& session, const LinkFault& kind)
-{
-    PaletteCommand& entry = section.add(kind.id, kind.title, kind.description);
-    entry.nodes = kind.defaultValue ? PaletteCommand::Nodes::Links : PaletteCommand::Nodes::TwoSides;
-    entry.asksForValue = kind.defaultValue != nullptr;
-    if (kind.defaultValue)
-        entry.defaults << QString::fromLatin1(kind.defaultValue);
-    makeFaultCommand(entry, session,
-                     [&session, kind](PaletteArguments given, const Amounts& amounts) -> Result<Commands> {
-                         std::uint64_t amount = amounts.empty() ? 0 : amounts.front();
-                         // A network has jitter without a fault, too, so there may be nothing to heal.
-                         if (std::string_view(kind.id) == "network.jitter" && !given.on.value_or(true)) {
-                             amount = 0;
-                             given.on = true;
-                         }
-                         if (given.values.value(0).endsWith(QLatin1Char('%'))) {
-                             if (amount > 1'000'000)
-                                 return refusal(Tr::tr("A probability cannot exceed 100%."));
-                             if (amount == 0)
-                                 given.on = false;
-                         }
-                         if (given.sides.size() > 1 && given.nodes().size() == 1)
-                             return refusal(Tr::tr("A link needs two different nodes."));
-                         if (std::string_view(kind.id) == "network.flap") {
-                             given.lasts = given.lasts.isEmpty() ? QStringLiteral("500ms") : given.lasts;
-                             given.every = given.every.isEmpty() ? QStringLiteral("1s") : given.every;
-                         }
-                         std::vector<Fault> faults;
-                         for (const Direction& link : directionsOf(given))
-                             faults.push_back(kind.make(link, amount));
-                         return injecting(session, given, faults);
-                     });
+    PaletteCommand& entry = section.add(QString::fromLatin1(verb.action.id), verb.title(), verb.help());
+    entry.phrases << QString::fromUtf8(verb.texts.title);
+    entry.unavailable = needsSupport(session, verb.suggestion());
+    entry.asksForValue = verb.amount() != nullptr;
+    entry.nodes = entry.asksForValue ? PaletteCommand::Nodes::Links : PaletteCommand::Nodes::TwoSides;
+    if (entry.asksForValue)
+        entry.defaults << suggestedAmount(verb);
+    makeFaultCommand(entry, session, [&session, &verb](const PaletteArguments& given, const Amounts& amounts) {
+        return onLinks(session, verb, given, amounts.empty() ? 0 : amounts.front());
+    });
 }
 
 // Works link by link, so it also opens a gap in a partition.
@@ -336,7 +266,7 @@ void allowGroups(PaletteCommand& entry, ui::Session& session)
                              partition.groups.push_back(rest);
                          if (partition.groups.size() < 2 && given.on.value_or(true))
                              return refusal(Tr::tr("A partition needs two groups, as in “S1 S2 | S3”."));
-                         return injecting(session, given, {partition});
+                         return injecting(session, given, {command::Inflict{partition}});
                      });
     entry.offer = [dialog, direct = entry.offer](const PaletteArguments& given) {
         return given.sides.isEmpty() && given.lasts.isEmpty() && given.on.value_or(true) ? dialog({})
@@ -348,18 +278,21 @@ void allowGroups(PaletteCommand& entry, ui::Session& session)
 
 void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session, ui::ActionRegistry& registry)
 {
-    for (const NodeFault& kind : nodeFaults(session)) {
-        PaletteCommand& entry = *catalog.find(QString::fromLatin1(kind.id));
-        if (kind.defaultValue)
-            entry.defaults << QString::fromLatin1(kind.defaultValue);
-        makeFaultCommand(entry, session, onEachNode(session, kind.make), kind.titleFor);
-    }
-    allowDuration<fault::Down>(*catalog.find(QStringLiteral("node.kill")), session);
-    allowDuration<fault::Pause>(*catalog.find(QStringLiteral("node.pause")), session);
-    allowGroups(*catalog.find(QStringLiteral("faults.partition")), session);
     const QString category = registry.categoryTitle(QStringLiteral("faults"));
-    for (const LinkFault& kind : linkFaults(session))
-        addLinkFault({catalog, category, "network"}, session, kind);
+    for (const Verb& verb : raft::cluster::verbsAndVariants()) {
+        if (verb.action.place == Verb::Place::LinkPalette)
+            addLinkFault({catalog, category, "network"}, session, verb);
+        PaletteCommand* entry = catalog.find(QString::fromLatin1(verb.action.id));
+        if (!entry || !verb.texts.titleFor || !verb.isFault())
+            continue;
+        if (verb.amount())
+            entry->defaults << suggestedAmount(verb);
+        if (verb.action.place == Verb::Place::NodeProcess)
+            allowDuration(*entry, session, verb);
+        else
+            makeFaultCommand(*entry, session, onEachNode(session, verb), verb.texts.titleFor);
+    }
+    allowGroups(*catalog.find(QStringLiteral("faults.partition")), session);
 
     const PaletteSection cures{catalog, category, "bandage"};
     PaletteCommand& restore =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The words by which the palette finds commands, besides their titles.
 #include "app/window/actions/palette.h"
+#include "raftcore/cluster/commands/verbs.h"
 #include "ui/actions/palettequery.h"
 
 #include <QCoreApplication>
@@ -53,7 +54,7 @@ constexpr const char* synonymGroups[] = {
 };
 
 // Commas separate phrases, and "|" separates the alternatives for one word. Word order and endings do not matter.
-// A node's name counts as the word "node".
+// A node's name counts as the word "node". Faults and cluster commands have their phrases in their Verb.
 constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"cluster.new",
      "new, create|reset|restart|fresh|start cluster, start over|again, cluster size, number|count node, "
@@ -80,126 +81,28 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"export.plantuml", "uml, export plant uml"},
     {"export.csv", "spreadsheet|excel, export spreadsheet|excel|table|data"},
     {"export.pcapng", "wireshark|pcap|tcpdump, export wireshark|pcap|packet, packet capture"},
-    {"cluster.append",
-     "write|propose|put|submit|request|replicate, append|add|new|write|propose|send|submit "
-     "entry|command|value|request|write|data|key, client request|write|command, append|add|new log entry, "
-     "set key|value, insert|store|commit|replicate entry|value|data|command, append log"},
-    {"cluster.appendStream",
-     "stream|workload|traffic|stress, generate|client|start|write load|traffic|workload|stream, "
-     "load|stress test, continuous|many writes|requests, append|request|write rate, flood|spam, "
-     "auto|automatic append|write"},
-    {"cluster.killLeader",
-     "kill|stop|fail|down leader, failover, shut|bring down leader, off leader, offline|loss|dead|outage "
-     "leader"},
-    {"cluster.forceRecovery",
-     "force new cluster, accept loss, accept data loss, disaster|unsafe recovery, recover quorum|cluster"},
     {"cluster.rules.figure-2", "figure 2, paper|basic|plain|vanilla rules|raft, rule set, ruleset"},
     {"cluster.rules.production", "production, default|production|etcd|reset rules"},
     {"cluster.quit", "close window|program|app"},
-    {"members.addNode",
-     "add|new|create|join|spawn|another node|member|follower, join|grow|expand, scale up|out, more|extra "
-     "node, add new node|member, bigger|larger cluster"},
-    {"members.abortChange", "cancel change|reconfiguration"},
-    {"members.abortTransfer", "cancel transfer"},
     {"node.append", "append|write|propose|request|send node"},
-    {"node.kill",
-     "kill, stop|fail|down|off|offline|halt node, shut|bring|power down|off, power loss|failure|outage, "
-     "dead|outage|disable|loss|break node, panic|oom"},
-    {"node.start",
-     "restart, start|recover|up|online|boot node, bring back|up, power on, turn on node, restart "
-     "dead|killed node, recover|restart|start killed|dead|failed|stopped|down node, enable node, come "
-     "back, recovery"},
-    {"node.pause",
-     "pause|freeze|sleep node, freeze|sigstop|gc, gc|process pause, garbage collection, stop world, long "
-     "gc|pause, unresponsive|sleep"},
-    {"node.resume", "resume|continue node, wake|unfreeze|thaw|sigcont, wake up"},
-    {"node.timeOut",
-     "election|campaign|elect|reelect, start|new|force|trigger|call election|vote, timeout node, time out,"
-     " expire|fire timer|timeout, force|trigger timeout, force|trigger election timeout, make|become "
-     "candidate, request vote, hold|run|begin election, leader election, elect new leader, re "
-     "elect|election, vote, expire|fire election timer|timeout, candidate node"},
-    {"node.isolate",
-     "isolate|disconnect|unplug|unreachable|blackhole|isolation|firewall, cut node, cut off, pull|unplug "
-     "cable, node off network, drop|cut all traffic|packet|link node"},
-    {"node.deaf", "deaf|deafen, cut|drop incoming|inbound|ingress, drop incoming|inbound packet"},
-    {"node.mute", "mute|silence, cut|drop outgoing|outbound|egress, drop outgoing|outbound packet"},
-    {"node.slowDisk",
-     "fsync|disk, slow|delay disk|fsync|write|io|sync|flush, slower|degraded|throttle|speed disk, slow i o"},
-    {"node.slow",
-     "slow|overload|busy node|cpu, straggler|cpu|overload, gray|grey failure, processing delay, "
-     "slower|degraded node"},
-    {"node.holdTimer", "hold|freeze|stop|pause timer, freeze|stop|pause election timer, prevent election"},
-    {"node.pinTimeout", "pin|next timeout"},
-    {"node.fastClock", "drift, fast|faster|drift|rate|speed clock, time drift"},
-    {"node.slowClock", "slow|slower clock"},
-    {"node.skewClock",
-     "skew|ntp|clock, clock|time skew|offset|jump|shift|ahead|wrong, desync|unsync|behind clock, clock out"
-     " sync"},
-    {"node.stallDisk", "freeze|pause|block disk|fsync|io|write"},
-    {"node.loseWrites", "loss write, loss unsynced|unflushed write|data"},
-    {"node.tearWrites", "torn|tear|partial write"},
-    {"node.fullDisk", "full disk, enospc, no|out space, no|out disk space, no space left"},
-    {"node.brokenDisk", "broken|fail|error|kill|bad|fault disk, io|write|fsync error|fail, i o error, eio"},
-    {"node.rot", "rot|bitrot, bit|disk rot, corrupt log|data|database"},
-    {"node.lyingDisk", "lying|lie|fake|skip disk|fsync"},
-    {"node.rollBack", "rollback, roll back, rollback|revert disk, restore backup, restore old backup"},
-    {"node.wipe",
-     "wipe|amnesia, wipe|loss|remove|replace|clear|reset|format disk|data, wipe state|log, forget "
-     "state|everything, loss state|log, empty|new disk"},
     {"node.heal", "heal node"},
     {"node.inspect", "node details|state|info|status, votedfor|nextindex|matchindex"},
     {"node.select", "node"},
     {"node.why", "why|explain node"},
-    {"node.transfer",
-     "transfer|handover|handoff|abdicate|resign|stepdown|timeoutnow, "
-     "transfer|move|change|make|new|switch|elect|promote leader, hand over, hand over leader, step down, "
-     "leader step down, hand|pass|swap|depose|demote leader, hand off, become leader"},
     {"node.makeVoter", "promote, promote learner, add voter"},
     {"node.makeLearner",
      "demote|observer|nonvoter, add learner|observer, non voter|voting, non voting member"},
     {"node.remove",
      "remove node|member|voter, decommission|evict|kick|shrink|retire, scale down, leave cluster, drop "
      "member|node, kick out, fewer|less node"},
-    {"node.snapshot",
-     "snapshot|compact|compaction|checkpoint, compact|compaction|trim|truncate log, create snapshot"},
-    {"faults.partition",
-     "split|netsplit|separate|divide, split brain, create|new partition, split group|two, "
-     "break|outage|fail network"},
     {"faults.preset.isolateLeader", "isolate|disconnect|partition|cut leader, cut off leader"},
     {"faults.preset.halves", "half|halves, split|partition half|halves|two"},
     {"faults.preset.minorityWithLeader", "minority, minority leader|partition"},
     {"faults.preset.bridge", "bridge, bridge|partial partition"},
-    {"faults.healAll",
-     "heal|recover, heal|restore|recover everything|all|network|cluster, heal|clear|remove|reset|stop|undo"
-     " faults, reset network, back normal, healthy, clear everything|all"},
-    {"network.cut",
-     "cut, break|disconnect|kill|fail|drop|remove|down link, disconnect node, "
-     "asymmetric|unidirectional|oneway partition|link|cut, one way partition|link|cut, cut "
-     "traffic|packet|communication, link outage|broken, disable link"},
-    {"network.flap", "flap|intermittent, flaky|intermittent|unstable link, repeat fault|cut"},
-    {"network.hold", "hold, freeze|pause link"},
     {"network.restore",
      "reconnect|connect|restore|release|uncut|rejoin|unblock|unisolate|unpartition, heal|reconnect|release"
      " link, heal node, plug back, link up, enable link, unmute|relink|reattach|merge, undo|merge "
      "partition, stop|heal|end|cancel flap, stop|heal|end flap link"},
-    {"network.delay",
-     "delay|rtt|ping|wan, delay packet|link, slow network|link|packet, slow down network|link, round trip "
-     "time, slower packet|network|link, propagation|transit|long delay|time, delay traffic"},
-    {"network.jitter", "variance, random|variable|variation|variance delay, link|packet jitter"},
-    {"network.offset", "extra|additional|offset delay"},
-    {"network.loss",
-     "loss|lossy|drop, loss|drop packet|rate|probability, drop|loss packet rate, "
-     "unreliable|lossy|flaky|bad network, lossy|loss|unreliable link, drop|loss traffic, random|randomly "
-     "drop|loss packet, packetloss|omission"},
-    {"network.burst", "burst|bursty, bursty loss, burst packet loss, gilbert elliott"},
-    {"network.duplicate",
-     "duplicate, double|repeat packet, duplicate rate, send|deliver twice, copy|resend|replay packet"},
-    {"network.reorder", "reorder, out order, out order packet|delivery"},
-    {"network.corrupt", "corrupt|checksum|bitflip, bit flip|error"},
-    {"network.rate", "bandwidth|throttle|congestion, limit rate|throughput, throttle link|bandwidth"},
-    {"network.rule",
-     "filter packet, drop|delay|cut heartbeat|appendentries|requestvote|vote|reply|ack, drop|delay "
-     "append entries, drop next packet"},
     {"packets.manual", "manual, manual delivery, hold all packet|link"},
     {"breakpoints.add", "breakpoint, break point"},
     {"run.play", "run|start|resume|continue|go, run|start|resume|continue simulation|time"},
@@ -307,6 +210,16 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"rule.snapshotNeedsDisk", "persist snapshots"},
 };
 
+auto allPhrases()
+{
+    std::vector all(std::begin(phrasesById), std::end(phrasesById));
+    for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
+        if (verb.synonyms)
+            all.emplace_back(verb.action.id, verb.synonyms);
+    }
+    return all;
+}
+
 } // namespace
 
 void addVocabulary(ui::PaletteCatalog& catalog)
@@ -319,7 +232,7 @@ void addVocabulary(ui::PaletteCatalog& catalog)
         if (translated != english)
             catalog.synonyms << QStringList{english.section(u' ', 0, 0)} + ui::searchWords(translated);
     }
-    for (const auto& [id, phrases] : phrasesById) {
+    for (const auto& [id, phrases] : allPhrases()) {
         if (ui::PaletteCommand* entry = catalog.find(QString::fromLatin1(id)))
             entry->phrases += QString::fromLatin1(phrases).split(QStringLiteral(", "));
     }
@@ -328,7 +241,7 @@ void addVocabulary(ui::PaletteCatalog& catalog)
 QStringList idsInVocabulary()
 {
     QStringList ids;
-    for (const auto& each : phrasesById)
+    for (const auto& each : allPhrases())
         ids << QString::fromLatin1(each.first);
     return ids;
 }
