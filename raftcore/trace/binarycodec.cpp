@@ -236,7 +236,7 @@ void BinaryDecoder::take(T& value)
     } else if constexpr (std::is_same_v<T, Duration>) {
         value = Duration(unzigzag(varint()));
     } else if constexpr (std::is_same_v<T, NodeId>) {
-        value = NodeId(view());
+        std::construct_at(&value, view()); // copying bytes that were just written one by one stalls the processor
     } else if constexpr (std::is_same_v<T, std::string>) {
         value = view();
     } else if constexpr (std::is_same_v<T, PacketId>) {

@@ -112,12 +112,16 @@ private:
 // Reads a varint at `at`, which moves behind it; false when it does not end before `end`.
 inline bool readVarint(const char* bytes, std::size_t& at, std::size_t end, std::uint64_t& value)
 {
-    value = 0;
-    for (unsigned shift = 0; at < end && shift < 64; shift += 7) {
-        const auto byte = static_cast<std::uint8_t>(bytes[at++]);
-        value |= std::uint64_t{byte & 0x7FU} << shift;
-        if (byte < 0x80)
+    std::uint64_t sum = 0; // local, since `bytes` may alias the references
+    std::size_t next = at;
+    for (unsigned shift = 0; next < end && shift < 64; shift += 7) {
+        const auto byte = static_cast<std::uint8_t>(bytes[next++]);
+        sum |= std::uint64_t{byte & 0x7FU} << shift;
+        if (byte < 0x80) {
+            at = next;
+            value = sum;
             return true;
+        }
     }
     return false;
 }

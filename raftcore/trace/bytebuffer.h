@@ -24,11 +24,11 @@ public:
     void varint(std::uint64_t value)
     {
         reserve(10);
-        while (value >= 0x80) {
-            m_bytes[m_size++] = static_cast<char>(static_cast<std::uint8_t>(value | 0x80U));
-            value >>= 7U;
-        }
-        m_bytes[m_size++] = static_cast<char>(value);
+        char* at = m_bytes.get() + m_size;
+        for (; value >= 0x80; value >>= 7U)
+            *at++ = static_cast<char>(static_cast<std::uint8_t>(value | 0x80U));
+        *at++ = static_cast<char>(value);
+        m_size = static_cast<std::size_t>(at - m_bytes.get());
     }
     void bytes(std::string_view text)
     {

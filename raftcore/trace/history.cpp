@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <bit>
 #include <map>
 #include <mutex>
 
@@ -36,6 +37,13 @@ public:
     // States at even distances along the trace. Any thread.
     class Keyframes {
     public:
+        // Starts with the spacing that the whole trace will need.
+        explicit Keyframes(const TraceStore& trace)
+        {
+            const double expected = static_cast<double>(trace.size()) / std::max(trace.loading().share, 0.001);
+            m_spacing = std::max(firstSpacing, std::bit_ceil(static_cast<std::uint64_t>(expected) / maxKeyframes));
+        }
+
         std::uint64_t spacing() const { return m_spacing.load(std::memory_order_relaxed); } // a power of two
         std::shared_ptr<const ClusterState> atOrBefore(std::uint64_t n) const;              // null if there is none
         void keep(const ClusterState& state);
@@ -57,7 +65,7 @@ public:
 
     const std::shared_ptr<const TraceStore> store;
     ClusterState current;
-    std::shared_ptr<Keyframes> keyframes = std::make_shared<Keyframes>();
+    std::shared_ptr<Keyframes> keyframes = std::make_shared<Keyframes>(*store);
 
 private:
     void foldTo(std::uint64_t n, Way way);

@@ -25,11 +25,10 @@ public:
         out.source = {};
         member("n", out.n);
         member("t", out.t);
-        const std::string_view kind = word("kind");
-        optional("node", out.node);
+        expect(skip(R"(,"kind":")"));
         body<PacketSent, PacketDue, PacketDelivered, ProgressChanged, TimerSet, WriteStarted, WriteDurable,
              EntryAppended, Applied, CommitAdvanced, Requested, Responded, TimerFired, PacketLost,
-             RandomDrawn, LeaseChanged>(kind, out.body);
+             RandomDrawn, LeaseChanged>(out);
         optional("order", out.order);
         optional("source", out.source);
         return m_ok && skip("}\n") && m_at == m_end;
@@ -115,7 +114,12 @@ private:
     void value(std::uint64_t& out) { out = number(); }
     void value(Duration& out) { out = Duration(static_cast<std::int64_t>(number())); }
     [[gnu::noinline]] void value(std::string& out) { out = string(); }
-    [[gnu::noinline]] void value(NodeId& out) { take(NodeId::parse(string()), out); }
+    [[gnu::noinline]] void value(NodeId& out)
+    {
+        const std::string_view name = string();
+        expect(NodeId::parse(name).has_value());
+        std::construct_at(&out, name);
+    }
 
     void value(bool& out)
     {
@@ -173,12 +177,27 @@ private:
     }
 
     template <class... Kinds>
-    void body(std::string_view kind, EventBody& out)
+    void body(Event& out)
     {
-        expect(((kind.size() == Kinds::kind.size()
-                 && std::memcmp(kind.data(), Kinds::kind.data(), Kinds::kind.size()) == 0
-                 && (members(out.emplace<Kinds>()), true))
-                || ...));
+        expect((bodyOf<Kinds>(out) || ...));
+    }
+
+    template <class Kind>
+    [[gnu::always_inline]] bool bodyOf(Event& out)
+    {
+        if (left() <= Kind::kind.size() || m_at[Kind::kind.size()] != '"' || *m_at != Kind::kind[0]
+            || !skip(Kind::kind))
+            return false;
+        ++m_at;
+        nodeAndBody<Kind>(out);
+        return true;
+    }
+
+    template <class Kind>
+    [[gnu::noinline, gnu::hot]] void nodeAndBody(Event& out)
+    {
+        optional("node", out.node);
+        members(out.body.emplace<Kind>());
     }
 
     template <class T>

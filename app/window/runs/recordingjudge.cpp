@@ -41,8 +41,8 @@ void RecordingJudge::judge(std::shared_ptr<const raft::trace::TraceStore> record
         raft::check::Verdict verdict = raft::check::checkTrace(*recording, goesOn);
         if (*isCancelled)
             return;
-        Judgement made{verdict.importedFrom.empty() ? Judgement::Scope::Whole : Judgement::Scope::LeadersOnly,
-                       std::move(verdict.violations), verdict.linearizability.undecided};
+        Judgement made{verdict.judged.empty() ? Judgement::Scope::Whole : Judgement::Scope::LeadersOnly,
+                       std::move(verdict.violations), verdict.linearizability.undecided, verdict.judged};
         // It waits for this thread before it goes, so it is still there.
         QMetaObject::invokeMethod(self.data(), [self, isCancelled, made = std::move(made)] {
             if (!self || *isCancelled)

@@ -2,7 +2,9 @@
 #include "randomevent.h"
 
 #include "raftcore/trace/file.h"
+#include "raftcore/trace/jsonreader.h"
 #include "raftcore/trace/store.h"
+#include "tests/support/synthetictrace.h"
 
 #include <QtTest>
 
@@ -44,6 +46,58 @@ bool contains(const std::string& text, std::string_view part)
 class CodecTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void theQuickReaderAgreesWithTheGeneralOneOrDeclines()
+    {
+        std::vector<std::string> lines;
+        Event quick; // reused, as when a file is read
+        std::size_t taken = 0;
+        test::syntheticBusyCluster(5, 3000, 3)->forEach(1, 3000, [&](const Event& event) {
+            taken += quickEventFromJson(lines.emplace_back(toJsonLine(event) + '\n'), quick) ? 1U : 0U;
+            return true;
+        });
+        QVERIFY(taken > lines.size() * 9 / 10);
+        test::RandomEvents events(5);
+        for (std::uint32_t i = 0; i < 8000; ++i) {
+            const Event event{i, Time(i), i % 5 == 0 ? NodeId() : events.nodeId(), events.body(i % std::variant_size_v<EventBody>), i % 3, {0, i % 7}};
+            lines.push_back(toJsonLine(event) + '\n');
+        }
+        QRandomGenerator random(1);
+        const auto below = [&](std::size_t size) { return std::size_t{random.generate()} % size; };
+        const std::array<const char*, 16> pieces{"", "0", "9", "9007199254740992", "\"", "\\", ",", "{", "}", "]", " ", "-", ".", "null", "\xFF", "\t"};
+        for (const std::string& whole : lines) {
+            for (int i = 0; i < 20; ++i) {
+                std::string line = whole;
+                if (const std::size_t at = below(line.size()); i == 1)
+                    line.replace(at, line.size(), "\n");
+                else if (i > 1)
+                    line.replace(at, static_cast<std::size_t>(i % 3), pieces[below(pieces.size())]);
+                if (!quickEventFromJson(line, quick))
+                    continue;
+                const auto general = lineFromJson(line);
+                QVERIFY2(general && general->event == quick, line.c_str());
+            }
+        }
+    }
+
+    void knownFactsAndSourceLinesSurvive()
+    {
+        Header header = smallHeader();
+        QVERIFY(!headerFromJson(toJsonLine(header))->known);
+        header.known = KnownFacts{Known::Terms, Known::Inputs};
+        header.sources = {"a.log", "\xFF.log"};
+        QVERIFY(contains(toJsonLine(header), R"("known":["terms","inputs"])"));
+        QVERIFY(*headerFromJson(toJsonLine(header)) == header);
+        test::RandomEvents random(2);
+        TraceStore store(header);
+        for (std::uint32_t i = 0; i < 400; ++i) {
+            const SourceLine source = i % 3 == 0 ? SourceLine() : SourceLine{i % 2, i};
+            const Event event{i + 1, Time(i), {}, random.body(i % std::variant_size_v<EventBody>), i % 5, source};
+            Event read;
+            QVERIFY(store.read(store.append(event), read) && read == event);
+            QVERIFY(lineFromJson(toJsonLine(event))->event.source == source);
+        }
+    }
+
     void everyKindSurvivesTheStore()
     {
         test::RandomEvents random(1);

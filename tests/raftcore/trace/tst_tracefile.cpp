@@ -64,6 +64,35 @@ private:
     }
 
 private Q_SLOTS:
+    void aGrowingFileEndsAsTheWholeOne()
+    {
+        const auto whole = test::syntheticBusyCluster(5, 6000, 3);
+        for (const char* name : {"growing.raftlog", "growing.raftlog.gz"}) {
+            QVERIFY(saveFile(path(name), *whole));
+            QVERIFY(openFile(path(name), {}, 0)); // dropped while it is read
+            const auto store = openFile(path(name), {}, 0)->store;
+            QVERIFY(saveFile(path("copy.raftlog"), *store)); // waits for the rest
+            QCOMPARE(bytesOf(path("copy.raftlog")), bytesOf(path("growing.raftlog")));
+            QCOMPARE(store->loading().remark, std::string());
+        }
+    }
+
+    void aDamagedTailIsReadUpToItsLine()
+    {
+        QVERIFY(saveFile(path("tail.raftlog"), *test::syntheticBusyCluster(5, 6000, 3)));
+        const QByteArray bytes = bytesOf(path("tail.raftlog"));
+        const QByteArray good = bytes.left(bytes.indexOf("{\"n\":5000,"));
+        for (const char* tail : {"{\"n\":5000,", "garbage\n", "{\"n\":7,\"t\":0,\"kind\":\"paused\"}\n"}) {
+            for (const std::uint64_t first : {0U, 1U << 30U}) {
+                const auto store = openFile(write("tail.raftlog", good + tail), {}, first)->store;
+                QVERIFY(store->waitUntilLoaded());
+                QCOMPARE(store->size(), 4999U);
+                QVERIFY(contains(store->loading().remark, "read up to line 5000"));
+            }
+        }
+        QVERIFY(!openFile(write("tail.raftlog", QByteArray(header) + "\ngarbage\n")));
+    }
+
     void theHashIsTheBlake2bThatEverybodyHas()
     {
         // printf '' | b2sum -l 64, and so on.
