@@ -1,14 +1,35 @@
 # SPDX-License-Identifier: MIT
-# cmake --install BUILD --prefix PREFIX
+# What `cmake --install` installs. Each component is also a Debian package.
 include(GNUInstallDirs)
-set(id io.github.raftarium.Raftarium)
+include(packaging/library.cmake)
+if(NOT RAFTARIUM_PROGRAMS)
+  return()
+endif()
 
-install(TARGETS raftarium raftarium-cli RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-install(FILES ${id}.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
-install(FILES ${id}.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
-install(FILES ${id}.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/packages RENAME ${id}.xml)
-install(FILES raftarium.lua DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium)
-install(FILES icons/raftarium.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps RENAME ${id}.svg)
-install(FILES man/raftarium.1 man/raftarium-cli.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
-install(FILES ${PROJECT_SOURCE_DIR}/LICENSE icons/LICENSE.tabler DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/raftarium)
-install(FILES ${PROJECT_SOURCE_DIR}/docs/licences.md DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/raftarium)
+set(id io.github.raftarium.Raftarium)
+set(data ${CMAKE_INSTALL_DATADIR})
+
+foreach(program raftarium raftarium-cli)
+  set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME ${program})
+  set_target_properties(${program} PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON) # for a Qt outside the system's paths
+  install(TARGETS ${program})
+  install(FILES man/${program}.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+  install(FILES completion/${program}.bash DESTINATION ${data}/bash-completion/completions RENAME ${program})
+  install(FILES completion/_${program} DESTINATION ${data}/zsh/site-functions)
+endforeach()
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME raftarium)
+install(FILES ${id}.desktop DESTINATION ${data}/applications)
+install(FILES ${id}.metainfo.xml DESTINATION ${data}/metainfo)
+install(FILES ${id}.mime.xml DESTINATION ${data}/mime/packages RENAME ${id}.xml)
+install(FILES icons/raftarium.svg DESTINATION ${data}/icons/hicolor/scalable/apps RENAME ${id}.svg)
+install(FILES ${PROJECT_SOURCE_DIR}/LICENSE icons/LICENSE.tabler DESTINATION ${data}/doc/raftarium)
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME raftarium-cli)
+install(FILES raftarium.lua DESTINATION ${data}/raftarium)
+install(PROGRAMS examples/maelstrom_node.py DESTINATION ${data}/doc/raftarium/examples)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${data}/doc/raftarium)
+
+if(PROJECT_IS_TOP_LEVEL)
+  include(packaging/debian.cmake)
+endif()

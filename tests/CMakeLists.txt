@@ -26,3 +26,6 @@ add_subdirectory(raftcore/outside)
 add_subdirectory(raftcore/etcd)
 add_subdirectory(raftcore/import)
 add_subdirectory(raftcore/course)
+if(RAFTARIUM_INSTALL AND NOT RAFTARIUM_SANITIZE) # other programs cannot link instrumented libraries
+  add_subdirectory(packaging)
+endif()

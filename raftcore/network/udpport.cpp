@@ -14,6 +14,16 @@ QString UdpAddress::toString() const
     return (isV6 ? QStringLiteral("[%1]:%2") : QStringLiteral("%1:%2")).arg(host.toString()).arg(port);
 }
 
+std::optional<UdpAddress> UdpAddress::parse(std::string_view text)
+{
+    const QString whole = QString::fromStdString(std::string(text));
+    QString name = whole.section(u':', 0, -2);
+    if (name.startsWith(u'[') && name.endsWith(u']'))
+        name = name.mid(1).chopped(1);
+    const UdpAddress address{QHostAddress(name), whole.section(u':', -1).toUShort()};
+    return address.host.isNull() || address.port == 0 ? std::nullopt : std::optional(address);
+}
+
 UdpPort::UdpPort(QObject* parent) : QObject(parent), m_socket(this), m_buffer(largest)
 {
     connect(&m_socket, &QUdpSocket::readyRead, this, &UdpPort::readSome);

@@ -8,6 +8,7 @@
 
 #include <array>
 #include <functional>
+#include <optional>
 #include <string_view>
 
 namespace raft {
@@ -21,6 +22,8 @@ struct UdpAddress {
         return port == otherPort && host.isEqual(otherHost, QHostAddress::TolerantConversion);
     }
     QString toString() const;
+    // "127.0.0.1:7001" or "[::1]:7001". Host names are not resolved.
+    static std::optional<UdpAddress> parse(std::string_view text);
 };
 
 // One bound UDP socket, used the way that works: bound, never connected (a connected one goes deaf after one ICMP

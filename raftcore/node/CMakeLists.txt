@@ -1,13 +1,18 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_node
   SOURCES
+    addressbook.cpp addressbook.h
+    admin.h
+    administrator.cpp administrator.h
     bytes.h
     client.h
     clientsession.h
     forwardhistory.cpp forwardhistory.h
     forwarding.cpp
     keyvaluemachine.cpp keyvaluemachine.h
+    nodeevents.cpp nodeevents.h
     nodeoptions.h
+    noderecorder.cpp noderecorder.h
     raftnode.cpp raftnode.h
     replica.cpp replica.h
     replicahost.h
@@ -17,5 +22,6 @@ raftarium_library(raftcore_node
     sessiontable.cpp sessiontable.h
     snapshotcodec.cpp snapshotcodec.h
     statemachine.h
+    subscriptions.cpp subscriptions.h
     udpnode.cpp udpnode.h
-  LINK raftcore_consensus raftcore_wire raftcore_storage raftcore_network Qt6::Core Qt6::Network)
+  LINK raftcore_consensus raftcore_wire raftcore_storage raftcore_network raftcore_trace Qt6::Core Qt6::Network)

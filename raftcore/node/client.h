@@ -31,8 +31,8 @@ struct InSession { // clientsession.h keeps these numbers
 template <class T>
 struct AppendEntries { // a batch, appended whole or not at all
     std::vector<T> entries;
-    std::optional<Index> prevLogIndex; // rejected unless the log ends here …
-    std::optional<Term> prevLogTerm;   // … with this term
+    std::optional<Index> prevLogIndex = {}; // rejected unless the log ends here …
+    std::optional<Term> prevLogTerm = {};   // … with this term
     std::optional<InSession> session = {}; // then it takes effect once, however often it is sent
 };
 struct IndexRange { // committed entries, both ends included
@@ -106,6 +106,20 @@ public:
                 context.data(), [done, response = decode(answer)] { done(response); }, Qt::QueuedConnection);
         });
     }
+    // Any thread. Adds or removes a member, or transfers leadership.
+    std::future<Response<T>> administer(AdminRequest request)
+    {
+        auto promise = std::make_shared<std::promise<Response<T>>>();
+        m_channel->administer(std::move(request), [promise](const Answer& answer) { promise->set_value(decode(answer)); });
+        return promise->get_future();
+    }
+    // Any thread. See NodeChannel::subscribe().
+    quint64 subscribe(Index from, std::function<void(Response<T>)> receiver)
+    {
+        return m_channel->subscribe(from, [receiver = std::move(receiver)](const Answer& answer) { receiver(decode(answer)); });
+    }
+    void unsubscribe(quint64 subscription) { m_channel->unsubscribe(subscription); }
+    NodeStatus status() const { return m_channel->status(); }
     NodeChannel& channel() const { return *m_channel; }
 
     static NodeChannel::Body encode(Request<T> request)
@@ -145,7 +159,7 @@ public:
                                   Index index(accepted.lastIndex.value() + 1 - accepted.entries.size());
                                   for (const EntryPtr& entry : accepted.entries) {
                                       LogEntry<T> typed{index, entry->term, std::nullopt};
-                                      if (entry->type == EntryType::Command)
+                                      if (entry->type == EntryType::Command && !isAdminEntry(*entry))
                                           typed.value = Serializer::deserialize(entry->data);
                                       response.entries.push_back(std::move(typed));
                                       index = index.next();

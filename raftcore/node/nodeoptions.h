@@ -16,12 +16,12 @@ namespace raft {
 struct NodeOptions {
     NodeId id;
     // Every member of the cluster with its address, this node too: it binds its own and talks to the others'.
-    // The same on all nodes.
+    // The same on all founding nodes, at every start. Members that are added later are kept in the log.
     std::map<NodeId, UdpAddress> members;
     std::string cluster = "raft"; // 1 to 40 printable characters; datagrams and disks of others are refused
     std::uint64_t cookie = 0;     // the same on all nodes; below 2^53
-    QByteArray key;               // for HMAC; needed unless every address is a loopback address
-    QString file;                 // the node's database; empty: in memory, and gone with the node
+    QByteArray key{};             // for HMAC; needed unless every address is a loopback address
+    QString file{};               // the node's database; empty: in memory, and gone with the node
     // The node was a member before, and its file is lost: it may have forgotten votes and entries, so it has no vote until
     // it has caught up. The new file remembers that over restarts; where a file is there, this says nothing. If more than
     // half of the nodes have lost their files, the cluster stops until NodeChannel::forceRecovery().
@@ -33,10 +33,14 @@ struct NodeOptions {
     std::uint64_t snapshotEntries = 10'000, snapshotBytes = 64U << 20U, keptEntries = 64;
     std::uint64_t maxSessions = 1'000; // of all clients of the cluster; the least recently used one expires
     std::uint64_t seed = 0;       // of the election timeouts; 0 = from the system
-    std::function<std::unique_ptr<StateMachine>()> stateMachine; // null: a KeyValueMachine
+    std::function<std::unique_ptr<StateMachine>()> stateMachine{}; // null: a KeyValueMachine
     // Sees what the node decides, on the node's thread; null: nobody does.
-    std::function<void(const Observation&)> observer;
-    std::function<void(const std::string&)> failed; // the disk failed and the node stopped; on the node's thread
+    std::function<void(const Observation&)> observer{};
+    std::function<void(const std::string&)> failed{}; // the disk failed and the node stopped; on the node's thread
+    // This node is no founder: it waits until a member is sent client::AddMember. `members` then only lists addresses,
+    // its own and those of the current members.
+    bool joins = false;
+    QString recordings{}; // a directory in which each start creates a recording, such as S1-1.raftlog; empty: none
 };
 
 } // namespace raft

@@ -7,6 +7,7 @@
 #include <QRandomGenerator>
 #include <QThread>
 
+#include <atomic>
 #include <future>
 #include <mutex>
 #include <unordered_map>
@@ -52,11 +53,37 @@ public:
     QThread thread;
     QObject context; // lives on the thread
     std::unique_ptr<UdpNode> node;
+    SharedStatus status;
+    std::atomic<quint64> posted = 0, subscribed = 0;
 
     std::mutex mutex;
-    quint64 posted = 0;                          // under mutex
     std::uint64_t nextSerial = 1;                // under mutex
     std::unordered_map<std::uint64_t, Done> waiting; // under mutex
+
+    template <class Work>
+    void onNode(Work work)
+    {
+        QMetaObject::invokeMethod(
+            &context,
+            [this, work = std::move(work)]() mutable {
+                if (node)
+                    work(*node);
+            },
+            Qt::QueuedConnection);
+    }
+
+    // The first of `serials` new serials, under which `done` now waits. 0: too much is waiting, and `done` was told.
+    std::uint64_t admit(std::size_t serials, Done& done)
+    {
+        std::unique_lock lock(mutex);
+        if (waiting.size() < mostWaiting) {
+            waiting.emplace(nextSerial, std::move(done));
+            return std::exchange(nextSerial, nextSerial + serials);
+        }
+        lock.unlock();
+        done(RequestRejected{why::TooManyWaiting{mostWaiting, mostWaiting}, RequestRejected::Class::Refused});
+        return 0;
+    }
 
     void answered(std::uint64_t serial, const Answer& answer)
     {
@@ -95,47 +122,52 @@ UdpAddress NodeChannel::address() const { return m_impl->address; }
 
 void NodeChannel::request(Body body, Done done)
 {
-    ClientRequest request{m_impl->client, 0, std::move(body)};
-    std::size_t waiting = 0;
-    {
-        const std::lock_guard lock(m_impl->mutex);
-        waiting = m_impl->waiting.size();
-        if (waiting < mostWaiting) {
-            request.serial = m_impl->nextSerial;
-            const auto* append = std::get_if<AppendRequest>(&request.body);
-            m_impl->nextSerial += append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1;
-            m_impl->waiting.emplace(request.serial, std::move(done));
-        }
-    }
-    if (request.serial == 0)
-        return done(RequestRejected{why::TooManyWaiting{waiting, mostWaiting}, RequestRejected::Class::Refused});
-    QMetaObject::invokeMethod(
-        &m_impl->context,
-        [this, request = std::move(request)] {
-            if (m_impl->node)
-                m_impl->node->request(request);
-        },
-        Qt::QueuedConnection);
+    const auto* append = std::get_if<AppendRequest>(&body);
+    const std::uint64_t serial = m_impl->admit(append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1, done);
+    if (serial == 0)
+        return;
+    m_impl->onNode([request = ClientRequest{m_impl->client, serial, std::move(body)}](UdpNode& node) mutable {
+        node.request(std::move(request));
+    });
+}
+
+void NodeChannel::administer(client::AdminRequest request, Done done)
+{
+    if (const std::uint64_t serial = m_impl->admit(1, done))
+        m_impl->onNode([serial, request = std::move(request)](UdpNode& node) { node.administer(serial, request); });
+}
+
+quint64 NodeChannel::subscribe(Index from, Done receiver)
+{
+    const quint64 id = ++m_impl->subscribed;
+    m_impl->onNode([id, from, receiver = std::move(receiver)](UdpNode& node) { node.subscribe(id, from, receiver); });
+    return id;
+}
+
+void NodeChannel::unsubscribe(quint64 subscription)
+{
+    m_impl->onNode([subscription](UdpNode& node) { node.unsubscribe(subscription); });
+}
+
+NodeStatus NodeChannel::status() const
+{
+    const std::lock_guard lock(m_impl->status.mutex);
+    return m_impl->status.value;
+}
+
+void NodeChannel::takeSnapshot()
+{
+    m_impl->onNode([](UdpNode& node) { node.takeSnapshot(); });
 }
 
 void NodeChannel::forceRecovery()
 {
-    QMetaObject::invokeMethod(
-        &m_impl->context,
-        [this] {
-            if (m_impl->node)
-                m_impl->node->forceRecovery();
-        },
-        Qt::QueuedConnection);
+    m_impl->onNode([](UdpNode& node) { node.forceRecovery(); });
 }
 
 quint64 NodeChannel::post(Body body)
 {
-    quint64 number = 0;
-    {
-        const std::lock_guard lock(m_impl->mutex);
-        number = ++m_impl->posted;
-    }
+    const quint64 number = ++m_impl->posted;
     request(std::move(body), [this, number](const Answer& answer) { Q_EMIT answered(number, answer); });
     return number;
 }
@@ -159,7 +191,7 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
         &shared->context,
         [shared, &begun, options = std::move(options)]() mutable {
             shared->node = std::make_unique<UdpNode>(
-                std::move(options), shared->client,
+                std::move(options), shared->client, shared->status,
                 [shared](std::uint64_t serial, const Answer& answer) { shared->answered(serial, answer); });
             shared->node->begin([&begun](Result<Ok> result) { begun.set_value(std::move(result)); });
         },

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/node/admin.h"
 #include "raftcore/node/nodeoptions.h"
 #include "raftcore/node/request.h"
 
@@ -28,6 +29,16 @@ public:
     void request(Body body, Done done);
     // Any thread. The answer comes as the signal answered().
     quint64 post(Body body);
+    // Any thread; `done` as in request(). Accepted once this node sees the change committed, or the new leader.
+    void administer(client::AdminRequest request, Done done);
+
+    // Any thread. `receiver` gets the committed entries from `from` on, in order and once each, on the node's thread.
+    // Its last call is a rejection: the node stopped, unsubscribe() was called, or a snapshot replaced the next entry.
+    quint64 subscribe(Index from, Done receiver);
+    void unsubscribe(quint64 subscription);
+
+    NodeStatus status() const; // any thread, callbacks included; it does not wait for the node
+    void takeSnapshot();       // any thread
 
     // Any thread. Restarts a cluster that stopped because more than half of its nodes lost their files: this node
     // becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call

@@ -3,6 +3,7 @@
 
 #include "raftcore/network/coin.h"
 #include "raftcore/node/keyvaluemachine.h"
+#include "raftcore/node/nodeevents.h"
 #include "raftcore/storage/memorydisk.h"
 #include "raftcore/storage/sqlitedisk.h"
 
@@ -23,6 +24,11 @@ QEvent::Type requestsEvent()
     return static_cast<QEvent::Type>(type);
 }
 
+bool isFromLeader(const Message& message)
+{
+    return std::holds_alternative<AppendEntries>(message) || std::holds_alternative<InstallSnapshot>(message);
+}
+
 wire::CodecOptions codecOptions(const NodeOptions& options)
 {
     wire::CodecOptions codec;
@@ -30,10 +36,8 @@ wire::CodecOptions codecOptions(const NodeOptions& options)
     codec.cookie = options.cookie;
     codec.self = options.id;
     bool isLocal = true;
-    for (const auto& [id, address] : options.members) {
+    for (const auto& [id, address] : options.members)
         isLocal = isLocal && address.host.isLoopback();
-        codec.senders.push_back(id);
-    }
     if (!options.key.isEmpty())
         codec.key = options.key;
     codec.maxDatagram = isLocal ? wire::loopbackDatagram : wire::networkDatagram;
@@ -42,8 +46,8 @@ wire::CodecOptions codecOptions(const NodeOptions& options)
 
 } // namespace
 
-UdpNode::UdpNode(NodeOptions options, std::string client, Answered answered)
-    : m_options(std::move(options)), m_client(std::move(client)), m_answered(std::move(answered)),
+UdpNode::UdpNode(NodeOptions options, std::string client, SharedStatus& status, Answered answered)
+    : m_options(std::move(options)), m_client(std::move(client)), m_status(status), m_answered(std::move(answered)),
       m_codec(codecOptions(m_options)), m_port(this), m_timer(this)
 {
     m_seed = m_options.seed != 0 ? m_options.seed : QRandomGenerator::system()->generate64();
@@ -58,7 +62,7 @@ UdpNode::UdpNode(NodeOptions options, std::string client, Answered answered)
 UdpNode::~UdpNode()
 {
     if (m_replica)
-        m_replica->abandonRequests(*this);
+        stop(why::Shutdown{});
     for (const ClientRequest& request : m_requests)
         answer(request.client, request.serial,
                RequestRejected{why::NodeStopped{}, RequestRejected::Class::Refused});
@@ -80,9 +84,10 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
         m_disk = std::make_unique<storage::SqliteDisk>(std::move(file));
     }
     m_disk->setHandlers({[this](WriteToken token) {
+                             m_recorder.record(trace::WriteDurable{token});
                              if (isAlive())
                                  m_replica->durable(wakeUp(), token, *this);
-                             arm();
+                             settle();
                          },
                          [this](WriteToken, const std::string& error) { diskFailed(error); }});
     m_disk->openLater([this, ready = std::move(ready)](Result<storage::Contents> contents) {
@@ -106,7 +111,8 @@ void UdpNode::start(storage::Contents contents)
     std::vector<NodeId> members;
     for (const auto& [id, address] : m_options.members)
         members.push_back(id);
-    raft.bootstrap = Configuration::ofVoters(std::move(members));
+    if (!m_options.joins)
+        raft.bootstrap = Configuration::ofVoters(std::move(members));
     raft.electionTimeoutMin = m_options.electionTimeoutMin;
     raft.electionTimeoutMax = m_options.electionTimeoutMax;
     raft.heartbeatInterval = m_options.heartbeatInterval;
@@ -116,16 +122,106 @@ void UdpNode::start(storage::Contents contents)
     raft.snapshotBytes = m_options.snapshotBytes;
     raft.keptEntries = m_options.keptEntries;
     raft.encodedSize = &wire::encodedSize;
-    raft.mayAbstain = true; // the members of an embedded cluster never change
+    raft.mayAbstain = true; // an embedded cluster changes its members only by joint consensus
     contents.restored.hasForgotten = contents.restored.hasForgotten || (m_options.lostFile && contents.isNew);
+    if (!m_options.recordings.isEmpty()) {
+        if (const auto started = m_recorder.start(m_options, raft, contents.restored, m_diskId, *makeMachine()); !started) {
+            m_failure = started.error().message;
+            return;
+        }
+        m_packets = QRandomGenerator::system()->generate64() >> 16U; // tells this start's packets from another's
+    }
     // A new disk begins to count anew, and an answer to the node that had the one before may still be on its way: the
     // numbers of requests, which are all that it names, depend on the disk too.
     contents.restored.incarnation = Incarnation(m_incarnation.value() + crc32(m_diskId));
-    m_replica.emplace(std::move(options), std::move(contents.restored), draw(m_incarnation),
-                      m_options.stateMachine ? m_options.stateMachine() : std::make_unique<KeyValueMachine>());
+    std::unique_ptr<AddressBook> machine = makeMachine();
+    m_book = machine.get();
+    m_replica.emplace(std::move(options), std::move(contents.restored), draw(m_incarnation), std::move(machine));
+    m_administrator.emplace(*m_replica, static_cast<ReplicaHost&>(*this), m_client, m_options.requestTimeout,
+                            [this]() -> const Addresses& { return addresses(); },
+                            [this](std::uint64_t serial, const Answer& outcome) { answer(m_client, serial, outcome); });
     m_replica->start(now(), *this);
+    m_addressesChanged = true; // the snapshot is restored only now
     handleRequests();
-    arm();
+    settle();
+}
+
+std::unique_ptr<AddressBook> UdpNode::makeMachine() const
+{
+    return std::make_unique<AddressBook>(m_options.stateMachine ? m_options.stateMachine() : std::make_unique<KeyValueMachine>());
+}
+
+void UdpNode::stop(Why why)
+{
+    m_replica->abandonRequests(*this);
+    m_administrator->abandon();
+    m_administrator.reset();
+    m_replica.reset();
+    publishStatus();
+    m_subscriptions.endAll(why::NodeStopped{});
+    m_recorder.stop(std::move(why));
+}
+
+void UdpNode::settle()
+{
+    if (!isAlive())
+        return;
+    m_administrator->proceed(now());
+    publishStatus();
+    m_recorder.flush();
+    arm(m_subscriptions.deliver(m_replica->raft().log(), m_replica->appliedIndex()));
+}
+
+void UdpNode::publishStatus()
+{
+    const std::lock_guard lock(m_status.mutex);
+    NodeStatus& status = m_status.value;
+    if (!isAlive()) {
+        status = {};
+        return;
+    }
+    const Raft& raft = m_replica->raft();
+    status.isRunning = true;
+    status.role = raft.role();
+    status.term = raft.currentTerm();
+    status.leader = raft.leader();
+    status.commitIndex = raft.commitIndex();
+    status.firstIndex = raft.log().firstIndex();
+    status.lastIndex = raft.log().lastIndex();
+    const Addresses& known = addresses();
+    if (!std::exchange(m_membersChanged, false))
+        return;
+    status.members.clear();
+    for (const NodeId& id : raft.configuration().members())
+        status.members[id] = {known.contains(id) ? known.at(id) : UdpAddress(), raft.configuration().isVoter(id)};
+}
+
+const Addresses& UdpNode::addresses()
+{
+    if (std::exchange(m_addressesChanged, false)) {
+        m_addresses = m_book->latest(m_replica->raft().log(), m_replica->appliedIndex());
+        m_addresses.insert(m_options.members.begin(), m_options.members.end());
+        m_addresses.insert(m_strangers.begin(), m_strangers.end());
+        m_membersChanged = true;
+    }
+    return m_addresses;
+}
+
+// A node that missed a membership change must still follow, or vote for, a member that it has never heard of
+// (dissertation §4.1). So while it hears no leader, it answers an unknown node at the address of its datagram.
+bool UdpNode::admits(const wire::Datagram& datagram, const UdpAddress& from, Time time)
+{
+    constexpr std::size_t mostStrangers = 256;
+    const NodeId& sender = datagram.envelope.src;
+    if (const auto known = addresses().find(sender); known != m_addresses.end())
+        return known->second.isSame(from.host, from.port);
+    const bool hasLeader = m_replica->raft().role() == Role::Leader || time - m_leaderHeard < m_options.electionTimeoutMin;
+    const bool isRequest = isFromLeader(datagram.body) || std::holds_alternative<RequestVote>(datagram.body);
+    if (hasLeader || !isRequest || m_strangers.size() >= mostStrangers)
+        return false;
+    m_strangers.emplace(sender, from);
+    m_addressesChanged = true;
+    return true;
 }
 
 DrawElectionTimeout UdpNode::draw(Incarnation incarnation) const
@@ -164,15 +260,20 @@ Time UdpNode::wakeUp()
     return time;
 }
 
-void UdpNode::arm()
+void UdpNode::arm(bool atOnce)
 {
-    std::optional<Time> next = m_requestDeadline;
-    for (const auto& deadline : m_deadlines) {
+    const Time time = now();
+    std::optional<Time> next = atOnce ? time : m_requestDeadline;
+    const auto consider = [&next](std::optional<Time> deadline) {
         if (deadline && (!next || *deadline < *next))
             next = deadline;
-    }
-    const Time time = now();
+    };
+    std::ranges::for_each(m_deadlines, consider);
+    consider(m_administrator->deadline());
+    const bool wakesInTime = m_timer.isActive() && m_armed && next && *m_armed <= *next;
     m_armed = next;
+    if (wakesInTime) // waking early once is cheaper than restarting the timer for every message
+        return;
     if (!next)
         return m_timer.stop();
     const auto wait = std::chrono::ceil<std::chrono::milliseconds>(std::max(*next - time, Time::zero()));
@@ -184,6 +285,7 @@ void UdpNode::wake()
     const Time time = wakeUp();
     if (isAlive() && m_requestDeadline && *m_requestDeadline <= time) {
         m_requestDeadline.reset();
+        m_recorder.record(trace::TimerFired{Timer::Request});
         m_replica->expireRequests(time, *this);
     }
     for (const Timer timer : {Timer::Election, Timer::Heartbeat, Timer::Quorum, Timer::Transfer}) {
@@ -191,18 +293,43 @@ void UdpNode::wake()
         if (!isAlive() || !deadline || *deadline > time)
             continue;
         deadline.reset();
+        m_recorder.record(trace::TimerFired{timer});
         m_replica->expire(time, timer, *this);
     }
-    arm();
+    settle();
 }
 
 // ---------------------------------------------------------------- inputs
 
-void UdpNode::forceRecovery()
+void UdpNode::administer(std::uint64_t serial, const client::AdminRequest& request)
+{
+    if (!isAlive())
+        return m_answered(serial, RequestRejected{why::NodeDown{}});
+    m_administrator->request(wakeUp(), serial, request);
+    settle();
+}
+
+void UdpNode::subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver)
+{
+    if (!isAlive())
+        return receiver(RequestRejected{why::NodeDown{}});
+    m_subscriptions.add(id, from, std::move(receiver));
+    settle();
+}
+
+void UdpNode::takeSnapshot()
 {
     if (isAlive())
+        m_replica->takeSnapshot(wakeUp(), *this);
+    settle();
+}
+
+void UdpNode::forceRecovery()
+{
+    m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});
+    if (isAlive())
         m_replica->forceRecovery(wakeUp(), *this);
-    arm();
+    settle();
 }
 
 void UdpNode::take(std::string_view datagram, const QHostAddress& host, quint16 port)
@@ -211,18 +338,22 @@ void UdpNode::take(std::string_view datagram, const QHostAddress& host, quint16 
     const auto* whole = std::get_if<wire::Datagram>(&decoded);
     if (whole == nullptr || !isAlive())
         return;
-    const auto sender = m_options.members.find(whole->envelope.src);
-    if (sender == m_options.members.end() || !sender->second.isSame(host, port)) {
-        m_codec.count(wire::Cause::WrongAddress); // addresses are never learnt from datagrams
-        return;
-    }
+    const Time time = wakeUp();
+    if (!admits(*whole, {host, port}, time))
+        return m_codec.count(wire::Cause::WrongAddress);
     const wire::Envelope& envelope = whole->envelope;
-    m_replica->receive(wakeUp(), envelope.src, envelope.incarnation, whole->body, *this, envelope.disk);
-    arm();
+    if (isFromLeader(whole->body))
+        m_leaderHeard = time;
+    m_recorder.record(trace::PacketDelivered{envelope.id, envelope.src});
+    m_replica->receive(time, envelope.src, envelope.incarnation, whole->body, *this, envelope.disk);
+    m_addressesChanged = m_addressesChanged || std::holds_alternative<InstallSnapshot>(whole->body);
+    settle();
 }
 
 void UdpNode::request(ClientRequest request)
 {
+    if (m_recorder.isOn())
+        m_recorder.requested(request);
     m_requests.push_back(std::move(request));
     if (m_requests.size() == 1)
         QCoreApplication::postEvent(this, new QEvent(requestsEvent()), Qt::LowEventPriority);
@@ -243,7 +374,7 @@ void UdpNode::handleRequests()
     const std::vector<ClientRequest> requests = std::exchange(m_requests, {});
     if (isAlive()) {
         m_replica->submit(wakeUp(), requests, *this);
-        return arm();
+        return settle();
     }
     for (const ClientRequest& request : requests)
         answer(request.client, request.serial, RequestRejected{why::NodeDown{}, RequestRejected::Class::Refused});
@@ -254,8 +385,7 @@ void UdpNode::diskFailed(const std::string& error)
 {
     if (!m_replica)
         return;
-    m_replica->abandonRequests(*this);
-    m_replica.reset();
+    stop(why::DiskFailed{error});
     m_deadlines = {};
     m_requestDeadline.reset();
     m_timer.stop();
@@ -267,28 +397,54 @@ void UdpNode::diskFailed(const std::string& error)
 
 void UdpNode::send(const NodeId& to, Message message)
 {
-    const auto peer = m_options.members.find(to);
-    if (peer == m_options.members.end())
+    const auto peer = addresses().find(to);
+    if (peer == m_addresses.end())
         return;
     const wire::Envelope envelope{m_options.id, to, PacketId{++m_packets, 0}, m_options.cluster, m_diskId,
                                   m_incarnation, m_options.cookie};
+    if (m_recorder.isOn()) {
+        m_recorder.record(trace::PacketSent{envelope.id, to, message});
+        m_recorder.flush();
+    }
     if (m_codec.encode(envelope, message, m_datagram))
         m_port.send(m_datagram, peer->second); // what the kernel does not take is lost, like any datagram
 }
 
-void UdpNode::write(Persist persist) { m_disk->write(std::move(persist)); }
+void UdpNode::write(Persist persist)
+{
+    m_recorder.record(writeEvent(persist));
+    m_recorder.flush();
+    m_disk->write(std::move(persist));
+}
 
 void UdpNode::setTimer(Timer timer, std::optional<Time> deadline)
 {
     m_deadlines[static_cast<std::size_t>(timer)] = deadline;
+    if (m_recorder.isOn())
+        m_recorder.record(trace::TimerSet{timer, deadline ? std::optional(*deadline - now() + m_recorder.now()) : std::nullopt});
 }
 
 void UdpNode::setRequestDeadline(Time deadline) { m_requestDeadline = deadline; }
 
 void UdpNode::observe(const Observation& observation)
 {
+    const auto* appended = std::get_if<EntryAppended>(&observation);
+    if ((appended != nullptr && isAdminEntry(*appended->entry)) || std::holds_alternative<LogTruncated>(observation))
+        m_addressesChanged = true;
+    m_membersChanged = m_membersChanged || std::holds_alternative<ConfigurationTaken>(observation);
+    m_administrator->observe(observation);
+    if (m_recorder.isOn())
+        m_recorder.observe(observation, now());
     if (m_options.observer)
         m_options.observer(observation);
+}
+
+void UdpNode::applied(Index index, Term term, std::uint64_t hash, const std::vector<StateChange>& changes, bool duplicate)
+{
+    if (m_recorder.isOn())
+        m_recorder.record(appliedEvent(index, term, hash, changes, duplicate));
+    if (const Log& log = m_replica->raft().log(); log.contains(index) && isAdminEntry(*log.at(index)))
+        m_administrator->applied(index, *log.at(index));
 }
 
 // From within the replica, which must not go away meanwhile.
@@ -301,8 +457,11 @@ void UdpNode::failed(const std::string& error)
 
 void UdpNode::answer(const std::string& client, std::uint64_t serial, const Answer& answer)
 {
-    if (client == m_client)
-        m_answered(serial, answer);
+    if (m_administrator && client == m_administrator->client())
+        return m_administrator->answer(serial, answer);
+    m_recorder.answered(serial, answer);
+    publishStatus(); // whoever has the answer must find a status that is at least as new
+    m_answered(serial, answer);
 }
 
 } // namespace raft

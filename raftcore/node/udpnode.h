@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/node/nodeoptions.h"
-#include "raftcore/node/replica.h"
+#include "raftcore/node/administrator.h"
+#include "raftcore/node/noderecorder.h"
+#include "raftcore/node/subscriptions.h"
 #include "raftcore/storage/disk.h"
 #include "raftcore/wire/codec.h"
 
@@ -10,21 +11,31 @@
 
 #include <array>
 #include <chrono>
+#include <mutex>
 #include <optional>
 
 namespace raft {
+
+struct SharedStatus {
+    std::mutex mutex;
+    NodeStatus value;
+};
 
 // A replica with its own socket, disk and clock. Everything happens on the thread in which it is made.
 class UdpNode final : public QObject, private ReplicaHost {
 public:
     using Answered = std::function<void(std::uint64_t serial, const Answer&)>;
 
-    UdpNode(NodeOptions options, std::string client, Answered answered);
+    UdpNode(NodeOptions options, std::string client, SharedStatus& status, Answered answered);
     ~UdpNode() override; // answers what is still asked
 
     // Opens socket and disk and starts the replica; `ready` hears of it from the event loop.
     void begin(std::function<void(Result<Ok>)> ready);
     void request(ClientRequest request); // those of one turn of the event loop become one input
+    void administer(std::uint64_t serial, const client::AdminRequest& request);
+    void subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver);
+    void unsubscribe(std::uint64_t id) { m_subscriptions.end(id, why::Aborted{}); }
+    void takeSnapshot();
     void forceRecovery();
 
     bool event(QEvent* event) override;
@@ -35,7 +46,7 @@ private:
     void setTimer(Timer timer, std::optional<Time> deadline) override;
     void setRequestDeadline(Time deadline) override;
     void observe(const Observation& observation) override;
-    void applied(Index, Term, std::uint64_t, const std::vector<StateChange>&, bool) override {}
+    void applied(Index index, Term term, std::uint64_t hash, const std::vector<StateChange>& changes, bool duplicate) override;
     void failed(const std::string& error) override;
     void answer(const std::string& client, std::uint64_t serial, const Answer& answer) override;
 
@@ -44,7 +55,13 @@ private:
     void diskFailed(const std::string& error);
     void handleRequests();
     void wake();
-    void arm();
+    void settle(); // after each input
+    void arm(bool atOnce);
+    void stop(Why why);
+    void publishStatus();
+    const Addresses& addresses();
+    bool admits(const wire::Datagram& datagram, const UdpAddress& from, Time time);
+    std::unique_ptr<AddressBook> makeMachine() const;
     Time now();
     Time wakeUp();
     DrawElectionTimeout draw(Incarnation incarnation) const;
@@ -55,6 +72,7 @@ private:
 
     NodeOptions m_options;
     std::string m_client;
+    SharedStatus& m_status;
     Answered m_answered;
     wire::Codec m_codec;
     std::unique_ptr<storage::Disk> m_disk;
@@ -62,6 +80,14 @@ private:
     Incarnation m_incarnation;
     std::uint64_t m_seed = 0;
     std::optional<Replica> m_replica;
+    const AddressBook* m_book = nullptr; // the replica's state machine
+    std::optional<Administrator> m_administrator;
+    Subscriptions m_subscriptions;
+    NodeRecorder m_recorder;
+    Addresses m_addresses;
+    bool m_addressesChanged = true, m_membersChanged = true;
+    Addresses m_strangers; // see admits()
+    Time m_leaderHeard{};
     std::optional<std::string> m_failure; // why it must not go on
     UdpPort m_port;
     QTimer m_timer;

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/entry.h"
+#include "raftcore/network/udpport.h"
+
+#include <map>
+#include <optional>
+#include <variant>
+
+namespace raft {
+
+namespace client {
+
+// Any member takes these requests. Asking for what is true already succeeds, so they are safe to repeat.
+struct AddMember { // also promotes a learner, or demotes a voter
+    NodeId id;
+    UdpAddress address;
+    bool isVoter = true;
+};
+struct RemoveMember {
+    NodeId id;
+};
+struct TransferLeader {
+    NodeId to{}; // empty: the voter with the longest log
+};
+using AdminRequest = std::variant<AddMember, RemoveMember, TransferLeader>;
+
+} // namespace client
+
+// One node's own view. A node that is cut off may not have heard of a newer leader.
+struct NodeStatus {
+    struct Member {
+        UdpAddress address;
+        bool isVoter = false;
+    };
+
+    bool isRunning = false; // false once its disk has failed
+    Role role = Role::Follower;
+    Term term;
+    std::optional<NodeId> leader;
+    Index commitIndex;
+    Index firstIndex, lastIndex;      // of its log
+    std::map<NodeId, Member> members; // of its latest configuration, which may be uncommitted
+};
+
+// Admin requests and addresses travel through the log, as commands of clients whose names begin like this.
+constexpr std::string_view adminClientPrefix = "raftarium:";
+
+inline bool isAdminEntry(const Entry& entry)
+{
+    return entry.type == EntryType::Command && entry.client.starts_with(adminClientPrefix);
+}
+
+} // namespace raft

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/log.h"
+#include "raftcore/node/request.h"
+
+#include <functional>
+#include <map>
+
+namespace raft {
+
+// Hands committed entries to subscribers, in order and once each. Every subscription ends with one rejection.
+class Subscriptions {
+public:
+    using Receiver = std::function<void(const Answer&)>;
+
+    void add(std::uint64_t id, Index from, Receiver receiver);
+    void end(std::uint64_t id, const Why& reason);
+    void endAll(const Why& reason);
+    // Delivers one batch to each subscriber. True if one of them is still behind.
+    bool deliver(const Log& log, Index applied);
+
+private:
+    struct Subscriber {
+        Index next;
+        Receiver receiver;
+    };
+    std::map<std::uint64_t, Subscriber> m_subscribers;
+};
+
+} // namespace raft

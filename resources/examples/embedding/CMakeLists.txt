@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: MIT
+cmake_minimum_required(VERSION 3.25)
+project(RaftariumExamples LANGUAGES CXX)
+
+if(NOT TARGET Raftarium::node)
+  find_package(Raftarium 0.2 REQUIRED)
+endif()
+foreach(example first kvserver)
+  add_executable(${example} ${example}.cpp)
+  target_link_libraries(${example} PRIVATE Raftarium::node)
+endforeach()

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: MIT
+// A replicated key-value server, one process per node. docs/embedding.md shows how to run it.
+#include "raftcore/node/client.h"
+
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QDir>
+#include <QFile>
+#include <QTcpServer>
+#include <QTcpSocket>
+
+#include <iostream>
+#include <sstream>
+
+namespace {
+
+using namespace raft::client;
+using Node = Client<std::string>;
+
+std::string describe(const Rejected& rejected)
+{
+    std::string text = rejected.kind == Rejected::Class::Refused ? "refused " : "unknown ";
+    text += raft::codeOf(rejected.reason);
+    if (const auto* bad = std::get_if<raft::why::BadMembers>(&rejected.reason))
+        text += ": " + bad->what;
+    if (const auto* bad = std::get_if<raft::why::BadRequest>(&rejected.reason))
+        text += ": " + bad->what;
+    return text;
+}
+
+std::string describe(const raft::NodeStatus& status)
+{
+    std::ostringstream out;
+    out << "role=" << raft::toString(status.role) << " term=" << status.term.value()
+        << " leader=" << status.leader.value_or(raft::NodeId()).view()
+        << " commit=" << status.commitIndex.value();
+    for (const auto& [id, member] : status.members)
+        out << ' ' << id.view() << '=' << member.address.toString().toStdString()
+            << (member.isVoter ? "" : ",learner");
+    return out.str();
+}
+
+// One client. It sends a command per line, and gets one line back for each, in order.
+class Connection : public QObject {
+public:
+    Connection(QTcpSocket* socket, Node& node) : QObject(socket), m_socket(socket), m_node(node)
+    {
+        socket->setReadBufferSize(longestLine);
+        connect(socket, &QTcpSocket::readyRead, this, &Connection::readCommand);
+        connect(socket, &QTcpSocket::disconnected, this, [this] {
+            m_node.unsubscribe(m_subscription);
+            m_socket->deleteLater();
+        });
+    }
+
+private:
+    static constexpr qint64 longestLine = 65'536;
+
+    void readCommand()
+    {
+        while (!m_isBusy && m_socket->canReadLine())
+            execute(m_socket->readLine().trimmed().toStdString());
+        if (!m_isBusy && m_socket->bytesAvailable() >= longestLine)
+            m_socket->abort();
+    }
+
+    void execute(const std::string& line)
+    {
+        std::string verb, first, second;
+        std::istringstream(line) >> verb >> first >> second;
+        const raft::NodeId id(first);
+        raft::NodeChannel& channel = m_node.channel();
+        if (verb == "status")
+            say(describe(m_node.status()));
+        else if (verb == "get")
+            channel.request(Node::encode(Read{line}), waitFor(&Connection::reply));
+        else if (verb == "set" || verb == "del" || verb == "cas")
+            channel.request(Node::encode(AppendEntries<std::string>{{line}}), waitFor(&Connection::reply));
+        else if (const auto address = raft::UdpAddress::parse(second); verb == "add" && address)
+            channel.administer(AddMember{id, *address}, waitFor(&Connection::reply));
+        else if (verb == "remove")
+            channel.administer(RemoveMember{id}, waitFor(&Connection::reply));
+        else if (verb == "transfer")
+            channel.administer(TransferLeader{id}, waitFor(&Connection::reply));
+        else if (verb == "watch")
+            m_subscription = channel.subscribe(raft::Index(QByteArray(first.c_str()).toULongLong()),
+                                               waitFor(&Connection::list));
+        else
+            say("commands: set KEY VALUE, get KEY, del KEY, cas KEY OLD NEW, status, watch INDEX, add ID "
+                "HOST:PORT, "
+                "remove ID, transfer [ID]");
+    }
+
+    // The node calls back on its own thread, so the answer is passed on to the main thread.
+    raft::NodeChannel::Done waitFor(void (Connection::*handler)(const Response<std::string>&))
+    {
+        m_isBusy = true;
+        return [self = QPointer(this), handler](const raft::Answer& answer) {
+            QMetaObject::invokeMethod(
+                qApp,
+                [self, handler, response = Node::decode(answer)] {
+                    if (self)
+                        (self->*handler)(response);
+                },
+                Qt::QueuedConnection);
+        };
+    }
+
+    void reply(const Response<std::string>& response)
+    {
+        if (const auto* accepted = std::get_if<Accepted<std::string>>(&response))
+            say(accepted->result.empty() ? "ok" : accepted->result);
+        else
+            say(describe(std::get<Rejected>(response)));
+        m_isBusy = false;
+        readCommand();
+    }
+
+    void list(const Response<std::string>& response)
+    {
+        const auto* accepted = std::get_if<Accepted<std::string>>(&response);
+        if (accepted == nullptr)
+            return reply(response);
+        for (const auto& entry : accepted->entries) {
+            if (entry.value)
+                say(std::to_string(entry.index.value()) + ' ' + *entry.value);
+        }
+    }
+
+    void say(const std::string& line) { m_socket->write(QByteArray::fromStdString(line + '\n')); }
+
+    QTcpSocket* m_socket;
+    Node& m_node;
+    bool m_isBusy = false;
+    quint64 m_subscription = 0;
+};
+
+raft::Result<raft::NodeOptions> readOptions()
+{
+    QCommandLineParser parser;
+    parser.addHelpOption();
+    parser.addPositionalArgument("ID", "This node.");
+    parser.addPositionalArgument("ID=HOST:PORT...", "The UDP address of each member, including this node.");
+    parser.addOptions({{"data", "Keep the database in this directory.", "DIR", "."},
+                       {"join", "Wait to be added to a running cluster."},
+                       {"key", "Authenticate messages with this key.", "FILE"},
+                       {"record", "Write a recording to this directory.", "DIR"}});
+    parser.process(*qApp);
+    const QStringList arguments = parser.positionalArguments();
+    if (arguments.size() < 2)
+        parser.showHelp(2);
+
+    raft::NodeOptions options;
+    options.id = raft::NodeId(arguments.first().toStdString());
+    for (const QString& member : arguments.mid(1)) {
+        const auto id = raft::NodeId::parse(member.section('=', 0, 0).toStdString());
+        const auto address = raft::UdpAddress::parse(member.section('=', 1).toStdString());
+        if (!id || !address)
+            return raft::Error{"expected a member such as S1=127.0.0.1:7001, but found "
+                               + member.toStdString()};
+        options.members[*id] = *address;
+    }
+    if (QFile key(parser.value("key")); parser.isSet("key")) {
+        if (!key.open(QIODevice::ReadOnly))
+            return raft::Error{"cannot read the key: " + key.errorString().toStdString()};
+        options.key = key.readAll().trimmed();
+    }
+    QDir().mkpath(parser.value("data"));
+    options.file = QDir(parser.value("data")).filePath(arguments.first() + ".db");
+    options.cluster = "kvserver";
+    options.joins = parser.isSet("join");
+    options.recordings = parser.value("record");
+    options.failed = [](const std::string& reason) { qFatal("%s", reason.c_str()); };
+    return options;
+}
+
+} // namespace
+
+int main(int argc, char** argv)
+{
+    const QCoreApplication application(argc, argv);
+    const auto options = readOptions();
+    auto channel = options ? raft::RaftNode::spinUp(*options) : options.error();
+    if (!channel) {
+        std::cerr << "kvserver: " << channel.error().message << '\n';
+        return 1;
+    }
+    Node node(std::move(*channel));
+
+    // Clients are not authenticated, so they are served on loopback only, at the node's port number.
+    QTcpServer server;
+    if (!server.listen(QHostAddress::LocalHost, node.channel().address().port)) {
+        std::cerr << "kvserver: cannot listen for clients: " << server.errorString().toStdString() << '\n';
+        return 1;
+    }
+    QObject::connect(&server, &QTcpServer::newConnection,
+                     [&] { new Connection(server.nextPendingConnection(), node); });
+    std::cout << "Serving clients at 127.0.0.1:" << server.serverPort() << '\n' << std::flush;
+    return QCoreApplication::exec();
+}

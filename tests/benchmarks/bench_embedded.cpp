@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+// Prints how many entries a second three durable embedded nodes commit. etcd/compare.py runs it beside etcd.
+#include "raftcore/node/client.h"
+
+#include <QCoreApplication>
+#include <QTemporaryDir>
+
+#include <atomic>
+#include <iostream>
+#include <thread>
+
+int main(int argc, char** argv)
+{
+    using namespace std::chrono_literals;
+    using namespace raft::client;
+    const QCoreApplication application(argc, argv);
+    const QStringList arguments = QCoreApplication::arguments();
+    if (arguments.size() != 6) {
+        std::cerr << "usage: bench_embedded OUTSTANDING SECONDS PORT PORT PORT\n";
+        return 2;
+    }
+    const QTemporaryDir directory;
+    raft::NodeOptions options;
+    for (const QString& port : arguments.mid(3))
+        options.members.emplace(raft::NodeId::numbered(options.members.size() + 1),
+                                raft::UdpAddress{QHostAddress::LocalHost, port.toUShort()});
+    options.electionTimeoutMin = 1s; // the timers and the snapshot interval are etcd's defaults
+    options.electionTimeoutMax = 2s;
+    options.heartbeatInterval = 100ms;
+    options.snapshotEntries = 100'000;
+    options.keptEntries = 5'000;
+
+    std::map<raft::NodeId, Client<std::string>> nodes;
+    for (const auto& member : options.members) {
+        options.id = member.first;
+        options.file = directory.filePath(QString::fromStdString(options.id.toString() + ".db"));
+        auto channel = raft::RaftNode::spinUp(options);
+        if (!channel)
+            qFatal("%s", channel.error().message.c_str());
+        nodes.emplace(options.id, std::move(*channel));
+    }
+    std::optional<raft::NodeId> elected;
+    for (; !elected; elected = nodes.at(options.id).status().leader)
+        std::this_thread::sleep_for(10ms);
+    Client<std::string>& leader = nodes.at(*elected);
+
+    std::atomic<std::uint64_t> sent = 0, committed = 0;
+    std::atomic<int> outstanding = arguments[1].toInt();
+    std::atomic<bool> isOver = false;
+    const std::function<void()> put = [&] {
+        const std::string command = "set key" + std::to_string(sent++ % 1'000) + " 0123456789abcdef";
+        leader.send(AppendEntries<std::string>{{command}}, [&](const Response<std::string>& response) {
+            if (std::holds_alternative<Accepted<std::string>>(response))
+                ++committed;
+            if (isOver)
+                --outstanding;
+            else
+                put();
+        });
+    };
+    for (int k = 0; k < outstanding; ++k)
+        put();
+    std::this_thread::sleep_for(1s); // to warm up
+    committed = 0;
+    const auto began = std::chrono::steady_clock::now();
+    std::this_thread::sleep_for(std::chrono::seconds(arguments[2].toInt()));
+    const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
+    std::cout << static_cast<double>(committed) / took.count() << '\n';
+    isOver = true;
+    while (outstanding > 0)
+        std::this_thread::sleep_for(1ms);
+}

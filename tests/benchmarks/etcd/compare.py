@@ -1,0 +1,60 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Runs three durable nodes of ours and three etcd members by turns, and prints the ratio of their commit rates.
+
+Both keep their data in TMPDIR, which should be on a real disk. Needs etcd-server, golang-go and golang-etcd-server-dev.
+"""
+import argparse
+import contextlib
+import os
+import socket
+import statistics
+import subprocess
+import tempfile
+from pathlib import Path
+
+
+def free_ports(count):
+    with contextlib.ExitStack() as stack:
+        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
+
+
+def rate(*command):
+    return float(subprocess.check_output(list(map(str, command))))
+
+
+def etcd_rate(*client):
+    ports = free_ports(6)
+    urls = [f"http://127.0.0.1:{port}" for port in ports]
+    with tempfile.TemporaryDirectory() as data, contextlib.ExitStack() as stack:
+        for k in range(3):
+            member = stack.enter_context(subprocess.Popen(
+                ["etcd", f"--name=m{k}", f"--data-dir={data}/{k}", f"--listen-client-urls={urls[k]}",
+                 f"--advertise-client-urls={urls[k]}", f"--listen-peer-urls={urls[3 + k]}",
+                 f"--initial-advertise-peer-urls={urls[3 + k]}",
+                 "--initial-cluster=" + ",".join(f"m{j}={urls[3 + j]}" for j in range(3))],
+                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+            stack.callback(member.kill)
+        return rate(*client, *ports[:3])
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=Path)
+    parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--seconds", type=int, default=4)
+    options = parser.parse_args()
+    put, ours = options.build / "bin/bench_etcd_put", options.build / "bin/bench_embedded"
+    subprocess.run(["go", "build", "-o", put, Path(__file__).with_name("put.go")], check=True,
+                   env={**os.environ, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode"})
+    for outstanding in (1, 64):
+        load = (outstanding, options.seconds)
+        rounds = [(rate(ours, *load, *free_ports(3)), etcd_rate(put, *load)) for _ in range(options.rounds)]
+        ratios = [own / peer for own, peer in rounds]
+        own, peer = map(statistics.median, zip(*rounds))
+        print(f"{outstanding:2} outstanding: {statistics.median(ratios):.1f}× ({min(ratios):.1f} to {max(ratios):.1f});"
+              f" ours {own:,.0f}/s, etcd {peer:,.0f}/s", flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: MIT
+"""Installs, packages and consumes Raftarium as its users do.
+
+usage: packaging_test.py BUILD_DIRECTORY [TEST ...]
+"""
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
+BUILD = Path(sys.argv.pop(1)).resolve()
+
+
+def without(*packages):
+    return [f"-DCMAKE_DISABLE_FIND_PACKAGE_{package}=ON" for package in packages]
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.place = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def call(self, *command):
+        done = subprocess.run(command, cwd=self.place, text=True, capture_output=True, check=False)
+        self.assertEqual(done.returncode, 0, f"{command}\n{done.stdout[-4000:]}{done.stderr[-4000:]}")
+        return done.stdout
+
+
+class Library(Case):
+    def consume(self, how, *options, has_qt=True):
+        (self.place / "build/CMakeCache.txt").unlink(missing_ok=True)
+        self.call("cmake", "-GNinja", "-S", SOURCE / "tests/packaging/consumer", "-Bbuild", f"-DHOW={how}",
+                  f"-DSOURCE={SOURCE}", *options, *without("Qt6Gui", "Qt6Widgets", "Qt6Charts", "GIF", "Python3"),
+                  *([] if has_qt else without("Qt6", "ZLIB")))
+        self.call("cmake", "--build", "build")
+        self.assertEqual(self.call("build/majority"), "3\n")
+        self.assertNotIn("Qt", self.call("ldd", "build/majority"))
+        if has_qt:
+            self.assertEqual(self.call("build/first"), "green\n")
+
+    def test_find_package_in_a_moved_prefix(self):
+        self.call("cmake", "--install", BUILD, "--prefix", self.place / "prefix")
+        prefix = (self.place / "prefix").rename(self.place / "moved prefix")
+        for file in prefix.rglob("*.cmake"):
+            self.assertNotIn(str(SOURCE), file.read_text())
+        self.consume("find_package", f"-DCMAKE_PREFIX_PATH={prefix}")
+        self.consume("find_package", f"-DCMAKE_PREFIX_PATH={prefix}", "-DCOMPONENTS=consensus", has_qt=False)
+
+    def test_a_subproject_leaves_its_parent_alone(self):
+        for how, has_qt in (("add_subdirectory", True), ("FetchContent", True), ("FetchContent", False)):
+            self.consume(how, has_qt=has_qt)
+            self.assertIn("\nCMAKE_BUILD_TYPE:STRING=\n", (self.place / "build/CMakeCache.txt").read_text())
+            self.assertEqual({folder.name for folder in (self.place / "build/raftarium").iterdir()}
+                             & {"raftcore", "app", "ui", "tests"}, {"raftcore"})
+            self.call("cmake", "--install", "build", "--prefix", self.place / "prefix")
+            self.assertEqual(sorted(file.name for file in (self.place / "prefix").rglob("*")), ["bin", "majority"])
+
+
+class Debian(Case):
+    def test_packages(self):
+        self.call("cpack", "--config", BUILD / "CPackConfig.cmake", "-B", self.place)
+        packages = {file.name.split("_")[0]: file for file in self.place.glob("*.deb")}
+        self.assertEqual(set(packages), {"raftarium", "raftarium-cli", "libraftarium-dev"})
+        self.call("lintian", "--fail-on", "error", *packages.values())  # an unstripped program is an error
+        self.assertNotRegex(self.call("dpkg-deb", "--field", packages["raftarium-cli"], "Depends"), "gui|widgets|libgl")
+        for package in packages.values():
+            self.call("dpkg-deb", "--extract", package, ".")
+        for pattern in ("applications/*.desktop", "icons/hicolor/scalable/apps/*.svg", "metainfo/*.xml",
+                        "mime/packages/*.xml", "man/man1/raftarium.1.gz", "man/man1/raftarium-cli.1.gz",
+                        "bash-completion/completions/raftarium-cli", "zsh/vendor-completions/_raftarium-cli"):
+            self.assertTrue(list((self.place / "usr/share").glob(pattern)), pattern)
+        self.call("usr/bin/raftarium-cli", "scenario", "run", "07-figure-7")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: MIT
+#include <QTest>
+
+#include "raftcore/check/verdict.h"
+#include "raftcore/node/clientsession.h"
+#include "raftcore/trace/file.h"
+#include "raftcore/trace/merge.h"
+
+#include <QDeadlineTimer>
+#include <QProcess>
+#include <QTemporaryDir>
+
+#include <mutex>
+
+using namespace raft;
+
+namespace {
+
+using Texts = client::Client<std::string>;
+using Reply = client::Response<std::string>;
+using Append = client::AppendEntries<std::string>;
+constexpr NodeId s1("S1"), s2("S2"), s3("S3"), s4("S4");
+constexpr int patienceMs = 30'000;
+
+// Programs visit these variants, so they must not grow.
+static_assert(std::variant_size_v<client::Request<int>> == 5 && std::variant_size_v<NodeChannel::Body> == 5);
+static_assert(std::variant_size_v<Reply> == 2 && std::variant_size_v<Answer> == 2);
+
+std::string codeOf(const Reply& reply)
+{
+    const auto* rejected = std::get_if<client::Rejected>(&reply);
+    return rejected != nullptr ? std::string(raft::codeOf(rejected->reason)) : "ok";
+}
+
+// Retries, as a program would, when a busy machine causes a timeout or an election.
+std::string settled(const std::function<std::future<Reply>()>& ask)
+{
+    std::string code;
+    for (const QDeadlineTimer end(patienceMs); !end.hasExpired(); QTest::qSleep(20)) {
+        code = codeOf(ask().get());
+        if (code != "timed-out" && code != "no-leader" && code != "transferring" && code != "overwritten")
+            break;
+    }
+    return code;
+}
+
+QByteArray contentOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : "cannot read " + path.toUtf8();
+}
+
+// S1 to S3 are founders, and S4 joins. All of them record.
+struct Members {
+    QTemporaryDir place;
+    std::map<NodeId, UdpAddress> addresses;
+    std::map<NodeId, Texts> nodes;
+
+    Members()
+    {
+        for (std::array<UdpPort, 4> ports; UdpPort & port : ports)
+            addresses.emplace(NodeId::numbered(addresses.size() + 1), *port.bind(QHostAddress::LocalHost, 0));
+        for (const NodeId& id : {s1, s2, s3})
+            start(id);
+    }
+
+    void start(const NodeId& id)
+    {
+        NodeOptions options{.id = id, .members = addresses, .keptEntries = 0, .joins = id == s4};
+        if (!options.joins)
+            options.members.erase(s4);
+        options.file = place.filePath(QString::fromStdString(id.toString() + ".db"));
+        options.recordings = place.path();
+        auto channel = RaftNode::spinUp(options);
+        if (!channel)
+            qFatal("%s", channel.error().message.c_str());
+        nodes.emplace(id, std::move(*channel));
+    }
+
+    std::string ask(const NodeId& at, const client::AdminRequest& request)
+    {
+        return settled([&] { return nodes.at(at).administer(request); });
+    }
+
+    std::string append(const NodeId& at, const std::string& command)
+    {
+        return settled([&] { return nodes.at(at).send(Append{{command}}); });
+    }
+
+    // Stops all nodes, merges the matching recordings, and checks the run.
+    std::string verdict(const QString& pattern = "S*.raftlog")
+    {
+        nodes.clear();
+        std::vector<std::string> paths;
+        for (const QFileInfo& file : QDir(place.path()).entryInfoList({pattern}))
+            paths.push_back(file.filePath().toStdString());
+        const std::string merged = place.filePath("merged.raftlog").toStdString();
+        if (const auto done = trace::mergeRecordings(paths, merged); !done)
+            return done.error().message;
+        const auto store = trace::loadFile(merged)->store;
+        std::string text = store->header().knows(trace::Known::Messages) ? "complete" : "partial";
+        for (const trace::Violated& violation : check::checkTrace(*store).violations)
+            text += ' ' + violation.why.code;
+        return text;
+    }
+};
+
+class Subscriber {
+public:
+    quint64 subscribe(Texts& node, Index from)
+    {
+        return node.subscribe(from, [this](const Reply& reply) {
+            const std::scoped_lock lock(m_mutex);
+            if (const auto* accepted = std::get_if<client::Accepted<std::string>>(&reply)) {
+                for (const auto& entry : accepted->entries)
+                    m_text += entry.value.value_or("");
+            } else {
+                m_text += ' ' + codeOf(reply);
+            }
+        });
+    }
+    std::string text()
+    {
+        const std::scoped_lock lock(m_mutex);
+        return m_text;
+    }
+
+private:
+    std::mutex m_mutex;
+    std::string m_text;
+};
+
+} // namespace
+
+#define IS(actual, expected) QCOMPARE(QString::fromStdString(actual), QString(expected))
+
+class EmbeddedTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theFirstExampleIsTheDocumentedOne()
+    {
+        const QByteArray source = contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/first.cpp");
+        QVERIFY(
+            contentOf(RAFTARIUM_SOURCE_DIR "/docs/embedding.md").contains(source.mid(source.indexOf('#'))));
+        const QTemporaryDir place;
+        QProcess program;
+        program.setWorkingDirectory(place.path());
+        program.start(RAFTARIUM_BINARY_DIR "/bin/first", QStringList());
+        QVERIFY(program.waitForFinished());
+        QCOMPARE(program.readAll(), "green\n");
+    }
+
+    void anyNodeTransfersLeadership()
+    {
+        Members cluster;
+        for (const auto& [at, to] : {std::pair(s1, s2), {s2, s3}, {s1, s1}, {s2, s1}, {s3, s2}}) {
+            IS(cluster.ask(at, client::TransferLeader{to}), "ok");
+            QVERIFY(cluster.nodes.at(at).status().leader == to);
+            QCOMPARE(cluster.nodes.at(to).status().role, Role::Leader);
+        }
+        const NodeStatus before = cluster.nodes.at(s1).status();
+        IS(cluster.ask(s1, client::TransferLeader{}), "ok");
+        const NodeStatus after = cluster.nodes.at(s1).status();
+        QVERIFY(after.isRunning && after.leader != s2 && after.term > before.term);
+        IS(cluster.verdict(), "complete");
+    }
+
+    void impossibleRequestsAreRefusedAtEveryNode()
+    {
+        Members cluster;
+        for (const NodeId& at : {s1, s2, s3}) {
+            IS(cluster.ask(at, client::TransferLeader{s4}), "not-voter");
+            IS(cluster.ask(at, client::AddMember{s2, cluster.addresses[s4]}), "bad-members");
+            IS(cluster.ask(at, client::AddMember{s4, cluster.addresses[s2]}), "bad-members");
+            IS(cluster.ask(at, client::AddMember{s4, {}}), "bad-members");
+            IS(cluster.ask(at, client::RemoveMember{NodeId("S1 S2")}), "bad-members");
+        }
+        IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
+        IS(cluster.ask(s3, client::RemoveMember{s3}), "ok");
+        IS(cluster.ask(s1, client::RemoveMember{s1}), "ok");
+        IS(cluster.ask(s2, client::RemoveMember{s2}), "bad-members");
+        IS(cluster.verdict(), "complete");
+    }
+
+    void aNewcomerThatNeverStartsCanBeRemoved()
+    {
+        Members cluster;
+        IS(cluster.append(s1, "a"), "ok");
+        auto adding = cluster.nodes.at(s1).administer(client::AddMember{s4, cluster.addresses[s4]});
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.nodes.at(s2).status().members.contains(s4), patienceMs);
+        QVERIFY(!cluster.nodes.at(s2).status().members.at(s4).isVoter);
+        IS(cluster.ask(s2, client::RemoveMember{s4}), "ok");
+        QVERIFY(codeOf(adding.get()) != "ok");
+        QVERIFY(!cluster.nodes.at(s2).status().members.contains(s4));
+    }
+
+    void addressesSurviveRestarts_data()
+    {
+        QTest::addColumn<bool>("compacts");
+        QTest::newRow("in the log") << false;
+        QTest::newRow("in a snapshot") << true;
+    }
+    void addressesSurviveRestarts()
+    {
+        QFETCH(const bool, compacts);
+        Members cluster;
+        cluster.nodes.erase(s3);
+        cluster.start(s4);
+        IS(cluster.ask(s1, client::AddMember{s4, cluster.addresses[s4], false}), "ok");
+        QVERIFY(!cluster.nodes.at(s1).status().members.at(s4).isVoter);
+        IS(cluster.ask(s4, client::AddMember{s4, cluster.addresses[s4]}), "ok");
+        IS(cluster.ask(s4, client::RemoveMember{s1}), "ok");
+        if (compacts) {
+            cluster.nodes.at(s4).channel().takeSnapshot();
+            QTRY_VERIFY_WITH_TIMEOUT(cluster.nodes.at(s4).status().firstIndex > Index(5), patienceMs);
+        }
+        // Only S4 can win now, and it needs the vote of S3, which has never heard of it.
+        cluster.nodes.clear();
+        cluster.start(s3);
+        cluster.start(s4);
+        IS(cluster.append(s3, "set x 1"), "ok");
+        cluster.nodes.clear();
+        cluster.start(s3);
+        QCOMPARE(cluster.nodes.at(s3).status().members.at(s4).address.port, cluster.addresses[s4].port);
+        IS(cluster.verdict(), "complete");
+        IS(cluster.verdict("S[14]*.raftlog"), "partial");
+        IS(cluster.verdict("S3-[13].raftlog"), "partial");
+    }
+
+    void subscribersGetEachEntryOnce()
+    {
+        Subscriber all, later, tooLate;
+        Members cluster;
+        Texts& node = cluster.nodes.at(s1);
+        IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
+        IS(cluster.append(s1, "a"), "ok");
+        all.subscribe(node, Index(1));
+        const quint64 subscription = later.subscribe(node, node.status().commitIndex.next());
+        IS(cluster.ask(s1, client::TransferLeader{s2}), "ok");
+        IS(cluster.append(s2, "b"), "ok");
+        QTRY_VERIFY_WITH_TIMEOUT(later.text() == "b", patienceMs);
+        node.unsubscribe(subscription);
+        node.channel().takeSnapshot();
+        QTRY_VERIFY_WITH_TIMEOUT(node.status().firstIndex > Index(1), patienceMs);
+        tooLate.subscribe(node, Index(1));
+        IS(cluster.append(s2, "c"), "ok");
+        QTRY_VERIFY_WITH_TIMEOUT(all.text() == "abc", patienceMs);
+        cluster.nodes.clear();
+        IS(all.text(), "abc node-stopped");
+        IS(later.text(), "b aborted");
+        IS(tooLate.text(), " bad-request");
+    }
+
+    void recordingsMergeDespiteWrongClocks()
+    {
+        Members cluster;
+        IS(cluster.append(s1, "set x 1"), "ok");
+        auto opened = client::Session<std::string>::open(cluster.nodes.at(s1));
+        auto& session = std::get<client::Session<std::string>>(opened);
+        std::uint64_t serial = 0;
+        IS(codeOf(session.append(cluster.nodes.at(s1), {"cas x 1 2"}, &serial).get()), "ok");
+        IS(codeOf(session.retry(cluster.nodes.at(s2), serial, {"cas x 1 2"}).get()), "ok");
+        IS(codeOf(cluster.nodes.at(s3).send(client::Read{"get x"}).get()), "ok");
+        IS(cluster.verdict(), "complete");
+
+        const std::string path = cluster.place.filePath("S2-1.raftlog").toStdString();
+        QVERIFY(trace::isMemberRecording(path));
+        QVERIFY(!trace::isMemberRecording(cluster.place.filePath("merged.raftlog").toStdString()));
+        QByteArray text = contentOf(QString::fromStdString(path));
+        text.replace(text.indexOf(R"("started":")") + 11, 4, "2020");
+        text.chop(20); // as if it had been killed
+        QFile file(QString::fromStdString(path));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) > 0 && file.flush());
+        IS(cluster.verdict(), "complete");
+    }
+};
+
+QTEST_GUILESS_MAIN(EmbeddedTest)
+#include "embedded_test.moc"
