@@ -3,6 +3,7 @@
 
 #include <array>
 #include <bit>
+#include <bit>
 #include <chrono>
 #include <compare>
 #include <cstddef>
@@ -80,7 +81,12 @@ public:
     constexpr std::string_view view() const { return {m_bytes.data(), size()}; }
     std::string toString() const { return std::string(view()); }
 
-    friend constexpr bool operator==(const NodeId&, const NodeId&) = default;
+    friend constexpr bool operator==(const NodeId& a, const NodeId& b) // the default would call memcmp
+    {
+        using Words = std::array<std::uint64_t, 2>;
+        const auto x = std::bit_cast<Words>(a.m_bytes), y = std::bit_cast<Words>(b.m_bytes);
+        return x[0] == y[0] && x[1] == y[1];
+    }
     friend constexpr std::strong_ordering operator<=>(const NodeId& a, const NodeId& b)
     {
         if (const auto order = a.size() <=> b.size(); order != 0)

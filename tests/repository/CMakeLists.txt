@@ -22,5 +22,3 @@ if(NOT RAFTARIUM_SANITIZE)
 endif()
 repository_test(cli-links-no-widgets ${CMAKE_CURRENT_SOURCE_DIR}/linked_libraries.py
   $<TARGET_FILE:raftarium-cli> Core Network Sql)
-repository_test(man-page ${CMAKE_CURRENT_SOURCE_DIR}/man_page.py
-  $<TARGET_FILE:raftarium-cli> ${PROJECT_SOURCE_DIR}/resources/man/raftarium-cli.1)

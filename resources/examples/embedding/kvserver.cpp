@@ -22,9 +22,9 @@ std::string describe(const Rejected& rejected)
     std::string text = rejected.kind == Rejected::Class::Refused ? "refused " : "unknown ";
     text += raft::codeOf(rejected.reason);
     if (const auto* bad = std::get_if<raft::why::BadMembers>(&rejected.reason))
-        text += ": " + bad->what;
+        text += ": " + bad->detail;
     if (const auto* bad = std::get_if<raft::why::BadRequest>(&rejected.reason))
-        text += ": " + bad->what;
+        text += ": " + bad->detail;
     return text;
 }
 

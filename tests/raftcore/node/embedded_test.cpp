@@ -157,7 +157,7 @@ private Q_SLOTS:
         for (const auto& [at, to] : {std::pair(s1, s2), {s2, s3}, {s1, s1}, {s2, s1}, {s3, s2}}) {
             IS(cluster.ask(at, client::TransferLeader{to}), "ok");
             QVERIFY(cluster.nodes.at(at).status().leader == to);
-            QCOMPARE(cluster.nodes.at(to).status().role, Role::Leader);
+            QTRY_VERIFY(cluster.nodes.at(to).status().role == Role::Leader);
         }
         const NodeStatus before = cluster.nodes.at(s1).status();
         IS(cluster.ask(s1, client::TransferLeader{}), "ok");

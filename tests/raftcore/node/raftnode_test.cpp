@@ -109,7 +109,7 @@ private Q_SLOTS:
     void lostFilesStopTheClusterUntilRecoveryIsForced();
     void requestsWithoutAMajorityAreRejectedInTime();
     void unusableOptionsAreErrorsInWords();
-    void exampleOfTheManualRunsAndIsTheManuals();
+    void aProgramOfTheFirstReleaseStillRuns();
     void threeProcessesFormACluster();
 };
 
@@ -345,7 +345,7 @@ void RaftNodeTest::unusableOptionsAreErrorsInWords()
     QVERIFY(!RaftNode::spinUp(options));
 }
 
-void RaftNodeTest::exampleOfTheManualRunsAndIsTheManuals()
+void RaftNodeTest::aProgramOfTheFirstReleaseStillRuns()
 {
     const QByteArray printed = "appended up to index 3: ok ok\n1 (the leader's own entry)\n2 set colour green\n3 set number 42\n"
                                "5 cas number 42 43\n5 cas number 42 43\n43, read by read-index after index 6\n";
