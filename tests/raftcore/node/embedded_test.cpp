@@ -268,7 +268,7 @@ private Q_SLOTS:
         QVERIFY(trace::isMemberRecording(path));
         QVERIFY(!trace::isMemberRecording(cluster.place.filePath("merged.raftlog").toStdString()));
         QByteArray text = contentOf(QString::fromStdString(path));
-        text.replace(text.indexOf(R"("started":")") + 11, 4, "2020");
+        text.replace(text.indexOf("started") + 10, 4, "2020");
         text.chop(20); // as if it had been killed
         QFile file(QString::fromStdString(path));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) > 0 && file.flush());
