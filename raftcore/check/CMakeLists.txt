@@ -18,6 +18,8 @@ raftarium_library(raftcore_check
     logcheck.cpp logcheck.h
     logmirror.cpp logmirror.h
     membershipcheck.cpp membershipcheck.h
+    messagecheck.cpp messagecheck.h
+    observedmonitor.cpp observedmonitor.h
     operation.cpp operation.h
     packetledger.cpp packetledger.h
     readcheck.cpp readcheck.h

@@ -75,6 +75,8 @@ std::string outputOf(const Operation& operation, const KeyState& before)
 bool agrees(const Operation& operation, const KeyState& before)
 {
     constexpr std::size_t tooLong = 256; // an answer may leave a value of this length out
+    if (operation.kind == Kind::CompareAndSet && operation.output == "error: mismatch") // other programs name no value
+        return before != operation.expected;
     if (!operation.output.empty())
         return operation.output == outputOf(operation, before);
     return operation.kind != Operation::Kind::Get || (before && (before->empty() || before->size() >= tooLong));

@@ -30,12 +30,14 @@ bool leavesTheWorldAlone(std::string_view word)
 
 RecoveryWatch::RecoveryWatch(const trace::Header& header)
     : m_liveness(header), m_tuning(header.tuning()), m_delay(header.delay + header.jitter), m_diskLatency(header.diskLatency),
-      m_isLive(header.mode == trace::Mode::Live)
+      m_isLive(header.mode == trace::Mode::Live), m_canJudge(header.knows(trace::Known::Faults) && header.knows(trace::Known::Timers))
 {
 }
 
 void RecoveryWatch::observe(const trace::Event& event, std::vector<trace::EventBody>& out)
 {
+    if (!m_canJudge)
+        return;
     if (std::holds_alternative<trace::Violated>(event.body))
         return; // a run does not show these to its observers, and its recording must get the same verdict
     m_liveness.observe(event);

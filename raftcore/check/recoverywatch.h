@@ -41,6 +41,7 @@ private:
     RaftTuning m_tuning;
     Duration m_delay{}, m_diskLatency{};
     bool m_isLive = false;
+    bool m_canJudge = true; // the trace records faults and timers
     std::map<NodeId, Node> m_nodes;
     std::set<trace::FaultId> m_faults;
     bool m_isWanted = false;   // everything was healed, and is not whole yet

@@ -8,6 +8,7 @@
 #include "raftcore/check/linearitycheck.h"
 #include "raftcore/check/logcheck.h"
 #include "raftcore/check/membershipcheck.h"
+#include "raftcore/check/observedmonitor.h"
 #include "raftcore/check/packetledger.h"
 #include "raftcore/check/readcheck.h"
 #include "raftcore/check/snapshotcheck.h"
@@ -162,13 +163,22 @@ private:
     void handleOther(const NodeId&, const trace::Noted&) {}
 };
 
-SafetyMonitor::SafetyMonitor(const trace::Header& header) : m_impl(std::make_unique<Impl>(header)) {}
+SafetyMonitor::SafetyMonitor(const trace::Header& header)
+{
+    if (ObservedMonitor::isNeededFor(header))
+        m_observed = std::make_unique<ObservedMonitor>(header);
+    else
+        m_impl = std::make_unique<Impl>(header);
+}
+
 SafetyMonitor::~SafetyMonitor() = default;
 SafetyMonitor::SafetyMonitor(SafetyMonitor&&) noexcept = default;
 SafetyMonitor& SafetyMonitor::operator=(SafetyMonitor&&) noexcept = default;
 
 void SafetyMonitor::observe(const trace::Event& event, std::vector<trace::EventBody>& out)
 {
+    if (m_observed)
+        return m_observed->observe(event, out);
     Impl& impl = *m_impl;
     const std::size_t before = impl.world.reporter.reported();
     impl.world.reporter.into(&out);
@@ -179,16 +189,24 @@ void SafetyMonitor::observe(const trace::Event& event, std::vector<trace::EventB
 
 void SafetyMonitor::conclude(std::vector<trace::EventBody>& out)
 {
+    if (m_observed)
+        return m_observed->conclude(out);
     Impl& impl = *m_impl;
     impl.world.reporter.into(&out);
     impl.linearity.conclude();
     impl.world.reporter.into(nullptr);
 }
 
-LinearizabilitySummary SafetyMonitor::linearizability() const { return m_impl->linearity.summary(); }
-std::uint64_t SafetyMonitor::observed() const { return m_impl->observed; }
-std::size_t SafetyMonitor::violations() const { return m_impl->world.reporter.reported(); }
-std::uint64_t SafetyMonitor::suppressed() const { return m_impl->world.reporter.suppressed(); }
-Index SafetyMonitor::chosenIndex() const { return m_impl->world.chosen.last(); }
+LinearizabilitySummary SafetyMonitor::linearizability() const { return m_observed ? m_observed->linearizability() : m_impl->linearity.summary(); }
+std::uint64_t SafetyMonitor::observed() const { return m_observed ? m_observed->observed() : m_impl->observed; }
+std::size_t SafetyMonitor::violations() const { return m_observed ? m_observed->reporter().reported() : m_impl->world.reporter.reported(); }
+std::uint64_t SafetyMonitor::suppressed() const { return m_observed ? m_observed->reporter().suppressed() : m_impl->world.reporter.suppressed(); }
+Index SafetyMonitor::chosenIndex() const { return m_observed ? Index() : m_impl->world.chosen.last(); }
+std::vector<trace::Property> SafetyMonitor::judged() const { return m_observed ? m_observed->judged() : std::vector<trace::Property>(); }
+
+std::vector<trace::Property> judgedProperties(const trace::Header& header)
+{
+    return ObservedMonitor::isNeededFor(header) ? ObservedMonitor(header).judged() : std::vector<trace::Property>();
+}
 
 } // namespace raft::check

@@ -48,9 +48,6 @@ void TraceChecker::takeFound()
 {
     for (trace::EventBody& body : m_found) {
         auto& violated = std::get<trace::Violated>(body);
-        const bool isSaid = violated.property == trace::Property::ElectionSafety && !violated.term.isZero();
-        if (!m_verdict.importedFrom.empty() && !isSaid)
-            continue;
         ++m_verdict.byProperty[violated.property];
         m_verdict.violations.push_back(std::move(violated));
     }
@@ -60,7 +57,8 @@ void TraceChecker::takeFound()
 Verdict TraceChecker::verdict() const
 {
     Verdict verdict = m_verdict;
-    verdict.suppressed = verdict.importedFrom.empty() ? m_monitor.suppressed() : 0;
+    verdict.suppressed = m_monitor.suppressed();
+    verdict.judged = m_monitor.judged();
     verdict.chosenIndex = std::max(verdict.chosenIndex, m_monitor.chosenIndex());
     verdict.linearizability = m_monitor.linearizability();
     return verdict;

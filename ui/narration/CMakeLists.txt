@@ -7,6 +7,8 @@ raftarium_library(ui_narration
     commandtext.cpp
     commandtext.h
     faulttext.cpp
+    diagnosis.cpp
+    diagnosis.h
     messagetext.cpp
     narrator.cpp
     narrator.h

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/trace/observe/messages.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/reasons.h"
 #include "ui/narration/text.h"
@@ -36,6 +37,8 @@ QString Narrator::messageName(MessageKind kind)
 // One line for a label beside a packet.
 QString Narrator::message(const Message& msg)
 {
+    if (const std::string* words = trace::unrecognizedText(msg))
+        return tr("unrecognized message · %1").arg(text::plain(*words, 160));
     const QString name = messageName(kindOf(msg));
     return std::visit(
         Overloaded{
@@ -68,10 +71,14 @@ QString Narrator::message(const Message& msg)
                 return tr("%1 · term %2 · matches up to index %3").arg(name, text::of(m.term), text::of(m.matchIndex));
             },
             [&](const EntriesRejected& m) {
+                if (m.conflictIndex.isZero())
+                    return tr("%1 · term %2").arg(name, text::of(m.term));
                 return tr("%1 · term %2 · no match at index %3, try %4")
                     .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.conflictIndex));
             },
             [&](const InstallSnapshot& m) {
+                if (m.total == 0)
+                    return tr("%1 · term %2 · up to index %3 (term %4)").arg(name, text::of(m.term), text::of(m.lastIncludedIndex), text::of(m.lastIncludedTerm));
                 return tr("%1 · term %2 · up to index %3 (term %4) · bytes %5 to %6 of %7")
                     .arg(name, text::of(m.term), text::of(m.lastIncludedIndex), text::of(m.lastIncludedTerm),
                          text::of(m.offset), text::of(m.offset + m.data.length), text::of(m.total));
@@ -96,6 +103,8 @@ QString Narrator::message(const Message& msg)
                            : tr("%1 · %n entries", nullptr, static_cast<int>(m.entries.size())).arg(name);
             },
             [&](const ForwardResult& m) {
+                if (m.ok && m.term.isZero())
+                    return tr("%1 · accepted").arg(name);
                 if (m.ok)
                     return tr("%1 · accepted at index %2").arg(name, text::of(m.lastIndex));
                 return m.unknown ? tr("%1 · outcome unknown").arg(name) : tr("%1 · rejected").arg(name);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/narration/teller.h"
 
-#include "raftcore/trace/import/importer.h"
+#include "raftcore/trace/observe/messages.h"
 #include "ui/narration/citationtext.h"
 #include "ui/narration/reasons.h"
 #include "ui/narration/rules.h"
@@ -47,8 +47,8 @@ bool Teller::isFiredByHand() const
 
 QString Teller::operator()(const Started& e)
 {
-    if (e.disk == trace::unknownDisk)
-        return tr("appears; its earlier state is unknown");
+    if (e.disk == observedDisk)
+        return e.incarnation > Incarnation(1) ? tr("restarts; its disk is not visible") : tr("appears; its earlier state is unknown");
     if (e.lastIndex.isZero() && e.term.isZero())
         return tr("starts with an empty disk");
     if (!e.votedFor)
@@ -273,13 +273,50 @@ QString Teller::operator()(const CommitAdvanced& e)
                : tr("commits entries %1 to %2: %3").arg(text::of(e.from.next()), text::of(e.to), counting(e));
 }
 
+// Another program does not reveal its reasons, so these sentences state only the fact. Empty for other events.
+QString Teller::withoutReason() const
+{
+    const Why* cause = reasons::whyOf(m_event.body);
+    if (cause == nullptr || !std::holds_alternative<why::Unknown>(*cause))
+        return {};
+    if (const auto* e = std::get_if<TermChanged>(&m_event.body))
+        return tr("is now in term %1").arg(text::of(e->to));
+    if (const auto* e = std::get_if<LogTruncated>(&m_event.body))
+        return tr("truncates its log from index %1").arg(text::of(e->from));
+    if (const auto* e = std::get_if<CommitAdvanced>(&m_event.body))
+        return tr("commits up to index %1").arg(text::of(e->to));
+    if (const auto* e = std::get_if<SnapshotNoted>(&m_event.body); e && e->what == SnapshotNoted::What::Installed)
+        return tr("installs a snapshot from %1, up to index %2").arg(text::of(e->peer), text::of(e->index));
+    if (const auto* e = std::get_if<VoteDecided>(&m_event.body); e && e->candidate != m_event.node) {
+        const QString candidate = text::of(e->candidate);
+        if (e->pre)
+            return e->granted ? tr("grants %1 a pre-vote").arg(candidate) : tr("denies %1 a pre-vote").arg(candidate);
+        if (!e->granted)
+            return tr("denies %1 its vote").arg(candidate);
+        return e->term.isZero() ? tr("votes for %1").arg(candidate) : tr("votes for %1 in term %2").arg(candidate, text::of(e->term));
+    }
+    if (const auto* e = std::get_if<RoleChanged>(&m_event.body)) {
+        switch (e->to) {
+        case Role::Candidate: return e->term.isZero() ? tr("starts an election") : tr("starts an election for term %1").arg(text::of(e->term));
+        case Role::Leader: return e->term.isZero() ? tr("becomes leader of an unknown term") : tr("becomes leader of term %1").arg(text::of(e->term));
+        case Role::PreCandidate: return tr("requests pre-votes");
+        case Role::Follower: return e->from == Role::Leader ? tr("steps down") : tr("becomes a follower");
+        case Role::Learner: return tr("becomes a learner");
+        }
+    }
+    return std::holds_alternative<Stopped>(m_event.body) ? tr("stops") : QString();
+}
+
 Story Narrator::tell(const Event& event) const
 {
     Story story;
     story.category = categoryOf(event);
     story.weight = weightOf(event);
     story.subject = event.node.isEmpty() ? tr("you") : text::of(event.node);
-    story.sentence = std::visit(Teller(*this, event, story), event.body);
+    Teller teller(*this, event, story);
+    story.sentence = teller.withoutReason();
+    if (story.sentence.isEmpty())
+        story.sentence = std::visit(teller, event.body);
     if (story.section.isEmpty())
         story.section = text::citation(story.citation);
     return story;

@@ -62,6 +62,8 @@ public:
     QString operator()(const raft::TransferChanged& e);
     QString operator()(const raft::MembersChanging& e);
 
+    QString withoutReason() const;
+
 private:
     void link(const raft::NodeId& from, const raft::NodeId& to);
     const raft::trace::TraceStore* run() const { return m_narrator.m_trace ? m_narrator.m_trace() : nullptr; } // null: the event stands alone

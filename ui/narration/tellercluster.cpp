@@ -2,6 +2,8 @@
 #include "ui/narration/teller.h"
 
 #include "ui/narration/commandtext.h"
+#include "raftcore/trace/observe/messages.h"
+#include "ui/narration/diagnosis.h"
 #include "ui/narration/reasons.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
@@ -126,6 +128,8 @@ QString Teller::operator()(const Requested& e)
     case ClientOp::Range:
         return tr("receives a request from “%1”: read entries %2 to %3").arg(client, text::of(e.from), text::of(e.to));
     case ClientOp::Read:
+        if (run() && !run()->header().knows(Known::Reasons)) // another program chooses how it reads
+            return tr("receives a read from “%1”: %2").arg(client, text::data(e.query));
         m_story.citation = citationOfRead(e.mode.value_or(ReadMode::Log));
         return tr("receives a read from “%1”: %2 (%3)")
             .arg(client, text::data(e.query), Narrator::readMode(e.mode.value_or(ReadMode::Log)));
@@ -153,6 +157,8 @@ QString Teller::operator()(const Responded& e)
     const QString why = reason();
     switch (e.outcome) {
     case Outcome::Ok:
+        if (!e.mode && e.index.isZero() && !e.result.empty()) // another program names no index
+            return tr("replies to “%1”: %2").arg(client, text::data(e.result, mostOfAnswer));
         if (e.mode) {
             m_story.citation = citationOfRead(*e.mode);
             return tr("replies to “%1”: %2, as of index %3 (%4)")
@@ -218,6 +224,10 @@ QString Teller::operator()(const CommandGiven& e)
 
 QString Teller::operator()(const FaultBegan& e)
 {
+    if (e.id >= firstOutsideFault) {
+        m_story.subject = tr("the test");
+        return tr("injects a fault: %1", "the test …").arg(Narrator::fault(e.fault));
+    }
     if (e.repeat && e.repeat->round > 1) {
         m_story.subject = tr("a fault", "a fault ends: …");
         return tr("repeats: %1", "a fault …; what it is").arg(Narrator::fault(e.fault));
@@ -286,6 +296,8 @@ QString Teller::operator()(const Violated& e)
     if (e.why.code == "lost-disks")
         return tr("cannot vote after losing a disk, so the cluster has stopped. Force recovery (--force-recovery) restarts it, but may lose committed entries");
     m_story.citation = reasons::citationOf(e.property);
+    if (QString diagnosis = diagnosisText(e); !diagnosis.isEmpty())
+        return diagnosis;
     return e.assumption ? tr("violated a property after one of Raft's assumptions was broken: %1").arg(Narrator::property(e.property))
                         : tr("violated a property: %1").arg(Narrator::property(e.property));
 }

@@ -1,1 +1,2 @@
 # SPDX-License-Identifier: MIT
+raftarium_library(raftcore_observe SOURCES deriver.cpp LINK raftcore_trace)

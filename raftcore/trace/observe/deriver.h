@@ -48,7 +48,6 @@ public:
         Term baseTerm;
         Entries log;
         // In this term:
-        Term ledTerm; // 0 if it leads in a term that nobody named
         bool hasLeader = false;
         Index matched;      // the log equals the leader's up to here
         Index leaderCommit; // the highest one received
@@ -65,10 +64,8 @@ private:
         EntryPtr entry;
         Term previous; // the term of the entry before it
     };
-    struct Reign {
-        NodeId leader;
-        std::map<Index, Term> ends; // for each term in the leader's log, the last entry that it has sent
-    };
+    using Span = std::pair<Index, Index>;
+    using Reign = std::map<Term, Span>; // where the requests of one leader ended, by the term of their last entry
 
     Node* running(const NodeId& id);
     void raiseTerm(const NodeId& id, Node& state, Term term);
@@ -80,7 +77,7 @@ private:
     Sink m_sink;
     std::map<NodeId, Node> m_nodes;
     std::map<std::pair<Term, Index>, Seen> m_entries;
-    std::map<Term, Reign> m_reigns;
+    std::map<std::pair<Term, NodeId>, Reign> m_reigns;
 };
 
 } // namespace raft::trace

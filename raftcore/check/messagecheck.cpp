@@ -1,0 +1,402 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/check/messagecheck.h"
+
+#include "raftcore/trace/observe/messages.h"
+
+#include <algorithm>
+
+namespace raft::check {
+
+using trace::Property;
+
+namespace {
+
+constexpr std::size_t mostUnanswered = 256;
+// A correct leader may be slow to read a reply, and may send requests that it built earlier, but not for this long.
+constexpr std::uint64_t mostWarnings = 10;
+constexpr Duration longestWarning{2'000'000};
+
+} // namespace
+
+MessageCheck::MessageCheck(const trace::Header& header)
+    : m_size(header.configuration.voters.size())
+    , m_majority(m_size / 2 + 1)
+    , m_pairsReplies(header.importedFrom != "etcd")
+    , m_hasInbox(header.importedFrom != "tap")
+{ }
+
+void MessageCheck::report(Property property, std::string_view code, const NodeId& node, Position at,
+                          std::vector<std::uint64_t> events,
+                          std::vector<std::pair<std::string, std::uint64_t>> numbers)
+{
+    if (!m_seesAll)
+        return;
+    events.push_back(m_n);
+    m_found->push_back(
+        {property, code, {node}, at.index, at.term, std::move(events), std::move(numbers), at.term.value()});
+}
+
+void MessageCheck::observe(const trace::Event& event, std::vector<Breach>& found)
+{
+    m_n = event.n;
+    m_now = event.t;
+    m_found = &found;
+    if (const auto* packet = std::get_if<trace::PacketSent>(&event.body)) {
+        sent(event.node, *packet);
+    } else if (const auto* arrival = std::get_if<trace::PacketDelivered>(&event.body)) {
+        if (auto flight = m_flights.extract(arrival->id))
+            delivered(event.node, std::move(flight.mapped()), arrival->id.copies > 0);
+        else
+            m_seesAll = false;
+    } else if (const auto* loss = std::get_if<trace::PacketLost>(&event.body)) {
+        m_flights.erase(loss->id);
+    } else if (const auto* copy = std::get_if<trace::PacketDuplicated>(&event.body)) {
+        if (const auto original = m_flights.find(copy->id); original != m_flights.end())
+            m_flights.emplace(copy->copy, original->second);
+    } else if (std::holds_alternative<trace::Started>(event.body)) {
+        // Only votes for others and acknowledged entries must have been durable.
+        Node& node = m_nodes[event.node];
+        for (const Packet& request : std::exchange(node.pending, {}))
+            absorb(node, request);
+        node.floor = {};
+        node.asked.clear();
+        node.candidacies.clear();
+        if (const auto led = m_reigns.find({node.newestLeader, event.node});
+            led != m_reigns.end() && led->second.hasBegun)
+            node.holds = {};
+    }
+}
+
+void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
+{
+    const Message& message = packet.msg;
+    Packet flight{from, kindOf(message), termOf(message), 0, m_n};
+    Node& node = m_nodes[from];
+    bool provesTerm = true;
+    if (const auto* vote = std::get_if<RequestVote>(&message); vote != nullptr && !vote->pre) {
+        if (m_firstElection.isZero()
+            || (m_leaders.empty() && vote->lastLogTerm >= m_firstElection
+                && !m_reigns.contains({vote->lastLogTerm, from})))
+            m_firstElection = vote->lastLogTerm.next();
+        flight.previous = {vote->lastLogTerm, vote->lastLogIndex};
+        inherit(flight.previous);
+        node.candidacies.try_emplace(vote->term, m_n);
+    } else if (flight.kind == MessageKind::VoteAccepted) {
+        grants(from, packet.to, flight.term);
+    } else if (const auto* request = std::get_if<AppendEntries>(&message)) {
+        leads(from, packet.to, flight.term);
+        appends(*request, flight);
+    } else if (const auto* snapshot = std::get_if<InstallSnapshot>(&message)) {
+        leads(from, packet.to, flight.term);
+        flight.round = snapshot->round;
+        flight.previous = {snapshot->lastIncludedTerm, snapshot->lastIncludedIndex};
+    } else if (const auto* accepted = std::get_if<EntriesAccepted>(&message)) {
+        flight.round = accepted->round;
+        answers(packet.to, flight, accepted->matchIndex);
+    } else if (const auto* rejected = std::get_if<EntriesRejected>(&message)) {
+        flight.round = rejected->round;
+        answers(packet.to, flight, Index());
+    } else {
+        provesTerm = false; // a denial may repeat the candidate's term without adopting it
+        m_seesAll = m_seesAll && trace::unrecognizedText(message) == nullptr;
+    }
+    if (provesTerm && flight.term > node.floor.value)
+        node.floor = {flight.term, m_n};
+    m_flights.insert_or_assign(packet.id, std::move(flight));
+}
+
+void MessageCheck::delivered(const NodeId& to, Packet packet, bool isCopy)
+{
+    Node& node = m_nodes[to];
+    packet.delivered = m_n;
+    packet.floor = node.floor;
+    if (packet.kind == MessageKind::RequestVote) {
+        // A grant may answer any of the candidate's requests of that term.
+        Packet& first = node.asked.try_emplace({packet.term, packet.from}, packet).first->second;
+        first.previous = std::max(first.previous, packet.previous);
+    } else if (packet.kind == MessageKind::EntriesRejected && !isCopy) {
+        warns(to, packet);
+    } else if (packet.kind == MessageKind::AppendEntries || packet.kind == MessageKind::Heartbeat
+               || packet.kind == MessageKind::InstallSnapshot) {
+        if (packet.term > node.newestLeader) {
+            node.newestLeader = packet.term;
+            node.holds = {};
+        }
+        if (packet.kind == MessageKind::InstallSnapshot) {
+            node.snapshot = std::max(node.snapshot, packet.previous.index);
+            packet.ends = {packet.previous};
+            absorb(node, packet);
+            node.holds = {}; // installing it may discard the whole log
+        }
+        if (packet.round == 0)
+            return absorb(node, packet);
+        if (const auto twin = std::ranges::find(node.pending, packet.round, &Packet::round);
+            twin != node.pending.end())
+            packet.floor = twin->floor; // duplicates may be answered in either order
+        node.pending.push_back(std::move(packet));
+        if (node.pending.size() > mostUnanswered) {
+            absorb(node, node.pending.front());
+            node.pending.pop_front();
+        }
+    }
+}
+
+void MessageCheck::inherit(Position entry)
+{
+    if (!entry.term.isZero() && entry.term < m_firstElection)
+        m_inherited = std::max(m_inherited, entry.index);
+}
+
+void MessageCheck::absorb(Node& node, const Packet& request)
+{
+    for (const Position& end : request.ends)
+        node.mayHold[end.term] = std::max(node.mayHold[end.term], end.index);
+}
+
+bool MessageCheck::mayHold(const Node& node, Position entry, bool orLaterTerm) const
+{
+    if (entry.index <= node.snapshot || entry.term.isZero() || entry.term < m_firstElection)
+        return true;
+    const auto covers = [&](const Position& end) {
+        return end >= entry && (orLaterTerm || end.term == entry.term);
+    };
+    return std::ranges::any_of(node.mayHold,
+                               [&](const auto& end) {
+                                   return covers({end.first, end.second});
+                               })
+        || std::ranges::any_of(node.pending, [&](const Packet& request) {
+               return std::ranges::any_of(request.ends, covers);
+           });
+}
+
+void MessageCheck::checkFloor(const NodeId& id, const Packet& request)
+{
+    if (m_pairsReplies && request.term < request.floor.value)
+        report(Property::Terms, "accepted-stale-term", id, {request.term, Index()},
+               {request.floor.event, request.sent}, {{"higherTerm", request.floor.value.value()}});
+}
+
+void MessageCheck::grants(const NodeId& voter, const NodeId& candidate, Term term)
+{
+    Node& node = m_nodes[voter];
+    const bool isRepeated = !m_reigns[{term, candidate}].grants.try_emplace(voter, m_n).second;
+    const Proven<NodeId>& first = node.votes.try_emplace(term, Proven<NodeId>{candidate, m_n}).first->second;
+    if (first.value != candidate)
+        report(Property::OneVote, "granted-two-votes", voter, {term, Index()}, {first.event});
+    const auto asked = node.asked.find({term, candidate});
+    if (asked == node.asked.end() || isRepeated)
+        return;
+    const Packet& request = asked->second;
+    node.handled = std::max(node.handled, request.delivered);
+    if (const auto own = node.candidacies.find(term);
+        own != node.candidacies.end() && own->second < request.delivered)
+        report(Property::OneVote, "candidate-granted-vote", voter, {term, Index()}, {own->second});
+    checkFloor(voter, request);
+    // Programs count lastLogIndex in different ways, so the candidate must also never have received the entry.
+    const Position held = node.holds.value;
+    if (m_pairsReplies && node.newestLeader < term && request.previous < held
+        && !mayHold(m_nodes[candidate], held, true))
+        report(Property::VoteCheck, "granted-to-stale-log", voter, {term, held.index},
+               {node.holds.event, request.sent}, {{"entryTerm", held.term.value()}});
+}
+
+void MessageCheck::leads(const NodeId& leader, const NodeId& to, Term term)
+{
+    Reign& reign = m_reigns[{term, leader}];
+    Node& node = m_nodes[leader];
+    if (const auto found = reign.warnings.find(to); found != reign.warnings.end()) {
+        const Warning& warning = found->second;
+        if (warning.rounds >= mostWarnings && warning.until - warning.since >= longestWarning
+            && (!m_hasInbox || node.handled > warning.first))
+            report(Property::Terms, "led-despite-higher-term", leader, {term, Index()}, {warning.reply},
+                   {{"higherTerm", warning.term.value()}, {"replies", warning.rounds}});
+    }
+    if (std::exchange(reign.hasBegun, true))
+        return;
+    node.mayHold[term] = Index(Index::limit);
+    if (reign.grants.size() + 1 < m_majority) {
+        const auto own = node.candidacies.find(term);
+        std::vector<std::uint64_t> events{own == node.candidacies.end() ? 0 : own->second};
+        for (const auto& [voter, n] : reign.grants)
+            events.push_back(n);
+        report(Property::Quorum, "led-without-majority", leader, {term, Index()}, std::move(events),
+               {{"have", reign.grants.size() + 1}, {"needed", m_majority}});
+    }
+    const Proven<NodeId>& first = m_leaders.try_emplace(term, Proven<NodeId>{leader, m_n}).first->second;
+    if (first.value != leader)
+        m_found->push_back({Property::ElectionSafety,
+                            "two-leaders",
+                            {first.value, leader},
+                            Index(),
+                            term,
+                            {first.event, m_n},
+                            {},
+                            term.value()});
+}
+
+void MessageCheck::warns(const NodeId& leader, const Packet& reply)
+{
+    if (reply.request.event == 0 || reply.term <= reply.request.value)
+        return;
+    Warning& warning = m_reigns[{reply.request.value, leader}].warnings[reply.from];
+    if (warning.rounds == 0)
+        warning = {reply.term, reply.sent, m_n, 0, 0, m_now, m_now};
+    if (reply.request.event > warning.latest) {
+        warning.latest = m_n;
+        warning.until = m_now;
+        ++warning.rounds;
+    }
+}
+
+void MessageCheck::appends(const AppendEntries& request, Packet& packet)
+{
+    packet.round = request.round;
+    packet.previous = {request.prevLogTerm, request.prevLogIndex};
+    inherit(packet.previous);
+    Index index = request.prevLogIndex;
+    for (const EntryPtr& entry : request.entries) {
+        index = index.next();
+        if (packet.ends.empty() || packet.ends.back().term != entry->term) {
+            packet.ends.push_back({entry->term, index});
+            shows(packet.from, request.term, packet.ends.back());
+        }
+        packet.ends.back().index = index;
+        if (entry->type == EntryType::Configuration && entry->term >= m_firstElection)
+            m_seesAll = false;
+    }
+    if (!packet.ends.empty()) { // the position in a heartbeat may be unset
+        m_pairsReplies = m_pairsReplies && request.round != 0;
+        shows(packet.from, request.term, packet.previous);
+        for (const Position& end : packet.ends)
+            shows(packet.from, request.term, end);
+        if (Node& node = m_nodes[packet.from];
+            request.term >= node.newestLeader && packet.ends.back() > node.holds.value) {
+            node.newestLeader = request.term;
+            node.holds = {packet.ends.back(), m_n};
+        }
+    }
+    commits(packet.from, request.term, request.leaderCommit);
+}
+
+void MessageCheck::shows(const NodeId& leader, Term term, Position entry)
+{
+    if (entry.term.isZero() || entry.index.isZero())
+        return;
+    inherit(entry);
+    auto& log = m_reigns[{term, leader}].log;
+    const Proven<Index> here{entry.index, m_n};
+    const auto span = log.try_emplace(entry.term, Reign::Span{here, here}).first;
+    if (entry.index < span->second.first.value)
+        span->second.first = here;
+    if (entry.index > span->second.last.value)
+        span->second.last = here;
+    // If the terms in a leader's log seem to fall, we may be misreading its indexes.
+    if ((span != log.begin() && std::prev(span)->second.last.value >= entry.index)
+        || (std::next(span) != log.end() && std::next(span)->second.first.value <= entry.index))
+        m_seesAll = false;
+    const Position committed = m_committed.value;
+    const bool excludesIt = (entry.index <= committed.index && entry.term > committed.term)
+        || (entry.index >= committed.index && entry.term < committed.term);
+    if (term > committed.term && excludesIt)
+        report(Property::LeaderCompleteness, "led-without-committed-entry", leader, {term, committed.index},
+               {m_committed.event}, {{"entryTerm", committed.term.value()}});
+}
+
+// The message that proves that this entry of a leader is from an earlier term, or 0.
+std::uint64_t MessageCheck::proofOfOlder(const Reign& reign, Term term, Index index)
+{
+    const auto own = reign.log.lower_bound(term);
+    if (own == reign.log.begin())
+        return 0;
+    const Proven<Index>& last = std::prev(own)->second.last;
+    return index <= last.value ? last.event : 0;
+}
+
+// A leader may have committed entries without telling anybody, and every reply that was sent may have arrived. So a
+// commit index is wrong only if the replies of the whole run gave no leader the right to reach it.
+void MessageCheck::commits(const NodeId& leader, Term term, Index commit)
+{
+    const Reign& reign = m_reigns[{term, leader}];
+    if (commit <= std::max(m_committable, m_inherited)) {
+        const auto own = reign.log.find(term);
+        if (commit > m_committed.value.index && own != reign.log.end() && own->second.first.value <= commit
+            && commit <= own->second.last.value)
+            m_committed = {{term, commit}, m_n};
+        return;
+    }
+    m_committable = commit; // later leaders only repeat the mistake
+    std::vector<std::uint64_t> events;
+    std::uint64_t have = 1;
+    for (const auto& [follower, match] : reign.matches) {
+        have += match.value >= commit ? 1U : 0U;
+        events.push_back(match.event);
+    }
+    if (have >= m_majority)
+        events.push_back(proofOfOlder(reign, term, commit));
+    report(Property::CommitRule, have < m_majority ? "committed-without-majority" : "committed-earlier-term",
+           leader, {term, commit}, std::move(events), {{"have", have}, {"needed", m_majority}});
+}
+
+void MessageCheck::acknowledges(const NodeId& follower, const NodeId& leader, Term term, Index match)
+{
+    Reign& reign = m_reigns[{term, leader}];
+    Proven<Index>& best = reign.matches[follower];
+    if (match <= best.value)
+        return;
+    best = {match, m_n};
+    std::vector<Index> matches{Index(Index::limit)};
+    for (const auto& [id, each] : reign.matches)
+        matches.push_back(each.value);
+    matches.resize(std::max(m_size, matches.size()));
+    std::ranges::sort(matches, std::greater());
+    // An entry that every node stores is committed, whatever its term (§5.4.2).
+    const Index ofMajority = matches[m_majority - 1];
+    m_committable =
+        std::max(m_committable, proofOfOlder(reign, term, ofMajority) == 0 ? ofMajority : matches.back());
+}
+
+void MessageCheck::answers(const NodeId& to, Packet& reply, Index match)
+{
+    Node& node = m_nodes[reply.from];
+    const bool accepts = reply.kind == MessageKind::EntriesAccepted;
+    if (accepts)
+        acknowledges(reply.from, to, reply.term, match);
+    const auto found = std::ranges::find(node.pending, reply.round, &Packet::round);
+    if (found == node.pending.end()) {
+        m_pairsReplies = m_pairsReplies && reply.round != 0;
+        return;
+    }
+    const Packet request = std::move(*found);
+    node.pending.erase(found);
+    node.handled = std::max(node.handled, request.delivered);
+    reply.request = {request.term, request.sent};
+    if (accepts) {
+        checkAccepted(reply.from, request, match);
+        acknowledges(reply.from, to, reply.term,
+                     request.ends.empty() ? request.previous.index : request.ends.back().index);
+    } else if (!reply.term.isZero() && reply.term != request.term && reply.term < request.floor.value) {
+        report(Property::Terms, "replied-with-lower-term", reply.from, {reply.term, Index()},
+               {request.floor.event}, {{"higherTerm", request.floor.value.value()}});
+    }
+    if (accepts || mayHold(node, request.previous))
+        absorb(node, request);
+    if (!reply.term.isZero() && request.term > node.floor.value) // an empty reply may mean "not handled"
+        node.floor = {request.term, request.sent};
+}
+
+void MessageCheck::checkAccepted(const NodeId& id, const Packet& request, Index match)
+{
+    // The reply to a heartbeat or a snapshot promises too little in some programs.
+    if (request.kind != MessageKind::AppendEntries || match < request.ends.back().index)
+        return;
+    Node& node = m_nodes[id];
+    checkFloor(id, request);
+    if (!mayHold(node, request.previous))
+        report(Property::LogMatching, "accepted-despite-mismatch", id, {request.term, request.previous.index},
+               {request.sent}, {{"entryTerm", request.previous.term.value()}});
+    else if (request.term == node.newestLeader && request.ends.back() > node.holds.value
+             && request.previous.index >= node.snapshot)
+        node.holds = {request.ends.back(), m_n};
+}
+
+} // namespace raft::check
