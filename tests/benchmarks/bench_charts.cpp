@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
-// What the charts cost: reading a run for them, and of that the sizes of its messages. No arguments.
+// The cost of indexing a run, beside that of only reading it. The argument is a recording; without one, a run is made up.
+#include "raftcore/trace/file.h"
 #include "tests/support/synthetictrace.h"
-#include "ui/charts/samples.h"
+#include "ui/session/labels.h"
 
-#include <chrono>
 #include <cstdio>
+#include <ctime>
 
-using namespace ui::charts;
 using namespace raft::trace;
 
 namespace {
@@ -16,34 +16,28 @@ void measure(const char* name, std::uint64_t events, Work&& work)
 {
     double best = 1e9;
     for (int round = 0; round < 5; ++round) {
-        const auto begin = std::chrono::steady_clock::now();
+        const std::clock_t begin = std::clock();
         work();
-        const std::chrono::duration<double, std::micro> took = std::chrono::steady_clock::now() - begin;
-        best = std::min(best, took.count());
+        best = std::min(best, 1e6 * static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC);
     }
     std::printf("%-34s %8.3f µs an event\n", name, best / static_cast<double>(events));
 }
 
 } // namespace
 
-int main()
+int main(int argc, char* argv[])
 {
-    const auto run = raft::test::syntheticBusyCluster(5, 200'000, 3);
-    std::uint64_t bytes = 0;
+    std::shared_ptr<TraceStore> run;
+    if (argc < 2) {
+        run = raft::test::syntheticBusyCluster(5, 200'000, 3);
+    } else if (const auto loaded = loadFile(argv[1])) {
+        run = loaded->store;
+    } else {
+        std::puts(loaded.error().message.c_str());
+        return 1;
+    }
     measure("reading alone", run->size(), [&] { run->forEach(1, run->size(), [](const Event&) { return true; }); });
-    measure("reading and sizes", run->size(), [&] {
-        PacketSizes sizes;
-        run->forEach(1, run->size(), [&](const Event& event) {
-            if (const auto* sent = std::get_if<PacketSent>(&event.body))
-                bytes += sizes.of(event.node, "0123456789abcdef", *sent);
-            return true;
-        });
-    });
-    measure("all samples", run->size(), [&] {
-        Samples samples;
-        samples.open(run);
-        while (samples.work(10'000)) { }
-        bytes += samples.bytes().total();
-    });
-    return bytes > 0 ? 0 : 1;
+    measure("with statistics and charts", run->size(), [&] { raft::index::Indexer(run->header()).catchUp(*run); });
+    measure("with the whole index", run->size(), [&] { ui::indexOf(*run); });
+    return 0;
 }

@@ -50,22 +50,20 @@ int main(int argc, char* argv[])
     QTextStream out(stdout);
     const auto store = raft::test::syntheticBusyCluster(5, events);
     FilteredRun index;
-    index.open(store);
     CpuTimer timer;
     timer.start();
-    while (index.work(2'000)) { }
+    index.open(store, indexOf(*store));
     const double read = milliseconds(timer.nsecsElapsed());
     const double size = static_cast<double>(store->size());
-    out << QStringLiteral("%1 events over %2 s: read in %3 ms (%4 ns an event), %5 bytes an event beside the trace's %6\n")
+    out << QStringLiteral("%1 events over %2 s: read in %3 ms (%4 ns an event), %5 bytes an event in the trace\n")
                .arg(store->size())
                .arg(static_cast<double>(store->lastTime().count()) / 1e6, 0, 'f', 1)
                .arg(read, 0, 'f', 0)
                .arg(read * 1e6 / size, 0, 'f', 0)
-               .arg(static_cast<double>(index.bytes()) / size, 0, 'f', 1)
                .arg(static_cast<double>(store->memoryBytes()) / size, 0, 'f', 1);
     timer.start();
     Filter filter;
-    filter.set(Category::Heartbeats, false);
+    filter.lane = 1;
     index.setFilter(filter);
     out << QStringLiteral("another filter: %1 ms\n").arg(milliseconds(timer.nsecsElapsed()), 0, 'f', 1);
     index.setFilter({});

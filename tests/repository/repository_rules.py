@@ -16,7 +16,7 @@ WINDOW = PLAIN | {"Gui", "Widgets", "Svg"}
 
 # ui: what every view may use.
 SHARED = {"ui/session", "ui/theme", "ui/narration", "ui/actions", "ui/accessible"}
-WATCHED = {"raftcore/cluster", "raftcore/trace", "raftcore/consensus"}
+WATCHED = {"raftcore/cluster", "raftcore/index", "raftcore/trace", "raftcore/consensus"}
 
 # folder: (the folders it may include and link, the Qt modules it may use). "*" stands for one name.
 # Read from the top: a folder uses only what stands above it (app/support: what both programs share), so there is no
@@ -29,19 +29,26 @@ RULES = {
     "raftcore/network": ({"raftcore/consensus", "raftcore/wire"}, PLAIN),
     "raftcore/trace": ({"raftcore/consensus"}, PLAIN),
     "raftcore/export": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace"}, PLAIN),
-    "raftcore/check": ({"raftcore/consensus", "raftcore/trace"}, PLAIN),
-    "raftcore/node": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network"}, PLAIN),
+    "raftcore/index": ({"raftcore/consensus", "raftcore/files", "raftcore/trace"}, set()),
+    "raftcore/check": ({"raftcore/consensus", "raftcore/trace", "raftcore/index"}, PLAIN),  # but see NOT_THE_MONITOR
+    "raftcore/node": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
+                       "raftcore/trace"}, PLAIN),
     "raftcore/cluster": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
                           "raftcore/node", "raftcore/trace"}, PLAIN),
-    "raftcore/scenario": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/cluster"}, PLAIN),
+    "raftcore/scenario": ({"raftcore/consensus", "raftcore/trace", "raftcore/index", "raftcore/check",
+                           "raftcore/cluster"}, PLAIN),
+    "raftcore/course": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/cluster",
+                         "raftcore/scenario"}, PLAIN),
+    "raftcore/outside": ({"raftcore/consensus", "raftcore/trace", "raftcore/network", "raftcore/node",
+                          "raftcore/cluster"}, PLAIN),
     "raftcore/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/scenario",
                        "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
     "ui/theme": ({"raftcore/consensus"}, WINDOW),
     "ui/narration": ({"raftcore/consensus", "raftcore/trace"}, CORE),
-    "ui/accessible": (set(), WINDOW),
-    "ui/session": (WATCHED | {"ui/narration", "ui/theme"}, WINDOW),
+    "ui/accessible": ({"ui/theme"}, WINDOW),
+    "ui/session": (WATCHED | {"ui/narration", "ui/theme", "raftcore/wire"}, WINDOW),  # counts bytes
     "ui/actions": (WATCHED | {"ui/narration", "ui/theme", "ui/session"}, WINDOW),
-    "ui/charts": (WATCHED | SHARED | {"raftcore/wire"}, WINDOW | {"Charts"}),  # counts bytes
+    "ui/charts": (WATCHED | SHARED, WINDOW | {"Charts"}),
     "ui/cluster": (WATCHED | SHARED | {"ui/rules"}, WINDOW),
     "ui/spacetime": (WATCHED | SHARED | {"ui/timeline", "ui/cluster"}, WINDOW),
     "ui/dialogs": (WATCHED | SHARED | {"ui/rules", "ui/scenarios", "ui/tuning"}, WINDOW),
@@ -51,8 +58,9 @@ RULES = {
     "ui/alight": (WATCHED | SHARED, WINDOW),
     "ui/machines": (WATCHED | SHARED, WINDOW),
     "ui/*": (WATCHED | SHARED, WINDOW),
-    "app/window": ({"raftcore/*", "ui/*", "app/support"}, WINDOW),
-    "app/*": ({"raftcore/*", "ui/narration", "app/support"}, PLAIN),  # app/cli, and app/support for both programs
+    "app/window": ({"raftcore/*", "ui/*", "app/support", "app/page"}, WINDOW),
+    "app/cli": ({"raftcore/*", "ui/narration", "app/support", "app/page"}, PLAIN),
+    "app/*": ({"raftcore/*", "ui/narration", "app/support"}, PLAIN),  # app/page and app/support, for both programs
 }
 RULES = {folder: (uses | {"raftcore/files"} if modules else uses, modules) for folder, (uses, modules) in RULES.items()}
 PARTS = ("raftcore", "ui", "app")
@@ -62,6 +70,9 @@ CHECK_MAY_READ = {"types.h", "names.h", "packetid.h", "result.h", "fields.h", "e
                   "observation.h", "configuration.h"}
 # The values that the trace is made of reach it by way of raftcore/trace; the machine must not, by any way.
 CHECK_MAY_REACH = CHECK_MAY_READ | {"sealed.h", "tuning.h", "rulebook.h"}
+# Nor may it share a mistake with the views, so the index and the fold must not reach it either.
+DERIVED_STATE = re.compile(r"raftcore/index/|raftcore/trace/(clusterstate|fold\w*|history|leadership)\.h")
+NOT_THE_MONITOR = {"raftcore/check/statistics.h", "raftcore/check/durations.h"}  # these only forward to the index
 
 # A machine without threads, clocks, files or randomness of its own.
 NOT_IN_CONSENSUS = {"condition_variable", "filesystem", "fstream", "future", "iostream", "mutex", "random",
@@ -74,6 +85,7 @@ FORBIDDEN_CALLS = re.compile(r"processEvents\(|BlockingQueuedConnection")
 FORBIDDEN_WORDS = re.compile(r"(?<![\w.-])/work[/]|\.\./share[d]")
 INCLUDE = re.compile(r'^\s*#\s*include\s*(?:<([^>]+)>|"([^"]+)")')
 TARGET = re.compile(r"\b(raftcore|ui|app)_([a-z]+)\b")
+NESTED_TARGETS = {"raftcore_observe": "raftcore/trace"}
 QT_TARGET = re.compile(r"\bQt6::(\w+)")
 
 
@@ -126,8 +138,8 @@ class Checker:
         return len(files)
 
     def check_reach(self, files):
-        """The monitor sees none of the machine, through no other header either."""
-        waiting = [path for path in files if path.suffix in (".h", ".cpp")]
+        """The monitor sees none of the machine, the index or the fold, through no other header either."""
+        waiting = [path for path in files if path.suffix in (".h", ".cpp") and str(path) not in NOT_THE_MONITOR]
         seen = set(waiting)
         while waiting:
             path = waiting.pop()
@@ -135,6 +147,9 @@ class Checker:
             for number, line in enumerate(text.split("\n"), 1):
                 found = INCLUDE.match(line)
                 header = PurePosixPath(found[2]) if found and found[2] else None
+                if header and DERIVED_STATE.match(str(header)):
+                    self.offend(path, number, f"brings {header} to the safety monitor, which must derive its own state")
+                    continue
                 if header is None or header in seen or not (self.root / header).is_file():
                     continue
                 seen.add(header)
@@ -229,7 +244,7 @@ class Checker:
                 elif not rule and module == "Charts" and path.parts[:3] != ("tests", "ui", "charts"):
                     self.offend(path, number, "Qt Charts is linked by ui/charts alone")
             for part, name in TARGET.findall(line):
-                target = f"{part}/{name}"
+                target = NESTED_TARGETS.get(f"{part}_{name}", f"{part}/{name}")
                 if rule and target != folder and not matches(target, rule[0]):
                     self.offend(path, number, f"{folder} may not link {target}")
 

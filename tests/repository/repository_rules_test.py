@@ -88,7 +88,7 @@ class RepositoryRulesTest(unittest.TestCase):
         for folder, target in (("raftcore/consensus", "raftcore/trace"), ("raftcore/wire", "raftcore/network"),
                                ("raftcore/storage", "raftcore/wire"), ("raftcore/network", "raftcore/node"),
                                ("raftcore/trace", "raftcore/cluster"), ("raftcore/check", "raftcore/node"),
-                               ("raftcore/node", "raftcore/trace"), ("raftcore/cluster", "raftcore/check"),
+                               ("raftcore/node", "raftcore/index"), ("raftcore/cluster", "raftcore/check"),
                                ("raftcore/cluster", "ui/session"), ("ui/narration", "raftcore/cluster"),
                                ("ui/logs", "raftcore/node"), ("ui/logs", "ui/charts"), ("ui/logs", "app/window"),
                                ("ui/theme", "ui/session"), ("ui/session", "ui/actions"),
@@ -103,6 +103,11 @@ class RepositoryRulesTest(unittest.TestCase):
     def test_the_monitor_does_not_see_the_machine_through_other_headers(self):
         text = SPDX + '#include "raftcore/consensus/log.h"\n'
         self.assert_reported("raftcore/trace/trace.h", text, 2, "see nothing of the machine")
+
+    def test_the_monitor_sees_neither_the_index_nor_the_fold(self):
+        for header in ("raftcore/index/runindex.h", "raftcore/trace/clusterstate.h", "raftcore/trace/history.h"):
+            for path in ("raftcore/check/other.h", "raftcore/trace/trace.h"):
+                self.assert_reported(path, SPDX + f'#include "{header}"\n', 2, "must derive its own state")
 
     def test_qt_modules_stay_in_their_folders(self):
         for folder, header, reason in (("raftcore/consensus", "<QString>", "may not use Qt Core"),

@@ -7,7 +7,9 @@ namespace ui::alight {
 
 raft::index::EventSet usesOf(const raft::index::RunIndex& run, Line line)
 {
-    return {run.events(), [line](const raft::index::EventClass& event) { return event.label.rules[static_cast<std::size_t>(line)]; }};
+    return {run.events(), [line](const raft::index::EventClass& event) {
+                return event.label.rules[static_cast<std::size_t>(line)];
+            }};
 }
 
 Standing standingOf(const raft::index::RunIndex& run, Line line, std::uint64_t n, std::uint64_t since)
@@ -23,7 +25,10 @@ Standing standingOf(const raft::index::RunIndex& run, Line line, std::uint64_t n
         if (const std::size_t row = run.events().classOf(use).row; row != raft::index::noRow)
             nodes.insert(run.timeline().nodes()[row].id);
     }
-    return {uses.countUpTo(n), last, {nodes.begin(), nodes.end()}, run.timeline().termAfter(run.events().classOf(last).row, last)};
+    return {uses.countUpTo(n),
+            last,
+            {nodes.begin(), nodes.end()},
+            run.timeline().termAfter(run.events().classOf(last).row, last)};
 }
 
 } // namespace ui::alight

@@ -8,10 +8,10 @@ namespace ui::alight {
 
 // How a line stands at an instant.
 struct Standing {
-    std::uint64_t count = 0;          // of uses so far
-    std::uint64_t last = 0;           // the event of the last one; 0 = none
-    std::vector<raft::NodeId> nodes;  // who acted lately; or, when nobody did, last; sorted
-    raft::Term term;                  // of whoever acted last, right after it
+    std::uint64_t count = 0;         // of uses so far
+    std::uint64_t last = 0;          // the event of the last one; 0 = none
+    std::vector<raft::NodeId> nodes; // who acted lately; or, when nobody did, last; sorted
+    raft::Term term;                 // of whoever acted last, right after it
     friend bool operator==(const Standing&, const Standing&) = default;
 };
 

@@ -290,6 +290,7 @@ void ClientsPanel::refresh()
     const auto* chosen = m_model.request(m_list->currentIndex());
     m_retry->setEnabled(can && chosen);
     m_sums->setText(client ? tr("%1 accepted, %2 rejected, %3 unknown").arg(text::of(client->ok), text::of(client->refused), text::of(client->unknown))
+                    : m_session.isOpen() && !m_session.header().knows(raft::trace::Known::Clients) ? tr("Requests are unknown.")
                     : can  ? tr("No requests yet. Type a command and click Send.")
                            : tr("No requests yet."));
     m_settling = false;

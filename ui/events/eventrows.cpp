@@ -51,7 +51,9 @@ void Filter::set(Category category, bool on)
 Filter Filter::standard()
 {
     Filter filter;
-    for (const Category category : {Category::Elections, Category::Replication, Category::Clients, Category::Faults, Category::Safety, Category::Members, Category::Snapshots})
+    for (const Category category :
+         {Category::Elections, Category::Replication, Category::Clients, Category::Faults, Category::Safety,
+          Category::Members, Category::Snapshots})
         filter.set(category, true);
     return filter;
 }
@@ -108,9 +110,11 @@ void EventRows::select()
     m_hidden.clear();
     const auto& faults = m_run.timeline().faults();
     for (const raft::index::FaultSpan& old : faults) {
-        const auto next = std::partition_point(faults.begin(), faults.end(), [&](const auto& span) { return span.began <= old.healed; });
-        if (next != faults.end() && next->began == old.healed + 1 && next->from == old.to && isSamePlace(next->fault, old.fault)
-            && next->began <= m_run.events().size() && m_passing.contains(old.healed))
+        const auto next = std::partition_point(faults.begin(), faults.end(),
+                                               [&](const auto& span) { return span.began <= old.healed; });
+        if (next != faults.end() && next->began == old.healed + 1 && next->from == old.to
+            && isSamePlace(next->fault, old.fault) && next->began <= m_run.events().size()
+            && m_passing.contains(old.healed))
             m_hidden.push_back(static_cast<std::uint32_t>(old.healed));
     }
     std::sort(m_hidden.begin(), m_hidden.end());
@@ -126,9 +130,11 @@ void EventRows::search()
     const auto find = [this, to](const std::stop_token& stop, Numbers* found) {
         const Narrator teller = narrator();
         Event each;
-        for (std::uint64_t n = m_passing.after(m_searched); n != 0 && n <= to && !stop.stop_requested() && event(n, each); n = m_passing.after(n)) {
+        for (std::uint64_t n = m_passing.after(m_searched);
+             n != 0 && n <= to && !stop.stop_requested() && event(n, each); n = m_passing.after(n)) {
             const Story story = teller.tell(each);
-            if (story.sentence.contains(m_filter.text, Qt::CaseInsensitive) || story.subject.contains(m_filter.text, Qt::CaseInsensitive))
+            if (story.sentence.contains(m_filter.text, Qt::CaseInsensitive)
+                || story.subject.contains(m_filter.text, Qt::CaseInsensitive))
                 found->push_back(static_cast<std::uint32_t>(n));
         }
         m_finishedAt = to;
@@ -145,7 +151,8 @@ void EventRows::search()
 
 std::size_t EventRows::countUpTo(std::uint64_t n) const
 {
-    return m_filter.text.isEmpty() ? m_passing.countUpTo(n) - countUpToIn(m_hidden, n) : countUpToIn(m_found, n);
+    return m_filter.text.isEmpty() ? m_passing.countUpTo(n) - countUpToIn(m_hidden, n)
+                                   : countUpToIn(m_found, n);
 }
 
 std::uint64_t EventRows::at(std::size_t position) const
@@ -164,7 +171,8 @@ std::uint64_t EventRows::at(std::size_t position) const
 std::size_t EventRows::repeatsOf(std::uint64_t first, std::uint64_t n) const
 {
     const auto found = m_folded.find(first);
-    return found != m_folded.end() && m_filter.folds && m_filter.canFold() ? countUpToIn(found->second, n) : 0;
+    return found != m_folded.end() && m_filter.folds && m_filter.canFold() ? countUpToIn(found->second, n)
+                                                                           : 0;
 }
 
 raft::Term EventRows::termOf(std::uint64_t n) const

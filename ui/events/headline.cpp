@@ -156,6 +156,8 @@ QString Headline::present() const
     const ClusterState& state = m_session.state();
     if (const NodeState* leader = leaderInForce(state))
         return tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm));
+    if (!m_session.header().knows(raft::trace::Known::Reasons))
+        return tr("No leader is known.");
     return state.highestTerm.isZero() ? tr("All nodes start as followers. The first one to time out starts an election.")
                                       : tr("There is no leader. The highest term is %1.").arg(text::of(state.highestTerm));
 }

@@ -17,7 +17,8 @@ inline RunExtent extentOf(const Session& session)
 {
     if (!session.isOpen())
         return {};
-    constexpr std::uint64_t usualBacklog = 50'000; // events; the index of a running cluster always trails a little
+    constexpr std::uint64_t usualBacklog =
+        50'000; // events; the index of a running cluster always trails a little
     const raft::Time edge = session.liveEdge();
     const std::uint64_t backlog = session.trace()->size() - session.index().size();
     if (session.isReading() || backlog > usualBacklog)

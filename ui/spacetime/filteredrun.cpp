@@ -13,14 +13,16 @@ void Filter::set(Category category, bool on)
 
 bool Filter::passes(const MessageLine& line) const
 {
-    return has(static_cast<Category>(line.category)) && (!lane || line.from == *lane || line.to == *lane) && (!term || line.term == *term);
+    return has(static_cast<Category>(line.category)) && (!lane || line.from == *lane || line.to == *lane)
+        && (!term || line.term == *term);
 }
 
 bool Filter::passes(MarkKind kind, std::size_t at, raft::Term in) const
 {
     const Category category = categoryOf(kind);
     const bool isAlways = category == Category::Faults || category == Category::Members;
-    return (isAlways || has(category)) && (!lane || at == *lane) && (!term || in.value() == *term || category == Category::Faults);
+    return (isAlways || has(category)) && (!lane || at == *lane)
+        && (!term || in.value() == *term || category == Category::Faults);
 }
 
 void FilteredRun::open(std::shared_ptr<const TraceStore> store, const raft::index::RunIndex& run)
@@ -59,7 +61,8 @@ void FilteredRun::narrow(std::size_t firstLine)
 const FilteredRun::Numbers& FilteredRun::shown(Category category) const
 {
     const auto number = static_cast<std::size_t>(category);
-    return m_filter.lane || m_filter.term || !m_filter.has(category) ? m_narrowed[number] : lines().ofCategory(number);
+    return m_filter.lane || m_filter.term || !m_filter.has(category) ? m_narrowed[number]
+                                                                     : lines().ofCategory(number);
 }
 
 std::optional<std::uint8_t> FilteredRun::laneOf(const raft::NodeId& node) const
@@ -80,7 +83,8 @@ std::optional<std::uint64_t> FilteredRun::neighbour(std::uint8_t lane, std::uint
     const raft::index::EventSet candidates(events(), [&](const raft::index::EventClass& event) {
         if (const auto kind = markOf(event.label))
             return event.row == lane && m_filter.passes(*kind, lane, raft::Term(m_filter.term.value_or(0)));
-        return event.row == lane && event.is<PacketSent, PacketDelivered>() && m_filter.has(static_cast<Category>(event.label.category));
+        return event.row == lane && event.is<PacketSent, PacketDelivered>()
+            && m_filter.has(static_cast<Category>(event.label.category));
     });
     constexpr int mostTried = 100'000;
     for (int tried = 0; tried < mostTried; ++tried) {

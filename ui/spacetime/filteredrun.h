@@ -11,7 +11,7 @@ inline constexpr auto heartbeats = static_cast<std::uint8_t>(Category::Heartbeat
 
 // What of a run is drawn. Crashes, pauses, faults and violations always are.
 struct Filter {
-    std::uint32_t categories = ~0U; // bit i = Category i
+    std::uint32_t categories = ~0U;   // bit i = Category i
     std::optional<std::uint8_t> lane; // what this node sends, receives and does
     std::optional<std::uint32_t> term;
     friend bool operator==(const Filter&, const Filter&) = default;
@@ -40,7 +40,8 @@ public:
     std::size_t lanes() const { return std::min(lives().nodes().size(), raft::index::PacketTable::mostRows); }
     std::optional<std::uint8_t> laneOf(const raft::NodeId& node) const;
 
-    const Numbers& shown(Category category) const; // the lines that pass the filter, in the order of their sending
+    const Numbers& shown(
+        Category category) const; // the lines that pass the filter, in the order of their sending
     bool showsMark(std::uint64_t n) const;
     // The next or previous event at a lane that passes the filter; nothing where there is none near.
     std::optional<std::uint64_t> neighbour(std::uint8_t lane, std::uint64_t n, bool forward) const;

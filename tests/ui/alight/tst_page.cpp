@@ -4,6 +4,8 @@
 #include "raftcore/cluster/lab/lab.h"
 #include "tests/support/tracebuilder.h"
 #include "ui/alight/pageview.h"
+#include "ui/session/labels.h"
+#include "ui/session/pagereader.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
@@ -13,7 +15,7 @@ using namespace raft;
 using namespace raft::trace;
 using ui::alight::Acted;
 using ui::alight::Line;
-using ui::alight::PageIndex;
+using raft::index::RunIndex;
 using ui::alight::Reader;
 using ui::alight::Standing;
 
@@ -48,21 +50,13 @@ NodeId leaderOf(const cluster::Lab& run)
     return state.leader() ? state.leader()->id : NodeId();
 }
 
-PageIndex indexOf(const std::shared_ptr<const TraceStore>& store)
-{
-    PageIndex index;
-    index.open(store);
-    while (index.work(1'000)) { }
-    return index;
-}
-
 // The lines that acted in the events after `from`.
-std::set<Line> linesSince(const PageIndex& index, std::uint64_t from)
+std::set<Line> linesSince(const RunIndex& index, std::uint64_t from)
 {
     std::set<Line> lines;
     for (std::size_t i = 0; i < ui::alight::lineCount; ++i) {
         const auto line = static_cast<Line>(i);
-        if (index.countUpTo(line, ~std::uint64_t(0)) > index.countUpTo(line, from))
+        if (usesOf(index, line).after(from) != 0)
             lines.insert(line);
     }
     return lines;
@@ -215,7 +209,7 @@ private Q_SLOTS:
         auto lights = [&, n = std::uint64_t{0}](EventBody body) mutable {
             ++n;
             const ui::alight::Acted lines = reader.read({n, Time(static_cast<std::int64_t>(n)), NodeId("S1"), std::move(body)});
-            return std::find(lines.begin(), lines.end(), Line::CommitOwn) != lines.end();
+            return lines.lines.test(static_cast<std::size_t>(Line::CommitOwn));
         };
         Entry own;
         own.term = Term(4);
@@ -229,24 +223,24 @@ private Q_SLOTS:
     {
         cluster::Lab run(lab(3));
         run.runUntil(Time(1'000'000));
-        const auto calm = indexOf(run.trace());
+        const auto calm = ui::indexOf(*run.trace());
         const NodeId old = leaderOf(run);
         QVERIFY(!old.isEmpty());
         for (const Line line : {Line::TimerRanOut, Line::AskFirst, Line::RaiseTerm, Line::OwnVote, Line::OwnTimer, Line::AskForVotes, Line::Win, Line::VoteGiven, Line::EmptyEntry, Line::CommitOwn, Line::AppendCommit})
-            QVERIFY2(!calm.uses(line).empty(), qPrintable(ui::alight::words(line)));
+            QVERIFY2(usesOf(calm, line).size() > 0, qPrintable(ui::alight::words(line)));
         for (const Line line : {Line::AppendConflict, Line::AppendMismatch, Line::VoteBehind, Line::Snapshot, Line::TakeCommand, Line::QuorumLost, Line::Joint, Line::Session})
-            QVERIFY2(calm.uses(line).empty(), qPrintable(ui::alight::words(line)));
+            QVERIFY2(usesOf(calm, line).size() == 0, qPrintable(ui::alight::words(line)));
 
         // Nothing but heartbeats.
         std::uint64_t from = run.trace()->size();
         run.runUntil(Time(1'300'000));
-        LIT(linesSince(indexOf(run.trace()), from), Line::Heartbeat, Line::Answer, Line::TimerWound);
+        LIT(linesSince(ui::indexOf(*run.trace()), from), Line::Heartbeat, Line::Answer, Line::TimerWound);
 
         // A command, from the client to every state machine.
         from = run.trace()->size();
         append(run, old, "set x 1");
         run.runUntil(Time(1'600'000));
-        LIT(linesSince(indexOf(run.trace()), from), Line::Log, Line::Disk, Line::Commit, Line::Applied, Line::Progress, Line::Apply, Line::Answer, Line::TimerWound, Line::Heartbeat,
+        LIT(linesSince(ui::indexOf(*run.trace()), from), Line::Log, Line::Disk, Line::Commit, Line::Applied, Line::Progress, Line::Apply, Line::Answer, Line::TimerWound, Line::Heartbeat,
             Line::TakeCommand, Line::Replicate, Line::MoveUp, Line::CommitOwn, Line::Reply, Line::AppendNew, Line::AppendCommit);
 
         // The leader is cut off and takes an entry that nobody else will hear of; the others go on; it comes back.
@@ -258,21 +252,21 @@ private Q_SLOTS:
         run.runUntil(Time(4'000'000));
         append(run, others.front(), "set x 3");
         run.runUntil(Time(5'000'000));
-        const auto apart = linesSince(indexOf(run.trace()), from);
+        const auto apart = linesSince(ui::indexOf(*run.trace()), from);
         QVERIFY(apart.contains(Line::QuorumLost));
         QVERIFY(!apart.contains(Line::AppendConflict));
         from = run.trace()->size();
         QVERIFY(run.give(command::HealAll{}));
         run.runUntil(Time(6'000'000));
-        const PageIndex healed = indexOf(run.trace());
+        const RunIndex healed = ui::indexOf(*run.trace());
         QVERIFY(linesSince(healed, from).contains(Line::AppendConflict));
-        QCOMPARE(healed.node(healed.uses(Line::AppendConflict).back()), old);
+        QCOMPARE(standingOf(healed, Line::AppendConflict, healed.size(), from).nodes, std::vector{old});
 
         // A snapshot.
         from = run.trace()->size();
         QVERIFY(run.give(command::TakeSnapshot{others.front()}));
         run.runUntil(Time(6'400'000));
-        const auto later = linesSince(indexOf(run.trace()), from);
+        const auto later = linesSince(ui::indexOf(*run.trace()), from);
         QVERIFY(later.contains(Line::Snapshot));
         QVERIFY(!later.contains(Line::InstallSnapshot));
     }
@@ -288,38 +282,12 @@ private Q_SLOTS:
         auto store = std::make_shared<TraceStore>(builder.header);
         for (const Event& event : builder.events)
             store->append(event.t, event.node, event.body);
-        const PageIndex index = indexOf(store);
-        QCOMPARE(index.standing(Line::Win, won - 1, 0), Standing{});
-        QCOMPARE(index.standing(Line::Win, won, 0), (Standing{1, won, {NodeId("S1")}, Term(1)}));
-        QCOMPARE(index.standing(Line::Win, again, again), (Standing{2, again, {NodeId("S3")}, Term(2)}));
-        QCOMPARE(index.standing(Line::Win, again, 1).nodes, (std::vector<NodeId>{NodeId("S1"), NodeId("S3")}));
-        QCOMPARE(index.countUpTo(Line::Restart, store->size()), std::size_t(3));
-    }
-
-    void aMillionEventsAreReadOnceAndAskedAtOnce()
-    {
-        cluster::Lab run(lab(3));
-        run.runUntil(Time(20'000'000));
-        auto store = std::make_shared<TraceStore>(run.trace()->header());
-        std::vector<Event> events;
-        run.trace()->forEach(1, run.trace()->size(), [&events](const Event& event) {
-            events.push_back(event);
-            return true;
-        });
-        for (std::int64_t round = 0; store->size() < 200'000; ++round) {
-            for (const Event& event : events)
-                store->append(event.t + Duration(round * 20'000'000), event.node, event.body);
-        }
-        const PageIndex index = indexOf(store);
-        QElapsedTimer timer;
-        timer.start();
-        std::uint64_t sum = 0;
-        for (int i = 0; i < 100; ++i) {
-            for (std::size_t line = 0; line < ui::alight::lineCount; ++line)
-                sum += index.standing(static_cast<Line>(line), store->size() - static_cast<std::uint64_t>(i), store->size() - 2'000).count;
-        }
-        QVERIFY(sum > 0);
-        QVERIFY2(timer.elapsed() < 1'000, qPrintable(QString::number(timer.elapsed()))); // 10 ms for the whole page, and far less
+        const RunIndex index = ui::indexOf(*store);
+        QCOMPARE(standingOf(index, Line::Win, won - 1, 0), Standing{});
+        QCOMPARE(standingOf(index, Line::Win, won, 0), (Standing{1, won, {NodeId("S1")}, Term(1)}));
+        QCOMPARE(standingOf(index, Line::Win, again, again), (Standing{2, again, {NodeId("S3")}, Term(2)}));
+        QCOMPARE(standingOf(index, Line::Win, again, 1).nodes, (std::vector<NodeId>{NodeId("S1"), NodeId("S3")}));
+        QCOMPARE(usesOf(index, Line::Restart).size(), std::size_t(3));
     }
 
     // ------------------------------------------------------------ the view
@@ -337,14 +305,14 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(&view));
         QCOMPARE(view.itemCount(), 0); // it says what to do
         session.open(nullptr, run.trace());
-        QTRY_COMPARE(view.index().lookedAt(), run.trace()->size());
-        const auto& wins = view.index().uses(Line::Win);
+        QTRY_COMPARE(session.index().size(), run.trace()->size());
+        const auto& wins = usesOf(session.index(), Line::Win);
         QCOMPARE(wins.size(), std::size_t(1));
-        session.seekEvent(wins.front().event);
+        session.seekEvent(wins.at(0));
         QTRY_COMPARE(view.glow(Line::Win), 1.0);
         QCOMPARE(view.glow(Line::AppendConflict), 0.0);
         QTRY_COMPARE(view.standing(Line::Win).count, std::uint64_t(1));
-        session.seekEvent(wins.front().event - 1);
+        session.seekEvent(wins.at(0) - 1);
         QTRY_COMPARE(view.glow(Line::Win), 0.0);
         QTRY_COMPARE(view.standing(Line::Win).count, std::uint64_t(0));
 
@@ -361,7 +329,7 @@ private Q_SLOTS:
             }
         }
         QVERIFY(hasNext);
-        QCOMPARE(session.state().n, std::uint64_t(wins.front().event));
+        QCOMPARE(session.state().n, std::uint64_t(wins.at(0)));
         QCOMPARE(wanted.count(), 1);
         QVERIFY(wanted.front().front().value<raft::Rule>() == raft::Rule::StrictMajority);
     }
@@ -378,7 +346,7 @@ private Q_SLOTS:
         view.resize(900, 500); // two columns
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
-        QTRY_COMPARE(view.index().lookedAt(), run.trace()->size());
+        QTRY_COMPARE(session.index().size(), run.trace()->size());
         const int lines = view.itemCount();
         QCOMPARE(static_cast<std::size_t>(lines), ui::alight::lineCount);
         view.setFocus();
@@ -388,7 +356,7 @@ private Q_SLOTS:
         QVERIFY(view.itemCount() > lines);
         QTest::keyClick(&view, Qt::Key_Down);
         QTest::keyClick(&view, Qt::Key_Return); // to its last use
-        QCOMPARE(session.state().n, std::uint64_t(view.index().uses(Line::Term).back().event));
+        QCOMPARE(session.state().n, std::uint64_t(usesOf(session.index(), Line::Term).before(UINT64_MAX)));
         QTest::keyClick(&view, Qt::Key_Escape);
         QVERIFY(!view.open());
         QVERIFY(view.isItemSelected(0));
@@ -412,8 +380,8 @@ private Q_SLOTS:
         ui::PageView view(session, themes);
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
-        QTRY_COMPARE(view.index().lookedAt(), run.trace()->size());
-        const std::uint64_t won = view.index().uses(Line::Win).front().event;
+        QTRY_COMPARE(session.index().size(), run.trace()->size());
+        const std::uint64_t won = usesOf(session.index(), Line::Win).at(0);
         Event event;
         QVERIFY(run.trace()->read(won, event));
         session.seek(event.t + session.clusterTimeFor(std::chrono::milliseconds(500)));

@@ -131,9 +131,9 @@ private Q_SLOTS:
     void theTimeWithoutALeaderIsSummedUp()
     {
         const std::vector<LeaderSpan> reigns{{0s, std::nullopt, {}}, {1s, NodeId("S1"), Term(1)}, {3s, std::nullopt, {}}, {4s, NodeId("S2"), Term(9)}};
-        QCOMPARE(outageCurve(reigns, 0s, {0s, 10s}, 5s), (QList<QPointF>{{0, 0}, {1, 1}, {3, 1}, {4, 2}, {5, 2}}));
-        QCOMPARE(outageCurve(reigns, 7s, {3'500ms, 10s}, 5s), (QList<QPointF>{{3.5, 8.5}, {4, 9}, {5, 9}})); // the beginning counts too
-        QVERIFY(outageCurve(reigns, 0s, {6s, 10s}, 5s).isEmpty());
+        QCOMPARE(outageCurve(reigns, {0s, 10s}, 5s), (QList<QPointF>{{0, 0}, {1, 1}, {3, 1}, {4, 2}, {5, 2}}));
+        QCOMPARE(outageCurve(reigns, {3'500ms, 10s}, 5s), (QList<QPointF>{{3.5, 1.5}, {4, 2}, {5, 2}})); // the beginning counts too
+        QVERIFY(outageCurve(reigns, {6s, 10s}, 5s).isEmpty());
     }
 
     void aDistributionIsMeasuredByItsMostFrequentStep()
@@ -141,8 +141,8 @@ private Q_SLOTS:
         Durations histogram;
         QVERIFY(distribution(histogram, 24).empty());
         for (int i = 0; i < 10; ++i)
-            histogram.add(3'500);
-        histogram.add(20'500);
+            histogram.add(3'500us);
+        histogram.add(20'500us);
         const std::vector<double> shares = distribution(histogram, 24);
         QCOMPARE(shares.size(), std::size_t{24});
         QCOMPARE(shares[3], 1.0); // the step from 3 to 4 ms

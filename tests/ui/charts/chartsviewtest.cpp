@@ -31,7 +31,7 @@ struct World {
             view.show();
         session.open(cluster, store);
         if (shown)
-            (void)QTest::qWaitFor([this] { return view.samples().lookedAt() == store->size(); });
+            (void)QTest::qWaitFor([this] { return view.updates() > 0; });
         view.grab();                 // lays the charts out …
         view.setShown(view.shown()); // … and draws them for their sizes
     }
@@ -61,6 +61,18 @@ private Q_SLOTS:
         QVERIFY(!world.session.isFollowing());
         QVERIFY2(std::abs((world.session.playhead() - Time(20'000'000)).count()) < 200'000,
                  qPrintable(QString::number(world.session.playhead().count())));
+    }
+
+    void whatARunDoesNotRecordIsUnknown()
+    {
+        raft::trace::Header header = test::headerOf({"S1"});
+        header.mode = raft::trace::Mode::Imported;
+        World world(std::make_shared<raft::trace::TraceStore>(header));
+        for (const auto chart : world.view.shown())
+            QCOMPARE(world.view.pane(chart)->emptyText().startsWith(u"Unknown"), chart != ChartsView::Terms && chart != ChartsView::Leaders);
+        world.session.open(nullptr, test::SampleRun::study().store());
+        for (const auto chart : world.view.shown())
+            QCOMPARE(world.view.pane(chart)->emptyText(), QString());
     }
 
     void keysMoveThePlayheadOnAChart()
@@ -185,7 +197,7 @@ private Q_SLOTS:
         view.resize(440, 315); // the panel in a window of 1440×900
         view.show();
         session.open(std::make_shared<test::StillCluster>(store), store);
-        QTRY_COMPARE(view.samples().lookedAt(), store->size());
+        QTRY_VERIFY(view.updates() > 0);
         view.grab();
         QVERIFY(view.shown().size() >= 3);
         const auto* scroll = view.findChild<QScrollArea*>();
@@ -260,10 +272,8 @@ private Q_SLOTS:
         QSignalSpy refreshed(&world.session, &Session::refreshed);
         world.session.seek(Time(3'000'000));
         QVERIFY(refreshed.wait(2'000));
-        QCOMPARE(world.view.samples().lookedAt(), std::uint64_t{0});
         QCOMPARE(world.view.updates(), std::uint64_t{0});
         world.view.show();
-        QTRY_COMPARE(world.view.samples().lookedAt(), world.store->size());
         QVERIFY(world.view.updates() > 0);
     }
 

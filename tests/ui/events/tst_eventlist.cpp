@@ -29,6 +29,24 @@ private Q_SLOTS:
         QTRY_VERIFY(list.rows() > 100);
     }
 
+    void anEventLinksToItsSourceLine()
+    {
+        trace::Header header;
+        header.sources = {"logs/other.log", "logs/lab.log"};
+        const auto store = std::make_shared<trace::TraceStore>(header);
+        store->append(trace::Event{1, Time(), NodeId("S1"), trace::Paused{}, 0, {1, 1'200}});
+        session.open(nullptr, store);
+        session.seekEvent(1);
+        QTRY_VERIFY(list.rowText(0).endsWith(u"  lab.log:1200"));
+        std::vector<trace::SourceLine> asked;
+        const QObject scope;
+        connect(&list, &ui::EventList::sourceRequested, &scope, [&](trace::SourceLine line) { asked.push_back(line); });
+        QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, {155, list.itemRect(0).top() + 8});
+        QVERIFY(asked.empty());
+        QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, {155, list.itemRect(0).bottom() - 10});
+        QVERIFY((asked == std::vector<trace::SourceLine>{{1, 1'200}}));
+    }
+
     void aLongSentenceHasMoreLinesAndNoRowLiesUponAnother()
     {
         int lowest = 1'000, highest = 0;

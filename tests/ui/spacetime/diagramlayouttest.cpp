@@ -18,8 +18,7 @@ namespace {
 struct World {
     explicit World(std::shared_ptr<const TraceStore> trace) : store(std::move(trace))
     {
-        index.open(store);
-        while (index.work(1'000'000)) { }
+        index.open(store, indexOf(*store));
     }
     Frame frame(const Range& range, QSizeF size = {1000, 300}, Direction direction = Direction::Rightwards) const
     {
@@ -94,17 +93,22 @@ private Q_SLOTS:
         const Diagram diagram = world.layOut(world.whole(), {400, 300});
         const Frame& frame = diagram.frame;
         std::size_t all = 0;
-        for (std::size_t lane = 0; lane < world.index.lanes(); ++lane) {
-            for (const Mark& mark : world.index.marks(lane, MarkRow::On).all()) {
-                if (mark.kind() != MarkKind::Elected && mark.kind() != MarkKind::Stopped)
-                    continue;
-                ++all;
-                const bool isShown = std::any_of(diagram.marks.begin(), diagram.marks.end(), [&](const MarkShape& shape) {
-                    return shape.lane == lane && rankOf(shape.kind) >= rankOf(mark.kind()) && std::abs(frame.along(shape.point) - frame.alongOf(mark.at)) <= frame.glyph + 1;
-                });
-                QVERIFY2(isShown, qPrintable(QString::number(mark.n)));
-            }
+        std::size_t marks = 0, shown = 0;
+        raft::trace::Event event;
+        for (std::uint64_t n = 1; world.index.read(n, event); ++n) {
+            const auto kind = event.node.isEmpty() ? std::nullopt : markOf(event);
+            marks += kind ? 1U : 0U;
+            if (kind != MarkKind::Elected && kind != MarkKind::Stopped)
+                continue;
+            ++all;
+            const bool isShown = std::any_of(diagram.marks.begin(), diagram.marks.end(), [&](const MarkShape& shape) {
+                return shape.lane == world.index.laneOf(event.node) && rankOf(shape.kind) >= rankOf(*kind) && std::abs(frame.along(shape.point) - frame.alongOf(event.t)) <= frame.glyph + 1;
+            });
+            QVERIFY2(isShown, qPrintable(QString::number(n)));
         }
+        for (const MarkShape& shape : world.layOut(world.whole(), {120, 300}).marks) // whole blocks are counted here
+            shown += shape.count;
+        QCOMPARE(shown, marks);
         QVERIFY(all > 10);
     }
 

@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: MIT
-foreach(name timelinemodeltest timelinegeometrytest timelineviewtest transportbartest)
+foreach(name timelinegeometrytest timelineviewtest transportbartest)
   raftarium_test(ui_timeline_${name} SOURCES ${name}.cpp LINK ui_timeline GUI)
 endforeach()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "tests/ui/timeline/samplerun.h"
+#include "ui/session/labels.h"
 #include "ui/timeline/timelinegeometry.h"
 
 #include <QElapsedTimer>
@@ -16,10 +17,7 @@ namespace {
 
 Timeline read(const std::shared_ptr<TraceStore>& store)
 {
-    Timeline model;
-    model.open(store);
-    while (model.work(1'000'000)) { }
-    return model;
+    return ui::indexOf(*store).timeline();
 }
 
 // One node whose term grows at every multiple of `everyUs`.
@@ -185,8 +183,7 @@ private Q_SLOTS:
     void rowsShrinkAndThenScroll()
     {
         const auto frameFor = [](std::size_t nodes, double height) {
-            Timeline model;
-            model.open(ui::test::SampleRun(nodes).store());
+            const Timeline model = read(ui::test::SampleRun(nodes).store());
             return frameOf(model, measures, {1000, height});
         };
         const Frame five = frameFor(5, 200);
@@ -206,8 +203,7 @@ private Q_SLOTS:
 
     void scrolledRowsAreLaidOutWhereTheyAreSeen()
     {
-        Timeline model;
-        model.open(ui::test::SampleRun(12).store());
+        const Timeline model = read(ui::test::SampleRun(12).store());
         const Layout layout = layOut(model, measures, {1000, 100}, {Time(0), Time(1'000'000)}, Time(1'000), 45);
         QCOMPARE(layout.rows.front().node, NodeId("S6"));
         QVERIFY(layout.rows.back().area.top() < layout.frame.rows.bottom());

@@ -26,7 +26,7 @@ struct World {
             view.show();
         session.open(cluster, store);
         if (shown)
-            (void)QTest::qWaitFor([this] { return view.model().lookedAt() == store->size(); });
+            (void)QTest::qWaitFor([this] { return !session.isReading() && view.drawings() > 0; });
     }
     explicit World() : World(test::SampleRun::study().store()) {}
 
@@ -269,16 +269,15 @@ private Q_SLOTS:
         QCOMPARE(world.view.drawings(), before + 1);
     }
 
-    void nothingIsReadWhileHidden()
+    void nothingIsDrawnWhileHidden()
     {
         World world(test::SampleRun::study().store(), false);
         QSignalSpy refreshed(&world.session, &Session::refreshed);
         world.session.seek(Time(3'000'000));
         QVERIFY(refreshed.wait(2'000));
-        QCOMPARE(world.view.model().lookedAt(), std::uint64_t{0});
         QCOMPARE(world.view.drawings(), std::uint64_t{0});
         world.view.show();
-        QTRY_COMPARE(world.view.model().lookedAt(), world.store->size());
+        QTRY_VERIFY(world.view.drawings() > 0);
     }
 
     void aRunningClusterIsShownUpToItsNewestInstant()
@@ -305,27 +304,24 @@ private Q_SLOTS:
         QCOMPARE(world.view.range().length(), length);
     }
 
-    void aLongTraceDoesNotStopTheWindow()
+    void noSpanReachesIntoUnreadTime()
     {
-        const raft::trace::Header header = test::headerOf({"S1", "S2", "S3"});
-        auto store = std::make_shared<raft::trace::TraceStore>(header);
-        for (std::uint64_t i = 0; i < 200'000; ++i)
-            store->append(Time(static_cast<std::int64_t>(i) * 100), header.nodes[i % 3], raft::TermChanged{raft::Term(i / 9), raft::Term(i / 9 + 1), {}});
+        const auto store = test::SampleRun::study().store();
+        const Time read = store->lastTime();
+        store->setLoading({false, 0.25, 4 * read});
         World world(store, false);
+        world.session.open(nullptr, store);
         world.view.show();
-        qint64 longest = 0; // between two turns of the event loop
-        int turns = 0;
-        QElapsedTimer turn;
-        turn.start();
-        QTimer ticks;
-        connect(&ticks, &QTimer::timeout, this, [&] {
-            longest = std::max(longest, turn.restart());
-            ++turns;
-        });
-        ticks.start(0);
-        QTRY_COMPARE_WITH_TIMEOUT(world.view.model().lookedAt(), store->size(), 30'000);
-        QVERIFY2(longest < 250, qPrintable(QString::number(longest)));
-        QVERIFY(turns > 3);
+        QTRY_VERIFY(!world.view.model().elections().empty());
+        QVERIFY(world.view.range().to >= 4 * read);
+        const auto drawnUntil = [&] {
+            const timeline::Layout layout = world.view.layoutNow();
+            return timeline::timeAt(layout.rows.front().bands.back().rect.right() - 1.5, world.view.range(), layout.frame);
+        };
+        QVERIFY(drawnUntil() <= read);
+        store->append(4 * read, {}, raft::trace::Noted{"the end"});
+        store->setLoading({});
+        QTRY_VERIFY(drawnUntil() > 3 * read);
     }
 
     void theInstantThatIsPointedAtIsSharedAndTheStretchThatWasChosenShown()

@@ -36,6 +36,7 @@ std::shared_ptr<TraceStore> storeOf(const TraceBuilder& builder)
 struct Run {
     std::shared_ptr<const TraceStore> store;
     ClusterState state;
+    raft::index::RunIndex index = ui::indexOf(*store);
 
     explicit Run(std::shared_ptr<const TraceStore> trace) : store(std::move(trace)), state(store->header())
     {
@@ -44,9 +45,9 @@ struct Run {
             return true;
         });
     }
-    Told ask(Ask what, ui::Subject about = {}, std::uint64_t reach = ui::why::reach) const
+    Told ask(Ask what, ui::Subject about = {}) const
     {
-        const Evidence evidence(state, state.t, *store, nullptr, reach);
+        const Evidence evidence(state, state.t, *store, index);
         return ui::why::answerTo(Question{what, std::move(about), {}, QStringLiteral("?")}, evidence);
     }
     std::vector<Question> questions(const ui::Subject& subject) const { return ui::why::questionsFor(subject, state, *store); }
@@ -233,7 +234,7 @@ private Q_SLOTS:
         });
         QVERIFY(cut != 0);
         const ClusterState after = History(later.store).stateAfter(cut);
-        const Told removed = ui::why::answerTo({Ask::Removed, EntryRef{old, from}, {}, {}}, Evidence(after, after.t, *later.store));
+        const Told removed = ui::why::answerTo({Ask::Removed, EntryRef{old, from}, {}, {}}, Evidence(after, after.t, *later.store, later.index));
         SAYS(removed, "truncated its log from");
         SAYS(removed, "set x 1");
         QCOMPARE(removed.reasons.front().event, cut);
@@ -741,12 +742,12 @@ private Q_SLOTS:
         run.runUntil(Time(6'000'000));
         const Run now(run.trace());
         const Question question = ui::why::aboutSpan({Time(3'900'000), Time(6'000'000)});
-        const Told answer = ui::why::answerTo(question, Evidence(now.state, now.state.t, *now.store));
+        const Told answer = ui::why::answerTo(question, Evidence(now.state, now.state.t, *now.store, now.index));
         SAYS(answer, "Nodes stopped: 1.");
         SAYS(answer, "Leaders elected: 1.");
         SAYS(answer, "Faults injected: 1.");
         SAYS_NOT(answer, "Violations");
-        const Told empty = ui::why::answerTo(ui::why::aboutSpan({Time(90'000'000), Time(91'000'000)}), Evidence(now.state, now.state.t, *now.store));
+        const Told empty = ui::why::answerTo(ui::why::aboutSpan({Time(90'000'000), Time(91'000'000)}), Evidence(now.state, now.state.t, *now.store, now.index));
         SAYS(empty, "Nothing happened");
     }
 
@@ -763,7 +764,7 @@ private Q_SLOTS:
         excused.assumption = 1;
         t.add("", excused);
         const Run now(storeOf(t));
-        const Told told = ui::why::answerTo(ui::why::aboutSpan({from, t.now()}), Evidence(now.state, now.state.t, *now.store));
+        const Told told = ui::why::answerTo(ui::why::aboutSpan({from, t.now()}), Evidence(now.state, now.state.t, *now.store, now.index));
         SAYS(told, "S1 is paused");
         SAYS(told, "outside Raft's model: 1.");
         SAYS_NOT(told, "Violations:");
@@ -786,7 +787,7 @@ private Q_SLOTS:
         t.persist("S1");
         t.commit("S1", 3);
         const Run now(storeOf(t));
-        SAYS(ui::why::answerTo(ui::why::aboutSpan({from, t.now()}), Evidence(now.state, now.state.t, *now.store)), "Entries committed: 1;");
+        SAYS(ui::why::answerTo(ui::why::aboutSpan({from, t.now()}), Evidence(now.state, now.state.t, *now.store, now.index)), "Entries committed: 1;");
     }
 
     // ------------------------------------------------------------ all of them
@@ -797,6 +798,7 @@ private Q_SLOTS:
     {
         const auto store = raft::test::syntheticBusyCluster(5, 2'500);
         History history(store);
+        const auto index = ui::indexOf(*store);
         ui::why::Memory memory;
         std::vector<std::uint64_t> instants;
         for (std::uint64_t n = 50; n < store->size(); n += 1'459)
@@ -818,30 +820,44 @@ private Q_SLOTS:
                 subjects.push_back(PacketRef{state.ended.front().packet.id});
             for (const ui::Subject& subject : subjects) {
                 for (const Question& question : ui::why::questionsFor(subject, state, *store)) {
-                    const Told answer = ui::why::answerTo(question, Evidence(state, state.t, *store, &memory));
+                    const Told answer = ui::why::answerTo(question, Evidence(state, state.t, *store, index, &memory));
                     const QString words = answer.toText();
                     QVERIFY2(!answer.verdict.isEmpty() && !words.contains(QLatin1Char('%')) && !words.contains(QStringLiteral("..")), qPrintable(words));
                     for (const ui::why::Reason& reason : answer.reasons) {
                         QVERIFY2(reason.event <= n, qPrintable(words));
                         QVERIFY2(reason.sentence.endsWith(QLatin1Char('.')) && reason.sentence.at(0) == reason.sentence.at(0).toUpper(), qPrintable(reason.sentence));
                     }
-                    QCOMPARE(answer, ui::why::answerTo(question, Evidence(state, state.t, *store)));
+                    QCOMPARE(answer, ui::why::answerTo(question, Evidence(state, state.t, *store, index)));
                 }
             }
         }
     }
 
-    void aSearchThatWasCutShortSaysSo()
+    void aCauseIsFoundHoweverLongAgoItWas()
     {
-        cluster::Lab run(lab(3));
-        run.runUntil(Time(8'000'000));
-        const Run now(run.trace());
-        const NodeRef leader{leaderOf(run)};
-        QVERIFY(now.ask(Ask::Term, leader).limit.isEmpty());
-        const Told answer = now.ask(Ask::Term, leader, 100);
-        QVERIFY2(answer.limit.contains(QStringLiteral("100 events")), qPrintable(answer.toText()));
-        SAYS(answer, "is in term");
-        QCOMPARE(now.ask(Ask::Leads, leader, 1'000), now.ask(Ask::Leads, leader)); // however long ago it was elected
+        raft::test::TraceBuilder t({"S1", "S2", "S3"});
+        t.startAll();
+        t.elect("S1", {"S2"});
+        t.stop("S3");
+        const auto store = std::const_pointer_cast<TraceStore>(storeOf(t));
+        const Run early(store);
+        for (int i = 0; i < 210'000; ++i)
+            store->append(t.now(), NodeId("S1"), TimerFired{Timer::Heartbeat});
+        const Run late(store);
+        SAYS(late.ask(Ask::Down, NodeRef{NodeId("S3")}), "has been down since");
+        for (const Ask ask : {Ask::Term, Ask::Leads})
+            QCOMPARE(late.ask(ask, NodeRef{NodeId("S1")}), early.ask(ask, NodeRef{NodeId("S1")}));
+    }
+
+    void noCauseIsClaimedForAnotherProgram()
+    {
+        raft::test::TraceBuilder t({"S1", "S2", "S3"});
+        t.header.mode = Mode::Imported;
+        t.startAll();
+        t.campaign("S1");
+        const Run now(storeOf(t));
+        SAYS(now.ask(Ask::NoLeader), "The cause is unknown");
+        QVERIFY(!now.ask(Ask::NoLeader).reasons.empty());
     }
 };
 

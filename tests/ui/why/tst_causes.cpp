@@ -155,7 +155,7 @@ ui::why::Answer firstAnswer(const trace::TraceStore& store, const trace::Cluster
                             const ui::Subject& selected = {})
 {
     return ui::why::answerTo(ui::why::questionsFor(selected, state, store).front(),
-                             ui::why::Evidence(state, at, store));
+                             ui::why::Evidence(state, at, store, ui::indexOf(store)));
 }
 
 } // namespace

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: MIT
-// The index against a naive reading of the same trace, and causes and effects against "happened before" on its graph.
+// The diagram's filter, and causes and effects against "happened before" on its graph.
 #include "tests/support/synthetictrace.h"
 #include "tests/support/tracebuilder.h"
 #include "ui/spacetime/cone.h"
 
 #include <QTest>
 
-#include <random>
 #include <set>
 
 using namespace raft::trace;
@@ -17,42 +16,11 @@ using raft::PacketId;
 
 namespace {
 
-FilteredRun indexOf(const std::shared_ptr<const TraceStore>& store, std::uint64_t portion = 1'000'000)
+FilteredRun indexOf(const std::shared_ptr<const TraceStore>& store)
 {
     FilteredRun index;
-    index.open(store);
-    while (index.work(portion)) { }
+    index.open(store, ui::indexOf(*store));
     return index;
-}
-
-struct Naive {
-    std::uint64_t sentN = 0, endN = 0;
-    raft::Time sentAt{}, endAt{};
-    NodeId from, to;
-    bool lost = false, ignored = false;
-};
-
-std::map<PacketId, Naive> readNaively(const TraceStore& store)
-{
-    std::map<PacketId, Naive> all;
-    std::map<NodeId, PacketId> lastArrived;
-    store.forEach(1, store.size(), [&](const Event& event) {
-        if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
-            all[sent->id] = {event.n, 0, event.t, {}, event.node, sent->to, false, false};
-        } else if (const auto* copied = std::get_if<PacketDuplicated>(&event.body)) {
-            all[copied->copy] = {event.n, 0, event.t, {}, all[copied->id].from, all[copied->id].to, false, false};
-        } else if (const auto* arrived = std::get_if<PacketDelivered>(&event.body)) {
-            all[arrived->id].endN = event.n;
-            all[arrived->id].endAt = event.t;
-            lastArrived[event.node] = arrived->id;
-        } else if (const auto* lost = std::get_if<PacketLost>(&event.body)) {
-            all[lost->id].endN = event.n;
-            all[lost->id].endAt = event.t;
-            all[lost->id].lost = true;
-        }
-        return true;
-    });
-    return all;
 }
 
 // Three nodes; a message each way, one lost, one that crosses another.
@@ -114,58 +82,10 @@ std::set<std::uint64_t> reached(const TraceStore& store, std::uint64_t n, bool p
 
 } // namespace
 
-class DiagramIndexTest : public QObject {
+class FilteredRunTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyPacketIsALineWithItsFate()
-    {
-        const auto store = raft::test::syntheticBusyCluster(5, 20'000);
-        const FilteredRun index = indexOf(store, 777);
-        const auto naive = readNaively(*store);
-        QCOMPARE(index.lines().size(), naive.size());
-        QVERIFY(naive.size() > 1'000);
-        std::size_t lost = 0;
-        for (const auto& [packet, of] : naive) {
-            const auto at = index.lines().find(packet);
-            QVERIFY(at);
-            const MessageLine& line = index.lines()[*at];
-            QVERIFY(line.packet() == packet);
-            QCOMPARE(std::uint64_t{line.sentN}, of.sentN);
-            QCOMPARE(std::uint64_t{line.endN}, of.endN);
-            QCOMPARE(line.sentAt, of.sentAt.count());
-            QVERIFY(of.endN == 0 || line.endAt == of.endAt.count());
-            QCOMPARE(line.fate == Fate::Lost, of.lost);
-            QCOMPARE(index.lives().nodes()[line.from].id, of.from);
-            QCOMPARE(index.lives().nodes()[line.to].id, of.to);
-            QCOMPARE(index.lines().ofEvent(of.sentN), at);
-            lost += of.lost ? 1U : 0U;
-        }
-        QVERIFY(lost > 0);
-        QCOMPARE(index.lines().lost().size(), lost);
-    }
-
-    void everyMarkedEventIsAMarkInItsOrder()
-    {
-        const auto store = raft::test::syntheticBusyCluster(5, 20'000);
-        const FilteredRun index = indexOf(store);
-        std::map<std::pair<std::size_t, MarkRow>, std::vector<std::uint32_t>> naive;
-        store->forEach(1, store->size(), [&](const Event& event) {
-            if (const auto kind = markOf(event); kind && !event.node.isEmpty())
-                naive[{*index.laneOf(event.node), rowOf(*kind)}].push_back(static_cast<std::uint32_t>(event.n));
-            return true;
-        });
-        std::size_t all = 0;
-        for (const auto& [place, numbers] : naive) {
-            const auto& marks = index.marks(place.first, place.second).all();
-            QCOMPARE(marks.size(), numbers.size());
-            for (std::size_t i = 0; i < marks.size(); ++i)
-                QCOMPARE(marks[i].n, numbers[i]);
-            all += marks.size();
-        }
-        QVERIFY(all > 1'000);
-    }
-
     void whatWasUnderWayAtAnInstantIsFoundWithoutLookingAtAll()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
@@ -183,26 +103,6 @@ private Q_SLOTS:
         }
     }
 
-    void theHighestMarkOfAStretchIsTheSameAsByLookingAtEach()
-    {
-        MarkList list;
-        std::mt19937 random(7);
-        std::vector<int> ranks;
-        for (std::uint32_t i = 0; i < 1'000; ++i) {
-            ranks.push_back(static_cast<int>(random() % 100 == 0 ? 9 : random() % 3));
-            list.add({static_cast<std::int64_t>(i), i + 1, 0}, ranks.back());
-        }
-        for (int i = 0; i < 500; ++i) {
-            const std::size_t from = random() % 1'000, to = from + random() % (1'001 - from);
-            std::optional<std::size_t> naive;
-            for (std::size_t k = from; k < to; ++k) {
-                if (ranks[k] > (naive ? ranks[*naive] : 0))
-                    naive = k;
-            }
-            QCOMPARE(list.highest(from, to), naive);
-        }
-    }
-
     void aFilterShowsWhatPassesAndAlwaysTheCrashes()
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
@@ -216,14 +116,10 @@ private Q_SLOTS:
         QVERIFY(!index.shown(Category::Elections).empty());
         for (const std::uint32_t line : index.shown(Category::Elections))
             QVERIFY(index.lines()[line].from == 1 || index.lines()[line].to == 1);
-        const MarkList& own = index.marks(1, MarkRow::On);
-        bool hasCrash = false;
-        for (std::size_t i = 0; i < own.all().size(); ++i)
-            hasCrash = hasCrash || (own.all()[i].kind() == MarkKind::Stopped && own.rankAt(i) > 0);
-        std::size_t stops = 0;
-        for (const Mark& mark : own.all())
-            stops += mark.kind() == MarkKind::Stopped ? 1U : 0U;
-        QCOMPARE(hasCrash, stops > 0);
+        for (std::uint64_t n = 1; n <= store->size(); ++n) {
+            if (const auto& event = index.events().classOf(n); event.is<Stopped, raft::EntryAppended>())
+                QCOMPARE(index.showsMark(n), event.row == 1 && event.is<Stopped>());
+        }
         const auto term = index.lines()[index.shown(Category::Elections).front()].term;
         filter.lane.reset();
         filter.term = term;
@@ -286,8 +182,8 @@ private Q_SLOTS:
     {
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
         const FilteredRun index = indexOf(store);
-        const Mark& mark = index.marks(0, MarkRow::On).all().back();
-        const Cone cone = coneOf(index, {0, mark.n, mark.at, 0, mark.n, mark.at}, 0, MessageLine::never, 5);
+        const MessageLine last = index.lines()[index.lines().size() - 1];
+        const Cone cone = coneOf(index, {last.from, last.sentN, last.sentAt, last.from, last.sentN, last.sentAt}, 0, MessageLine::never, 5);
         QVERIFY(!cone.pastIsWhole);
     }
 
@@ -310,15 +206,7 @@ private Q_SLOTS:
         QCOMPARE(forward, std::vector<std::uint64_t>(naive.begin(), naive.end()));
         QCOMPARE(back, std::vector<std::uint64_t>(naive.rbegin(), naive.rend()));
     }
-
-    void anEventCostsFewBytes()
-    {
-        const auto store = raft::test::syntheticBusyCluster(5, 100'000);
-        const FilteredRun index = indexOf(store);
-        const double each = static_cast<double>(index.bytes()) / static_cast<double>(store->size());
-        QVERIFY2(each < 40, qPrintable(QString::number(each)));
-    }
 };
 
-QTEST_MAIN(DiagramIndexTest)
-#include "diagramindextest.moc"
+QTEST_MAIN(FilteredRunTest)
+#include "filteredruntest.moc"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "tests/ui/timeline/samplerun.h"
-#include "ui/charts/samples.h"
+#include "ui/session/labels.h"
 
 #include <QTest>
 
-using namespace ui::charts;
+using namespace raft::index;
 using namespace raft::trace;
 using raft::Duration;
 using raft::NodeId;
@@ -14,12 +14,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-Samples read(const std::shared_ptr<TraceStore>& store, std::uint64_t portion = 1'000'000)
+Samples read(const std::shared_ptr<TraceStore>& store)
 {
-    Samples samples;
-    samples.open(store);
-    while (samples.work(portion)) { }
-    return samples;
+    return ui::indexOf(*store).samples();
+}
+
+LeaderSpans committers(const std::shared_ptr<TraceStore>& store)
+{
+    return ui::indexOf(*store).timeline().committers();
 }
 
 } // namespace
@@ -71,38 +73,6 @@ private Q_SLOTS:
         QCOMPARE(counts.total(), std::uint64_t{100'000});
     }
 
-    void percentilesAreRightWithinAFewPercent_data()
-    {
-        QTest::addColumn<double>("share");
-        QTest::newRow("0") << 0.0;
-        QTest::newRow("50") << 0.5;
-        QTest::newRow("95") << 0.95;
-        QTest::newRow("99.9") << 0.999;
-        QTest::newRow("100") << 1.0;
-    }
-
-    void percentilesAreRightWithinAFewPercent()
-    {
-        QFETCH(double, share);
-        Durations histogram;
-        for (std::uint64_t us = 1; us <= 50'000; ++us)
-            histogram.add(us);
-        const double expected = std::max(1.0, share * 50'000);
-        QVERIFY(std::abs(static_cast<double>(histogram.percentile(share)) - expected) <= expected * 0.035);
-    }
-
-    void smallAndHugeDurationsAreCountedToo()
-    {
-        Durations histogram;
-        QCOMPARE(histogram.percentile(0.5), std::uint64_t{0});
-        histogram.add(0);
-        histogram.add(7);
-        QCOMPARE(histogram.percentile(1), std::uint64_t{7});
-        histogram.add(UINT64_MAX);
-        QCOMPARE(histogram.count(), std::uint64_t{3});
-        QVERIFY(histogram.percentile(1) > UINT64_MAX / 2);
-    }
-
     void termsAndCommitsAreFollowedByNode()
     {
         ui::test::SampleRun run(3);
@@ -115,8 +85,8 @@ private Q_SLOTS:
             QCOMPARE(node.commit.samples().back().value, 2.0);
             QCOMPARE(node.commit.samples().front().value, 0.0);
         }
-        QCOMPARE(samples.highestCommit(), raft::Index(2));
-        QCOMPARE(samples.highestTerm(), Term(1));
+        QCOMPARE(ui::indexOf(*run.store()).timeline().highestCommit(), raft::Index(2));
+        QCOMPARE(ui::indexOf(*run.store()).timeline().highestTerm(), Term(1));
     }
 
     void messagesAreCountedByKind()
@@ -146,9 +116,9 @@ private Q_SLOTS:
         run.trace->respond("S1", "you", 2, 0, Outcome::Refused); // not a commit
         run.trace->respond("S1", "you", 3, 1);                   // nobody asked
         const Samples samples = read(run.store());
-        QCOMPARE(samples.latencies().durations.count(), std::uint64_t{1});
-        QCOMPARE(samples.latencies().track.samples().size(), std::size_t{1});
-        QCOMPARE(samples.latencies().track.samples()[0].value, 4.01);
+        QCOMPARE(samples.requests.durations.count(), std::uint64_t{1});
+        QCOMPARE(samples.requests.track.samples().size(), std::size_t{1});
+        QCOMPARE(samples.requests.track.samples()[0].value, 4.01);
     }
 
     void levelsKeepTheHighestOfEachStretch()
@@ -171,7 +141,7 @@ private Q_SLOTS:
     {
         ui::test::SampleRun run(3);
         run.waitUntil(100);
-        run.trace->campaign("S3"); // in vain
+        run.trace->campaign("S3"); // in vain, but in the same term
         run.waitUntil(400);
         run.elect(0);
         const double took = static_cast<double>(run.trace->now().count()) / 1e3 - 100;
@@ -181,8 +151,8 @@ private Q_SLOTS:
         run.waitUntil(900);
         run.elect(1); // while the old one could still commit: from its own beginning
         const Samples later = read(run.store());
-        QCOMPARE(later.elections().durations.count(), std::uint64_t{2});
-        QVERIFY(later.elections().track.samples()[1].value < 60);
+        QCOMPARE(later.elections.durations.count(), std::uint64_t{2});
+        QVERIFY(later.elections.track.samples()[1].value < 60);
     }
 
     void committedEntriesAreCountedOnceAndNotThoseThatWereFound()
@@ -191,7 +161,7 @@ private Q_SLOTS:
         run.elect(0);
         for (int i = 0; i < 5; ++i)
             run.append();
-        QCOMPARE(read(run.store()).committed().total(), std::uint64_t{5});
+        QCOMPARE(read(run.store()).committed.total(), std::uint64_t{5});
     }
 
     void whoeverIsDownFallsBehind()
@@ -207,17 +177,17 @@ private Q_SLOTS:
         QCOMPARE(samples.nodes[1].behind.now(), 0.0);
         QCOMPARE(samples.nodes[2].behind.now(), 4.0);
         run.trace->start("S3"); // it has forgotten its commit index, and holds the entries still
-        QCOMPARE(read(run.store()).nodes()[2].behind.now(), 4.0);
+        QCOMPARE(read(run.store()).nodes[2].behind.now(), 4.0);
     }
 
     void aWriteTakesUntilItIsDurable()
     {
         ui::test::SampleRun run(3);
-        const std::uint64_t before = read(run.store()).writes().durations.count();
+        const std::uint64_t before = read(run.store()).writes.durations.count();
         run.trace->write("S1");
         run.trace->wait(3ms);
         run.trace->write("S1");
-        QCOMPARE(read(run.store()).nodes()[0].pending.now(), 2.0);
+        QCOMPARE(read(run.store()).nodes[0].pending.now(), 2.0);
         run.trace->wait(2ms);
         run.trace->durable("S1"); // both
         const Samples samples = read(run.store());
@@ -226,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(std::abs(samples.writes.track.samples().back().value - 2) < 0.1);
         run.trace->write("S2");
         run.trace->stop("S2"); // nobody waits for it any more
-        QCOMPARE(read(run.store()).nodes()[1].pending.now(), 0.0);
+        QCOMPARE(read(run.store()).nodes[1].pending.now(), 0.0);
     }
 
     void packetsAreCountedByTheirEndAndInBytes()
@@ -258,9 +228,9 @@ private Q_SLOTS:
         run.trace->stop("S4");
         run.trace->stop("S5");
         run.trace->stop("S3");
-        QVERIFY(read(run.store()).reigns().back().leader); // two of three
+        QVERIFY(committers(run.store()).back().leader); // two of three
         run.trace->start("S4"); // believes in all five
-        QVERIFY(read(run.store()).reigns().back().leader);
+        QVERIFY(committers(run.store()).back().leader);
     }
 
     void withoutALeaderNobodyCanCommit()
@@ -273,13 +243,13 @@ private Q_SLOTS:
         run.waitUntil(1'500);
         run.elect(1);
         run.waitUntil(2'000);
-        const Samples samples = read(run.store());
+        const LeaderSpans spans = committers(run.store());
         std::vector<std::optional<NodeId>> leaders;
-        for (const LeaderSpan& reign : samples.reigns())
+        for (const LeaderSpan& reign : spans)
             leaders.push_back(reign.leader);
         QCOMPARE(leaders, (std::vector<std::optional<NodeId>>{std::nullopt, NodeId("S1"), std::nullopt, NodeId("S2")}));
-        const raft::index::Outage outage = samples.outage(2s);
-        QCOMPARE(outage.times, 2);
+        const raft::index::Outage outage = outageOf(spans, 2s);
+        QCOMPARE(outage.times, 2U);
         QVERIFY(outage.longest > 500ms && outage.longest < 520ms);
         QVERIFY(outage.total > 620ms && outage.total < 660ms);
     }
@@ -295,11 +265,11 @@ private Q_SLOTS:
         run.fault(2, cut("S3", "S1")); // one direction is enough: no reply comes back
         run.waitUntil(1'700);
         run.heal(1);
-        const Samples samples = read(run.store());
-        QCOMPARE(samples.reigns().size(), std::size_t{4});
-        QVERIFY(!samples.reigns()[2].leader);
-        QVERIFY(samples.reigns()[2].from >= 1'200ms && samples.reigns()[2].from < 1'201ms);
-        QCOMPARE(samples.reigns()[3].leader, std::optional(NodeId("S1")));
+        const LeaderSpans spans = committers(run.store());
+        QCOMPARE(spans.size(), std::size_t{4});
+        QVERIFY(!spans[2].leader);
+        QVERIFY(spans[2].from >= 1'200ms && spans[2].from < 1'201ms);
+        QCOMPARE(spans[3].leader, std::optional(NodeId("S1")));
     }
 
     void nobodyCommitsWithoutAMajorityOfWorkingDisks()
@@ -307,12 +277,12 @@ private Q_SLOTS:
         ui::test::SampleRun run(3);
         run.elect(0);
         run.kill(2, 1);
-        QVERIFY(read(run.store()).reigns().back().leader);
+        QVERIFY(committers(run.store()).back().leader);
         for (const Fault& fault : {Fault(fault::StallDisk{NodeId("S2")}), Fault(fault::FullDisk{NodeId("S1")}), Fault(fault::BrokenDisk{NodeId("S2")})}) {
             run.fault(2, fault);
-            QVERIFY(!read(run.store()).reigns().back().leader);
+            QVERIFY(!committers(run.store()).back().leader);
             run.heal(2);
-            QVERIFY(read(run.store()).reigns().back().leader);
+            QVERIFY(committers(run.store()).back().leader);
         }
     }
 
@@ -321,43 +291,24 @@ private Q_SLOTS:
         ui::test::SampleRun run(3);
         run.elect(0);
         run.trace->pause("S1");
-        QVERIFY(!read(run.store()).reigns().back().leader);
+        QVERIFY(!committers(run.store()).back().leader);
         run.trace->resume("S1");
-        QVERIFY(read(run.store()).reigns().back().leader);
+        QVERIFY(committers(run.store()).back().leader);
     }
 
-    void aGreatManyReignsAreForgottenButNotTheirOutage()
+    void aLeaderWhosePacketsAreAllLostStillClaimsToLead()
     {
-        raft::test::TraceBuilder trace({"S1"});
-        trace.startAll();
-        for (int i = 0; i < 12'000; ++i) {
-            trace.elect("S1", {});
-            trace.role("S1", raft::Role::Follower);
-        }
-        auto store = std::make_shared<TraceStore>(trace.header);
-        for (const Event& event : trace.events)
-            store->append(event.t, event.node, event.body);
-        const Samples samples = read(store);
-        QVERIFY(samples.reigns().size() <= Samples::mostReigns);
-        QCOMPARE(samples.outage(store->lastTime() + 1us).times, 12'001);
-    }
-
-    void portionsOfAnySizeGiveTheSameSamples()
-    {
-        const auto store = ui::test::SampleRun::study().store();
-        const Samples whole = read(store);
-        const Samples small = read(store, 11);
-        QCOMPARE(small.lookedAt(), store->size());
-        QCOMPARE(small.readTo(), store->lastTime());
-        QCOMPARE(small.reigns(), whole.reigns());
-        QCOMPARE(small.traffic().buckets(), whole.traffic().buckets());
-        QCOMPARE(small.latencies().track, whole.latencies().track);
-        QCOMPARE(small.bytes().buckets(), whole.bytes().buckets());
-        QCOMPARE(small.writes().track, whole.writes().track);
-        for (std::size_t i = 0; i < whole.nodes().size(); ++i)
-            QCOMPARE(small.nodes()[i].commit, whole.nodes()[i].commit);
+        ui::test::SampleRun run(3);
+        run.elect(0);
+        run.waitUntil(1'000);
+        run.fault(1, fault::Loss{{NodeId("S1")}, {}, 1'000'000});
+        run.waitUntil(1'500);
+        run.heal(1);
+        const Statistics all = ui::indexOf(*run.store()).statistics();
+        QCOMPARE(all.leaderlessSpells, 1U);
+        QCOMPARE(all.unavailable.value_or(Outage()).total - all.leaderless, Duration(500ms));
     }
 };
 
 QTEST_GUILESS_MAIN(SamplesTest)
-#include "samplestest.moc"
+#include "tst_samples.moc"

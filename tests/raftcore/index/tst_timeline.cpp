@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "tests/ui/timeline/samplerun.h"
-#include "ui/timeline/timelinemodel.h"
+#include "ui/session/labels.h"
 
 #include <QTest>
 
-using namespace ui::timeline;
+using namespace raft::index;
 using namespace raft::trace;
 using raft::NodeId;
 using raft::Role;
@@ -14,12 +14,9 @@ using namespace std::chrono_literals;
 
 namespace {
 
-Timeline read(const std::shared_ptr<TraceStore>& store, std::uint64_t portion = 1'000'000)
+Timeline read(const std::shared_ptr<TraceStore>& store)
 {
-    Timeline model;
-    model.open(store);
-    while (model.work(portion)) { }
-    return model;
+    return ui::indexOf(*store).timeline();
 }
 
 std::vector<Standing> standings(const NodeLife& node)
@@ -32,7 +29,7 @@ std::vector<Standing> standings(const NodeLife& node)
 
 } // namespace
 
-class TimelineModelTest : public QObject {
+class TimelineTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -84,28 +81,6 @@ private Q_SLOTS:
         QVERIFY(spans[spans.size() - 2].standing == Standing::Paused);
         QCOMPARE(spans[spans.size() - 2].term, Term(1));
         QVERIFY(spans.back().standing == Standing::Leader);
-    }
-
-    void portionsOfAnySizeGiveTheSameModel()
-    {
-        const auto store = ui::test::SampleRun::study().store();
-        const Timeline whole = read(store);
-        const Timeline small = read(store, 7);
-        QCOMPARE(small.lookedAt(), store->size());
-        for (std::size_t i = 0; i < whole.nodes().size(); ++i)
-            QCOMPARE(small.nodes()[i].spans, whole.nodes()[i].spans);
-        QCOMPARE(small.elections(), whole.elections());
-        QCOMPARE(small.commits(), whole.commits());
-        QCOMPARE(small.faults().size(), whole.faults().size());
-    }
-
-    void workLooksAtNoMoreEventsThanAsked()
-    {
-        const auto store = ui::test::SampleRun::study().store();
-        Timeline model;
-        model.open(store);
-        QVERIFY(model.work(10));
-        QCOMPARE(model.lookedAt(), std::uint64_t{10});
     }
 
     void electionsAreMarkedWhereTheyBeginAndWhereTheyAreWon()
@@ -168,18 +143,6 @@ private Q_SLOTS:
         QVERIFY(model.nodes().back().spans.back().standing == Standing::Follower);
     }
 
-    void anotherTraceBeginsAnew()
-    {
-        Timeline model = read(ui::test::SampleRun::study().store());
-        const std::uint64_t revision = model.revision();
-        model.open(ui::test::SampleRun(3).store());
-        QVERIFY(model.revision() > revision);
-        QCOMPARE(model.lookedAt(), std::uint64_t{0});
-        QCOMPARE(model.nodes().size(), std::size_t{3});
-        QVERIFY(model.faults().empty());
-        QCOMPARE(model.lanes(), 1);
-    }
-
     void spanAtFindsTheStretchThatHoldsAnInstant()
     {
         NodeLife life{NodeId("S1"), {Span{}, Span{Time(10), Term(1), {}}, Span{Time(20), Term(2), {}}}};
@@ -190,5 +153,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TimelineModelTest)
-#include "timelinemodeltest.moc"
+QTEST_GUILESS_MAIN(TimelineTest)
+#include "tst_timeline.moc"

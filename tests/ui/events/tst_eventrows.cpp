@@ -11,89 +11,71 @@ using ui::Category;
 
 namespace {
 
-void workAll(EventRows& index)
+std::vector<std::uint32_t> shown(EventRows& rows)
 {
-    while (index.work(5'000)) {
+    while (rows.isSearching()) {
+        std::this_thread::yield();
+        rows.update({});
     }
+    std::vector<std::uint32_t> all(rows.countUpTo(rows.lookedAt()));
+    for (std::size_t i = 0; i < all.size(); ++i)
+        all[i] = static_cast<std::uint32_t>(rows.at(i));
+    return all;
 }
 
 } // namespace
 
-class EventIndexTest : public QObject {
+class EventRowsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { trace = raft::test::syntheticBusyCluster(5, 8'000, 3); }
 
-    void itComesInPortions()
-    {
-        EventRows index;
-        index.open(trace);
-        QVERIFY(index.work(100));
-        QCOMPARE(index.lookedAt(), 100U);
-        workAll(index);
-        QCOMPARE(index.lookedAt(), trace->size());
-        QVERIFY(!index.work(100)); // nothing new
-        QVERIFY(std::is_sorted(index.shown().begin(), index.shown().end()));
-        QCOMPARE(index.countUpTo(trace->size()), index.shown().size());
-        QCOMPARE(index.countUpTo(index.shown()[9]), std::size_t(10));
-        QCOMPARE(index.countUpTo(0), std::size_t(0));
-    }
-
     void anEventKeepsTheTermOfItsTime()
     {
         EventRows index;
-        index.open(trace);
-        workAll(index);
+        index.open(trace, ui::indexOf(*trace));
         ClusterState state(trace->header());
         std::uint64_t compared = 0;
         trace->forEach(1, trace->size(), [&](const Event& event) {
             state.apply(event);
             if (event.n % 97 == 0 && !event.node.isEmpty()) {
-                compared += index.termOf(event.node, event.n) == state.node(event.node)->currentTerm ? 1U : 1'000'000U;
+                compared += index.termOf(event.n) == state.node(event.node)->currentTerm ? 1U : 1'000'000U;
             }
             return true;
         });
         QVERIFY(compared > 10 && compared < 1'000'000);
-        index.setFilter(Filter()); // begins anew, and notes nothing twice
-        workAll(index);
-        QCOMPARE(index.termOf(state.nodes[0].id, trace->size()), state.nodes[0].currentTerm);
-        QCOMPARE(index.termOf(raft::NodeId("S99"), 5), raft::Term());
     }
 
     void aCategoryShowsItsEventsAndNoOthers()
     {
         EventRows index;
-        index.open(trace);
+        index.open(trace, ui::indexOf(*trace));
         Filter filter;
         filter.set(Category::Elections, true);
         index.setFilter(filter);
-        workAll(index);
-        QVERIFY(!index.shown().empty());
-        for (const std::uint32_t n : index.shown()) {
+        QVERIFY(!shown(index).empty());
+        for (const std::uint32_t n : shown(index)) {
             Event event;
             QVERIFY(index.event(n, event));
             QCOMPARE(index.narrator().categoryOf(event), Category::Elections);
             QVERIFY(!std::holds_alternative<PacketSent>(event.body)); // traffic is not asked for
         }
         filter.packets = true;
-        const std::size_t before = index.shown().size();
+        const std::size_t before = shown(index).size();
         index.setFilter(filter);
-        QCOMPARE(index.lookedAt(), 0U); // begins anew
-        workAll(index);
-        QVERIFY(index.shown().size() > before);
+        QVERIFY(shown(index).size() > before);
     }
 
     void searchFindsWordsInAnyCase()
     {
         EventRows index;
-        index.open(trace);
+        index.open(trace, ui::indexOf(*trace));
         Filter filter = Filter::standard();
         filter.text = QStringLiteral("BECOMES LEADER of");
         index.setFilter(filter);
-        workAll(index);
-        QVERIFY(!index.shown().empty());
-        for (const std::uint32_t n : index.shown()) {
+        QVERIFY(!shown(index).empty());
+        for (const std::uint32_t n : shown(index)) {
             Event event;
             QVERIFY(index.event(n, event));
             const auto* role = std::get_if<raft::RoleChanged>(&event.body);
@@ -101,19 +83,16 @@ private Q_SLOTS:
         }
         filter.text = QStringLiteral("no such words");
         index.setFilter(filter);
-        workAll(index);
-        QVERIFY(index.shown().empty());
+        QVERIFY(shown(index).empty());
     }
 
     void anArrivalIsToldByWhatWasSent()
     {
-        EventRows index;
-        index.open(trace);
-        workAll(index);
+        const auto index = ui::indexOf(*trace);
         int told = 0;
         trace->forEach(1, trace->size(), [&](const Event& event) {
             if (const auto* delivered = std::get_if<PacketDelivered>(&event.body)) {
-                const ui::KnownPacket packet = index.packet(delivered->id);
+                const ui::KnownPacket packet = ui::knownPacket(*trace, index, delivered->id);
                 told += packet.msg && packet.from == delivered->from ? 1 : 0;
                 return told < 50;
             }
@@ -132,8 +111,7 @@ private Q_SLOTS:
         store->append(raft::Time(2), raft::NodeId("S1"), PacketLost{id, raft::LossCause::Cut});
         store->append(raft::Time(3), raft::NodeId("S1"), PacketLost{raft::PacketId{8, 0}, raft::LossCause::Cut}); // of nobody knows whom
         EventRows index;
-        index.open(store);
-        workAll(index);
+        index.open(store, ui::indexOf(*store));
         Event event;
         QVERIFY(index.event(2, event));
         QCOMPARE(index.narrator().tell(event).subject, QStringLiteral("S2 → S1"));
@@ -158,16 +136,14 @@ private Q_SLOTS:
         lose(2'500, "S2");
         lose(9'000, "S2"); // after a long silence
         EventRows index;
-        index.open(store);
-        workAll(index);
-        QCOMPARE(index.shown(), (std::vector<std::uint32_t>{2, 4, 201, 203, 205}));
+        index.open(store, ui::indexOf(*store));
+        QCOMPARE(shown(index), (std::vector<std::uint32_t>{2, 4, 201, 203, 205}));
         QCOMPARE(index.repeatsOf(2, store->size()), std::size_t(49));
         QCOMPARE(index.repeatsOf(2, 10), std::size_t(2)); // nothing beyond the playhead
         Filter filter = Filter::standard();
         filter.folds = false;
         index.setFilter(filter);
-        workAll(index);
-        QCOMPARE(index.shown().size(), std::size_t(103));
+        QCOMPARE(shown(index).size(), std::size_t(103));
         QCOMPARE(index.repeatsOf(2, store->size()), std::size_t(0));
     }
 
@@ -181,33 +157,16 @@ private Q_SLOTS:
         store->append(raft::Time(3), {}, FaultHealed{2}); // two deeds, though time stands still
         store->append(raft::Time(3), {}, FaultBegan{3, fault::Duplicate{{}, {}, 10'000}});
         EventRows index;
-        index.open(store);
-        workAll(index);
-        QCOMPARE(index.shown(), (std::vector<std::uint32_t>{1, 3, 4, 5}));
+        index.open(store, ui::indexOf(*store));
+        QCOMPARE(shown(index), (std::vector<std::uint32_t>{1, 3, 4, 5}));
         Event event;
         QVERIFY(index.event(4, event));
         QCOMPARE(index.narrator().tell(event).sentence, QStringLiteral("ends: 6% packet loss on all links"));
-    }
-
-    void longTracesStayCheapPerPortion()
-    {
-        Header header;
-        header.nodes.emplace_back("S1");
-        const auto store = std::make_shared<TraceStore>(header);
-        for (int i = 0; i < 200'000; ++i)
-            store->append(raft::Time(i), raft::NodeId("S1"), TimerFired{raft::Timer::Heartbeat});
-        EventRows index;
-        index.open(store);
-        std::uint64_t portions = 1;
-        while (index.work(2'000))
-            ++portions;
-        QCOMPARE(portions, 100U);
-        QVERIFY(index.shown().empty());
     }
 
 private:
     std::shared_ptr<TraceStore> trace;
 };
 
-QTEST_GUILESS_MAIN(EventIndexTest)
-#include "tst_eventindex.moc"
+QTEST_GUILESS_MAIN(EventRowsTest)
+#include "tst_eventrows.moc"
