@@ -10,6 +10,7 @@ raftarium_library(raftcore_scenario
     keptrun.cpp keptrun.h
     library.cpp library.h
     monitorobserver.h
+    moves.cpp moves.h
     nodes.cpp
     player.cpp player.h
     report.cpp
@@ -20,10 +21,7 @@ raftarium_library(raftcore_scenario
     texts.cpp texts.h
   LINK raftcore_cluster raftcore_check raftcore_trace Qt6::Core)
 # English, and beside it a folder for each other language.
-file(GLOB scenarios CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/resources/scenarios
-  ${PROJECT_SOURCE_DIR}/resources/scenarios/*.json ${PROJECT_SOURCE_DIR}/resources/scenarios/*/*.json)
-list(TRANSFORM scenarios PREPEND ${PROJECT_SOURCE_DIR}/resources/scenarios/ OUTPUT_VARIABLE scenario_files)
-qt_add_resources(raftcore_scenario scenarios
-  PREFIX /scenarios
-  BASE ${PROJECT_SOURCE_DIR}/resources/scenarios
-  FILES ${scenario_files})
+set(resources ${PROJECT_SOURCE_DIR}/resources)
+file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS
+  ${resources}/scenarios/*.json ${resources}/exercises/*.json ${resources}/course/*.json)
+qt_add_resources(raftcore_scenario scenarios PREFIX / BASE ${resources} FILES ${scenario_files})

@@ -73,7 +73,7 @@ private:
         rapidjson::Document copy;
         copy.CopyFrom(m_object, copy.GetAllocator());
         for (const std::string_view name : m_known)
-            copy.RemoveMember(std::string(name).c_str());
+            copy.EraseMember(std::string(name).c_str());
         m_out.json = trace::serialized(copy);
     }
 

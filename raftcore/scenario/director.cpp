@@ -32,7 +32,6 @@ Director::Director(const Scenario& scenario, std::string variant, const trace::H
     enterStep();
 }
 
-// Its events are counted from the beginning.
 void Director::watch(const Condition& condition)
 {
     visitConditions(condition, [this](const Condition& part) {
@@ -72,6 +71,18 @@ Circumstances Director::circumstances(bool sinceStep) const
             }};
 }
 
+bool Director::isTrue(const Condition& condition) const
+{
+    return holds(condition, circumstances(false));
+}
+
+void Director::takeOver(Names names, raft::Time now)
+{
+    m_names = std::move(names);
+    m_stepBegan = now;
+    m_elections.restart(now);
+}
+
 // Goes past the steps of other variants.
 void Director::enterStep()
 {
@@ -106,7 +117,7 @@ namespace {
 // All that a person reads at this step, and where nodes may be named.
 std::string wordsOf(const Step& step)
 {
-    std::string words = step.caption + step.why;
+    std::string words = step.caption + step.why + step.tryIt;
     if (step.ask) {
         words += step.ask->text + step.ask->why;
         for (const std::string& answer : step.ask->answers)
@@ -142,8 +153,10 @@ void Director::reach(const Step& step, raft::Time now)
         else
             fail(step.line, ErrorText::tr("no node matches “%1” at this point").arg(who.view()));
     }
+    if (step.show)
+        m_show = step.show;
     if (isTold(step, m_variant)) {
-        m_moments.push_back({m_step, m_state.n, now, step.caption, step.why, namesIn(wordsOf(step))});
+        m_moments.push_back({m_step, m_state.n, now, step.caption, step.why, namesIn(wordsOf(step)), m_show, resolveAll(step.highlight, m_state, m_names)});
         for (const auto& [name, who] : m_names) // expectations have them without braces
             m_moments.back().names.emplace(name.toString(), who.toString());
         checkAnswers(CheckAt::NextCaption, now);
@@ -160,6 +173,8 @@ void Director::reach(const Step& step, raft::Time now)
         else
             fail(step.line, given.error().message);
     }
+    if (isTold(step, m_variant))
+        m_moments.back().commands = m_commands;
     ++m_step;
     m_stepBegan = now;
     enterStep();
@@ -260,7 +275,7 @@ void Director::finish()
         return;
     judge(m_scenario.expect, m_state.t);
     checkAnswers(CheckAt::End, m_state.t);
-    if (m_state.violationCount > 0 && !expectsViolation()) {
+    if (m_state.violationCount > 0 && !m_scenario.exercise && !expectsViolation()) {
         const trace::Violated& first = m_state.violations.front();
         fail(0, ErrorText::tr("unexpected violation of %1 (%2)").arg(trace::toString(first.property), first.why.code));
     }

@@ -15,6 +15,10 @@ struct Moment {
     raft::Time at{};
     std::string caption, why; // with "{leader}" and its like as they stand …
     std::map<std::string, std::string> names; // … and whom they mean
+    std::optional<std::vector<std::string>> show{}; // in force at this step; none = the usual picture
+    // The step's, with real nodes.
+    std::vector<NodeId> highlight{};
+    std::vector<cluster::Command> commands{};
 };
 std::string filled(std::string text, const std::map<std::string, std::string>& names);
 
@@ -43,6 +47,11 @@ public:
     const std::vector<Moment>& moments() const { return m_moments; }
     const std::vector<Failure>& failures() const { return m_failures; }
     const trace::ClusterState& state() const { return m_state; }
+    const Names& names() const { return m_names; }
+    // For a caller with conditions of its own. Their events count from the call of watch(), and they must outlive this.
+    void watch(const Condition& condition);
+    bool isTrue(const Condition& condition) const;
+    void takeOver(Names names, raft::Time now); // the names of another director; `after` and elections count from here
     void finish(); // judges what is expected at the end; once
 
 private:
@@ -53,7 +62,6 @@ private:
         std::set<std::string> seen{}; // of the member in which its events must differ
     };
 
-    void watch(const Condition& condition);
     void enterStep();
     void reach(const Step& step, raft::Time now);
     Result<cluster::Command> withNodesOf(const cluster::Command& command);
@@ -71,6 +79,7 @@ private:
     Names m_names;
     std::vector<Counter> m_counters;
     std::unordered_map<const Condition*, std::size_t> m_counterOf;
+    std::optional<std::vector<std::string>> m_show;
     std::size_t m_step = 0;
     raft::Time m_stepBegan{};
     bool m_isDone = false, m_hasFinished = false;

@@ -16,11 +16,11 @@ namespace raft::scenario {
 
 namespace {
 
-std::vector<Shipped> allShipped()
+std::vector<Shipped> allShipped(const QString& path)
 {
     initializeResources();
     std::vector<Shipped> all;
-    const QDir folder(QStringLiteral(":/scenarios"));
+    const QDir folder(path);
     for (const QString& name : folder.entryList({QStringLiteral("*.json")}, QDir::Files, QDir::Name)) {
         if (name != QLatin1String("schema.json"))
             all.push_back({name.chopped(5).toStdString(), folder.filePath(name)});
@@ -38,7 +38,13 @@ int switchesBetween(const RuleBook& one, const RuleBook& other)
 
 const std::vector<Shipped>& shipped()
 {
-    static const std::vector<Shipped> all = allShipped();
+    static const std::vector<Shipped> all = allShipped(QStringLiteral(":/scenarios"));
+    return all;
+}
+
+const std::vector<Shipped>& shippedExercises()
+{
+    static const std::vector<Shipped> all = allShipped(QStringLiteral(":/exercises"));
     return all;
 }
 
@@ -73,7 +79,9 @@ Result<std::string> readText(const QString& path)
 Result<Scenario> find(const std::string& nameOrPath)
 {
     QString path = QString::fromStdString(nameOrPath);
-    for (const Shipped& each : shipped()) {
+    std::vector<Shipped> all = shipped();
+    all.insert(all.end(), shippedExercises().begin(), shippedExercises().end());
+    for (const Shipped& each : all) {
         const std::size_t dash = each.name.find('-');
         const std::string number = each.name.substr(each.name.starts_with('0') ? 1 : 0, dash - (each.name.starts_with('0') ? 1 : 0));
         if (each.name == nameOrPath || each.name.substr(dash + 1) == nameOrPath || number == nameOrPath) {

@@ -17,6 +17,7 @@ struct Shipped {
     QString path;     // of the resource
 };
 const std::vector<Shipped>& shipped();
+const std::vector<Shipped>& shippedExercises(); // from easy to hard: "e01-choose-the-leader"
 // Which of them shows a rule, and the variant in which the rule is switched, everything else being the same.
 struct Lesson {
     std::string name, variant;

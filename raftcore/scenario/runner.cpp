@@ -137,6 +137,7 @@ Result<Run> run(const Scenario& scenario, const std::string& variant, const Prog
     run.report.end = run.lab->now();
     if (played.tookTooLong())
         run.report.failures.push_back({0, ErrorText::tr("the scenario did not end within %1 events").arg(mostEvents)});
+    run.names = director.names();
     run.options = *options;
     run.options.schedule = run.lab->schedule();
     for (cluster::Planned& planned : run.options.schedule)

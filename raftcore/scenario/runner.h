@@ -31,6 +31,7 @@ struct Run {
     Report report;
     cluster::LabOptions options;
     std::unique_ptr<cluster::Lab> lab; // at its end
+    Names names{};                     // that the steps gave
 };
 
 using Observers = std::vector<std::unique_ptr<cluster::EventObserver>>;

@@ -42,7 +42,13 @@ struct Question { // before the cluster goes on, the person predicts
     std::string why;
     std::vector<AnswerKey> keys{}; // in the order of the answers; may be shorter
     CheckAt checkAt = CheckAt::End;
+    bool hasKey = true; // false in the students' copy of an exercise, where `right` means nothing
 };
+
+// The panels that a lesson can ask for, and the parts of the picture that a step can show.
+inline constexpr std::array<std::string_view, 16> panelNames{"logs", "time", "spacetime", "events", "state", "clients", "members", "packets",
+                                                             "faults", "rules", "tuning", "charts", "inspector", "why", "legend", "page"};
+inline constexpr std::array<std::string_view, 9> partNames{"nodes", "roles", "terms", "timers", "votes", "logs", "messages", "heartbeats", "values"};
 
 struct Step {
     In in;
@@ -56,6 +62,35 @@ struct Step {
     std::vector<Expectation> expect; // then, before the commands
     std::vector<cluster::Command> commands; // their nodes may be roles and names
     bool mayBeRefused = false;
+    // Of partNames; nodes are always shown. It lasts until a later step gives another list.
+    std::optional<std::vector<std::string>> show{};
+    std::vector<NodeId> highlight{}; // during this caption
+    std::string tryIt{};             // asks the learner to give the step's commands by hand
+};
+
+// When a part of a goal must hold: together with the other parts, at any time before that, or all the time until then.
+enum class When : std::uint8_t { End, Once, Always };
+inline constexpr std::array<std::string_view, 3> whenNames{"end", "once", "always"};
+
+struct GoalPart {
+    Condition that;  // events and `after` count from where the student takes over
+    std::string say; // may be empty
+    When when = When::End;
+};
+
+// The scenario's steps prepare the cluster, and then the student takes over. raftcore/course plays and grades it.
+struct Exercise {
+    std::vector<GoalPart> goal{};
+    std::vector<std::string> allow{}; // kinds of moves (moves.h)
+    std::uint64_t moves = 0;          // the budget; 0 = none
+    Duration within{120'000'000};     // of cluster time
+    std::vector<std::string> hints{};
+    std::vector<Question> questions{};
+    bool seedByStudent = false;
+    bool isForStudents = false; // the answer keys and the solution were removed
+    // The solution, as steps or as commands at fixed places. Both may be empty.
+    std::vector<Step> solution{};
+    std::vector<cluster::Planned> solutionSchedule{};
 };
 
 struct Variant {
@@ -74,6 +109,8 @@ struct Scenario {
     std::vector<Variant> variants;    // besides the standard one
     std::string moral{};              // shown at the end
     std::vector<std::string> citations{}; // "§5.2", "dissertation §9.6"
+    std::optional<std::vector<std::string>> panels{}; // of panelNames; none = the logs
+    std::optional<Exercise> exercise{};
 
     std::vector<std::string> variantNames() const; // the standard one first
     const cluster::LabOptions* clusterOf(std::string_view variant) const; // null = there is none of this name

@@ -3,6 +3,7 @@
 #include "raftcore/files/input.h"
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/scenario/director.h"
+#include "raftcore/scenario/moves.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/packets/selectors.h"
@@ -11,6 +12,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 namespace raft::scenario {
 
@@ -23,6 +25,7 @@ namespace {
 constexpr std::size_t mostVariants = files::limit::scenarioVariants;
 constexpr std::size_t mostAnswers = files::limit::scenarioAnswers;
 constexpr std::size_t mostCitations = 32;
+constexpr std::size_t mostItems = 100; // of a goal, of hints, and of similar lists
 constexpr std::size_t mostCommands = files::limit::scenarioCommands; // of one step
 constexpr Duration longestWait{3'600'000'000};
 
@@ -39,7 +42,7 @@ public:
         const Json& version = *trace::find(root, "scenario");
         if (!version.IsUint64() || version.GetUint64() != 1)
             return m_lines.error(root, "scenario", ErrorText::tr("should be 1, the only format version that this program reads"));
-        only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "variants", "steps", "expect", "schedule"});
+        only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "variants", "steps", "expect", "schedule", "panels", "exercise"});
         text(root, "title", m_out.title, true);
         text(root, "about", m_out.about);
         text(root, "moral", m_out.moral);
@@ -49,8 +52,14 @@ public:
         readCluster(root);
         list(root, "variants", mostVariants, [this](const Json& json) { readVariant(json); });
         meetNodes();
-        list(root, "steps", mostSteps, [this](const Json& json) { readStep(json); });
-        if (m_out.steps.empty())
+        words(root, "panels", panelNames, m_out.panels);
+        const Json* exercise = trace::find(root, "exercise");
+        if (exercise != nullptr && exercise->IsObject())
+            flag(*exercise, "forStudents", m_out.exercise.emplace().isForStudents);
+        list(root, "steps", mostSteps, [this](const Json& json) { readStep(json, m_out.steps); });
+        if (exercise != nullptr)
+            readExercise(root, *exercise);
+        else if (m_out.steps.empty())
             fail(root, "steps", ErrorText::tr("should be a list of at least one step"));
         for (const auto& [json, condition] : m_checks)
             checkNodes(*json, condition);
@@ -117,19 +126,93 @@ private:
         }
     }
 
+    void flag(const Json& object, std::string_view name, bool& out)
+    {
+        if (const Json* json = trace::find(object, name)) {
+            if (!json->IsBool())
+                fail(object, name, ErrorText::tr("should be true or false"));
+            out = json->IsTrue();
+        }
+    }
+    std::size_t choice(const Json& object, std::string_view name, const Json& item, std::span<const std::string_view> known)
+    {
+        std::string all;
+        for (std::size_t i = 0; i < known.size(); ++i) {
+            if (item.IsString() && trace::viewOf(item) == known[i])
+                return i;
+            all.append(i == 0 ? "" : ", ").append(known[i]);
+        }
+        fail(object, name, ErrorText::tr("accepts only these names: %1").arg(all));
+        return 0;
+    }
+    void words(const Json& object, std::string_view name, std::span<const std::string_view> known, std::optional<std::vector<std::string>>& out)
+    {
+        if (trace::find(object, name) != nullptr)
+            out.emplace();
+        list(object, name, mostItems, [&](const Json& item) { out->emplace_back(known[choice(object, name, item, known)]); });
+    }
+
+    void readExercise(const Json& root, const Json& json)
+    {
+        only(json, {"goal", "allow", "moves", "within", "hints", "questions", "seedByStudent", "forStudents", "solution", "solutionSchedule"});
+        if (!m_out.variants.empty())
+            fail(root, "variants", ErrorText::tr("cannot be used in an exercise"));
+        if (m_error)
+            return;
+        Exercise& out = *m_out.exercise;
+        if (trace::find(json, "allow") == nullptr)
+            fail(json, "allow", ErrorText::tr("is missing"));
+        list(json, "allow", mostItems, [&](const Json& item) {
+            textItem(json, "allow", item, out.allow.emplace_back());
+            if (moveKindNamed(out.allow.back()).empty())
+                fail(json, "allow", ErrorText::tr("contains “%1”, which is neither a command nor a fault").arg(out.allow.back()));
+        });
+        if (std::find(out.allow.begin(), out.allow.end(), "add") != out.allow.end()) {
+            for (std::uint64_t k = 1; k <= mostItems; ++k) // the goal may name nodes that the student adds
+                m_nodes.insert(NodeId::numbered(k));
+        }
+        list(json, "goal", mostItems, [&](const Json& item) { readGoalPart(item, out.goal.emplace_back()); });
+        if (out.goal.empty())
+            fail(json, "goal", ErrorText::tr("should be a list of 1 to %1 conditions").arg(mostItems));
+        number(json, "moves", out.moves, mostMoves);
+        readWithin(json, out.within);
+        flag(json, "seedByStudent", out.seedByStudent);
+        list(json, "hints", mostItems, [&](const Json& item) { textItem(json, "hints", item, out.hints.emplace_back()); });
+        list(json, "questions", mostItems, [&](const Json& item) { readQuestion(item, out.questions.emplace_back()); });
+        list(json, "solution", mostSteps, [&](const Json& item) { readStep(item, out.solution); });
+        readSchedule(json, "solutionSchedule", out.solutionSchedule);
+    }
+
+    void readGoalPart(const Json& json, GoalPart& out)
+    {
+        Result<Condition> that = conditionFromJson(m_lines, json, {"say", "when"});
+        if (!that)
+            return take(that.error());
+        out.that = std::move(*that);
+        checkNodes(json, out.that);
+        text(json, "say", out.say);
+        if (const Json* when = trace::find(json, "when"))
+            out.when = static_cast<When>(choice(json, "when", *when, whenNames));
+    }
+
     void readCluster(const Json& root)
     {
         if (const Json* cluster = trace::find(root, "cluster"); cluster && !m_error) {
             if (const auto done = scenario::readCluster(m_lines, *cluster, m_out.cluster); !done)
                 take(done.error());
         }
-        const Json* schedule = trace::find(root, "schedule");
+        readSchedule(root, "schedule", m_out.cluster.schedule);
+    }
+
+    void readSchedule(const Json& object, std::string_view name, std::vector<cluster::Planned>& out)
+    {
+        const Json* schedule = trace::find(object, name);
         if (schedule == nullptr || m_error)
             return;
         auto planned = cluster::scheduleFromJson(m_lines, *schedule);
         if (!planned)
             return take(planned.error());
-        m_out.cluster.schedule = std::move(*planned);
+        out = std::move(*planned);
     }
 
     void readVariant(const Json& json)
@@ -221,10 +304,10 @@ private:
         });
     }
 
-    void readStep(const Json& json)
+    void readStep(const Json& json, std::vector<Step>& out)
     {
         Step step;
-        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused"});
+        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try"});
         if (m_error)
             return;
         step.line = m_lines.lineOf(json);
@@ -233,6 +316,13 @@ private:
         text(json, "why", step.why);
         readUntil(json, step);
         readNames(json, step);
+        words(json, "show", partNames, step.show);
+        list(json, "highlight", mostItems, [&](const Json& item) {
+            const auto node = item.IsString() ? NodeId::parse(trace::viewOf(item)) : std::nullopt;
+            if (!node)
+                return fail(json, "highlight", ErrorText::tr("should contain nodes or selectors"));
+            checkNode(json, step.highlight.emplace_back(*node));
+        });
         if (const Json* ask = trace::find(json, "ask"))
             readQuestion(*ask, step.ask.emplace());
         readExpectations(json, step.expect);
@@ -247,12 +337,11 @@ private:
             }
             step.commands.push_back(std::move(*command));
         });
-        if (const Json* may = trace::find(json, "mayBeRefused")) {
-            if (!may->IsBool())
-                fail(json, "mayBeRefused", ErrorText::tr("should be true or false"));
-            step.mayBeRefused = may->IsTrue();
-        }
-        m_out.steps.push_back(std::move(step));
+        flag(json, "mayBeRefused", step.mayBeRefused);
+        text(json, "try", step.tryIt);
+        if (!step.tryIt.empty() && (step.commands.empty() || step.caption.empty()))
+            fail(json, "try", ErrorText::tr("needs a caption and a command in the same step"));
+        out.push_back(std::move(step));
     }
 
     void readCondition(const Json& object, std::string_view name, std::optional<Condition>& out)
@@ -271,13 +360,18 @@ private:
         readCondition(json, "until", step.until);
         if (step.until)
             checkNodes(*trace::find(json, "until"), *step.until);
+        readWithin(json, step.within);
+    }
+
+    void readWithin(const Json& json, Duration& out)
+    {
         const Json* within = trace::find(json, "within");
         if (within == nullptr)
             return;
         const auto time = trace::durationFromJson(*within);
         if (!time || *time > longestWait)
             return fail(json, "within", ErrorText::tr("should be a time of at most one hour, such as “3s”"));
-        step.within = *time;
+        out = *time;
     }
 
     void readNames(const Json& json, Step& step)
@@ -319,6 +413,9 @@ private:
         if (known == checkAtNames.end())
             return fail(json, "checkAt", ErrorText::tr("should be “question”, “next-caption” or “end”"));
         out.checkAt = static_cast<CheckAt>(known - checkAtNames.begin());
+        out.hasKey = !m_out.exercise || trace::find(json, "right") != nullptr;
+        if (!out.hasKey && !m_out.exercise->isForStudents)
+            fail(json, "right", ErrorText::tr("is missing"));
         std::uint64_t right = 0;
         number(json, "right", right, mostAnswers);
         out.right = static_cast<std::size_t>(right);

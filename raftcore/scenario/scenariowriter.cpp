@@ -4,6 +4,7 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/clustersetup.h"
+#include "raftcore/scenario/texts.h"
 
 #include <rapidjson/stringbuffer.h>
 #include <rapidjson/writer.h>
@@ -20,12 +21,21 @@ std::string quotedJson(std::string_view text)
     return {buffer.GetString(), buffer.GetSize()};
 }
 
+std::string quotedList(const std::vector<std::string>& texts)
+{
+    std::string json;
+    for (const std::string& text : texts)
+        json.append(json.empty() ? "" : ", ").append(quotedJson(text));
+    return std::string("[").append(json).append("]");
+}
+
 // An object, member by member; what says nothing is left out.
 class Object {
 public:
+    explicit Object(std::string between = ", ") : m_between(std::move(between)) {}
     void raw(std::string_view name, std::string_view json)
     {
-        m_text += (m_text.empty() ? "" : ", ") + quotedJson(name) + ": " + std::string(json);
+        m_text += (m_text.empty() ? std::string() : m_between) + quotedJson(name) + ": " + std::string(json);
     }
     void text(std::string_view name, std::string_view value)
     {
@@ -42,16 +52,33 @@ public:
     }
     void in(const In& variants)
     {
-        std::vector<std::string> names;
-        for (const std::string& name : variants)
-            names.push_back(quotedJson(name));
-        list("in", names);
+        if (!variants.empty())
+            raw("in", quotedList(variants));
     }
     std::string json() const { return "{" + m_text + "}"; }
 
 private:
-    std::string m_text;
+    std::string m_text, m_between;
 };
+
+std::string written(const Condition& condition, const Object& more)
+{
+    std::string json = condition.json;
+    if (more.json().size() > 2) {
+        json.pop_back();
+        json += ", " + more.json().substr(1);
+    }
+    return json;
+}
+
+std::string written(const GoalPart& part)
+{
+    Object more;
+    if (part.when != When::End)
+        more.text("when", whenNames.at(static_cast<std::size_t>(part.when)));
+    more.text("say", part.say);
+    return written(part.that, more);
+}
 
 std::vector<std::string> written(const std::vector<Expectation>& expectations)
 {
@@ -60,12 +87,7 @@ std::vector<std::string> written(const std::vector<Expectation>& expectations)
         Object more;
         more.in(each.in);
         more.text("say", each.say);
-        std::string json = each.that.json;
-        if (more.json().size() > 2) {
-            json.pop_back();
-            json += ", " + more.json().substr(1);
-        }
-        items.push_back(std::move(json));
+        items.push_back(written(each.that, more));
     }
     return items;
 }
@@ -86,12 +108,13 @@ std::string written(const Question& question)
 {
     Object json;
     json.in(question.in);
-    json.text("text", question.text);
+    json.raw("text", quotedJson(question.text));
     std::vector<std::string> answers;
     for (std::size_t i = 0; i < question.answers.size(); ++i)
         answers.push_back(written(question.answers[i], i < question.keys.size() ? question.keys[i] : AnswerKey()));
     json.list("answers", answers);
-    json.raw("right", std::to_string(question.right));
+    if (question.hasKey)
+        json.raw("right", std::to_string(question.right));
     json.text("why", question.why);
     if (question.checkAt != CheckAt::End)
         json.text("checkAt", checkAtNames.at(static_cast<std::size_t>(question.checkAt)));
@@ -114,6 +137,13 @@ std::string written(const Step& step)
     }
     json.text("caption", step.caption);
     json.text("why", step.why);
+    if (step.show)
+        json.raw("show", quotedList(*step.show));
+    std::vector<std::string> highlighted;
+    for (const NodeId& node : step.highlight)
+        highlighted.push_back(quotedJson(node.view()));
+    json.list("highlight", highlighted);
+    json.text("try", step.tryIt);
     if (step.ask)
         json.raw("ask", written(*step.ask));
     json.list("expect", written(step.expect));
@@ -146,7 +176,40 @@ std::vector<std::string> each(const std::vector<T>& items)
     return texts;
 }
 
+std::string written(const Exercise& exercise)
+{
+    constexpr std::string_view newLine = ",\n   ";
+    Object json(",\n  ");
+    json.list("goal", each(exercise.goal), newLine);
+    json.raw("allow", quotedList(exercise.allow));
+    if (exercise.moves != 0)
+        json.raw("moves", std::to_string(exercise.moves));
+    if (exercise.within != Exercise().within)
+        json.text("within", trace::toText(exercise.within));
+    if (!exercise.hints.empty())
+        json.raw("hints", quotedList(exercise.hints));
+    json.list("questions", each(exercise.questions), newLine);
+    if (exercise.seedByStudent)
+        json.raw("seedByStudent", "true");
+    if (exercise.isForStudents)
+        json.raw("forStudents", "true");
+    json.list("solution", each(exercise.solution), newLine);
+    if (!exercise.solutionSchedule.empty())
+        json.raw("solutionSchedule", cluster::toJson(exercise.solutionSchedule));
+    return json.json();
+}
+
 } // namespace
+
+std::string toJson(const Texts& texts, const Scenario& scenario)
+{
+    Object json(",\n ");
+    for (const std::string& original : textsIn(scenario)) {
+        if (texts.of(original) != original)
+            json.text(original, texts.of(original));
+    }
+    return std::string("{\"translation\": 1, \"texts\":\n").append(json.json()).append("}\n");
+}
 
 std::string toJson(const Scenario& scenario)
 {
@@ -172,12 +235,16 @@ std::string toJson(const Scenario& scenario)
     lines("citations", citations);
     if (scenario.lesson != 0)
         add("lesson", std::to_string(scenario.lesson));
+    if (scenario.panels)
+        add("panels", quotedList(*scenario.panels));
     add("cluster", toJson(scenario.cluster));
     lines("variants", each(scenario.variants));
     if (!scenario.cluster.schedule.empty())
         add("schedule", cluster::toJson(scenario.cluster.schedule));
     lines("steps", each(scenario.steps));
     lines("expect", written(scenario.expect));
+    if (scenario.exercise)
+        add("exercise", written(*scenario.exercise));
     return text + "\n}\n";
 }
 

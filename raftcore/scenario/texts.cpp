@@ -83,23 +83,34 @@ std::vector<std::string> textsIn(const Scenario& scenario)
         for (const Expectation& each : expectations)
             add(each.say);
     };
+    const auto addQuestion = [&add](const Question& question) {
+        add(question.text);
+        std::for_each(question.answers.begin(), question.answers.end(), add);
+        add(question.why);
+        for (const AnswerKey& key : question.keys)
+            add(key.why);
+    };
+    const auto addStep = [&](const Step& step) {
+        add(step.caption);
+        add(step.why);
+        add(step.tryIt);
+        if (step.ask)
+            addQuestion(*step.ask);
+        addAll(step.expect);
+    };
     add(scenario.title);
     add(scenario.about);
     for (const Variant& variant : scenario.variants) {
         add(variant.title);
         add(variant.about);
     }
-    for (const Step& step : scenario.steps) {
-        add(step.caption);
-        add(step.why);
-        if (step.ask) {
-            add(step.ask->text);
-            std::for_each(step.ask->answers.begin(), step.ask->answers.end(), add);
-            add(step.ask->why);
-            for (const AnswerKey& key : step.ask->keys)
-                add(key.why);
-        }
-        addAll(step.expect);
+    std::for_each(scenario.steps.begin(), scenario.steps.end(), addStep);
+    if (const auto& exercise = scenario.exercise) {
+        for (const GoalPart& part : exercise->goal)
+            add(part.say);
+        std::for_each(exercise->hints.begin(), exercise->hints.end(), add);
+        std::for_each(exercise->questions.begin(), exercise->questions.end(), addQuestion);
+        std::for_each(exercise->solution.begin(), exercise->solution.end(), addStep);
     }
     addAll(scenario.expect);
     add(scenario.moral);
@@ -107,6 +118,11 @@ std::vector<std::string> textsIn(const Scenario& scenario)
 }
 
 Result<Texts> textsFromJson(std::string_view json, const Scenario& scenario, const std::string& source)
+{
+    return textsFromJson(json, textsIn(scenario), source);
+}
+
+Result<Texts> textsFromJson(std::string_view json, const std::vector<std::string>& originals, const std::string& source)
 {
     const std::string before = source.empty() ? std::string() : source + ": ";
     const Result<JsonLines> lines = JsonLines::parse(json);
@@ -126,8 +142,7 @@ Result<Texts> textsFromJson(std::string_view json, const Scenario& scenario, con
     const Json* texts = trace::find(root, "texts");
     if (texts == nullptr || !texts->IsObject())
         return fail(root, "texts", ErrorText::tr("should be an object that maps English texts to their translations"));
-    const std::vector<std::string> all = textsIn(scenario);
-    const std::set<std::string> known(all.begin(), all.end());
+    const std::set<std::string> known(originals.begin(), originals.end());
     Texts read;
     for (const auto& member : texts->GetObject()) {
         const std::string_view english = trace::viewOf(member.name);
@@ -142,15 +157,19 @@ Result<Texts> textsFromJson(std::string_view json, const Scenario& scenario, con
 
 Result<Texts> textsBeside(const Scenario& scenario, const std::vector<std::string>& languages)
 {
-    const QString path = QString::fromStdString(scenario.path);
+    return textsBeside(scenario.path, textsIn(scenario), languages);
+}
+
+Result<Texts> textsBeside(const std::string& path, const std::vector<std::string>& originals, const std::vector<std::string>& languages)
+{
     for (const std::string& language : languages) {
-        const QString file = besides(path, QString::fromStdString(language));
-        if (path.isEmpty() || !QFileInfo::exists(file))
+        const QString file = besides(QString::fromStdString(path), QString::fromStdString(language));
+        if (path.empty() || !QFileInfo::exists(file))
             continue;
         const Result<std::string> json = readText(file);
         if (!json)
             return json.error();
-        return textsFromJson(*json, scenario, language + "/" + QFileInfo(file).fileName().toStdString());
+        return textsFromJson(*json, originals, language + "/" + QFileInfo(file).fileName().toStdString());
     }
     return Texts();
 }

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/course/exercise.h"
+
+namespace raft::course {
+
+using Answers = std::vector<std::optional<std::size_t>>; // in the order of questionsOf(); none = not answered
+
+// What a student hands in. It claims no result: the grader replays the moves.
+struct Submission {
+    std::string student;
+    scenario::Scenario
+        exercise; // the students' copy, so that the file opens by itself; the grader only compares it
+    std::vector<cluster::Planned> moves;
+    std::uint64_t events = 0; // the length of the run
+    Answers answers;
+};
+
+// The moves in a run up to event n, or up to where the goal was reached.
+Submission submissionOf(const Assignment& assignment, const trace::TraceStore& run, std::uint64_t n,
+                        Answers answers = {});
+// The exercise's own solution, with the right answers. The error says where it fails, or that there is none.
+Result<Submission> solve(const Assignment& assignment);
+
+std::string toJson(const Submission& submission);
+Result<Submission> submissionFromJson(std::string_view text);
+Result<Submission> loadSubmission(const std::string& path);
+bool isSubmission(const std::string& path); // it says so, though it may be damaged
+
+struct Replay {
+    std::unique_ptr<cluster::Lab> lab; // at the end of the student's run, or at the exercise's limit
+    GoalStatus status;
+};
+// Gives the moves again, whether they are allowed or not.
+Replay replay(const Assignment& assignment, const Submission& submission);
+
+enum class Verdict : std::uint8_t { Solved, Unsolved, Forbidden, Changed, Damaged, OverLimit };
+std::string_view toString(Verdict verdict); // "solved", …, "over-limit"
+
+struct Grade {
+    std::string student;
+    Verdict verdict = Verdict::Damaged;
+    std::string reason; // empty if solved
+    std::size_t partsMet = 0;
+    std::uint64_t moves = 0;
+    std::size_t rightAnswers = 0;
+};
+Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission);
+
+} // namespace raft::course
