@@ -2,11 +2,13 @@
 #include "app/cli/scenariocommand.h"
 
 #include "app/cli/commandfiles.h"
-#include "app/cli/help.h"
 #include "app/cli/terminal.h"
 #include "app/cli/values.h"
+#include "app/support/commandline.h"
 #include "app/support/console.h"
+#include "app/support/progress.h"
 #include "raftcore/cluster/live/livecluster.h"
+#include "raftcore/course/authoring.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
@@ -16,7 +18,6 @@
 #include "raftcore/trace/jsontext.h"
 #include "ui/narration/text.h"
 
-#include <QCommandLineParser>
 #include <QCoreApplication>
 #include <QEventLoop>
 #include <algorithm>
@@ -46,9 +47,9 @@ QString qstring(const std::string& text)
     return app::console::oneLine(QString::fromStdString(text));
 }
 
-int list()
+int list(const std::vector<raft::scenario::Shipped>& scenarios)
 {
-    for (const raft::scenario::Shipped& each : raft::scenario::shipped()) {
+    for (const raft::scenario::Shipped& each : scenarios) {
         const auto scenario = raft::scenario::find(each.name);
         if (!scenario) {
             Terminal::problem(qstring(scenario.error().message));
@@ -91,6 +92,10 @@ int check(const QStringList& files)
         print(ScenarioTr::tr("%1: a scenario of %n steps", nullptr, static_cast<int>(scenario->steps.size())).arg(file) + QLatin1Char('\n'));
         if (!checkLanguages(*scenario))
             code = 2;
+        for (const std::string& problem : raft::course::problemsOf(*scenario)) {
+            Terminal::problem(file + QStringLiteral(": ") + qstring(problem));
+            code = 2;
+        }
     }
     return code;
 }
@@ -150,22 +155,21 @@ Result<Report> runOne(const Wanted& wanted, const Scenario& scenario, const std:
 {
     if (wanted.live)
         return runLive(scenario, variant, trace);
-    auto run = raft::scenario::run(scenario, variant);
+    app::Progress progress(qstring(scenario.title));
+    auto run = raft::scenario::run(scenario, variant, progress.callback());
     if (!run)
         return run.error();
     trace = run->lab->trace();
+    for (const std::string& problem : raft::course::problemsOf(scenario))
+        run->report.failures.push_back({0, problem});
     return std::move(run->report);
 }
 
 CommandFiles filesOf(const Wanted& wanted)
 {
     CommandFiles files;
-    for (const Scenario& scenario : wanted.scenarios) {
-        files.addInput(scenario.path);
-        const std::filesystem::path path(scenario.path);
-        for (const std::string& language : raft::scenario::languagesBeside(scenario))
-            files.addInput(path.parent_path() / language / path.filename());
-    }
+    for (const Scenario& scenario : wanted.scenarios)
+        addScenarioInput(files, scenario);
     files.addOutput(wanted.junit);
     files.addOutput(wanted.trace);
     return files;
@@ -173,12 +177,14 @@ CommandFiles filesOf(const Wanted& wanted)
 
 int runAll(const Wanted& wanted)
 {
+    QStringList known;
+    for (const Scenario& scenario : wanted.scenarios) {
+        for (const std::string& variant : scenario.variantNames())
+            known << QString::fromStdString(variant);
+    }
     for (const QString& variant : wanted.variants) {
-        const bool isKnown = std::any_of(wanted.scenarios.begin(), wanted.scenarios.end(), [&variant](const Scenario& scenario) {
-            return scenario.clusterOf(variant.toStdString()) != nullptr;
-        });
-        if (!isKnown) {
-            Terminal::problem(ScenarioTr::tr("there is no variant “%1”").arg(variant));
+        if (!known.contains(variant)) {
+            Terminal::problem(app::withSuggestion(ScenarioTr::tr("there is no variant “%1”").arg(variant), variant, known));
             return 2;
         }
     }
@@ -231,40 +237,91 @@ QStringList meant(const QStringList& words)
     return names;
 }
 
+// Scripts may pass the options of `scenario run` to `list` and `check` too.
+void ignoreRunOptions(app::CommandLine& line)
+{
+    for (const app::Option& option : app::optionsOf(scenarioRunUsage()))
+        line.addOption(QCommandLineOption(option.name, QString(), option.value));
+}
+
+bool readScenarioLine(app::CommandLine& line, const QStringList& arguments, bool needsNames)
+{
+    if (const auto read = line.read(arguments); !read)
+        Terminal::problem(qstring(read.error().message));
+    else if (needsNames && line.words().isEmpty())
+        Terminal::problem(ScenarioTr::tr("expected “scenario list”, “scenario run NAME” or “scenario check FILE”"));
+    else
+        return true;
+    return false;
+}
+
 } // namespace
 
-int runScenario(const QStringList& arguments)
+void addScenarioInput(CommandFiles& files, const Scenario& scenario)
 {
-    QCommandLineParser parser;
-    parser.setApplicationDescription(
-        ScenarioTr::tr("A scenario is a scripted run. It serves as a lesson and as a test.\n"
-               "  list            list the built-in lessons\n"
-               "  run NAME…       run scenarios, given by name, lesson number or file, or “all”\n"
-               "  check FILE…     check files for errors without running them\n"
-               "Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed."));
-    addHelpOption(parser);
-    parser.addPositionalArgument(QStringLiteral("list | run | check"), ScenarioTr::tr("What to do."));
-    parser.addOptions({{QStringLiteral("variant"), ScenarioTr::tr("Run only this variant: standard, or one that the scenario defines. Can be repeated."), QStringLiteral("name")},
-                       {QStringLiteral("json"), ScenarioTr::tr("Print the reports as JSON.")},
-                       {QStringLiteral("junit"), ScenarioTr::tr("Write the reports to this file as JUnit XML."), QStringLiteral("file")},
-                       {QStringLiteral("trace"), ScenarioTr::tr("Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded."), QStringLiteral("file")},
-                       {QStringLiteral("live"), ScenarioTr::tr("Run over real sockets instead of in the Lab.")},
-                       {QStringLiteral("quiet"), ScenarioTr::tr("Print only results and failures.")}});
-    if (!parser.parse(arguments)) {
-        Terminal::problem(parser.errorText());
+    files.addInput(scenario.path);
+    const std::filesystem::path path(scenario.path);
+    for (const std::string& language : raft::scenario::languagesBeside(scenario))
+        files.addInput(path.parent_path() / language / path.filename());
+}
+
+app::Usage scenarioListUsage()
+{
+    return {QStringLiteral("raftarium-cli scenario list"), {}, ScenarioTr::tr("List the built-in lessons or exercises."),
+            ScenarioTr::tr("Each line shows a name, a title and the variants."),
+            {{ScenarioTr::tr("Options"), {{QStringLiteral("exercises"), {}, ScenarioTr::tr("List the exercises instead of the lessons.")}}}},
+            {QStringLiteral("raftarium-cli scenario list"), QStringLiteral("raftarium-cli scenario list --exercises"),
+             QStringLiteral("raftarium-cli scenario list | grep -i leader")}};
+}
+
+app::Usage scenarioCheckUsage()
+{
+    return {QStringLiteral("raftarium-cli scenario check"), QStringLiteral("FILE..."), ScenarioTr::tr("Check scenario files for errors."),
+            ScenarioTr::tr("Also checks the translations beside each file. An exercise's solution must reach the goal, and doing nothing must not.\n"
+                           "Exit code: 0 = no errors, 2 = invalid arguments or files."),
+            {},
+            {QStringLiteral("raftarium-cli scenario check figure-8"), QStringLiteral("raftarium-cli scenario check 1 2 3"),
+             QStringLiteral("raftarium-cli scenario check e01")}};
+}
+
+app::Usage scenarioRunUsage()
+{
+    return {QStringLiteral("raftarium-cli scenario run"), QStringLiteral("NAME..."), ScenarioTr::tr("Run lessons and other scenarios."),
+            ScenarioTr::tr("A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.\n"
+                           "Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed."),
+            {{ScenarioTr::tr("Options"),
+              {{QStringLiteral("variant"), QStringLiteral("NAME"), ScenarioTr::tr("Run only this variant. It is “standard” or one that the scenario defines. Can be repeated.")},
+               {QStringLiteral("json"), {}, ScenarioTr::tr("Print the reports as JSON.")},
+               {QStringLiteral("junit"), QStringLiteral("FILE"), ScenarioTr::tr("Write the reports to this file as JUnit XML.")},
+               {QStringLiteral("trace"), QStringLiteral("FILE"), ScenarioTr::tr("Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.")},
+               {QStringLiteral("live"), {}, ScenarioTr::tr("Run over real sockets instead of in the Lab.")},
+               {QStringLiteral("quiet"), {}, ScenarioTr::tr("Print only results and failures.")}}}},
+            {QStringLiteral("raftarium-cli scenario run figure-8"), QStringLiteral("raftarium-cli scenario run 9 --variant e --trace e.raftlog"),
+             QStringLiteral("raftarium-cli scenario run all --quiet --junit report.xml")},
+            meant({QStringLiteral("all")}) << QStringLiteral("all")};
+}
+
+int runScenarioList(const QStringList& arguments)
+{
+    app::CommandLine line(scenarioListUsage());
+    ignoreRunOptions(line);
+    if (!readScenarioLine(line, arguments, false))
         return 2;
-    }
-    showHelpIfAsked(parser, QStringLiteral("scenario"));
-    QStringList words = parser.positionalArguments();
-    const QString what = words.isEmpty() ? QString() : words.takeFirst();
-    if (what == QLatin1String("list"))
-        return list();
-    if (what == QLatin1String("check") && !words.isEmpty())
-        return check(words);
-    if (what != QLatin1String("run") || words.isEmpty()) {
-        Terminal::problem(ScenarioTr::tr("expected “scenario list”, “scenario run NAME” or “scenario check FILE”"));
+    return list(line.isSet(QStringLiteral("exercises")) ? raft::scenario::shippedExercises() : raft::scenario::shipped());
+}
+
+int runScenarioCheck(const QStringList& arguments)
+{
+    app::CommandLine line(scenarioCheckUsage());
+    ignoreRunOptions(line);
+    return readScenarioLine(line, arguments, true) ? check(line.words()) : 2;
+}
+
+int runScenarioRun(const QStringList& arguments)
+{
+    app::CommandLine parser(scenarioRunUsage());
+    if (!readScenarioLine(parser, arguments, true))
         return 2;
-    }
     Wanted wanted;
     wanted.variants = parser.values(QStringLiteral("variant"));
     wanted.json = parser.isSet(QStringLiteral("json"));
@@ -274,7 +331,7 @@ int runScenario(const QStringList& arguments)
         wanted.junit = parser.value(QStringLiteral("junit")).toStdString();
     if (parser.isSet(QStringLiteral("trace")))
         wanted.trace = parser.value(QStringLiteral("trace")).toStdString();
-    for (const QString& word : meant(words)) {
+    for (const QString& word : meant(parser.words())) {
         auto scenario = raft::scenario::find(word.toStdString());
         if (!scenario) {
             Terminal::problem(qstring(scenario.error().message));

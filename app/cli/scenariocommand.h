@@ -1,12 +1,23 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include <QStringList>
+#include "app/support/usage.h"
+
+namespace raft::scenario {
+struct Scenario;
+} // namespace raft::scenario
 
 namespace cli {
 
-// `raftarium-cli scenario list | run NAME… | check FILE…`. The exit code: 0 = all that was expected came, 1 = something
-// else did, 2 = the arguments or a file are wrong, 3 = it could not run.
-int runScenario(const QStringList& arguments);
+class CommandFiles;
+
+app::Usage scenarioListUsage();
+app::Usage scenarioRunUsage();
+app::Usage scenarioCheckUsage();
+int runScenarioList(const QStringList& arguments);
+int runScenarioRun(const QStringList& arguments);
+int runScenarioCheck(const QStringList& arguments);
+
+void addScenarioInput(CommandFiles& files, const raft::scenario::Scenario& scenario); // with its translations
 
 } // namespace cli

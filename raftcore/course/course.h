@@ -19,6 +19,7 @@ struct Course {
     std::string title, about;
     std::vector<Chapter> chapters;
     std::vector<std::string> problems; // one message for each file that was left out
+    std::string path{};                // of the course file, if there is one
 };
 
 // The titles of the course and its chapters are in the first of these languages ("de", "zh_CN") that has them.

@@ -24,11 +24,17 @@ struct Assignment {
 // seed, and an empty id keeps the file's seed.
 Result<Assignment> assign(scenario::Scenario exercise, const std::string& student = {});
 
+// With another seed, scheduled commands keep their times but not their exact places.
+void reseed(cluster::LabOptions& options, std::uint64_t seed);
+std::string normalizedId(const std::string& student); // equal for ids that get the same seed
+
 // A Lab with the safety monitor, at the point where the student takes over.
 std::unique_ptr<cluster::Lab> startLab(const Assignment& assignment);
 
 // The questions of the steps, then those of the exercise. A submission's answers are in this order.
 std::vector<const scenario::Question*> questionsOf(const scenario::Scenario& exercise);
+
+constexpr std::uint64_t mostAttemptEvents = 500'000;
 
 struct GoalStatus {
     std::vector<bool> parts{}; // which parts of the goal hold
@@ -48,12 +54,16 @@ public:
     GoalTracker(const GoalTracker&) = delete;
     GoalTracker& operator=(const GoalTracker&) = delete;
 
-    // The status after event n. Only new events are read, and earlier ones are looked up. Another run needs a new tracker.
+    // The status once the instant of event n is over. Only new events are read, and earlier ones are looked up. Another run needs a new tracker.
     GoalStatus statusAt(const trace::TraceStore& run, std::uint64_t n);
 
 private:
     class Impl;
+    const Assignment& m_assignment;
     std::unique_ptr<Impl> m_impl;
 };
+
+// Lets the Lab run until the goal or a limit is reached, but no longer than until `end`.
+GoalStatus runToGoal(const Assignment& assignment, cluster::Lab& lab, Time end = Time::max());
 
 } // namespace raft::course

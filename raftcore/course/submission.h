@@ -7,12 +7,19 @@ namespace raft::course {
 
 using Answers = std::vector<std::optional<std::size_t>>; // in the order of questionsOf(); none = not answered
 
+// A command of the student, with the place that its `command` event had in the run.
+struct Move {
+    Time at{};
+    std::uint64_t event = 0, after = 0;
+    cluster::Command command;
+};
+
 // What a student hands in. It claims no result: the grader replays the moves.
 struct Submission {
     std::string student;
     scenario::Scenario
         exercise; // the students' copy, so that the file opens by itself; the grader only compares it
-    std::vector<cluster::Planned> moves;
+    std::vector<Move> moves;
     std::uint64_t events = 0; // the length of the run
     Answers answers;
 };

@@ -182,7 +182,7 @@ bool holds(const Condition& condition, const Circumstances& now)
     case Condition::Kind::Term:
     case Condition::Kind::Violation: return condition.number.holds(amount(condition, now));
     case Condition::Kind::Leaderless: return now.elections.leaderless() >= condition.time;
-    case Condition::Kind::Time: return now.now >= condition.time;
+    case Condition::Kind::Time: return now.now >= condition.time && now.state.n >= condition.number.value;
     case Condition::Kind::After: return now.now >= now.stepBegan + condition.time;
     case Condition::Kind::Quiet: return isQuiet(now.state);
     case Condition::Kind::All: return std::all_of(condition.parts.begin(), condition.parts.end(), part);

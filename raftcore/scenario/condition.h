@@ -58,7 +58,7 @@ struct Condition {
     std::string event;
     std::string distinct; // the member that must differ: events that agree in it count once
     std::shared_ptr<const rapidjson::Document> members;
-    // Event, Leaders, SplitVotes, Committed, Term, Violation
+    // Event, Leaders, SplitVotes, Committed, Term, Violation; Time: at least this many events
     Number number;
     std::string property; // Violation; empty = any
     Duration time{};      // Time, After, Leaderless

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/condition.h"
 
+#include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/trace/jsonin.h"
 
@@ -49,7 +50,10 @@ public:
             std::string names;
             for (const auto& each : kinds)
                 names.append(names.empty() ? "" : ", ").append(each.first);
-            return m_lines.error(m_object, {}, ErrorText::tr("a condition needs one of these members: %1").arg(names));
+            std::vector<std::string> known(kinds.size());
+            std::transform(kinds.begin(), kinds.end(), known.begin(), [](const auto& each) { return each.first; });
+            const std::string_view typed = m_object.ObjectEmpty() ? std::string_view() : trace::viewOf(m_object.MemberBegin()->name);
+            return m_lines.error(m_object, {}, withSuggestion(ErrorText::tr("a condition needs one of these members: %1").arg(names), typed, known));
         }
         m_out.kind = isEvent ? Kind::Event : kind->second;
         m_out.line = m_lines.lineOf(m_object);
@@ -175,8 +179,8 @@ private:
         if (!event.IsString())
             return fail("event", ErrorText::tr("should be an event kind such as “role”"));
         m_out.event = trace::viewOf(event);
-        if (!isKind(m_out.event))
-            return fail("event", ErrorText::tr("is not a known event kind; see docs/trace-format.md"));
+        if (std::vector<std::string> others; !isKind(m_out.event, others))
+            return fail("event", withSuggestion(ErrorText::tr("is not a known event kind; see docs/trace-format.md"), m_out.event, others));
         m_out.number = {1, Number::Is::AtLeast};
         if (const Json* node = trace::find(m_object, "node"))
             nodeList("node", *node, m_out.nodes);
@@ -194,11 +198,11 @@ private:
         m_out.members = std::move(members);
     }
 
-    static bool isKind(const std::string& name)
+    static bool isKind(const std::string& name, std::vector<std::string>& tried)
     {
         trace::EventBody body;
         return trace::JsonIn::chooseByName<trace::EventBody>(
-            name, [](auto type) { return decltype(type)::type::kind; }, body);
+            name, [&tried](auto type) { return tried.emplace_back(decltype(type)::type::kind); }, body);
     }
 
     void readViolation()
@@ -219,7 +223,12 @@ private:
 
     void readTime(std::string_view member)
     {
-        only({member});
+        if (m_out.kind == Kind::Time && trace::find(m_object, "events") != nullptr) {
+            only({member, "events"});
+            number("events", m_out.number);
+        } else {
+            only({member});
+        }
         const auto time = trace::durationFromJson(*trace::find(m_object, member));
         if (!time)
             return fail(member, ErrorText::tr("should be a time such as \"3s\" or \"250ms\", or a number of microseconds"));

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/library.h"
 
+#include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -76,13 +78,24 @@ Result<std::string> readText(const QString& path)
     return files::readText(path.toStdString(), files::limit::scenarioBytes);
 }
 
+bool declaresFormat(const std::string& path, const QString& member)
+{
+    const QString file = QString::fromStdString(path);
+    if (!QFileInfo(file).isFile())
+        return false;
+    const Result<std::string> text = readText(file);
+    return text && QString::fromStdString(*text).contains(QRegularExpression(QStringLiteral("(?<!\\\\)\"%1\"\\s*:\\s*\\d").arg(member)));
+}
+
 Result<Scenario> find(const std::string& nameOrPath)
 {
     QString path = QString::fromStdString(nameOrPath);
     std::vector<Shipped> all = shipped();
     all.insert(all.end(), shippedExercises().begin(), shippedExercises().end());
+    std::vector<std::string> names;
     for (const Shipped& each : all) {
         const std::size_t dash = each.name.find('-');
+        names.insert(names.end(), {each.name.substr(dash + 1), each.name});
         const std::string number = each.name.substr(each.name.starts_with('0') ? 1 : 0, dash - (each.name.starts_with('0') ? 1 : 0));
         if (each.name == nameOrPath || each.name.substr(dash + 1) == nameOrPath || number == nameOrPath) {
             path = each.path;
@@ -90,7 +103,7 @@ Result<Scenario> find(const std::string& nameOrPath)
         }
     }
     if (nameOrPath != "-" && !QFile::exists(path))
-        return Error{files::ErrorText::tr("there is no scenario or file named “%1”; “raftarium-cli scenario list” shows the lessons").arg(nameOrPath)};
+        return Error{withSuggestion(files::ErrorText::tr("there is no scenario or file named “%1”; “raftarium-cli scenario list” shows the lessons").arg(nameOrPath), nameOrPath, names)};
     const Result<std::string> text = readText(path);
     if (!text)
         return text.error();

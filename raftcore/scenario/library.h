@@ -25,6 +25,8 @@ struct Lesson {
 std::optional<Lesson> lessonAbout(Rule rule);
 // By its name, its number ("7"), or a unique beginning of what follows the number ("figure-7"); else a file's path.
 Result<Scenario> find(const std::string& nameOrPath);
+// Whether a regular file has a number in a member that matches the pattern, such as "course". It may still be damaged.
+bool declaresFormat(const std::string& path, const QString& member);
 Result<std::string> readText(const QString& path); // a file or resource, bounded
 
 } // namespace raft::scenario

@@ -8,7 +8,7 @@ namespace raft::scenario {
 
 constexpr std::uint64_t mostMoves = 1'000; // also without a budget
 
-// The fault that it begins ("kill", "pause", "cut", "partition", …), "start", "heal", or else its word ("time-out",
+// The fault that it begins ("kill", "pause-node", "cut", "partition", …), "start", "heal", or else its word ("time-out",
 // "append", …). Empty for notes and commands to the clock, which are always allowed and cost nothing.
 std::string moveKind(const cluster::Command& command);
 // The kind that a word in an exercise's `allow` stands for: "kill" for "kill-leader". Empty if there is none.

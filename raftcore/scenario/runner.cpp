@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/runner.h"
 
+#include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/trace/file.h"
@@ -115,7 +116,7 @@ Error noSuchVariant(const Scenario& scenario, const std::string& variant)
     std::string known(standard);
     for (const Variant& each : scenario.variants)
         known += ", " + each.name;
-    return Error{ErrorText::tr("the scenario has no variant “%1”; its variants are: %2").arg(variant, known)};
+    return Error{withSuggestion(ErrorText::tr("the scenario has no variant “%1”; its variants are: %2").arg(variant, known), variant, scenario.variantNames())};
 }
 
 Result<Run> run(const Scenario& scenario, const std::string& variant, const Progress& progress)

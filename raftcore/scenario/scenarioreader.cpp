@@ -6,6 +6,8 @@
 #include "raftcore/scenario/moves.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/cluster/commands/nearestname.h"
+#include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/cluster/servername.h"
 #include "raftcore/trace/json.h"
@@ -162,10 +164,13 @@ private:
         Exercise& out = *m_out.exercise;
         if (trace::find(json, "allow") == nullptr)
             fail(json, "allow", ErrorText::tr("is missing"));
+        std::vector<std::string> verbs;
+        for (const cluster::Verb& verb : cluster::verbs())
+            verbs.emplace_back(verb.name);
         list(json, "allow", mostItems, [&](const Json& item) {
             textItem(json, "allow", item, out.allow.emplace_back());
             if (moveKindNamed(out.allow.back()).empty())
-                fail(json, "allow", ErrorText::tr("contains “%1”, which is neither a command nor a fault").arg(out.allow.back()));
+                fail(json, "allow", withSuggestion(ErrorText::tr("contains “%1”, which is neither a command nor a fault").arg(out.allow.back()), out.allow.back(), verbs));
         });
         if (std::find(out.allow.begin(), out.allow.end(), "add") != out.allow.end()) {
             for (std::uint64_t k = 1; k <= mostItems; ++k) // the goal may name nodes that the student adds

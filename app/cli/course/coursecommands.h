@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/support/usage.h"
+
+namespace cli {
+
+app::Usage scenarioExportUsage();
+app::Usage scenarioHandoutUsage();
+app::Usage gradeUsage();
+int runScenarioExport(const QStringList& arguments);
+int runScenarioHandout(const QStringList& arguments);
+int runGrade(const QStringList& arguments);
+
+} // namespace cli
