@@ -4,7 +4,6 @@
 #include "raftcore/course/submission.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/output.h"
-#include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/json.h"
 
@@ -15,6 +14,115 @@ namespace raft::course {
 
 using files::ErrorText;
 using scenario::Scenario;
+
+namespace {
+
+std::string jsonString(std::string_view text)
+{
+    return trace::serialized(trace::Json(rapidjson::StringRef(text.data(), text.size())));
+}
+
+class Candidates {
+public:
+    void add(std::string_view member, const std::string& value, std::string say)
+    {
+        const std::string json =
+            std::string("{").append(jsonString(member)).append(":").append(value).append("}");
+        Result<scenario::Condition> that = scenario::conditionFromText(json);
+        if (that && say.size() <= scenario::longestText && m_seen.insert(json).second)
+            m_parts.push_back({std::move(*that), std::move(say)});
+    }
+    void add(const NodeId& node, std::string_view member, const std::string& value, std::string say)
+    {
+        add("node", jsonString(node.view()).append(",").append(jsonString(member)).append(":").append(value),
+            std::move(say));
+    }
+    void addAtLeast(std::string_view member, std::uint64_t number, const ErrorText& say)
+    {
+        if (number > 0)
+            add(member, jsonString(std::string(">= ").append(std::to_string(number))), say.arg(number));
+    }
+
+    void addContents(const trace::NodeState& node)
+    {
+        constexpr std::size_t mostEntries = 12;
+        constexpr std::size_t mostKeys = 3;
+        if (!node.log.isEmpty() && node.log.lastIndex().value() <= mostEntries) {
+            std::string terms;
+            for (Index i = node.log.firstIndex(); i <= node.log.lastIndex(); i = i.next())
+                terms.append(terms.empty() ? "" : ", ").append(std::to_string(node.log.at(i)->term.value()));
+            add(node.id, "log", std::string("[").append(terms).append("]"),
+                ErrorText::tr("The log of %1 has the terms %2").arg(node.id.view(), terms));
+        }
+        if (!node.up || node.keyValues->size() > mostKeys)
+            return;
+        for (const auto& [key, value] : *node.keyValues) {
+            add(node.id, "values",
+                std::string("{").append(jsonString(key)).append(":").append(jsonString(value)).append("}"),
+                ErrorText::tr("%1 has applied %2 = %3").arg(node.id.view(), key, value));
+        }
+    }
+
+    void addVoters(const Configuration& members)
+    {
+        std::string names;
+        std::string json = "[";
+        for (const NodeId& voter : members.voters) {
+            json.append(names.empty() ? "" : ",").append(jsonString(voter.view()));
+            names.append(names.empty() ? "" : ", ").append(voter.view());
+        }
+        if (members.outgoing.empty())
+            add(NodeId("leader"), "voters", json + "]", ErrorText::tr("The voters are %1").arg(names));
+    }
+
+    std::vector<scenario::GoalPart> take() { return std::move(m_parts); }
+
+private:
+    std::vector<scenario::GoalPart> m_parts;
+    std::set<std::string> m_seen;
+};
+
+} // namespace
+
+std::vector<scenario::GoalPart> goalCandidates(const trace::ClusterState& state)
+{
+    Candidates found;
+    for (const trace::Violated& violation : state.violations) {
+        const std::string_view property = trace::toString(violation.property);
+        found.add("violation", jsonString(property),
+                  ErrorText::tr("The property “%1” is violated").arg(property));
+    }
+    const auto leads = [](const trace::NodeState& node) { return node.up && node.role == Role::Leader; };
+    const auto leaders =
+        static_cast<std::uint64_t>(std::count_if(state.nodes.begin(), state.nodes.end(), leads));
+    if (leaders == 0)
+        found.add("leaders", "0", ErrorText::tr("There is no leader"));
+    else if (leaders > 1)
+        found.addAtLeast("leaders", leaders, ErrorText::tr("%1 nodes are leaders at the same time"));
+    for (const trace::NodeState& node : state.nodes) {
+        if (leads(node))
+            found.add(node.id, "role", jsonString("leader"),
+                      ErrorText::tr("%1 is the leader").arg(node.id.view()));
+    }
+    if (const trace::NodeState* leader = state.leader();
+        leader != nullptr && leader->configurationIndex != Index())
+        found.addVoters(leader->configuration);
+    found.addAtLeast("committed", state.highestCommit.value(), ErrorText::tr("Entry %1 is committed"));
+    found.addAtLeast("term", state.highestTerm.value(), ErrorText::tr("A node has reached term %1"));
+    for (const trace::NodeState& node : state.nodes) {
+        if (!node.up)
+            found.add(node.id, "up", "false", ErrorText::tr("%1 is down").arg(node.id.view()));
+        else if (node.role == Role::Candidate)
+            found.add(node.id, "role", jsonString("candidate"),
+                      ErrorText::tr("%1 is a candidate").arg(node.id.view()));
+        else if (node.role == Role::Follower)
+            found.add(node.id, "role", jsonString("follower"),
+                      ErrorText::tr("%1 is a follower").arg(node.id.view()));
+    }
+    for (const trace::NodeState& node : state.nodes)
+        found.addContents(node);
+    return found.take();
+}
 
 std::vector<std::string> problemsOf(const Scenario& exercise)
 {

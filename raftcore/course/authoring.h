@@ -8,11 +8,6 @@ namespace raft::course {
 // Facts of a state that make good parts of a goal, the most telling first. Each has a translated `say`.
 std::vector<scenario::GoalPart> goalCandidates(const trace::ClusterState& state);
 
-// Turns a lesson into an exercise in which the student takes over at `start`. The commands from then on become the
-// solution, and their kinds are allowed unless `exercise.allow` has some. Later questions move to the exercise.
-Result<scenario::Scenario> makeExercise(const scenario::Scenario& lesson, Time start,
-                                        scenario::Exercise exercise);
-
 // What an author should know before handing it out: the solution fails, or doing nothing reaches the goal.
 std::vector<std::string> problemsOf(const scenario::Scenario& exercise);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/soak/goal.h"
 
+#include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/scenario/electionrecord.h"
 #include "raftcore/trace/jsonlines.h"
 
@@ -240,7 +241,7 @@ Result<Goal> parseGoal(const std::string& text)
     std::string all;
     for (const std::string& example : goalExamples())
         all += "\n  " + example;
-    return Error{"“" + text + "” is not a search goal. Examples:" + all};
+    return Error{withSuggestion("“" + text + "” is not a search goal.", text, goalExamples()) + " Examples:" + all};
 }
 
 std::vector<std::string> goalExamples()
