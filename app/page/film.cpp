@@ -301,10 +301,7 @@ private:
     }
 
     // Where a packet waits, as a percentage of its way.
-    static int waitingPlace(raft::trace::PacketPlace place)
-    {
-        return place == raft::trace::PacketPlace::Gate ? 30 : 95;
-    }
+    static int waitingPlace(raft::PacketPlace place) { return place == raft::PacketPlace::Gate ? 30 : 95; }
 
     void follow(raft::PacketId id)
     {
@@ -316,12 +313,12 @@ private:
         Flight& flight = place->second;
         if (isNew) {
             const raft::MessageKind kind = kindOf(*packet.msg);
-            flight.packet.where = raft::trace::PacketPlace::Link;
+            flight.packet.where = raft::PacketPlace::Link;
             flight.isRoutine = kind == raft::MessageKind::Heartbeat
                 || (kind == raft::MessageKind::EntriesAccepted && m_nodes[packet.from].heardHeartbeat);
         }
-        for (const raft::trace::PacketPlace where : {flight.packet.where, packet.where}) {
-            if (flight.packet.where != packet.where && where != raft::trace::PacketPlace::Link)
+        for (const raft::PacketPlace where : {flight.packet.where, packet.where}) {
+            if (flight.packet.where != packet.where && where != raft::PacketPlace::Link)
                 flight.path << whole(m_state.t - packet.sentAt) << waitingPlace(where);
         }
         flight.packet = packet;
@@ -350,7 +347,7 @@ private:
                        whole(packet.sentAt)};
         for (const auto& number : flight.path)
             row.append(number);
-        if (packet.where == raft::trace::PacketPlace::Link)
+        if (packet.where == raft::PacketPlace::Link)
             row << whole((fate == Fate::Delivered ? m_state.t : packet.due.value_or(m_state.t + usualDelay()))
                          - packet.sentAt)
                 << 100;
