@@ -7,6 +7,7 @@
 
 #include <QAbstractSpinBox>
 #include <QApplication>
+#include <QBoxLayout>
 #include <QComboBox>
 #include <QDockWidget>
 #include <QKeyEvent>
@@ -65,10 +66,12 @@ void Presenter::enter()
     }
     for (QToolBar* bar : m_window.findChildren<QToolBar*>(QString(), Qt::FindDirectChildrenOnly))
         bar->hide();
-    for (QDockWidget* dock : m_window.findChildren<QDockWidget*>(QString(), Qt::FindDirectChildrenOnly)) {
-        const bool stays = std::find(m_stage.stays.begin(), m_stage.stays.end(), dock) != m_stage.stays.end();
-        dock->setVisible(stays);
+    for (QWidget* caption : m_stage.captions) {
+        const bool isShown = !caption->isHidden();
+        caption->setParent(&m_window);
+        caption->setVisible(isShown);
     }
+    showPanels();
     const double forScreen = m_window.screen()->size().height() * lineOfHeight;
     m_themes.setFontScale(std::clamp(std::max(m_fontScale * larger, forScreen), m_fontScale, ui::ThemeManager::largestFontScale));
     m_window.showFullScreen();
@@ -80,9 +83,43 @@ void Presenter::enter()
     m_hintTimer.start();
     place();
     qApp->installEventFilter(this);
+    Q_EMIT changed();
+}
+
+void Presenter::setPanels(std::vector<QDockWidget*> panels)
+{
+    if (panels == m_stage.stays)
+        return;
+    m_stage.stays = std::move(panels);
+    if (m_isOn)
+        showPanels();
+}
+
+// A clicker cannot switch tabs, so each panel gets its own place beside the picture. Only the timeline stays below it.
+void Presenter::showPanels()
+{
+    for (QDockWidget* dock : m_window.findChildren<QDockWidget*>(QString(), Qt::FindDirectChildrenOnly))
+        dock->hide();
+    for (QDockWidget* dock : m_stage.stays) {
+        dock->setFloating(false);
+        if (dock->objectName() != QLatin1String("time"))
+            m_window.addDockWidget(Qt::RightDockWidgetArea, dock, Qt::Vertical);
+        dock->show();
+    }
     for (const int after : {0, soon}) // the window system makes the window larger when it likes
         QTimer::singleShot(after, this, &Presenter::giveRoom);
-    Q_EMIT changed();
+}
+
+void Presenter::placeCaptions()
+{
+    int height = 0;
+    for (QWidget* caption : m_stage.captions) {
+        if (!m_isOn || caption->isHidden())
+            continue;
+        height = caption->hasHeightForWidth() ? caption->heightForWidth(m_window.width()) : caption->sizeHint().height();
+        caption->setGeometry(0, m_window.height() - height, m_window.width(), height);
+    }
+    m_window.setContentsMargins(0, 0, 0, height);
 }
 
 void Presenter::leave()
@@ -95,6 +132,12 @@ void Presenter::leave()
     delete m_hint;
     setBlack(false);
     m_themes.setFontScale(m_fontScale);
+    for (QWidget* caption : m_stage.captions) {
+        const bool isShown = !caption->isHidden();
+        m_stage.home->addWidget(caption);
+        caption->setVisible(isShown);
+    }
+    placeCaptions();
     for (const QPointer<QWidget>& widget : m_hidden) {
         if (widget)
             widget->show();
@@ -104,8 +147,11 @@ void Presenter::leave()
         m_window.setGeometry(m_place); // else it is moved down where a title bar might not fit
     restoreDocks();
     // Likewise here: the docks' sizes are those of its former size.
-    for (const int after : {0, soon})
-        QTimer::singleShot(after, this, &Presenter::restoreDocks);
+    QTimer::singleShot(0, this, &Presenter::restoreDocks);
+    QTimer::singleShot(soon, this, [this] {
+        restoreDocks();
+        Q_EMIT restored();
+    });
     if (m_focus)
         m_focus->setFocus();
     Q_EMIT changed();
@@ -142,12 +188,20 @@ void Presenter::giveRoom()
 {
     if (!m_isOn)
         return;
-    for (QDockWidget* dock : m_stage.stays)
-        m_window.resizeDocks({dock}, {std::min(dock->widget()->sizeHint().height(), m_window.height() / 5)}, Qt::Vertical);
+    QList<QDockWidget*> beside;
+    for (QDockWidget* dock : m_stage.stays) {
+        if (m_window.dockWidgetArea(dock) == Qt::RightDockWidgetArea)
+            beside << dock;
+        else
+            m_window.resizeDocks({dock}, {std::min(dock->widget()->sizeHint().height(), m_window.height() / 5)}, Qt::Vertical);
+    }
+    m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.width() * 45 / 100), Qt::Horizontal);
+    m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.height() / 2), Qt::Vertical);
 }
 
 void Presenter::place()
 {
+    placeCaptions();
     if (m_hint) {
         m_hint->adjustSize();
         const int gap = m_themes.theme().pixels(ui::SizeRole::Gap);
@@ -213,6 +267,8 @@ bool Presenter::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Resize && (watched == &m_window || watched == m_stage.picture))
         QTimer::singleShot(0, this, &Presenter::place);
+    if (event->type() == QEvent::LayoutRequest && watched == &m_window)
+        placeCaptions();
     if (m_black && watched == m_black.data() && event->type() == QEvent::MouseButtonPress) {
         setBlack(false);
         return true;

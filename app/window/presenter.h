@@ -9,6 +9,7 @@
 #include <functional>
 #include <vector>
 
+class QBoxLayout;
 class QDockWidget;
 class QKeyEvent;
 class QLabel;
@@ -28,11 +29,13 @@ class Presenter : public QObject {
 
 public:
     struct Stage {
-        std::vector<QDockWidget*> stays; // those that are seen, below the picture
+        std::vector<QDockWidget*> stays; // those that are seen
         std::vector<QWidget*> leaves; // beside the other docks and the bars
         QWidget* picture = nullptr;   // in whose corner the keys are told for a moment
         std::function<void()> next, back; // a step, or a caption
         int layoutVersion = 0;        // of the window's state
+        std::vector<QWidget*> captions{}; // the visible one spans the bottom of the screen
+        QBoxLayout* home = nullptr;       // where they are otherwise
     };
 
     Presenter(QMainWindow& window, ui::ThemeManager& themes, Stage stage);
@@ -42,10 +45,12 @@ public:
     void enter();
     void leave();
     void toggle() { m_isOn ? leave() : enter(); }
+    void setPanels(std::vector<QDockWidget*> panels); // replaces Stage::stays
     void setBlack(bool black); // as if the projector were off
 
 Q_SIGNALS:
     void changed(); // it was entered or left
+    void restored(); // the panels are back where they were
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -55,6 +60,8 @@ private:
     static Deed deedOf(const QKeyEvent& event);
     bool listens(const QObject* watched) const; // else the key means something else: in a line, in a dialog
     void perform(Deed deed);
+    void showPanels();
+    void placeCaptions();
     void restoreDocks();
     void giveRoom(); // to the panels that stay: large type needs more of it
     void place();

@@ -106,6 +106,12 @@ ScenariosDialog::ScenariosDialog(Offers offers, scenarios::Previews previews, Th
     setKind(m_play, "primary");
     m_play->setDefault(true);
     buttons->addButton(m_file, QDialogButtonBox::ResetRole); // on the other side
+    auto* folder = say(new QPushButton(this), [] { return tr("Open course folder…"); });
+    m_builtIn = say(new QPushButton(this), [] { return tr("Built-in course"); });
+    buttons->addButton(folder, QDialogButtonBox::ResetRole);
+    buttons->addButton(m_builtIn, QDialogButtonBox::ResetRole);
+    connect(folder, &QPushButton::clicked, this, &ScenariosDialog::folderWanted);
+    connect(m_builtIn, &QPushButton::clicked, this, &ScenariosDialog::builtInWanted);
     buttons->addButton(m_play, QDialogButtonBox::AcceptRole);
     buttons->addButton(QDialogButtonBox::Cancel); // the last: Qt 6.4 leads the Tab key astray otherwise
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
@@ -137,6 +143,14 @@ void ScenariosDialog::makeList(QVBoxLayout* column)
         m_gallery->setAccessibleName(tr("Lessons"));
         m_nothing->setText(tr("No lesson matches your search."));
     });
+    m_course = wrapped(this);
+    m_progress = new QLabel(this);
+    setKind(m_course, "heading");
+    setKind(m_progress, "muted");
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_course, 1);
+    head->addWidget(m_progress);
+    column->addLayout(head);
     column->addWidget(m_search);
     column->addWidget(m_gallery, 1);
     column->addWidget(m_nothing);
@@ -209,9 +223,24 @@ void ScenariosDialog::makeDetails(QVBoxLayout* column)
 // In another language: the one that was chosen stays chosen, and its variant.
 void ScenariosDialog::showOffers()
 {
-    m_list.setOffers(m_offers());
+    std::vector<scenarios::Offer> offers = m_offers();
+    const auto done = std::count_if(offers.begin(), offers.end(), [](const scenarios::Offer& offer) { return offer.isDone; });
+    m_progress->setText(tr("%1 of %2 completed").arg(done).arg(offers.size()));
+    m_list.setOffers(std::move(offers));
     m_gallery->setCurrent(std::max(0, m_list.rowOf(m_shown)));
     showOffer();
+}
+
+void ScenariosDialog::showCourse(const QString& title, bool isBuiltIn, const QString& resumeAt)
+{
+    m_course->setText(title);
+    m_builtIn->setVisible(!isBuiltIn);
+    m_search->clear();
+    showOffers();
+    int row = std::max(0, m_list.rowOf(resumeAt));
+    while (row + 1 < m_list.rowCount() && m_list.offerAt(row)->isDone)
+        ++row;
+    m_gallery->setCurrent(row);
 }
 
 void ScenariosDialog::showOffer()
@@ -223,13 +252,17 @@ void ScenariosDialog::showOffer()
         return;
     m_title->setText(offer->title);
     m_about->setText(offer->about);
-    QStringList facts{tr("%n captions", nullptr, offer->captions)};
+    QStringList facts{offer->isExercise ? tr("Exercise") : tr("%n captions", nullptr, offer->captions)};
     if (!offer->sections.isEmpty())
         facts << tr("Raft paper %1").arg(offer->sections.join(QStringLiteral(", ")));
     if (!offer->dissertation.isEmpty())
         facts << tr("Dissertation %1").arg(offer->dissertation.join(QStringLiteral(", ")));
-    if (offer->number > 0)
-        facts.prepend(tr("Lesson %1").arg(offer->number));
+    if (!offer->place.isEmpty())
+        facts.prepend(offer->place);
+    if (offer->isDone)
+        facts << tr("Completed");
+    m_variantsTitle->setVisible(offer->variants.size() > 1);
+    m_variants->setVisible(offer->variants.size() > 1);
     m_facts->setText(facts.join(QStringLiteral("  ·  ")));
     showVariants(*offer);
     showPreviews();

@@ -29,10 +29,16 @@ public:
     ScenariosDialog(Offers offers, scenarios::Previews previews, ThemeManager& themes, QWidget* parent = nullptr);
 
     void showPreviews();
+    // Reads the offers again, and selects the first one from `resumeAt` on that is not completed.
+    void showCourse(const QString& title, bool isBuiltIn, const QString& resumeAt);
 
     // After it was accepted.
     QString scenario() const;           // its id; empty: a file is wanted instead
     QString variant() const { return m_variant; }
+
+Q_SIGNALS:
+    void folderWanted();
+    void builtInWanted();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -56,10 +62,10 @@ private:
     QLineEdit* m_search;
     scenarios::Gallery* m_gallery;
     Poster* m_poster;
-    QLabel *m_title, *m_facts, *m_about, *m_question, *m_variantsTitle, *m_nothing;
+    QLabel *m_title, *m_facts, *m_about, *m_question, *m_variantsTitle, *m_nothing, *m_course, *m_progress;
     QScrollArea* m_details;
     QWidget* m_variants;
-    QPushButton *m_play, *m_file;
+    QPushButton *m_play, *m_file, *m_builtIn;
 };
 
 } // namespace ui

@@ -1,10 +1,14 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_scenarios
   SOURCES
+    exercisepanel.cpp
+    exercisepanel.h
     gallery.cpp
     gallery.h
     gallerygeometry.cpp
     gallerygeometry.h
+    lessonbar.cpp
+    lessonbar.h
     scenariolist.cpp
     scenariolist.h
     story.h

@@ -109,8 +109,11 @@ double Gallery::heightOfWords(int row, double width) const
 GalleryLayout Gallery::layoutNow() const
 {
     std::vector<Group> groups;
-    for (int row = 0; row < m_list.rowCount(); ++row)
+    QStringList chapters;
+    for (int row = 0; row < m_list.rowCount(); ++row) {
         groups.push_back(m_list.offerAt(row)->group);
+        chapters << m_list.offerAt(row)->chapter;
+    }
     const bool isKnown = m_heights.size() == groups.size();
     if (!isKnown)
         m_heights.clear();
@@ -118,7 +121,7 @@ GalleryLayout Gallery::layoutNow() const
         if (!isKnown)
             m_heights.push_back(heightOfWords(static_cast<int>(card), width));
         return m_heights[card];
-    });
+    }, chapters);
 }
 
 QSize Gallery::sizeHint() const
@@ -166,7 +169,11 @@ void Gallery::setCurrent(int row)
 QString Gallery::itemName(int item) const
 {
     const Offer* offer = m_list.offerAt(item);
-    return offer ? GalleryTr::tr("%1: %2. %3", "a group, a scenario, what it shows").arg(titleOf(offer->group), offer->title, offer->about) : QString();
+    if (!offer)
+        return {};
+    const QString name = offer->isDone ? GalleryTr::tr("%1: %2, completed. %3", "a group, a scenario, what it shows")
+                                       : GalleryTr::tr("%1: %2. %3", "a group, a scenario, what it shows");
+    return name.arg(offer->chapter.isEmpty() ? titleOf(offer->group) : offer->chapter, offer->title, offer->about);
 }
 
 QRect Gallery::itemRect(int item) const
@@ -204,7 +211,7 @@ void Gallery::drawHeading(QPainter& painter, const GalleryHeading& heading) cons
     painter.setFont(theme.font(FontRole::Section));
     painter.setPen(theme.color(ColorRole::TextMuted));
     QRectF taken;
-    painter.drawText(room, Qt::AlignLeft | Qt::AlignBottom, titleOf(heading.group).toUpper(), &taken);
+    painter.drawText(room, Qt::AlignLeft | Qt::AlignBottom, (heading.chapter.isEmpty() ? titleOf(heading.group) : heading.chapter).toUpper(), &taken);
     painter.setPen(QPen(theme.color(ColorRole::Border), 1));
     const double y = std::round(taken.center().y()) + 0.5;
     painter.drawLine(QPointF(taken.right() + theme.scaled(10), y), QPointF(room.right(), y));
@@ -228,12 +235,22 @@ void Gallery::drawCard(QPainter& painter, const QRectF& card, int row) const
     else
         painter.drawImage(picture, preview.picture);
     painter.restore();
+    drawBadge(painter, card, offer);
     const double beside = theme.scaled(besideWords);
     drawWords(painter, QRectF(QPointF(card.x() + beside, picture.bottom() + theme.scaled(aboveWords)), QPointF(card.right() - beside, card.bottom())), offer, preview);
     painter.setBrush(Qt::NoBrush);
     const bool hasRing = isCurrent && hasFocus();
     painter.setPen(QPen(theme.color(hasRing ? ColorRole::Focus : isCurrent ? ColorRole::Accent : ColorRole::Border), hasRing ? 3 : isCurrent ? 1.5 : 1));
     painter.drawPath(shape);
+}
+
+void Gallery::drawBadge(QPainter& painter, const QRectF& card, const Offer& offer) const
+{
+    const Theme& theme = m_themes.theme();
+    const double inset = theme.scaled(besideWords);
+    painter.setFont(theme.font(FontRole::BodyStrong));
+    painter.setPen(theme.color(offer.isDone ? ColorRole::Good : ColorRole::TextMuted));
+    painter.drawText(card.adjusted(inset, inset / 2, 0, 0), offer.isDone ? offer.place + QStringLiteral(" ✓") : offer.place);
 }
 
 void Gallery::drawWords(QPainter& painter, const QRectF& room, const Offer& offer, const Preview& preview) const
@@ -261,6 +278,7 @@ void Gallery::resizeEvent(QResizeEvent* event)
 {
     QAbstractScrollArea::resizeEvent(event);
     settle();
+    setCurrent(m_current); // keeps it in view
 }
 
 void Gallery::mousePressEvent(QMouseEvent* event)

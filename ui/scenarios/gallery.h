@@ -61,6 +61,7 @@ private:
     int cardUnder(QPointF point) const;
     void drawHeading(QPainter& painter, const GalleryHeading& heading) const;
     void drawCard(QPainter& painter, const QRectF& card, int row) const;
+    void drawBadge(QPainter& painter, const QRectF& card, const Offer& offer) const;
     void drawWords(QPainter& painter, const QRectF& room, const Offer& offer, const Preview& preview) const;
 
     const ScenarioList& m_list;

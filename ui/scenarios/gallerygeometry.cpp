@@ -6,21 +6,23 @@
 
 namespace ui::scenarios {
 
-GalleryLayout layOut(const std::vector<Group>& groups, double width, const GalleryMeasures& measures, const WordsHeight& words)
+GalleryLayout layOut(const std::vector<Group>& groups, double width, const GalleryMeasures& measures, const WordsHeight& words,
+                     const QStringList& chapters)
 {
+    const auto headingOf = [&](std::size_t card) { return std::pair(groups[card], chapters.value(static_cast<qsizetype>(card))); };
     GalleryLayout layout;
     const double room = std::max(measures.leastWidth, width - 2 * measures.margin);
     layout.columns = std::max(1, static_cast<int>((room + measures.gap) / (measures.leastWidth + measures.gap)));
     const double cardWidth = std::floor((room - (layout.columns - 1) * measures.gap) / layout.columns);
     double y = measures.margin;
     for (std::size_t i = 0; i < groups.size();) { // row by row
-        if (i == 0 || groups[i] != groups[i - 1]) {
-            layout.headings.push_back({groups[i], QRectF(measures.margin, y, room, measures.heading)});
+        if (i == 0 || headingOf(i) != headingOf(i - 1)) {
+            layout.headings.push_back({groups[i], QRectF(measures.margin, y, room, measures.heading), headingOf(i).second});
             y += measures.heading;
         }
         std::size_t end = i;
         double highest = 0;
-        for (; end < groups.size() && end < i + static_cast<std::size_t>(layout.columns) && groups[end] == groups[i]; ++end)
+        for (; end < groups.size() && end < i + static_cast<std::size_t>(layout.columns) && headingOf(end) == headingOf(i); ++end)
             highest = std::max(highest, words ? words(end, cardWidth) : measures.words);
         const double cardHeight = std::floor(cardWidth * GalleryMeasures::shape) + std::ceil(highest);
         for (double x = measures.margin; i < end; ++i, x += cardWidth + measures.gap)

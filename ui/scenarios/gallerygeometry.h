@@ -25,6 +25,7 @@ struct GalleryMeasures {
 struct GalleryHeading {
     Group group = Group::Others;
     QRectF area;
+    QString chapter{};
     friend bool operator==(const GalleryHeading&, const GalleryHeading&) = default;
 };
 
@@ -36,9 +37,10 @@ struct GalleryLayout {
 };
 
 // `groups`: of each scenario; those of one group stand together. `words`: how high the words under a picture are, of a card and
-// its width; a row is as high as its highest card.
+// its width; a row is as high as its highest card. `chapters`: of each scenario of a course.
 using WordsHeight = std::function<double(std::size_t card, double width)>;
-GalleryLayout layOut(const std::vector<Group>& groups, double width, const GalleryMeasures& measures, const WordsHeight& words = {});
+GalleryLayout layOut(const std::vector<Group>& groups, double width, const GalleryMeasures& measures, const WordsHeight& words = {},
+                     const QStringList& chapters = {});
 QRectF pictureIn(const QRectF& card);
 int cardAt(const GalleryLayout& layout, QPointF point); // −1: none
 

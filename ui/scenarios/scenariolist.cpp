@@ -12,7 +12,7 @@ namespace {
 
 QString wordsOf(const Offer& offer)
 {
-    QStringList words{QString::number(offer.number), offer.id, offer.title, offer.about, offer.question, offer.moral, (offer.sections + offer.dissertation).join(QLatin1Char(' '))};
+    QStringList words{QString::number(offer.number), offer.place, offer.chapter, offer.id.section(QLatin1Char('/'), -1), offer.title, offer.about, offer.question, offer.moral, (offer.sections + offer.dissertation).join(QLatin1Char(' '))};
     for (const Variant& variant : offer.variants)
         words << variant.title << variant.about << variant.rulesOff.join(QLatin1Char(' '));
     return words.join(QLatin1Char('\n'));
@@ -91,7 +91,7 @@ int ScenarioList::best() const
     const auto distance = [&](std::size_t found) {
         const Offer& offer = m_offers[found];
         const auto isInTitle = [&offer](const QString& words) { return offer.title.contains(words, Qt::CaseInsensitive); };
-        return phrase.isEmpty()                                         ? 0
+        return phrase.isEmpty() || phrase == offer.place                ? 0
                : phrase == QString::number(offer.number)                ? 0
                : isInTitle(phrase)                                      ? 1
                : std::all_of(wanted.begin(), wanted.end(), isInTitle)   ? 2

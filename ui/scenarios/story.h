@@ -37,6 +37,7 @@ struct Caption {
     std::optional<Question> question;
     std::vector<Expected> expected;
     bool isEnd = false; // behind the last words of the story
+    QString task{};     // what the learner is asked to do here
     friend bool operator==(const Caption&, const Caption&) = default;
 };
 
@@ -47,6 +48,7 @@ struct Story {
     bool passed = true;     // all that was expected came
     QStringList failures;   // what did not, in words
     QString moral{};        // shown at the end
+    bool isGuided = false;  // it introduces the picture part by part, and Next plays the run instead of skipping it
 };
 
 // The last caption at or before event n; −1 = none yet.
@@ -71,6 +73,10 @@ struct Offer {
     Group group = Group::Others;
     QString question{}; // the first that it asks; a "{name}" in it stands for a node, which the run tells
     QString moral{};    // searched but never shown, because it answers the question
+    QString chapter{};  // in a course; it replaces the group as the heading
+    QString place{};    // in the course: "2.3"
+    bool isExercise = false;
+    bool isDone = false;
 };
 
 // A scenario at its most telling moment. While that is being found out, both are empty.

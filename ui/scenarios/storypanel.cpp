@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/scenarios/storypanel.h"
 
+#include "ui/scenarios/lessonbar.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/icons.h"
@@ -48,15 +49,6 @@ protected:
     }
 };
 
-QLabel* words(QWidget* parent)
-{
-    auto* label = new QLabel(parent);
-    label->setWordWrap(true);
-    label->setTextFormat(Qt::PlainText); // a stranger's file may have written it
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    return label;
-}
-
 bool isSolutionShown(const Question& question, int chosen)
 {
     return chosen == question.right || (chosen >= 0 && question.explanations.value(chosen).isEmpty());
@@ -100,6 +92,12 @@ StoryPanel::StoryPanel(ThemeManager& themes, QWidget* parent)
     makeHead(layout);
     makeBody();
     layout->addWidget(m_scroll, 1);
+    m_task = new QPushButton(this);
+    m_task->setObjectName(QStringLiteral("task"));
+    m_task->setFocusPolicy(Qt::TabFocus);
+    setKind(m_task, "primary");
+    connect(m_task, &QPushButton::clicked, this, &StoryPanel::taskWanted);
+    layout->addWidget(m_task, 0, Qt::AlignLeft);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     connect(&m_themes, &ThemeManager::changed, this, &StoryPanel::dress);
     if (parent)
@@ -154,15 +152,15 @@ void StoryPanel::makeBody()
     auto* rows = new QVBoxLayout(m_body);
     rows->setContentsMargins(0, 0, 8, 0);
     rows->setSpacing(gap);
-    m_caption = words(m_body);
-    m_why = words(m_body);
-    m_question = words(m_body);
+    m_caption = lessonLabel(m_body);
+    m_why = lessonLabel(m_body);
+    m_question = lessonLabel(m_body);
     m_answers = new QWidget(m_body);
     auto* answers = new FlowLayout(m_answers, answerGap); // whole sentences: they may take more than one line
     answers->setContentsMargins(0, 0, 0, 0);
-    m_verdict = words(m_body);
-    m_moral = words(m_body);
-    m_expected = words(m_body);
+    m_verdict = lessonLabel(m_body);
+    m_moral = lessonLabel(m_body);
+    m_expected = lessonLabel(m_body);
     m_expected->setTextFormat(Qt::RichText);
     for (QWidget* each : {static_cast<QWidget*>(m_caption), static_cast<QWidget*>(m_why), static_cast<QWidget*>(m_question), m_answers,
                           static_cast<QWidget*>(m_verdict), static_cast<QWidget*>(m_moral), static_cast<QWidget*>(m_expected)})
@@ -208,6 +206,29 @@ void StoryPanel::setPosition(const Position& position)
     tell();
 }
 
+void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
+{
+    m_hasPrevious = hasPrevious;
+    m_onward = onward;
+    tell();
+}
+
+void StoryPanel::setPresenting(bool isPresenting)
+{
+    m_isPresenting = isPresenting;
+    dress();
+}
+
+bool StoryPanel::revealAnswer()
+{
+    if (m_asked < 0 || isSolutionShown(*present()->question, m_chosen))
+        return false;
+    answer(present()->question->right);
+    m_isRevealed = true;
+    tell();
+    return true;
+}
+
 bool StoryPanel::stopsAtCaptions() const
 {
     return m_stops->isChecked();
@@ -235,7 +256,7 @@ QString StoryPanel::countWords() const
 QString StoryPanel::captionWords() const
 {
     if (m_position.place == Place::OtherBranch)
-        return tr("You are viewing your own branch. The scenario is in another branch.");
+        return tr("You are experimenting on your own. Click Next to continue the lesson.");
     if (m_position.place == Place::OwnRun)
         return tr("You changed the run, so the captions no longer apply.");
     const Caption* caption = present();
@@ -267,11 +288,13 @@ void StoryPanel::tell()
     const bool isStory = m_position.place == Place::Story;
     const bool isLast = m_position.caption + 1 >= static_cast<int>(m_story.captions.size());
     m_count->setText(countWords());
-    m_previous->setEnabled(m_position.caption >= 0);
-    m_stops->setVisible(isStory);
-    m_next->setVisible(isStory);
-    m_next->setEnabled(!isLast);
-    m_back->setVisible(!isStory);
+    const bool isOpen = present() && present()->question && !isSolutionShown(*present()->question, m_chosen);
+    const bool leaves = isStory && isLast && !isOpen;
+    m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
+    m_stops->setVisible(isStory && !m_story.isGuided);
+    m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : tr("Next"));
+    m_next->setToolTip(leaves ? QString() : isStory && isOpen ? tr("Show the answer") : tr("Skip to the next caption"));
+    m_next->setEnabled(!leaves || !m_onward.isEmpty());
     m_play->setIcon(themedIcon(m_position.isRunning ? QStringLiteral("player-pause") : QStringLiteral("player-play"), m_themes));
     m_play->setToolTip(m_position.isRunning ? tr("Pause") : tr("Play"));
     m_play->setAccessibleName(m_play->toolTip());
@@ -295,7 +318,13 @@ void StoryPanel::showBody()
     const QString moral = m_story.moral.isEmpty() ? QString() : tr("Takeaway: %1").arg(m_story.moral);
     const QString conclusion = m_story.passed ? moral : m_story.failures.join(QLatin1Char('\n'));
     put(m_moral, isOver ? conclusion : QString());
-    put(m_expected, caption && !isOpen ? expectedWords(*caption) : QString());
+    put(m_expected, caption && !isOpen && !m_isPresenting && !m_story.isGuided ? expectedWords(*caption) : QString());
+    const bool hasTask = caption && !isOpen && !caption->task.isEmpty();
+    if (hasTask == m_task->isHidden())
+        setKind(m_next, hasTask ? "" : "primary");
+    m_task->setVisible(hasTask);
+    m_task->setEnabled(!m_position.isRunning);
+    m_task->setText(hasTask ? withoutMnemonic(tr("Your turn: %1", "a command").arg(caption->task)) : QString());
     fit();
 }
 
@@ -303,7 +332,7 @@ void StoryPanel::showQuestion(const Caption* caption)
 {
     const bool asks = caption && caption->question;
     m_question->setVisible(asks);
-    m_answers->setVisible(asks);
+    m_answers->setVisible(asks && !(m_isRevealed && m_chosen >= 0));
     m_verdict->setVisible(asks && m_chosen >= 0);
     if (!asks) {
         m_asked = -1;
@@ -336,7 +365,9 @@ void StoryPanel::showQuestion(const Caption* caption)
     // A wrong answer with its own explanation leaves the student another try.
     const QString explanation = question.explanations.value(m_chosen);
     const QString solution = (question.explanations.value(question.right) + QLatin1Char(' ') + question.why).trimmed();
-    if (isRight)
+    if (m_isRevealed)
+        m_verdict->setText(tr("The answer is “%1”. %2", "the right answer, its explanation").arg(question.answers.value(question.right), solution));
+    else if (isRight)
         m_verdict->setText(tr("Correct. %1", "the explanation").arg(solution));
     else if (explanation.isEmpty())
         m_verdict->setText(tr("Not quite. The answer is “%1”. %2", "the right answer, its explanation").arg(question.answers.value(question.right), solution));
@@ -348,7 +379,8 @@ void StoryPanel::showQuestion(const Caption* caption)
 void StoryPanel::answer(int chosen)
 {
     m_chosen = chosen;
-    showBody();
+    m_isRevealed = false;
+    tell();
     // In a low window the explanation may lie below the visible part. Its place is known after the next layout.
     QTimer::singleShot(0, this, [this] { m_scroll->ensureWidgetVisible(m_verdict, 0, 0); });
 }
@@ -373,11 +405,12 @@ void StoryPanel::fitHead()
 {
     const bool isStory = m_position.place == Place::Story;
     m_title->setVisible(width() >= m_themes.theme().scaled(440));
-    m_previous->setVisible(isStory);
+    m_previous->setVisible(true);
     m_count->setVisible(isStory);
+    m_back->setVisible(!isStory);
     m_close->setVisible(true);
     const QMargins margins = layout()->contentsMargins();
-    for (QWidget* each : {static_cast<QWidget*>(m_previous), static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_close)}) {
+    for (QWidget* each : {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_close)}) {
         m_head->invalidate();
         if (m_head->minimumSize().width() <= width() - margins.left() - margins.right())
             break;
@@ -408,7 +441,7 @@ void StoryPanel::dress()
         large.setPixelSize(static_cast<int>(large.pixelSize() * captionScale));
     else
         large.setPointSizeF(large.pointSizeF() * captionScale);
-    m_large = large;
+    m_large = m_isPresenting ? theme.font(FontRole::Heading) : large;
     m_title->setFont(theme.font(FontRole::SmallStrong));
     m_count->setFont(theme.font(FontRole::SmallStrong));
     m_why->setFont(theme.font(FontRole::Body));
@@ -430,8 +463,6 @@ void StoryPanel::retranslate()
 {
     m_previous->setToolTip(tr("Previous caption"));
     m_previous->setAccessibleName(m_previous->toolTip());
-    m_next->setText(tr("Next"));
-    m_next->setToolTip(tr("Skip to the next caption"));
     m_back->setText(tr("Back to the scenario"));
     m_stops->setToolTip(tr("Pause at each caption"));
     m_stops->setAccessibleName(m_stops->toolTip());
@@ -462,11 +493,7 @@ bool StoryPanel::eventFilter(QObject* watched, QEvent* event)
 
 void StoryPanel::paintEvent(QPaintEvent*)
 {
-    const Theme& theme = m_themes.theme();
-    QPainter painter(this);
-    painter.fillRect(rect(), theme.color(ColorRole::Raised));
-    painter.fillRect(QRect(0, 0, width(), 1), theme.color(ColorRole::Border));
-    painter.fillRect(QRect(0, 0, 4, height()), theme.color(ColorRole::Accent));
+    paintLessonGround(*this, m_themes.theme());
 }
 
 } // namespace ui::scenarios

@@ -41,6 +41,10 @@ public:
     const Story& story() const { return m_story; }
     void setPosition(const Position& position);
     bool stopsAtCaptions() const;
+    // What the buttons do at the two ends. `onward` labels Next at the last caption; without it, Next is disabled there.
+    void setNeighbors(bool hasPrevious, const QString& onward);
+    void setPresenting(bool isPresenting);
+    bool revealAnswer(); // false if no question is open
 
     QString caption() const; // as it is shown
 
@@ -49,6 +53,7 @@ public:
 Q_SIGNALS:
     void nextWanted();
     void previousWanted();
+    void taskWanted();
     void playWanted(); // or a pause, where it runs
     void stopsChanged(bool stops);
     void backToStoryWanted();
@@ -86,12 +91,14 @@ private:
     Position m_position;
     int m_asked = -1;  // the caption whose question is shown
     int m_chosen = -1; // its answer
+    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false;
+    QString m_onward;
     int m_answersWidth = 600;
     QFont m_large; // of the captions, where there is room for it
     QHBoxLayout* m_head;
     QLabel *m_title, *m_count, *m_caption, *m_why, *m_expected, *m_question, *m_verdict, *m_moral;
     QToolButton *m_previous, *m_play, *m_stops, *m_close;
-    QPushButton *m_next, *m_back;
+    QPushButton *m_next, *m_back, *m_task;
     Body* m_scroll;
     QWidget *m_body, *m_answers;
 };

@@ -1,5 +1,16 @@
 # SPDX-License-Identifier: MIT
 target_sources(app_window PRIVATE
+  exerciseplayer.cpp exerciseplayer.h
+  lessoncontroller.cpp lessoncontroller.h
+  lessondraft.cpp lessondraft.h
+  lessoneditor.cpp lessoneditor.h
+  lessonforms.cpp lessonforms.h
+  lessonplayer.cpp lessonplayer.h
+  lessonauthoring.cpp
+  lessonopening.cpp
   scenariocatalog.cpp scenariocatalog.h
   scenariopictures.cpp scenariopictures.h
-  storyteller.cpp storyteller.h)
+  spotlight.cpp spotlight.h
+  storyteller.cpp storyteller.h
+  syllabus.cpp syllabus.h)
+target_link_libraries(app_window PUBLIC app_page raftcore_course)

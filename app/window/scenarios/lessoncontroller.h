@@ -3,16 +3,31 @@
 
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
+#include "app/window/runs/backgroundwork.h"
 #include "app/window/windowcontext.h"
+#include "raftcore/consensus/result.h"
 #include "raftcore/consensus/rulebook.h"
 #include "ui/branches/branchtree.h"
 
 #include <memory>
 #include <optional>
 
+class QDockWidget;
+
+namespace raft::scenario {
+struct Scenario;
+} // namespace raft::scenario
+
 namespace app {
 
-// Lessons, exercises, the lesson editor and presenter mode, with their actions. GUI thread.
+class ExercisePlayer;
+class LessonEditor;
+class LessonPlayer;
+class Presenter;
+class ScenarioPictures;
+class Syllabus;
+
+// Opens lessons, exercises and courses, and decides which of the players and the editor has the window. GUI thread.
 class LessonController : public QObject {
     Q_OBJECT
 
@@ -22,7 +37,7 @@ public:
 
     // Whether the path looks like a lesson, an exercise, a submission or a course, even a damaged one.
     static bool recognizes(const QString& path);
-    void open(const QStringList& paths);
+    void open(const QStringList& paths); // one of those, or a submission with its exercise
     void openScenario(const QString& nameOrPath, const QString& variant);
     void openLesson(raft::Rule rule, bool without); // the lesson that shows what the rule is for
 
@@ -32,6 +47,7 @@ public:
     bool dropsPlanOnFork() const;
     bool returnTo(ui::branches::BranchId branch); // false unless it is the lesson's branch
     std::optional<QString> noViolation() const;   // why the lesson has no violation to go to
+    void restorePanels();                         // those that a guided lesson has hidden
     void retranslate();
     bool mayClose(); // asks about unsaved work, and leaves presenter mode
 
@@ -39,8 +55,48 @@ Q_SIGNALS:
     void changed(); // isOn(), isPresenting() or wantsTimeline()
 
 private:
-    class Impl;
-    std::unique_ptr<Impl> m_impl;
+    using Scenario = raft::scenario::Scenario;
+    using Prepared = raft::Result<BackgroundWork::Finish>;
+    enum class Entry : std::uint8_t { AtStart, AtEnd, Preview };
+
+    void declarePlayingActions();
+    void declareAuthoringActions();
+    void makePresenter();
+    const Scenario* playing() const;
+    void arrange();
+    void arrangePanels();
+    void labelNeighbors();
+    void close();
+
+    // Runs `work` in the background, and what it returns in place of the current cluster.
+    void prepare(const std::string& title, bool keepsEditor,
+                 std::function<Prepared(const BackgroundWork::Progress&)> work);
+    void play(const Scenario& scenario, const QString& variant, Entry entry);
+    void playExercise(const Scenario& scenario, const std::string& title, bool isPreview);
+    void openSubmission(const QString& path, const QString& exercisePath);
+    void showSolution();
+    void goToNeighbor(int step);
+    bool loadCourse(const QString& path, QWidget* parent);
+    static void reportOmissions(QWidget* parent, const QString& heading,
+                                const std::vector<std::string>& omitted);
+    void showGallery();
+    void chooseFile();
+
+    void edit();
+    void editRun();
+    void editNew();
+    void exportPage(bool isCourse);
+
+    const WindowContext& m_context;
+    std::unique_ptr<Syllabus> m_syllabus;
+    LessonPlayer* m_lesson;
+    ExercisePlayer* m_exercise;
+    LessonEditor* m_editor;
+    Presenter* m_presenter = nullptr;
+    ScenarioPictures* m_pictures = nullptr; // once the gallery was opened
+    BackgroundWork m_exporting;
+    std::vector<QDockWidget*> m_hiddenPanels;
+    bool m_isSwitching = false; // from one lesson to another
 };
 
 } // namespace app

@@ -203,19 +203,6 @@ void tellExpectations(const std::vector<Expectation>& expectations, const Scenar
     }
 }
 
-std::optional<told::Question> toldQuestion(const Question* asked, const Moment& moment, const Texts& texts)
-{
-    if (asked == nullptr)
-        return std::nullopt;
-    told::Question question{words(filled(texts.of(asked->text), moment.names)), {}, static_cast<int>(asked->right),
-                            words(filled(texts.of(asked->why), moment.names))};
-    for (const std::string& answer : asked->answers)
-        question.answers << words(filled(texts.of(answer), moment.names));
-    for (const AnswerKey& key : asked->keys)
-        question.explanations << words(filled(texts.of(key.why), moment.names));
-    return question;
-}
-
 QString firstQuestion(const Scenario& scenario, const Texts& texts)
 {
     const auto asks = std::find_if(scenario.steps.begin(), scenario.steps.end(), [](const Step& step) { return isIn(step.in, standard) && questionOf(step, standard) != nullptr; });
@@ -224,7 +211,17 @@ QString firstQuestion(const Scenario& scenario, const Texts& texts)
 
 } // namespace
 
-raft::Result<Texts> spokenTexts(const Scenario& scenario)
+told::Question toldQuestion(const Question& asked, const std::function<QString(const std::string&)>& say)
+{
+    told::Question question{say(asked.text), {}, asked.hasKey ? static_cast<int>(asked.right) : -1, say(asked.why)};
+    for (const std::string& answer : asked.answers)
+        question.answers << say(answer);
+    for (const AnswerKey& key : asked.keys)
+        question.explanations << say(key.why);
+    return question;
+}
+
+std::vector<std::string> spokenLanguages()
 {
     // As QTranslator looks for them: "de_AT", then "de"; what a person would rather read than English.
     std::vector<std::string> languages;
@@ -235,7 +232,12 @@ raft::Result<Texts> spokenTexts(const Scenario& scenario)
         languages.push_back(language.toStdString());
         languages.push_back(language.section(QLatin1Char('_'), 0, 0).toStdString());
     }
-    return textsBeside(scenario, languages);
+    return languages;
+}
+
+raft::Result<Texts> spokenTexts(const Scenario& scenario)
+{
+    return textsBeside(scenario, spokenLanguages());
 }
 
 QString wordsOf(const Expectation& expectation, const Texts& texts, const std::map<std::string, std::string>& names)
@@ -268,6 +270,7 @@ told::Offer offerOf(const Scenario& scenario, const QString& id)
     for (const Variant& variant : scenario.variants)
         offer.variants.push_back({QString::fromStdString(variant.name), words(texts, variant.title.empty() ? variant.name : variant.title), words(texts, variant.about),
                                   rulesOff(variant.cluster.rules, scenario.cluster.rules)});
+    offer.isExercise = scenario.exercise.has_value();
     return offer;
 }
 
@@ -292,8 +295,11 @@ told::Story storyOf(const ScenarioPlayer& player)
         story.variant = words(texts, variant->title.empty() ? variant->name : variant->title);
     std::size_t step = 0; // those without words are judged on the way to the next caption
     for (const Moment& moment : player.moments()) {
-        told::Caption caption{moment.n, moment.at, words(filled(texts.of(moment.caption), moment.names)),
-                              words(filled(texts.of(moment.why), moment.names)), toldQuestion(questionOf(player.stepOf(moment), player.variant()), moment, texts), {}, false};
+        const auto say = [&](const std::string& text) { return words(filled(texts.of(text), moment.names)); };
+        told::Caption caption{moment.n, moment.at, say(moment.caption), say(moment.why), std::nullopt, {}, false, say(player.stepOf(moment).tryIt)};
+        if (const Question* asked = questionOf(player.stepOf(moment), player.variant()))
+            caption.question = toldQuestion(*asked, say);
+        story.isGuided = story.isGuided || moment.show.has_value();
         for (; step <= moment.step; ++step) {
             if (isIn(scenario.steps[step].in, player.variant()))
                 tellExpectations(scenario.steps[step].expect, player, texts, moment.names, caption.expected);
@@ -319,6 +325,13 @@ told::Story storyOf(const ScenarioPlayer& player)
     for (const Failure& failure : report.failures)
         story.failures << words(failure.message);
     return story;
+}
+
+QString fileNameFor(const std::string& title)
+{
+    static const QRegularExpression separators(QStringLiteral("[^\\p{L}\\p{N}]+"));
+    const QString name = words(title).toLower().split(separators, Qt::SkipEmptyParts).join(QLatin1Char('-')).right(80);
+    return name.isEmpty() ? QStringLiteral("lesson") : name;
 }
 
 double paceFor(raft::Time length)

@@ -120,12 +120,12 @@ QMap<QString, QString> namesIn(const std::vector<raft::scenario::Moment>& moment
 
 } // namespace
 
-std::shared_ptr<const Scene> sceneOf(const QString& name, const QString& variant)
+std::shared_ptr<const Scene> sceneOf(const QString& name, const QString& variant, const std::function<bool(double)>& progress)
 {
     const auto scenario = raft::scenario::find(name.toStdString());
     if (!scenario)
         return nullptr;
-    const auto played = raft::scenario::run(*scenario, variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString());
+    const auto played = raft::scenario::run(*scenario, variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString(), progress);
     if (!played)
         return nullptr;
     const Group group = groupOf(scenario->lesson);
@@ -190,7 +190,7 @@ void ScenarioPictures::find(const Key& key)
     QMetaObject::invokeMethod(&m_worker, [this, key] {
         if (m_isOver)
             return;
-        const std::shared_ptr<const Scene> scene = sceneOf(key.first, key.second);
+        const std::shared_ptr<const Scene> scene = sceneOf(key.first, key.second, [this](double) { return !m_isOver; });
         QMetaObject::invokeMethod(this, [this, key, scene] { // it waits for this thread before it goes, so it is still there
             m_scenes[key] = scene;
             Q_EMIT arrived();

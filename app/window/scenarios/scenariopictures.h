@@ -24,7 +24,7 @@ struct Scene {
 };
 
 // Runs a scenario in the Lab, and looks for that instant. Null: it cannot be run. Any thread; takes some milliseconds.
-std::shared_ptr<const Scene> sceneOf(const QString& scenario, const QString& variant);
+std::shared_ptr<const Scene> sceneOf(const QString& scenario, const QString& variant, const std::function<bool(double)>& progress = {});
 
 // The pictures of the gallery: each scenario is run once, in the background, when it is first asked for, and drawn in the
 // theme of the window. Kept as long as this lives. GUI thread.

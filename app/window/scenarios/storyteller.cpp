@@ -5,6 +5,7 @@
 #include "ui/session/session.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace app {
@@ -57,7 +58,7 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
         m_file = raft::files::Reservation::forInput(player->scenario().path);
     m_player = std::move(player);
     m_lab = std::move(lab);
-    m_reached = m_wanted = -1;
+    m_reached = m_wanted = m_pinned = -1;
     m_hasLeft = m_willStand = m_wantsToPlay = m_arrives = false;
     m_lastViolation = m_player->lastViolation();
     connect(m_player.get(), &raft::scenario::ScenarioPlayer::leftScript, this, [this] {
@@ -73,8 +74,8 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
     Q_EMIT begun();
     m_told = {};
     look();
-    if (isOfOneInstant(m_player->scenario()))
-        next();
+    if (isOfOneInstant(m_player->scenario()) || m_story.isGuided)
+        skipTo(0);
 }
 
 void StoryTeller::end()
@@ -117,9 +118,22 @@ void StoryTeller::keepPlan()
     m_session.setPlanned(isShown());
 }
 
+bool StoryTeller::isAtPinned() const
+{
+    return m_pinned >= 0 && m_pinned < std::ssize(m_story.captions) && m_session.playhead() == m_pinnedAt
+        && m_session.state().n == m_story.captions[static_cast<std::size_t>(m_pinned)].n;
+}
+
 int StoryTeller::captionNow() const
 {
-    return ui::scenarios::captionAt(m_story, m_session.state().n);
+    if (!isShown())
+        return m_reached; // where the learner left the lesson
+    if (isAtPinned())
+        return m_pinned;
+    const auto ahead = std::find_if(m_story.captions.begin(), m_story.captions.end(), [this](const ui::scenarios::Caption& caption) {
+        return std::pair(caption.n, caption.at) > std::pair(m_session.state().n, m_session.playhead());
+    });
+    return static_cast<int>(ahead - m_story.captions.begin()) - 1;
 }
 
 StoryTeller::Position StoryTeller::position() const
@@ -139,7 +153,7 @@ StoryTeller::Position StoryTeller::position() const
 // With each frame: has it come to a caption?
 void StoryTeller::look()
 {
-    if (!m_player || !isShown()) {
+    if (!m_player || !isShown() || m_isSeeking) {
         tell();
         return;
     }
@@ -147,7 +161,7 @@ void StoryTeller::look()
     // Where what has happened was played to its end, the Lab has just been told to go on.
     const bool plays = (m_session.isRunning() && !m_session.isPlayingBackwards()) || m_wantsToPlay || std::exchange(m_arrives, false);
     const bool isOver = m_hasLeft && m_session.state().n > m_player->followedTo();
-    if (now > m_reached && m_stops && !isOver && plays) {
+    if (now > m_reached && (m_stops || m_story.isGuided) && !isOver && plays) {
         // After this frame: the session is in the middle of it.
         if (!std::exchange(m_willStand, true))
             QMetaObject::invokeMethod(this, &StoryTeller::stand, Qt::QueuedConnection);
@@ -161,7 +175,7 @@ void StoryTeller::look()
 void StoryTeller::stand()
 {
     m_willStand = false;
-    if (!m_player || !isShown() || !m_stops || captionNow() <= m_reached)
+    if (!m_player || !isShown() || captionNow() <= m_reached)
         return;
     goTo(m_reached + 1);
     if (!m_session.isWaiting())
@@ -172,7 +186,18 @@ void StoryTeller::goTo(int caption)
 {
     m_reached = caption;
     m_wanted = -1;
-    m_session.seekEvent(caption < 0 ? beginning() : m_story.captions[static_cast<std::size_t>(caption)].n);
+    m_isSeeking = true;
+    const ui::scenarios::Caption* wanted = caption < 0 ? nullptr : &m_story.captions[static_cast<std::size_t>(caption)];
+    m_session.seekEvent(wanted ? wanted->n : beginning());
+    if (wanted && wanted->at > m_session.playhead()) { // between two events, with messages on their way
+        m_lab->submit(command::Pause{});
+        m_lab->runTo(wanted->at);
+        (void)m_lab->schedule(); // waits for the Lab
+        m_session.seek(wanted->at - raft::Duration(1)); // The next event may have the caption's own time.
+    }
+    m_pinned = caption;
+    m_pinnedAt = m_session.playhead();
+    m_isSeeking = m_arrives = false;
     tell();
 }
 
@@ -182,7 +207,7 @@ std::uint64_t StoryTeller::beginning() const
     const raft::trace::TraceStore& run = *m_lab->trace();
     std::uint64_t last = run.firstAtOrAfter(raft::Time(1)) - 1;
     if (!m_story.captions.empty())
-        last = std::min(last, m_story.captions.front().n - 1);
+        last = std::min(last, std::max<std::uint64_t>(m_story.captions.front().n, 1) - 1);
     std::uint64_t started = 1;
     run.forEach(1, last, [&started](const raft::trace::Event& event) {
         if (std::holds_alternative<raft::trace::Started>(event.body))
@@ -194,9 +219,28 @@ std::uint64_t StoryTeller::beginning() const
 
 void StoryTeller::next()
 {
+    skipTo((m_willStand ? m_reached : captionNow()) + 1);
+}
+
+void StoryTeller::playToNext()
+{
+    constexpr double slowestRate = 0.02, longestSeconds = 5, shortestSpan = 0.003;
     const int wanted = captionNow() + 1;
+    if (!isShown() || wanted >= std::ssize(m_story.captions))
+        return;
+    const double span = std::chrono::duration<double>(m_story.captions[static_cast<std::size_t>(wanted)].at - m_session.playhead()).count();
+    if (m_session.isRunning() || span < shortestSpan)
+        return next();
+    m_session.setRate(std::max(slowestRate, 1 / std::ceil(longestSeconds / span)));
+    togglePlay();
+}
+
+void StoryTeller::skipTo(int wanted)
+{
     if (!m_player || !isShown() || wanted >= static_cast<int>(m_story.captions.size()))
         return;
+    if (wanted < 0)
+        return goTo(-1);
     const ui::scenarios::Caption& caption = m_story.captions[static_cast<std::size_t>(wanted)];
     if (m_lab->trace()->size() >= caption.n) {
         goTo(wanted);
@@ -219,8 +263,10 @@ void StoryTeller::previous()
 {
     if (!m_player || !isShown())
         return;
-    // Behind the caption: to it; at it: to the one before, which may not stand at the same event.
-    goTo(ui::scenarios::captionAt(m_story, std::max<std::uint64_t>(m_session.state().n, 1) - 1));
+    // Past a caption, it returns to that one first.
+    const int now = captionNow();
+    const bool isAtIt = now >= 0 && m_story.captions[static_cast<std::size_t>(now)].n == m_session.state().n;
+    goTo(std::max(isAtIt ? now - 1 : now, m_story.isGuided ? 0 : -1));
 }
 
 void StoryTeller::goBack()
@@ -246,7 +292,7 @@ void StoryTeller::playOn()
 void StoryTeller::tell()
 {
     const Position now = position();
-    if (now == m_told)
+    if (now == m_told || m_isSeeking)
         return;
     m_told = now;
     Q_EMIT moved();

@@ -34,11 +34,14 @@ public:
     bool isOn() const { return m_player != nullptr; }
     const raft::cluster::LabCluster* lab() const { return m_lab.get(); }
     const ui::scenarios::Story& story() const { return m_story; }
+    const raft::scenario::ScenarioPlayer* player() const { return m_player.get(); }
     Position position() const;
     std::optional<QString> noViolation() const; // why there is none to go to, in the scenario's own run
 
     void setStopsAtCaptions(bool stops) { m_stops = stops; }
     void next();     // straight to the next caption, as fast as possible
+    void playToNext(); // in a few seconds, so that the messages can be followed
+    void skipTo(int caption); // −1: the beginning
     void previous();
     void goBack();   // to the last caption that came, or to the beginning
     void togglePlay();
@@ -60,6 +63,7 @@ private:
     bool isShown() const; // the scenario's own run, not another branch
     void keepPlan();      // a person who reaches into that run begins another one
     std::uint64_t beginning() const; // all nodes have started by this event
+    bool isAtPinned() const;
     int captionNow() const;
 
     ui::Session& m_session;
@@ -73,6 +77,10 @@ private:
     bool m_wantsToPlay = false; // through the end of what has happened, though the Lab stands still there
     bool m_arrives = false;     // there, in the frame that comes
     int m_reached = -1;         // captions up to this one do not stop it again
+    bool m_isSeeking = false;
+    // The playhead cannot tell captions of one instant apart, so goTo() notes which one it meant.
+    int m_pinned = -1;
+    raft::Time m_pinnedAt{};
     int m_wanted = -1;          // the Lab is on its way to this one
     std::uint64_t m_lastViolation = 0; // in the scenario; 0: there is none
     Position m_told;

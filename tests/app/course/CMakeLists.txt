@@ -1,1 +1,4 @@
 # SPDX-License-Identifier: MIT
+raftarium_test(app_course_classroom SOURCES tst_classroom.cpp LINK app_window GUI)
+target_compile_definitions(app_course_classroom PRIVATE RAFTARIUM_CLI="$<TARGET_FILE:raftarium-cli>")
+add_dependencies(app_course_classroom raftarium-cli)

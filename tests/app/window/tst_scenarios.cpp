@@ -149,7 +149,7 @@ private Q_SLOTS:
             while (theatre.teller.position().caption < last) {
                 const int wanted = theatre.teller.position().caption + 1;
                 theatre.teller.next();
-                QVERIFY2(QTest::qWaitFor([&] { return theatre.shown() == theatre.placeOf(wanted); }, 60'000), each.name.c_str());
+                QVERIFY2(QTest::qWaitFor([&] { return theatre.teller.position().caption == wanted && theatre.shown() == theatre.placeOf(wanted); }, 60'000), each.name.c_str());
             }
             QCOMPARE(theatre.teller.position().place, StoryPanel::Place::Story);
         }
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QVERIFY(theatre.areAllUp());
     }
 
-    void backGoesPastCaptionsOfOneEvent()
+    void captionsOfOneEventAreVisitedOneByOne()
     {
         const QTemporaryDir folder;
         const std::string path = folder.filePath(QStringLiteral("two.json")).toStdString();
@@ -264,11 +264,11 @@ private Q_SLOTS:
             {"until": {"time": "1s"}, "caption": "first"}, {"caption": "second"}, {"until": {"time": "2s"}, "caption": "third"}]})"))));
         Theatre theatre(path, 0.001);
         QCOMPARE(theatre.placeOf(0), theatre.placeOf(1));
-        for (const int caption : {1, 2}) {
+        for (const int caption : {0, 1, 2}) {
             theatre.teller.next();
             QTRY_COMPARE(theatre.teller.position().caption, caption);
         }
-        for (const int caption : {1, -1}) {
+        for (const int caption : {1, 0, -1}) {
             theatre.teller.previous();
             QCOMPARE(theatre.teller.position().caption, caption);
         }

@@ -406,7 +406,7 @@ private Q_SLOTS:
         QSignalSpy back(&panel, &StoryPanel::backToStoryWanted);
         panel.setPosition({1, false, StoryPanel::Place::OtherBranch});
         QVERIFY(!shows(panel, "Second."));
-        QVERIFY(!buttonNamed(panel, "Next")->isVisibleTo(&panel));
+        QVERIFY(buttonNamed(panel, "Next")->isVisibleTo(&panel) && buttonNamed(panel, "Next")->isEnabled());
         buttonNamed(panel, "Back to the scenario")->click();
         QCOMPARE(back.count(), 1);
     }

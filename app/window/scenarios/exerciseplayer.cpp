@@ -1,0 +1,363 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/scenarios/exerciseplayer.h"
+
+#include "app/window/runs/clusterkeeper.h"
+#include "app/window/savepath.h"
+#include "app/window/scenarios/scenariocatalog.h"
+#include "raftcore/cluster/commands/verbs.h"
+#include "raftcore/files/output.h"
+#include "raftcore/scenario/moves.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/narration/text.h"
+#include "ui/scenarios/exercisepanel.h"
+#include "ui/session/session.h"
+#include "ui/theme/kind.h"
+
+#include <QBoxLayout>
+#include <QInputDialog>
+#include <QMainWindow>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QSettings>
+
+#include <algorithm>
+
+namespace app {
+
+using raft::course::GoalStatus;
+using ui::scenarios::ExercisePanel;
+
+namespace {
+
+constexpr QLatin1String studentSetting("lessons/student");
+
+QString allowedTitles(const raft::scenario::Exercise& exercise)
+{
+    QStringList titles;
+    for (const std::string& word : exercise.allow) {
+        if (const auto* verb = raft::cluster::findVerb(raft::scenario::moveKindNamed(word)))
+            titles << verb->title();
+    }
+    titles.removeDuplicates();
+    return titles.join(QStringLiteral(" · "));
+}
+
+} // namespace
+
+ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
+    : QObject(parent)
+    , m_context(context)
+    , m_panel(new ExercisePanel(context.themes, context.belowPicture.parentWidget()))
+{
+    context.belowPicture.addWidget(m_panel);
+    const auto trigger = [this](const char* id) {
+        return [this, id] { m_context.actions.trigger(QLatin1String(id)); };
+    };
+    m_undo = m_panel->addButton([] { return tr("Undo"); }, trigger("edit.undo"));
+    m_panel->addButton([] { return tr("Start over"); }, [this] { restart(); });
+    m_handIn = m_panel->addButton([] { return tr("Hand in…"); }, trigger("lessons.handIn"));
+    m_edit = m_panel->addButton([] { return tr("Back to the editor"); }, trigger("lessons.edit"));
+    m_next = m_panel->addButton([] { return tr("Next lesson"); }, [this] { Q_EMIT nextWanted(); });
+    ui::setKind(m_edit, "primary");
+    connect(&context.session, &ui::Session::opened, this, [this] {
+        m_tracker.reset();
+        m_rejection.clear();
+    });
+    connect(&context.session, &ui::Session::submitted, this, [this](const auto& commands) {
+        if (!std::ranges::all_of(commands, raft::cluster::isOfTheClock))
+            m_rejection.clear(); // The student continues.
+    });
+    connect(&context.session, &ui::Session::refreshed, this, &ExercisePlayer::evaluate);
+    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &ExercisePlayer::followBranches);
+}
+
+void ExercisePlayer::begin(raft::course::Assignment assignment, std::unique_ptr<raft::cluster::Lab> lab,
+                           Purpose purpose, raft::course::Answers answers)
+{
+    m_tracker.reset();
+    m_assignment = std::move(assignment);
+    m_purpose = purpose;
+    m_status = {};
+    m_attempts = {lab->trace()};
+    const std::string& path = m_assignment->scenario.path;
+    m_file = path.empty() ? raft::files::Reservation() : raft::files::Reservation::forInput(path);
+    m_panel->reset(std::move(answers));
+    m_context.keeper.show(std::move(lab), {.paused = true});
+    if (purpose == Purpose::Solution)
+        m_context.session.seekEvent(m_assignment->startEvent);
+    retranslate();
+}
+
+void ExercisePlayer::setRejection(const std::string& reason)
+{
+    m_rejection = QString::fromStdString(reason);
+    evaluate();
+}
+
+void ExercisePlayer::restart()
+{
+    const Purpose purpose = m_purpose == Purpose::Solution ? Purpose::Attempt : m_purpose;
+    begin(*m_assignment, raft::course::startLab(*m_assignment), purpose, m_panel->answers());
+}
+
+void ExercisePlayer::end()
+{
+    if (!isOn())
+        return;
+    m_tracker.reset();
+    m_assignment.reset();
+    m_attempts.clear();
+    m_file = {};
+    Q_EMIT ended();
+}
+
+bool ExercisePlayer::isShown() const
+{
+    return m_tracker.has_value();
+}
+
+void ExercisePlayer::followBranches()
+{
+    const ui::branches::BranchTree& tree = m_context.keeper.branches();
+    const auto isAttempt = [this](const ui::branches::Branch* branch) {
+        return branch && std::ranges::count(m_attempts, branch->trace) > 0;
+    };
+    decltype(m_attempts) attempts;
+    for (const ui::branches::Branch& branch : tree.all()) {
+        if (isAttempt(&branch) || (branch.forkEvent > 0 && isAttempt(tree.find(branch.parent))))
+            attempts.push_back(branch.trace);
+    }
+    m_attempts = std::move(attempts);
+    if (m_attempts.empty())
+        return end();
+    m_grade.reset();
+    if (!m_tracker && isAttempt(tree.find(tree.current())))
+        m_tracker.emplace(*m_assignment);
+    evaluate();
+}
+
+// ------------------------------------------------------------ the goal
+
+void ExercisePlayer::evaluate()
+{
+    if (!isOn())
+        return;
+    ui::Session& session = m_context.session;
+    const GoalStatus before = std::exchange(
+        m_status, isShown() ? m_tracker->statusAt(*session.trace(), session.state().n) : GoalStatus());
+    if (m_status.isSolved && (!m_grade || before.event != m_status.event)) {
+        // The grader has the last word, so that the window never promises more than the lecturer will see.
+        m_grade =
+            raft::course::grade(m_assignment->scenario,
+                                raft::course::submissionOf(*m_assignment, *session.trace(), m_status.event));
+        if (m_grade->verdict == raft::course::Verdict::Solved && m_purpose == Purpose::Attempt)
+            Q_EMIT completed();
+    }
+    if ((m_status.isSolved && !before.isSolved) || (m_status.isOverLimit && !before.isOverLimit))
+        session.pause();
+    if (m_status.moves != before.moves || m_status.isOverLimit != before.isOverLimit)
+        Q_EMIT session.policyChanged();
+    showStatus();
+}
+
+QString ExercisePlayer::translated(const std::string& text) const
+{
+    return QString::fromStdString(m_assignment->filled(m_texts.of(text))).simplified();
+}
+
+void ExercisePlayer::retranslate()
+{
+    if (!isOn())
+        return;
+    const auto texts = spokenTexts(m_assignment->scenario);
+    m_texts = texts ? *texts : raft::scenario::Texts();
+    std::map<std::string, std::string> names;
+    for (const auto& [name, node] : m_assignment->names)
+        names[name.toString()] = node.toString();
+    ExercisePanel::Sheet sheet;
+    for (const raft::scenario::GoalPart& part : m_assignment->exercise().goal) {
+        const std::array forms{QStringLiteral("%1"), tr("%1 (at some point)", "a part of a goal"),
+                               tr("%1 (the whole time)", "a part of a goal")};
+        sheet.goal << forms.at(static_cast<std::size_t>(part.when))
+                          .arg(part.say.empty() ? wordsOf({part.that, {}, {}}, m_texts, names)
+                                                : translated(part.say));
+    }
+    for (const std::string& hint : m_assignment->exercise().hints)
+        sheet.hints << translated(hint);
+    for (const raft::scenario::Question* question : raft::course::questionsOf(m_assignment->scenario))
+        sheet.questions.push_back(
+            toldQuestion(*question, [this](const std::string& text) { return translated(text); }));
+    m_panel->setSheet(std::move(sheet));
+    evaluate();
+}
+
+void ExercisePlayer::showStatus()
+{
+    const raft::scenario::Scenario& scenario = m_assignment->scenario;
+    const raft::scenario::Exercise& exercise = m_assignment->exercise();
+    const bool isSolved = m_status.isSolved && m_grade->verdict == raft::course::Verdict::Solved;
+    bool isSpoiled = false;
+    for (std::size_t i = 0; i < m_status.parts.size(); ++i)
+        isSpoiled =
+            isSpoiled || (!m_status.parts[i] && exercise.goal[i].when == raft::scenario::When::Always);
+
+    ExercisePanel::Status status{translated(scenario.about), m_status.parts, {}, "fault"};
+    const auto& moments = m_assignment->moments;
+    const auto moment = std::find_if(moments.rbegin(), moments.rend(), [this](const auto& each) {
+        return each.n <= m_context.session.state().n && !each.caption.empty();
+    });
+    if (moment != moments.rend())
+        status.task = (translated(moment->caption) + QLatin1Char(' ') + status.task).trimmed();
+    if (!isShown()) {
+        status.message =
+            tr("This run is not part of the exercise. Return to your own branch, or start over.");
+    } else if (!m_rejection.isEmpty()) {
+        status.message = tr("This submission does not solve the exercise (%1).").arg(m_rejection);
+    } else if (isSolved) {
+        status.message = tr("Solved at %1. %2", "an instant, the takeaway")
+                             .arg(ui::text::clock(m_status.at), translated(scenario.moral));
+        status.kind = "good";
+    } else if (m_status.isSolved) {
+        status.message = tr("The goal holds, but this run does not count: %1")
+                             .arg(QString::fromStdString(m_grade->reason));
+    } else if (m_status.isOverLimit) {
+        status.message = tr("The run is too long for this exercise. Undo a move, or start over.");
+    } else if (isSpoiled) {
+        status.message = tr("A part that must hold the whole time has failed. Undo a move, or start over.");
+    } else {
+        status.message = m_purpose == Purpose::Solution
+            ? tr("This is the solution. Press Space to play it.")
+            : tr("Space runs and pauses the cluster. Allowed: %1").arg(allowedTitles(exercise));
+        status.kind = "muted";
+    }
+    m_panel->setStatus(status);
+
+    QString title = translated(scenario.title);
+    if (!m_assignment->student.empty())
+        title =
+            tr("%1 · %2", "an exercise, a student").arg(title, ui::text::plain(m_assignment->student, 60));
+    const std::uint64_t left = exercise.moves - std::min(exercise.moves, m_status.moves);
+    m_panel->setTitle(title,
+                      exercise.moves == 0 ? tr("Moves: %1").arg(m_status.moves)
+                                          : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves));
+    m_undo->setEnabled(!m_context.actions.reason(QStringLiteral("edit.undo")));
+    m_edit->setVisible(m_purpose == Purpose::Preview);
+    m_handIn->setVisible(m_purpose != Purpose::Preview);
+    m_next->setVisible(isSolved && m_purpose != Purpose::Preview && m_purpose != Purpose::Submission);
+}
+
+// ------------------------------------------------------------ moves
+
+QString ExercisePlayer::whyForbidden(const raft::cluster::Command& command) const
+{
+    return whyForbidden(command, m_status);
+}
+
+QString ExercisePlayer::whyForbidden(const raft::cluster::Command& command, const GoalStatus& status) const
+{
+    if (!isShown())
+        return {};
+    const raft::scenario::Exercise& exercise = m_assignment->exercise();
+    if (raft::scenario::checkMove(exercise, command, status.moves))
+        return {};
+    if (raft::scenario::checkMove(exercise, command, 0))
+        return tr("No moves are left. Undo one first.");
+    const bool isAllowedUntimed =
+        bool(raft::scenario::checkMove(exercise, raft::cluster::verbOf(command).blank(), 0));
+    return isAllowedUntimed ? tr("This exercise does not allow timed faults.")
+                            : tr("Not allowed in this exercise.");
+}
+
+bool ExercisePlayer::rejects(const std::vector<raft::cluster::Command>& commands)
+{
+    if (!isShown())
+        return false;
+    const ui::Session& session = m_context.session;
+    (void)m_context.keeper.lab()->schedule(); // waits for earlier commands, which count against the budget
+    const std::uint64_t n = session.isFollowing() ? session.trace()->size() : session.state().n;
+    if (n < m_assignment->startEvent || session.playhead() < m_assignment->startTime) {
+        m_context.warn(tr("The exercise starts at %1. Move the playhead past that point first.")
+                           .arg(ui::text::clock(m_assignment->startTime)));
+        return true;
+    }
+    GoalStatus status = m_tracker->statusAt(*session.trace(), n);
+    for (const raft::cluster::Command& command : commands) {
+        if (const QString why = whyForbidden(command, status); !why.isEmpty()) {
+            m_context.warn(why);
+            return true;
+        }
+        status.moves += raft::scenario::moveKind(command).empty() ? 0U : 1U;
+    }
+    return false;
+}
+
+// ------------------------------------------------------------ handing in
+
+std::optional<std::string> ExercisePlayer::askStudentId()
+{
+    constexpr int longest = 100;
+    QString id = QSettings().value(studentSetting).toString();
+    do {
+        bool isGiven = false;
+        id = QInputDialog::getText(&m_context.window, tr("Student ID"),
+                                   tr("Enter your student ID or your name:"), QLineEdit::Normal, id, &isGiven)
+                 .simplified()
+                 .left(longest);
+        if (!isGiven)
+            return std::nullopt;
+    } while (id.isEmpty());
+    QSettings().setValue(studentSetting, id);
+    return id.toStdString();
+}
+
+bool ExercisePlayer::confirmsHandIn(const raft::course::Submission& submission)
+{
+    QStringList remarks;
+    if (const auto graded = raft::course::grade(m_assignment->scenario, submission);
+        graded.verdict != raft::course::Verdict::Solved)
+        remarks << tr("The exercise is not solved (%1).").arg(QString::fromStdString(graded.reason));
+    if (std::ranges::any_of(submission.answers, [](const auto& answer) { return !answer; })) {
+        remarks << tr("You have not answered every question.");
+        m_panel->showQuestions(true);
+    }
+    if (remarks.isEmpty())
+        return true;
+    remarks << tr("Hand in anyway?");
+    return QMessageBox::question(&m_context.window, tr("Hand in"), remarks.join(QStringLiteral("\n\n")),
+                                 QMessageBox::Yes | QMessageBox::No, QMessageBox::No)
+        == QMessageBox::Yes;
+}
+
+// It takes the whole branch, wherever the playhead is.
+void ExercisePlayer::handIn()
+{
+    m_context.session.pause();
+    (void)m_context.keeper.lab()->schedule(); // waits for the pause
+    const auto run = m_context.session.trace();
+    raft::course::Submission submission =
+        raft::course::submissionOf(*m_assignment, *run, run->size(), m_panel->answers());
+    if (!confirmsHandIn(submission))
+        return;
+    if (!m_assignment->exercise().seedByStudent) { // Otherwise the ID chose the run, and must stay.
+        const auto id = askStudentId();
+        if (!id)
+            return;
+        submission.student = *id;
+    }
+    const QString name =
+        fileNameFor(submission.exercise.title + ' ' + submission.student) + QLatin1String(".json");
+    const QString path = askSavePath(&m_context.window, tr("Hand in"), name, tr("Submissions (*.json)"),
+                                     {QStringLiteral(".json")});
+    if (path.isEmpty())
+        return;
+    if (const auto written = raft::files::writeFile(path.toStdString(), raft::course::toJson(submission)))
+        m_context.say(tr("Saved %1. Send this file to your lecturer.").arg(path));
+    else
+        QMessageBox::warning(
+            &m_context.window, tr("Hand in"),
+            tr("The submission was not saved: %1").arg(QString::fromStdString(written.error().message)));
+}
+
+} // namespace app
+
+#include "moc_exerciseplayer.cpp"

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QObject>
+
+#include "app/window/windowcontext.h"
+#include "raftcore/course/submission.h"
+#include "raftcore/files/reservation.h"
+#include "raftcore/scenario/texts.h"
+
+class QPushButton;
+
+namespace ui::scenarios {
+class ExercisePanel;
+} // namespace ui::scenarios
+
+namespace app {
+
+// Plays an exercise in the window. It keeps no score of its own: everything follows from the trace of the branch
+// that is shown, so undo, forks and looking back need no special care.
+class ExercisePlayer : public QObject {
+    Q_OBJECT
+
+public:
+    enum class Purpose : std::uint8_t { Attempt, Preview, Submission, Solution };
+
+    ExercisePlayer(const WindowContext& context, QObject* parent);
+
+    void begin(raft::course::Assignment assignment, std::unique_ptr<raft::cluster::Lab> lab, Purpose purpose,
+               raft::course::Answers answers = {});
+    void setRejection(const std::string& reason); // why the submission that is shown does not count as solved
+    void end();
+    bool isOn() const { return m_assignment.has_value(); }
+    const raft::course::Assignment& assignment() const { return *m_assignment; }
+    ui::scenarios::ExercisePanel& panel() { return *m_panel; }
+    void retranslate();
+
+    QString whyForbidden(const raft::cluster::Command& command) const; // empty if it is allowed
+    bool rejects(const std::vector<raft::cluster::Command>& commands); // and says why
+    bool isShown() const; // false in a what-if run, whose rules or seed differ
+    void handIn();
+    std::optional<std::string> askStudentId(); // none if the user cancels
+
+Q_SIGNALS:
+    void ended();
+    void completed();
+    void nextWanted();
+
+private:
+    void followBranches();
+    void evaluate();
+    void showStatus();
+    void restart();
+    bool confirmsHandIn(const raft::course::Submission& submission);
+    QString whyForbidden(const raft::cluster::Command& command, const raft::course::GoalStatus& status) const;
+    QString translated(const std::string& text) const;
+
+    const WindowContext& m_context;
+    ui::scenarios::ExercisePanel* m_panel;
+    QPushButton *m_undo, *m_handIn, *m_next, *m_edit;
+    std::optional<raft::course::Assignment> m_assignment;
+    std::optional<raft::course::GoalTracker> m_tracker; // of the branch that is shown
+    std::optional<raft::course::Grade> m_grade;         // of that branch, once the goal holds
+    std::vector<std::shared_ptr<const raft::trace::TraceStore>> m_attempts; // the first run and its forks
+    raft::course::GoalStatus m_status;                                      // at the playhead
+    raft::scenario::Texts m_texts;
+    raft::files::Reservation m_file;
+    QString m_rejection;
+    Purpose m_purpose = Purpose::Attempt;
+};
+
+} // namespace app

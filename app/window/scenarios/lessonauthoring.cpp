@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: MIT
+// The ways into the lesson editor, and publishing lessons as web pages.
+#include "app/page/page.h"
+#include "app/window/actions/actionbuilder.h"
+#include "app/window/complaint.h"
+#include "app/window/runs/clusterkeeper.h"
+#include "app/window/savepath.h"
+#include "app/window/scenarios/exerciseplayer.h"
+#include "app/window/scenarios/lessoncontroller.h"
+#include "app/window/scenarios/lessoneditor.h"
+#include "app/window/scenarios/lessonplayer.h"
+#include "app/window/scenarios/scenariocatalog.h"
+#include "app/window/scenarios/syllabus.h"
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/files/output.h"
+#include "raftcore/scenario/keptrun.h"
+#include "ui/narration/commandtext.h"
+#include "ui/session/session.h"
+
+#include <QMainWindow>
+#include <QMessageBox>
+
+namespace app {
+
+namespace {
+
+struct OpenedDraft {
+    OpenedDraft(const raft::scenario::Scenario& lesson, const BackgroundWork::Progress& progress)
+        : lab(draft.open(lesson, progress))
+    { }
+
+    LessonDraft draft;
+    raft::Result<std::unique_ptr<raft::cluster::Lab>> lab;
+};
+
+} // namespace
+
+void LessonController::declareAuthoringActions()
+{
+    const auto action = [this](const char* menu, const char* id, const char* icon) {
+        return ActionBuilder(m_context.actions, QLatin1String(menu), id, icon);
+    };
+    const Forbidden needsLesson = [this] {
+        return isOn() ? std::nullopt : std::optional(tr("No lesson is open."));
+    };
+    action("lessons", "lessons.new", "file-plus")
+        .words(
+            QT_TRANSLATE_NOOP("app::actions", "New lesson"),
+            QT_TRANSLATE_NOOP("app::actions",
+                              "Starts five nodes in the Lab and opens the editor for lessons and exercises."))
+        .separated()
+        .does([this] { editNew(); });
+    action("lessons", "cluster.saveScenario", "book")
+        .words(QT_TRANSLATE_NOOP("app::actions", "New lesson from this run"),
+               QT_TRANSLATE_NOOP("app::actions",
+                                 "Opens your commands in the lesson editor, where you can add captions and "
+                                 "save them as a scenario."))
+        .unless([this]() -> std::optional<QString> {
+            if (m_editor->isOn())
+                return tr("Close the lesson editor first.");
+            return m_context.session.isOpen()
+                ? std::nullopt
+                : std::optional(tr("There is no run yet. Start a cluster or open a recording."));
+        })
+        .does([this] { editRun(); });
+    action("lessons", "lessons.edit", "typography")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Edit lesson"),
+               QT_TRANSLATE_NOOP("app::actions", "Opens the current lesson or exercise in the editor."))
+        .unless([this, needsLesson] {
+            const bool isForStudents =
+                m_exercise->isOn() && m_exercise->assignment().exercise().isForStudents;
+            return isForStudents ? tr("This is the students' copy. Open the lecturer's copy to edit it.")
+                                 : needsLesson();
+        })
+        .does([this] { edit(); });
+    action("lessons", "lessons.saveAs", "device-floppy")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Save lesson as…"),
+               QT_TRANSLATE_NOOP("app::actions", "Saves the lesson in the editor under a new name."))
+        .unless([this] {
+            return m_editor->isOn() ? std::nullopt : std::optional(tr("The lesson editor is not open."));
+        })
+        .does([this] { m_editor->save(true); });
+    action("cluster/exports", "lessons.exportLesson", "world")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Export lesson as web page…"),
+               QT_TRANSLATE_NOOP("app::actions",
+                                 "Saves the current lesson as one file that plays in a browser."))
+        .unless(needsLesson)
+        .separated()
+        .does([this] { exportPage(false); });
+    action("cluster/exports", "lessons.exportCourse", "world")
+        .words(
+            QT_TRANSLATE_NOOP("app::actions", "Export course as web page…"),
+            QT_TRANSLATE_NOOP("app::actions",
+                              "Saves all lessons of the current course as one file that plays in a browser."))
+        .does([this] { exportPage(true); });
+}
+
+void LessonController::editNew()
+{
+    prepare(tr("New lesson").toStdString(), false, [this](const BackgroundWork::Progress&) {
+        return BackgroundWork::Finish([this] {
+            raft::cluster::LabOptions options;
+            options.rules = raft::rulesOf(raft::RuleSet::Figure2);
+            m_context.keeper.show(std::make_unique<raft::cluster::Lab>(options, monitors()),
+                                  {.paused = true});
+            m_editor->begin({});
+        });
+    });
+}
+
+void LessonController::edit()
+{
+    if (m_editor->isOn()) {
+        m_context.leaveCluster([this] { m_editor->resume(); }, false);
+        return;
+    }
+    prepare(playing()->title, false,
+            [this, lesson = *playing()](const BackgroundWork::Progress& progress) -> Prepared {
+                const auto opened = std::make_shared<OpenedDraft>(lesson, progress);
+                if (!opened->lab)
+                    return opened->lab.error();
+                return BackgroundWork::Finish([this, opened] {
+                    m_context.keeper.show(std::move(*opened->lab), {.paused = true});
+                    m_editor->begin(std::move(opened->draft));
+                });
+            });
+}
+
+// The lesson gets a branch of its own, so that a live cluster or a recording stays open.
+void LessonController::editRun()
+{
+    m_context.giveUpWork();
+    m_context.session.pause();
+    const auto work = [this, lab = m_context.keeper.lab(), run = m_context.session.trace()](
+                          const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
+        if (!run->waitUntilLoaded(progress))
+            return [] {};
+        const auto caption = [&run](raft::Time at, const raft::cluster::Command& command) {
+            return ui::deedAt(at, raft::cluster::toJson(command), run.get()).toStdString();
+        };
+        const auto kept = lab && !lab->isRebuilt()
+            ? raft::scenario::keepLab(lab->options(), lab->schedule(), *run, caption)
+            : raft::scenario::keepRun(*run, caption);
+        const auto opened = kept ? std::make_shared<OpenedDraft>(kept->scenario, progress) : nullptr;
+        return [this, kept, opened] {
+            if (!kept || !opened->lab)
+                return complain(&m_context.window, Deed::KeepAsScenario,
+                                kept ? opened->lab.error() : kept.error());
+            m_lesson->teller().end();
+            m_exercise->end();
+            m_context.keeper.showBranch(m_context.keeper.addBeside(std::move(*opened->lab), nullptr,
+                                                                   m_context.session.rate(), tr("Lesson")));
+            opened->draft.detachFromScript();
+            m_editor->begin(std::move(opened->draft));
+            arrange();
+            if (!kept->isExact)
+                m_context.say(
+                    tr("Your commands were repeated in the Lab, so details of the run may differ."));
+            reportOmissions(&m_context.window,
+                            tr("A scenario cannot express these commands, so they are left out:"),
+                            kept->leftOut);
+        };
+    };
+    m_context.preparing.begin(tr("New lesson"), tr("Replaying the run…"), work);
+}
+
+void LessonController::exportPage(bool isCourse)
+{
+    std::optional<Scenario> lesson;
+    raft::course::Course course;
+    if (isCourse) {
+        m_syllabus->reload();
+        course = m_syllabus->course();
+        reportOmissions(&m_context.window, tr("These files are left out of the course:"), course.problems);
+    } else {
+        lesson = playing() ? *playing() : m_editor->lesson();
+        if (!lesson)
+            return;
+    }
+    const QString title = tr("Export web page");
+    const QString name = fileNameFor(lesson ? lesson->title : course.title) + QLatin1String(".html");
+    const QString path = askSavePath(&m_context.window, title, name, tr("Web pages (*.html)"),
+                                     {QStringLiteral(".html"), QStringLiteral(".htm")});
+    if (path.isEmpty())
+        return;
+    m_exporting.begin(
+        title, tr("Writing the page…"),
+        [=, this, languages = spokenLanguages()](const BackgroundWork::Progress& progress) {
+            const page::Options options{.languages = languages, .progress = progress};
+            const auto html = lesson ? page::ofLesson(*lesson, options) : page::ofCourse(course, options);
+            const auto written = html ? raft::files::writeFile(path.toStdString(), *html) : html.error();
+            return [this, written, title, path] {
+                if (written)
+                    m_context.say(tr("Saved %1.").arg(path));
+                else
+                    QMessageBox::warning(&m_context.window, title,
+                                         tr("The page was not saved: %1")
+                                             .arg(QString::fromStdString(written.error().message)));
+            };
+        });
+}
+
+} // namespace app

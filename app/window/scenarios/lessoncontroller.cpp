@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/scenarios/lessoncontroller.h"
+
+#include "app/window/actions/actionbuilder.h"
+#include "app/window/panels.h"
+#include "app/window/presenter.h"
+#include "app/window/scenarios/exerciseplayer.h"
+#include "app/window/scenarios/lessoneditor.h"
+#include "app/window/scenarios/lessonplayer.h"
+#include "app/window/scenarios/scenariopictures.h"
+#include "app/window/scenarios/syllabus.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/events/headline.h"
+#include "ui/scenarios/exercisepanel.h"
+#include "ui/session/session.h"
+#include "ui/timeline/transportbar.h"
+
+#include <QDockWidget>
+#include <QMessageBox>
+
+#include <algorithm>
+
+namespace app {
+
+LessonController::LessonController(const WindowContext& context)
+    : QObject(&context.window)
+    , m_context(context)
+    , m_syllabus(std::make_unique<Syllabus>())
+    , m_lesson(new LessonPlayer(context, this))
+    , m_exercise(new ExercisePlayer(context, this))
+    , m_editor(new LessonEditor(context, this))
+    , m_exporting(&context.window)
+{
+    const auto complete = [this] {
+        if (!m_editor->isOn())
+            m_syllabus->completeCurrent();
+    };
+    connect(m_lesson, &LessonPlayer::completed, this, complete);
+    connect(m_exercise, &ExercisePlayer::completed, this, complete);
+    connect(m_lesson, &LessonPlayer::nextLessonWanted, this, [this] { goToNeighbor(1); });
+    connect(m_lesson, &LessonPlayer::previousLessonWanted, this, [this] { goToNeighbor(-1); });
+    connect(m_exercise, &ExercisePlayer::nextWanted, this, [this] { goToNeighbor(1); });
+    connect(&m_lesson->teller(), &StoryTeller::ended, this, &LessonController::arrange);
+    connect(m_exercise, &ExercisePlayer::ended, this, &LessonController::arrange);
+    connect(m_editor, &LessonEditor::resumed, this, &LessonController::arrange);
+    connect(m_editor, &LessonEditor::previewWanted, this, [this] {
+        if (const auto lesson = m_editor->lesson())
+            play(*lesson, {}, Entry::Preview);
+    });
+    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::closeWanted, this, &LessonController::close);
+    connect(&m_exercise->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
+    connect(&m_editor->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
+    makePresenter();
+    declarePlayingActions();
+    declareAuthoringActions();
+}
+
+LessonController::~LessonController()
+{
+    const QSignalBlocker blocker(m_context.session);
+    m_context.session.setCommandPolicy({});
+    delete m_presenter;
+}
+
+void LessonController::makePresenter()
+{
+    Presenter::Stage stage;
+    stage.stays = {m_context.panels.dock(QStringLiteral("logs")),
+                   m_context.panels.dock(QStringLiteral("time"))};
+    stage.leaves = {m_context.window.findChild<ui::TransportBar*>()};
+    stage.picture = &m_context.picture;
+    stage.next = [this] { m_lesson->teller().isOn() ? m_lesson->next() : m_context.session.stepForward(); };
+    stage.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
+    stage.layoutVersion = Panels::layoutVersion;
+    stage.captions = {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel()};
+    stage.home = &m_context.belowPicture;
+    m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
+    connect(m_presenter, &Presenter::changed, this, [this] {
+        m_lesson->panel().setPresenting(isPresenting());
+        if (isPresenting())
+            m_context.picture.setFocus();
+        m_context.panels.tabs().settleSoon();
+        m_context.actions.refresh();
+        Q_EMIT changed();
+    });
+    connect(m_presenter, &Presenter::restored, this, &LessonController::arrangePanels);
+}
+
+void LessonController::declarePlayingActions()
+{
+    const ActionMenu menu(m_context.actions, "lessons", QT_TRANSLATE_NOOP("app::actions", "&Lessons"));
+    const Forbidden needsLesson = [this] {
+        return m_lesson->teller().isOn() ? std::nullopt : std::optional(tr("No lesson is open."));
+    };
+    menu.action("lessons.introduction", "home")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Introduction to Raft"),
+               QT_TRANSLATE_NOOP("app::actions", "Explains Raft from the beginning, in about ten minutes."))
+        .does([this] { openScenario(QStringLiteral("00-intro-1-one-server"), {}); });
+    menu.action("cluster.scenarios", "book")
+        .words(
+            QT_TRANSLATE_NOOP("app::actions", "Lessons…"),
+            QT_TRANSLATE_NOOP(
+                "app::actions",
+                "Opens the guided lessons on elections, the paper's figures, and the purpose of each rule."))
+        .keys({QKeySequence(Qt::CTRL | Qt::Key_E)})
+        .does([this] { showGallery(); });
+    menu.action("lessons.open", "folder-open")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Open lesson file…"),
+               QT_TRANSLATE_NOOP("app::actions", "Opens a lesson, an exercise or a student's submission."))
+        .does([this] { chooseFile(); });
+    menu.action("lessons.resetProgress", "rotate")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Reset progress…"),
+               QT_TRANSLATE_NOOP("app::actions", "Marks all lessons and exercises as not completed."))
+        .does([this] {
+            if (QMessageBox::question(&m_context.window, tr("Reset progress"),
+                                      tr("Mark all lessons and exercises as not completed?"))
+                == QMessageBox::Yes)
+                Syllabus::forgetProgress();
+        });
+    menu.action("scenario.next", "player-skip-forward")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Next caption"),
+               QT_TRANSLATE_NOOP("app::actions", "Skips to the next caption of the lesson."))
+        .keys({QKeySequence(Qt::CTRL | Qt::Key_Right)})
+        .unless(needsLesson)
+        .separated()
+        .does([this] { m_lesson->next(); });
+    menu.action("scenario.previous", "player-skip-back")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Previous caption"),
+               QT_TRANSLATE_NOOP("app::actions", "Returns to the previous caption of the lesson."))
+        .keys({QKeySequence(Qt::CTRL | Qt::Key_Left)})
+        .unless(needsLesson)
+        .does([this] { m_lesson->previous(); });
+    menu.action("lessons.handIn", "send")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Hand in…"),
+               QT_TRANSLATE_NOOP("app::actions", "Saves your moves and answers as a file for your lecturer."))
+        .unless([this] {
+            return m_exercise->isShown() ? std::nullopt : std::optional(tr("No exercise is open."));
+        })
+        .does([this] { m_exercise->handIn(); });
+    menu.action("lessons.solution", "eye")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Show solution"),
+               QT_TRANSLATE_NOOP("app::actions", "Replaces your attempt with the author's solution."))
+        .unless([this]() -> std::optional<QString> {
+            if (!m_exercise->isOn())
+                return tr("No exercise is open.");
+            const raft::scenario::Exercise& exercise = m_exercise->assignment().exercise();
+            return exercise.solution.empty() && exercise.solutionSchedule.empty()
+                ? std::optional(tr("This copy has no solution."))
+                : std::nullopt;
+        })
+        .does([this] { showSolution(); });
+    menu.action("scenario.end", "x")
+        .words(QT_TRANSLATE_NOOP("app::actions", "End lesson"),
+               QT_TRANSLATE_NOOP("app::actions", "Closes the captions and keeps the cluster."))
+        .unless([this, needsLesson] { return isOn() ? std::nullopt : needsLesson(); })
+        .does([this] { close(); });
+    ActionBuilder(m_context.actions, QStringLiteral("view"), "view.presenter", "presentation")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Presenter mode"),
+               QT_TRANSLATE_NOOP("app::actions",
+                                 "Shows the cluster, logs and caption full screen in large type. Works with "
+                                 "a presentation remote; Esc exits."))
+        .keys({QKeySequence(Qt::Key_F5)})
+        .checkedIf([this] { return isPresenting(); })
+        .does([this] { m_presenter->toggle(); });
+}
+
+// ------------------------------------------------------------ the window
+
+const raft::scenario::Scenario* LessonController::playing() const
+{
+    if (m_exercise->isOn())
+        return &m_exercise->assignment().scenario;
+    return m_lesson->teller().isOn() ? &m_lesson->teller().player()->scenario() : nullptr;
+}
+
+bool LessonController::isOn() const
+{
+    return playing() != nullptr || m_editor->isOn();
+}
+bool LessonController::isPresenting() const
+{
+    return m_presenter->isOn();
+}
+bool LessonController::wantsTimeline() const
+{
+    return isPresenting() || isOn();
+}
+bool LessonController::dropsPlanOnFork() const
+{
+    return m_lesson->teller().isOn();
+}
+bool LessonController::returnTo(ui::branches::BranchId branch)
+{
+    return m_lesson->returnTo(branch);
+}
+std::optional<QString> LessonController::noViolation() const
+{
+    return m_lesson->teller().noViolation();
+}
+
+void LessonController::arrange()
+{
+    if (m_isSwitching)
+        return;
+    const std::array<std::pair<QWidget*, bool>, 4> bars{
+        {{m_context.window.findChild<ui::Headline*>(), !isOn()},
+         {&m_lesson->panel(), m_lesson->teller().isOn()},
+         {&m_exercise->panel(), m_exercise->isOn()},
+         {&m_editor->panel(), m_editor->isOn() && !playing()}}};
+    for (const bool shows : {false, true}) { // Two at once would make a small window grow.
+        for (const auto& [bar, isShown] : bars) {
+            if (isShown == shows)
+                bar->setVisible(shows);
+        }
+    }
+    labelNeighbors();
+    m_context.session.setCommandPolicy(
+        {[this](const auto& command) { return m_exercise->whyForbidden(command); },
+         [this](const auto& commands) {
+             return m_exercise->rejects(commands) || m_lesson->takeTurn(commands);
+         }});
+    arrangePanels();
+    m_context.actions.refresh();
+    Q_EMIT changed();
+}
+
+void LessonController::labelNeighbors()
+{
+    if (m_editor->isOn())
+        m_lesson->panel().setNeighbors(false, tr("Back to the editor"));
+    else if (m_lesson->teller().isOn())
+        m_lesson->panel().setNeighbors(
+            m_lesson->teller().story().isGuided && !m_syllabus->neighbor(-1).isEmpty(),
+            m_syllabus->neighbor(1).isEmpty() ? tr("All lessons") : tr("Next lesson"));
+}
+
+void LessonController::arrangePanels()
+{
+    using Ids = std::vector<std::string>;
+    std::vector<QDockWidget*> wanted;
+    for (const std::string& id : playing() ? playing()->panels.value_or(Ids{"logs"}) : Ids{"logs", "time"}) {
+        if (QDockWidget* dock = m_context.panels.dock(QString::fromStdString(id)))
+            wanted.push_back(dock);
+    }
+    m_presenter->setPanels(wanted);
+    m_context.panels.tabs().settleSoon();
+    if (isPresenting())
+        return;
+    if (m_lesson->teller().story().isGuided) {
+        for (const Panels::Panel& panel : m_context.panels.all()) {
+            if (!panel.dock->isHidden() && std::ranges::count(wanted, panel.dock) == 0) {
+                m_hiddenPanels.push_back(panel.dock);
+                panel.dock->hide();
+            }
+        }
+    } else {
+        restorePanels();
+    }
+    if (playing()) // Of panels that share a place, the first ends up in front.
+        std::for_each(wanted.rbegin(), wanted.rend(),
+                      [this](const QDockWidget* dock) { m_context.panels.show(dock->objectName()); });
+}
+
+void LessonController::restorePanels()
+{
+    for (QDockWidget* dock : std::exchange(m_hiddenPanels, {}))
+        dock->show();
+}
+
+void LessonController::retranslate()
+{
+    m_syllabus->reload();
+    m_lesson->teller().retell();
+    m_exercise->retranslate();
+    m_editor->refresh();
+    labelNeighbors();
+    if (m_pictures)
+        m_pictures->drawAnew();
+}
+
+void LessonController::close()
+{
+    if (m_editor->isOn() && playing())
+        return m_editor->resume();
+    if (!m_editor->mayEnd())
+        return;
+    m_editor->end();
+    m_lesson->teller().end();
+    m_exercise->end();
+    arrange();
+}
+
+bool LessonController::mayClose()
+{
+    if (!m_editor->mayEnd())
+        return false;
+    m_presenter->leave();
+    restorePanels();
+    return true;
+}
+
+} // namespace app
+
+#include "moc_lessoncontroller.cpp"

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/scenarios/lessondraft.h"
+
+#include "app/window/runs/clusterkeeper.h"
+#include "raftcore/course/submission.h"
+
+#include <algorithm>
+#include <set>
+
+namespace app {
+
+using raft::cluster::Planned;
+using raft::scenario::Scenario;
+using raft::scenario::Step;
+using raft::trace::TraceStore;
+
+namespace {
+
+// A step that waits for the place. Event numbers tell apart the places before and after a command at one instant.
+Step waitingFor(Step step, const RunPlace& place, const TraceStore& run, bool usesEventNumbers)
+{
+    raft::Time time = place.at;
+    std::string events;
+    if (usesEventNumbers && place.isIn(run)) {
+        if (raft::trace::Event next; run.read(place.event.n + 1, next))
+            time = std::max(place.event.t, std::min(time, next.t - raft::Duration(1)));
+        events = ", \"events\": " + std::to_string(place.event.n);
+    }
+    if (auto until = raft::scenario::conditionFromText("{\"time\": \"" + raft::trace::toText(time) + '"'
+                                                       + events + '}'))
+        step.until = std::move(*until);
+    step.within = std::max(step.within, time + std::chrono::seconds(1));
+    return step;
+}
+
+// Without what refers to the steps of the original lesson.
+Step selfContained(const LessonDraft::Note& note)
+{
+    Step step = note.step;
+    std::vector<std::string*> texts{&step.caption, &step.why};
+    if (step.ask) {
+        step.ask->in.clear();
+        texts.insert(texts.end(), {&step.ask->text, &step.ask->why});
+        for (std::string& answer : step.ask->answers)
+            texts.push_back(&answer);
+        for (raft::scenario::AnswerKey& key : step.ask->keys) {
+            key.check.reset();
+            texts.push_back(&key.why);
+        }
+    }
+    for (std::string* text : texts)
+        *text = raft::scenario::filled(*text, note.names);
+    return step;
+}
+
+// A scenario fails on a violation that it does not expect.
+std::vector<raft::scenario::Expectation> violationsUpTo(const TraceStore& run, std::uint64_t n)
+{
+    std::set<raft::trace::Property> broken;
+    run.forEach(1, n, [&broken](const raft::trace::Event& event) {
+        if (const auto* violated = std::get_if<raft::trace::Violated>(&event.body))
+            broken.insert(violated->property);
+        return true;
+    });
+    return raft::scenario::fromRun({}, {}, {}, {}, {broken.begin(), broken.end()}).expect;
+}
+
+LessonDraft::Schedule withoutRefused(const LessonDraft::Schedule& given,
+                                     const std::function<bool(const Planned&)>& isWanted)
+{
+    LessonDraft::Schedule kept;
+    for (const Planned& planned : given) {
+        if (!planned.refused && isWanted(planned))
+            kept.push_back({planned.at, planned.command, planned.step});
+    }
+    return kept;
+}
+
+} // namespace
+
+RunPlace::RunPlace(const TraceStore& run, std::uint64_t n, raft::Time time) : at(time)
+{
+    (void)run.read(n, event); // Without an event, the time alone counts.
+}
+
+bool RunPlace::isIn(const TraceStore& run) const
+{
+    raft::trace::Event found;
+    return run.read(event.n, found) && found == event && (!run.read(event.n + 1, found) || found.t >= at);
+}
+
+std::uint64_t RunPlace::eventIn(const TraceStore& run) const
+{
+    return isIn(run) ? event.n : run.firstAtOrAfter(at + raft::Duration(1)) - 1;
+}
+
+raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario opened,
+                                                                    const raft::scenario::Progress& progress)
+{
+    *this = {};
+    lesson = std::move(opened);
+    auto played = raft::scenario::run(lesson, std::string(raft::scenario::standard), progress);
+    if (!played)
+        return played.error();
+    for (const raft::scenario::Moment& moment : played->report.moments) {
+        Note note{{*played->lab->trace(), moment.n, moment.at}, {}, moment.names, moment.step};
+        note.step.caption = moment.caption;
+        note.step.why = moment.why;
+        note.step.show = moment.show;
+        note.step.highlight = moment.highlight;
+        if (const auto* question =
+                raft::scenario::questionOf(lesson.steps[moment.step], raft::scenario::standard))
+            note.step.ask = *question;
+        add(std::move(note));
+        m_told.push_back(moment.step);
+    }
+    std::unique_ptr<raft::cluster::Lab> original = std::move(played->lab);
+    Schedule failedSolution;
+    if (lesson.exercise) {
+        const auto assignment = raft::course::assign(lesson);
+        if (!assignment)
+            return assignment.error();
+        const auto solved = raft::course::solve(*assignment);
+        original =
+            solved ? raft::course::replay(*assignment, *solved).lab : raft::course::startLab(*assignment);
+        exercise = *lesson.exercise;
+        if (!solved)
+            failedSolution = exercise.solutionSchedule;
+        m_names = assignment->names;
+        start.emplace(*original->trace(), assignment->startEvent, assignment->startTime);
+        for (raft::scenario::Question& question : std::exchange(exercise.questions, {})) {
+            notes.push_back({*start});
+            notes.back().step.ask = std::move(question);
+        }
+    }
+    original->dropPlan();
+    raft::cluster::LabOptions options = original->options();
+    options.schedule = original->schedule();
+    options.schedule.insert(options.schedule.end(), failedSolution.begin(), failedSolution.end());
+    for (Planned& planned : options.schedule)
+        planned.byHand = true;
+    auto lab = std::make_unique<raft::cluster::Lab>(options, monitors());
+    lab->runUntil(failedSolution.empty() ? original->now() : failedSolution.back().at,
+                  [&progress] { return progress && !progress(1); });
+    m_outline = outline(options, lab->schedule());
+    return lab;
+}
+
+void LessonDraft::detachFromScript()
+{
+    lesson = {};
+    m_outline.clear();
+    for (Note& note : notes)
+        note = {note.place, selfContained(note)};
+}
+
+void LessonDraft::add(Note note)
+{
+    const auto later =
+        std::ranges::find_if(notes, [&note](const Note& each) { return note.place < each.place; });
+    notes.insert(later, std::move(note));
+}
+
+bool LessonDraft::isExerciseQuestion(const Note& note) const
+{
+    return start && note.step.ask && (isPastStart(note) || (!note.origin && note.step.caption.empty()));
+}
+
+bool LessonDraft::isSetup(const Planned& planned) const
+{
+    return !start || std::pair(planned.at, planned.events) < std::pair(start->at, start->event.n);
+}
+
+LessonDraft::Schedule LessonDraft::solution(const Schedule& given) const
+{
+    return withoutRefused(given, [this](const Planned& planned) { return !isSetup(planned); });
+}
+
+// Everything that decides the run, as comparable text.
+std::string LessonDraft::outline(const raft::cluster::LabOptions& options, const Schedule& given) const
+{
+    Scenario bare;
+    bare.cluster = options;
+    bare.cluster.schedule = withoutRefused(given, [](const Planned&) { return true; });
+    if (start)
+        bare.title = raft::trace::toText(start->at) + std::to_string(start->event.n)
+            + (exercise.seedByStudent ? " by student" : "");
+    return raft::scenario::toJson(bare);
+}
+
+bool LessonDraft::keepsSteps(const raft::cluster::LabOptions& options, const Schedule& given) const
+{
+    const auto needsStep = [this](const Note& note) {
+        return !note.origin && !isExerciseQuestion(note) && !isPastStart(note);
+    };
+    return std::ranges::none_of(notes, needsStep) && outline(options, given) == m_outline;
+}
+
+bool LessonDraft::losesScript(const raft::cluster::LabOptions& options, const Schedule& given) const
+{
+    const auto isScripted = [](const Step& step) {
+        return !step.commands.empty() || !step.expect.empty()
+            || (step.until && step.until->kind != raft::scenario::Condition::Kind::Time);
+    };
+    return (!lesson.variants.empty() || !exercise.solution.empty()
+            || std::ranges::any_of(lesson.steps, isScripted))
+        && !keepsSteps(options, given);
+}
+
+void LessonDraft::updateTexts(Scenario& out) const
+{
+    for (const std::size_t index : m_told) {
+        Step& step = out.steps[index];
+        const auto note = std::ranges::find(notes, std::optional(index), &Note::origin);
+        const Step edited = note != notes.end() ? note->step : Step();
+        step.caption = edited.caption;
+        step.why = edited.why;
+        if (edited.ask || raft::scenario::questionOf(step, raft::scenario::standard))
+            step.ask = edited.ask;
+        if (step.caption.empty())
+            step.tryIt.clear();
+    }
+}
+
+void LessonDraft::replaceSteps(Scenario& out, const TraceStore& run) const
+{
+    const bool usesEventNumbers = !start || !exercise.seedByStudent;
+    out.steps.clear();
+    out.variants.clear();
+    for (const Note& note : notes) {
+        if (!isPastStart(note) && !isExerciseQuestion(note))
+            out.steps.push_back(waitingFor(selfContained(note), note.place, run, usesEventNumbers));
+    }
+    // A lesson ends at its last caption, unless commands follow, whose effects should be seen too.
+    const Schedule& commands = out.cluster.schedule;
+    const bool endsAtNote = !start && !notes.empty()
+        && (commands.empty() || commands.back().at < notes.back().place.at
+            || notes.back().place.event.n >= run.size());
+    const RunPlace end =
+        endsAtNote ? notes.back().place : start.value_or(RunPlace(run, run.size(), run.lastTime()));
+    if (!endsAtNote)
+        out.steps.push_back(waitingFor({}, end, run, usesEventNumbers && !start));
+    if (start)
+        out.steps.back().as.assign(m_names.begin(), m_names.end());
+    out.expect = violationsUpTo(run, start ? 0 : end.eventIn(run));
+}
+
+Scenario LessonDraft::build(const raft::cluster::LabOptions& options, const Schedule& given,
+                            const TraceStore& run) const
+{
+    Scenario out = lesson;
+    raft::scenario::Exercise task = exercise;
+    for (const Note& note : notes) {
+        if (isExerciseQuestion(note))
+            task.questions.push_back(*selfContained(note).ask);
+    }
+    if (keepsSteps(options, given)) {
+        updateTexts(out);
+    } else {
+        out.cluster = options;
+        out.cluster.schedule =
+            withoutRefused(given, [this](const Planned& planned) { return isSetup(planned); });
+        replaceSteps(out, run);
+        task.solution.clear();
+        task.solutionSchedule = solution(given);
+    }
+    out.exercise = start ? std::optional(std::move(task)) : std::nullopt;
+    return out;
+}
+
+} // namespace app

@@ -1,0 +1,363 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/scenarios/lessoneditor.h"
+
+#include "app/window/runs/backgroundwork.h"
+#include "app/window/runs/clusterkeeper.h"
+#include "app/window/savepath.h"
+#include "app/window/scenarios/lessonforms.h"
+#include "app/window/scenarios/scenariocatalog.h"
+#include "raftcore/course/authoring.h"
+#include "raftcore/scenario/moves.h"
+#include "ui/narration/text.h"
+#include "ui/scenarios/lessonbar.h"
+#include "ui/session/session.h"
+#include "ui/theme/kind.h"
+#include "ui/theme/thememanager.h"
+
+#include <QBoxLayout>
+#include <QFileInfo>
+#include <QListWidget>
+#include <QMainWindow>
+#include <QMessageBox>
+#include <QPushButton>
+
+namespace app {
+
+LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
+    : QObject(parent)
+    , m_context(context)
+    , m_panel(new ui::scenarios::LessonBar(context.themes, context.belowPicture.parentWidget()))
+    , m_list(new QListWidget(m_panel))
+{
+    context.belowPicture.addWidget(m_panel);
+    m_panel->setObjectName(QStringLiteral("lessonEditor"));
+    m_panel->setBody(m_list);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setFocusPolicy(Qt::TabFocus);
+    m_panel->addButton([] { return tr("Add caption…"); }, [this] { addNote(false); });
+    m_panel->addButton([] { return tr("Add question…"); }, [this] { addNote(true); });
+    m_panel->addButton([] { return tr("Student starts here"); }, [this] { setStart(); });
+    m_panel->addButton([] { return tr("Goal…"); }, [this] { editGoal(); });
+    m_edit = m_panel->addButton([] { return tr("Edit…"); }, [this] { editSelected(); });
+    m_delete = m_panel->addButton([] { return tr("Delete"); }, [this] { deleteSelected(); });
+    m_panel->addButton([] { return tr("Details…"); }, [this] { editDetails(); });
+    m_panel->addButton([] { return tr("Preview"); }, [this] { Q_EMIT previewWanted(); });
+    ui::setKind(m_panel->addButton([] { return tr("Save"); }, [this] { save(false); }), "primary");
+    m_handOut = m_panel->addButton([] { return tr("Save students' copy…"); }, [this] { saveForStudents(); });
+    connect(m_list, &QListWidget::currentRowChanged, this, &LessonEditor::seekSelected);
+    connect(m_list, &QListWidget::itemClicked, this, &LessonEditor::seekSelected);
+    connect(m_list, &QListWidget::itemActivated, this, &LessonEditor::editSelected, Qt::QueuedConnection);
+    connect(&context.keeper, &ClusterKeeper::changed, this, &LessonEditor::followLab);
+    connect(&context.themes, &ui::ThemeManager::changed, this, &LessonEditor::refresh);
+}
+
+void LessonEditor::begin(LessonDraft draft)
+{
+    end();
+    m_draft = std::move(draft);
+    m_lab = m_context.keeper.lab();
+    std::string& path = m_draft.lesson.path;
+    if (path.starts_with(':')) // A shipped lesson is saved under a new name.
+        path.clear();
+    if (!path.empty())
+        m_file = raft::files::Reservation::forInput(path);
+    m_saved = raft::scenario::toJson(built());
+    refresh();
+}
+
+void LessonEditor::end()
+{
+    m_lab.reset();
+    m_file = {};
+    m_isSuspended = m_hasLostScript = false;
+}
+
+bool LessonEditor::mayEnd()
+{
+    if (!isOn() || raft::scenario::toJson(built()) == m_saved)
+        return true;
+    const auto answer = QMessageBox::question(
+        &m_context.window, tr("Lesson editor"), tr("Save the changes to your lesson?"),
+        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
+    return answer == QMessageBox::Discard || (answer == QMessageBox::Save && save(false));
+}
+
+void LessonEditor::resume()
+{
+    m_context.giveUpWork();
+    m_context.preparing.begin(tr("Lesson editor"), tr("Replaying the run…"),
+                              [this, original = m_lab](const BackgroundWork::Progress& progress) {
+                                  auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
+                                      original->fork(original->trace()->size(), monitors(), progress));
+                                  return [this, lab, clock = original->clock()] {
+                                      if (!*lab || !isOn())
+                                          return;
+                                      m_isSuspended = false;
+                                      m_context.keeper.show(std::move(*lab), {clock.rate, true, clock.now});
+                                      Q_EMIT resumed();
+                                  };
+                              });
+}
+
+void LessonEditor::followLab()
+{
+    const auto shown = m_context.keeper.lab();
+    if (!isOn() || shown == m_lab)
+        return;
+    m_lab->submit(raft::cluster::command::Pause{});
+    if (shown && !shown->isRebuilt() && !m_isSuspended)
+        m_lab = shown;
+}
+
+void LessonEditor::warn(const QString& text)
+{
+    QMessageBox::warning(&m_context.window, tr("Lesson editor"), text);
+}
+
+// ------------------------------------------------------------ the list
+
+void LessonEditor::refresh()
+{
+    const QSignalBlocker blocker(m_list);
+    m_list->clear();
+    m_list->setAccessibleName(tr("Captions and questions"));
+    m_list->setFixedHeight(m_context.themes.theme().pixels(ui::SizeRole::Row) * 7 / 2);
+    const auto insert = [this](int position, int row, const QString& text) {
+        m_list->insertItem(position, text);
+        m_list->item(position)->setData(Qt::UserRole, row);
+        m_list->item(position)->setToolTip(text);
+    };
+    const auto timed = [](const RunPlace& place, const QString& text) -> QString {
+        return ui::text::clock(place.at) + QLatin1String("   ") + text;
+    };
+    int beforeStart = 0;
+    for (const LessonDraft::Note& note : m_draft.notes) {
+        const std::string words =
+            note.step.caption + ' ' + (note.step.ask ? note.step.ask->text : std::string());
+        const QString text = QString::fromStdString(raft::scenario::filled(words, note.names)).simplified();
+        const bool isLeftOut = m_draft.isPastStart(note) && !note.step.ask;
+        insert(m_list->count(), m_list->count(),
+               timed(note.place,
+                     isLeftOut ? tr("Not saved, because it follows the start: %1").arg(text) : text));
+        beforeStart += m_draft.isPastStart(note) ? 0 : 1;
+    }
+    if (m_draft.start) {
+        insert(beforeStart, StartRow, timed(*m_draft.start, tr("The student starts here")));
+        QStringList parts;
+        for (const raft::scenario::GoalPart& part : m_draft.exercise.goal)
+            parts << wordsOf({part.that, {}, part.say});
+        insert(m_list->count(), GoalRow,
+               parts.isEmpty() ? tr("Now solve the exercise yourself, then click Goal.")
+                               : tr("Goal: %1").arg(parts.join(QStringLiteral(" · "))));
+    }
+    if (m_list->count() == 0)
+        insert(0, NoRow, tr("Run the cluster with Space, give commands, and add captions at the playhead."));
+    m_list->scrollToBottom();
+    m_edit->setEnabled(false);
+    m_delete->setEnabled(false);
+    m_handOut->setVisible(m_draft.start.has_value());
+    m_panel->setTitle(m_draft.lesson.title.empty()
+                          ? tr("New lesson")
+                          : QString::fromStdString(m_draft.lesson.title).simplified(),
+                      tr("Lesson editor"));
+}
+
+int LessonEditor::selectedRow() const
+{
+    return m_list->currentItem() ? m_list->currentItem()->data(Qt::UserRole).toInt() : int(NoRow);
+}
+
+void LessonEditor::seekSelected()
+{
+    const int row = selectedRow();
+    m_edit->setEnabled(row != NoRow && row != StartRow);
+    m_delete->setEnabled(row != NoRow);
+    if (row < StartRow || m_context.keeper.lab() != m_lab)
+        return;
+    const RunPlace& place =
+        row == StartRow ? *m_draft.start : m_draft.notes[static_cast<std::size_t>(row)].place;
+    m_context.session.seekEvent(place.eventIn(*m_lab->trace()));
+    if (place.at > m_context.session.playhead())
+        m_context.session.seek(place.at - raft::Duration(1));
+}
+
+void LessonEditor::editSelected()
+{
+    const int row = selectedRow();
+    if (row == GoalRow)
+        editGoal();
+    else if (row >= 0
+             && LessonForms::editNote(m_context, m_draft.notes[static_cast<std::size_t>(row)].step, true))
+        refresh();
+}
+
+void LessonEditor::deleteSelected()
+{
+    const int row = selectedRow();
+    if (row >= 0)
+        m_draft.notes.erase(m_draft.notes.begin() + row);
+    else if (row == StartRow)
+        m_draft.start.reset();
+    else if (row == GoalRow)
+        m_draft.exercise.goal.clear();
+    refresh();
+}
+
+// ------------------------------------------------------------ at the playhead
+
+std::optional<RunPlace> LessonEditor::pauseAtPlayhead()
+{
+    if (m_context.keeper.lab() != m_lab) {
+        warn(tr("A lesson needs a run that started in the Lab. Choose Lessons › Edit lesson to return to "
+                "yours."));
+        return std::nullopt;
+    }
+    m_context.session.pause();
+    return RunPlace(*m_lab->trace(), m_context.session.state().n, m_context.session.playhead());
+}
+
+void LessonEditor::addNote(bool withQuestion)
+{
+    const auto place = pauseAtPlayhead();
+    if (!place)
+        return;
+    LessonDraft::Note note{*place};
+    if (!withQuestion && m_draft.isPastStart(note))
+        return warn(tr("Captions must come before the student starts. Move the playhead back, or add a hint "
+                       "under Goal."));
+    if (!LessonForms::editNote(m_context, note.step, withQuestion))
+        return;
+    m_draft.add(std::move(note));
+    refresh();
+}
+
+void LessonEditor::setStart()
+{
+    if (const auto place = pauseAtPlayhead())
+        m_draft.start = place;
+    refresh();
+}
+
+void LessonEditor::editGoal()
+{
+    if (!pauseAtPlayhead())
+        return;
+    LessonDraft edited = m_draft;
+    const LessonDraft::Schedule given = m_lab->schedule();
+    if (!edited.start) // All of the author's commands become the solution.
+        edited.start =
+            given.empty() ? RunPlace() : RunPlace(*m_lab->trace(), given.front().events, given.front().at);
+    for (const raft::cluster::Planned& planned : edited.solution(given))
+        edited.exercise.allow.push_back(raft::scenario::moveKind(planned.command));
+    if (!LessonForms::editGoal(m_context, edited.exercise))
+        return;
+    m_draft = std::move(edited);
+    refresh();
+}
+
+void LessonEditor::editDetails()
+{
+    if (LessonForms::editDetails(m_context, m_draft.lesson))
+        refresh();
+}
+
+// ------------------------------------------------------------ files
+
+raft::scenario::Scenario LessonEditor::built() const
+{
+    return m_draft.build(m_lab->options(), m_lab->schedule(), *m_lab->trace());
+}
+
+std::optional<raft::scenario::Scenario> LessonEditor::lesson()
+{
+    if (m_draft.start && m_draft.exercise.goal.empty()) {
+        warn(tr("The exercise has no goal yet. Solve it yourself, then click Goal."));
+        return std::nullopt;
+    }
+    m_lab->submit(raft::cluster::command::Pause{});
+    if (m_draft.lesson.title.empty())
+        editDetails();
+    if (m_draft.lesson.title.empty())
+        return std::nullopt;
+    // The reader has the format's limits, and a file that it rejects could not be reopened.
+    auto read = raft::scenario::fromJson(raft::scenario::toJson(built()));
+    if (read)
+        return std::move(*read);
+    warn(tr("The lesson does not fit in a scenario file: %1")
+             .arg(QString::fromStdString(read.error().message)));
+    return std::nullopt;
+}
+
+bool LessonEditor::acceptsProblems(const raft::scenario::Scenario& checked)
+{
+    QStringList problems;
+    for (const std::string& problem :
+         checked.exercise ? raft::course::problemsOf(checked) : std::vector<std::string>())
+        problems << QStringLiteral("• ") + QString::fromStdString(problem);
+    if (problems.isEmpty())
+        return true;
+    const QString text =
+        tr("The exercise has problems:\n%1\n\nSave it anyway?").arg(problems.join(QLatin1Char('\n')));
+    return QMessageBox::question(&m_context.window, tr("Lesson editor"), text,
+                                 QMessageBox::Save | QMessageBox::Cancel, QMessageBox::Cancel)
+        == QMessageBox::Save;
+}
+
+bool LessonEditor::save(bool asksForName)
+{
+    const auto saved = lesson();
+    if (!saved || !acceptsProblems(*saved))
+        return false;
+    QString path = QString::fromStdString(m_draft.lesson.path);
+    const bool losesScript = m_draft.losesScript(m_lab->options(), m_lab->schedule());
+    if (losesScript && !m_hasLostScript && !path.isEmpty()) {
+        warn(tr("After your changes, the lesson is saved as one fixed run, without its variants and "
+                "conditions. Choose a new name to keep the original."));
+        asksForName = true;
+    }
+    if (asksForName || path.isEmpty()) {
+        const QString proposed = path.isEmpty() ? fileNameFor(saved->title) + QLatin1String(".json") : path;
+        path = askSavePath(&m_context.window, tr("Save lesson"), proposed, tr("Scenarios (*.json)"),
+                           {QStringLiteral(".json")});
+    }
+    if (path.isEmpty())
+        return false;
+    m_file = {};
+    const auto written = raft::scenario::save(path.toStdString(), *saved);
+    if (written) {
+        m_draft.lesson.path = path.toStdString();
+        m_saved = raft::scenario::toJson(built());
+        m_hasLostScript = losesScript;
+        m_context.say(tr("Saved %1.").arg(path));
+    } else {
+        warn(tr("The file was not saved: %1").arg(QString::fromStdString(written.error().message)));
+    }
+    if (!m_draft.lesson.path.empty())
+        m_file = raft::files::Reservation::forInput(m_draft.lesson.path);
+    return bool(written);
+}
+
+// The lecturer's copy is saved first, because submissions are graded against it.
+void LessonEditor::saveForStudents()
+{
+    const bool isSaved = !m_draft.lesson.path.empty() && raft::scenario::toJson(built()) == m_saved;
+    if (!isSaved && !save(false))
+        return;
+    const QFileInfo own(QString::fromStdString(m_draft.lesson.path));
+    const QString proposed =
+        own.path() + QLatin1Char('/') + own.completeBaseName() + QLatin1String("-students.json");
+    const QString path = askSavePath(&m_context.window, tr("Save students' copy"), proposed,
+                                     tr("Scenarios (*.json)"), {QStringLiteral(".json")});
+    if (path.isEmpty())
+        return;
+    const auto saved = raft::scenario::load(m_draft.lesson.path);
+    if (const auto written =
+            saved ? raft::course::saveStudentsCopy(path.toStdString(), *saved) : saved.error())
+        m_context.say(tr("Saved %1, without the solution and the answers.").arg(path));
+    else
+        warn(tr("The file was not saved: %1").arg(QString::fromStdString(written.error().message)));
+}
+
+} // namespace app
+
+#include "moc_lessoneditor.cpp"

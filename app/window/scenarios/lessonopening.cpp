@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: MIT
+// Opening lessons, exercises, submissions and courses.
+#include "app/window/scenarios/lessoncontroller.h"
+
+#include "app/window/complaint.h"
+#include "app/window/runs/clusterkeeper.h"
+#include "app/window/scenarios/exerciseplayer.h"
+#include "app/window/scenarios/lessoneditor.h"
+#include "app/window/scenarios/lessonplayer.h"
+#include "app/window/scenarios/scenariocatalog.h"
+#include "app/window/scenarios/scenariopictures.h"
+#include "app/window/scenarios/syllabus.h"
+#include "raftcore/scenario/library.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/dialogs/scenariosdialog.h"
+#include "ui/scenarios/exercisepanel.h"
+
+#include <QApplication>
+#include <QFileDialog>
+#include <QMainWindow>
+#include <QMessageBox>
+
+#include <algorithm>
+
+namespace app {
+
+bool LessonController::recognizes(const QString& path)
+{
+    const std::string name = path.toStdString();
+    if (QFileInfo(path).isDir())
+        return QDir(path).exists(QStringLiteral("course.json")) || bool(raft::course::loadCourse(name));
+    return raft::scenario::declaresFormat(name, QStringLiteral("scenario"))
+        || raft::course::isSubmission(name) || raft::course::isCourse(name);
+}
+
+void LessonController::open(const QStringList& paths)
+{
+    const auto isSubmission = [](const QString& path) {
+        return raft::course::isSubmission(path.toStdString());
+    };
+    const auto submission = std::find_if(paths.begin(), paths.end(), isSubmission);
+    const auto other = std::find_if_not(paths.begin(), paths.end(), isSubmission);
+    if (submission != paths.end())
+        openSubmission(*submission, other != paths.end() ? *other : QString());
+    else if (other != paths.end())
+        openScenario(*other, {});
+}
+
+void LessonController::chooseFile()
+{
+    open(QFileDialog::getOpenFileNames(&m_context.window, tr("Open scenario"), {},
+                                       tr("Scenarios (*.json);;All files (*)")));
+}
+
+void LessonController::openScenario(const QString& nameOrPath, const QString& variant)
+{
+    const std::string name = nameOrPath.toStdString();
+    if (const auto scenario = raft::scenario::find(name))
+        play(*scenario, variant, Entry::AtStart);
+    else if (raft::course::isSubmission(name))
+        openSubmission(nameOrPath, {});
+    else if (!raft::course::isCourse(name))
+        complain(&m_context.window, Deed::OpenScenario, scenario.error());
+    else if (loadCourse(nameOrPath, &m_context.window))
+        QMetaObject::invokeMethod(this, &LessonController::showGallery, Qt::QueuedConnection);
+}
+
+void LessonController::openLesson(raft::Rule rule, bool without)
+{
+    if (const auto lesson = raft::scenario::lessonAbout(rule))
+        openScenario(QString::fromStdString(lesson->name),
+                     without ? QString::fromStdString(lesson->variant) : QString());
+}
+
+void LessonController::prepare(const std::string& title, bool keepsEditor,
+                               std::function<Prepared(const BackgroundWork::Progress&)> work)
+{
+    if (!keepsEditor && !m_editor->mayEnd())
+        return;
+    const auto switchTo = [this, keepsEditor](const BackgroundWork::Finish& begin) {
+        m_isSwitching = true;
+        keepsEditor ? m_editor->suspend() : m_editor->end();
+        m_context.say({});
+        begin();
+        m_isSwitching = false;
+        arrange();
+        m_context.picture.setFocus();
+    };
+    const auto start = [this, title, switchTo, job = std::move(work)] {
+        m_context.giveUpWork();
+        const bool isAgreed = m_context.keeper.wouldLoseSomething(); // The user is not asked twice.
+        const auto finish = [this, switchTo, isAgreed](const Prepared& prepared) {
+            if (prepared)
+                m_context.leaveCluster(std::bind_front(switchTo, *prepared), isAgreed);
+            else
+                complain(&m_context.window, Deed::OpenScenario, prepared.error());
+        };
+        m_context.preparing.begin(tr("Scenario"), tr("Preparing “%1”…").arg(QString::fromStdString(title)),
+                                  [job, finish](const BackgroundWork::Progress& progress) {
+                                      return std::bind_front(finish, job(progress));
+                                  });
+    };
+    m_context.leaveCluster(start, false);
+}
+
+void LessonController::play(const Scenario& scenario, const QString& variant, Entry entry)
+{
+    const auto texts = spokenTexts(scenario);
+    if (!texts)
+        complain(&m_context.window, Deed::TranslateScenario, texts.error());
+    const std::string title = texts ? texts->of(scenario.title) : scenario.title;
+    if (scenario.exercise)
+        return playExercise(scenario, title, entry == Entry::Preview);
+    const std::string chosen =
+        variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString();
+    prepare(title, entry == Entry::Preview,
+            [this, scenario, chosen, entry](const BackgroundWork::Progress& progress) -> Prepared {
+                auto made = raft::scenario::ScenarioPlayer::prepare(scenario, chosen, progress);
+                if (!made)
+                    return made.error();
+                (*made)->moveToThread(qApp->thread());
+                return BackgroundWork::Finish(
+                    [this, entry, player = std::make_shared<decltype(made)>(std::move(made))] {
+                        if (entry != Entry::Preview)
+                            m_syllabus->enter((**player)->scenario());
+                        m_lesson->begin(std::move(**player));
+                        if (entry == Entry::AtEnd)
+                            m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
+                    });
+            });
+}
+
+void LessonController::playExercise(const Scenario& scenario, const std::string& title, bool isPreview)
+{
+    const auto student = scenario.exercise->seedByStudent ? m_exercise->askStudentId() : std::string();
+    if (!student)
+        return;
+    prepare(
+        title, isPreview, [this, scenario, student, isPreview](const BackgroundWork::Progress&) -> Prepared {
+            const auto assignment = raft::course::assign(scenario, *student);
+            if (!assignment)
+                return assignment.error();
+            auto lab =
+                std::make_shared<std::unique_ptr<raft::cluster::Lab>>(raft::course::startLab(*assignment));
+            return BackgroundWork::Finish([this, assignment, lab, isPreview] {
+                if (!isPreview)
+                    m_syllabus->enter(assignment->scenario);
+                m_exercise->begin(*assignment, std::move(*lab),
+                                  isPreview ? ExercisePlayer::Purpose::Preview
+                                            : ExercisePlayer::Purpose::Attempt);
+            });
+        });
+}
+
+void LessonController::openSubmission(const QString& path, const QString& exercisePath)
+{
+    prepare(QFileInfo(path).fileName().toStdString(), false,
+            [this, path, exercisePath](const BackgroundWork::Progress&) -> Prepared {
+                const auto submission = raft::course::loadSubmission(path.toStdString());
+                if (!submission)
+                    return submission.error();
+                const auto exercise = exercisePath.isEmpty()
+                    ? submission->exercise
+                    : raft::scenario::find(exercisePath.toStdString());
+                const auto assignment =
+                    exercise ? raft::course::assign(*exercise, submission->student) : exercise.error();
+                if (!assignment)
+                    return assignment.error();
+                auto replayed =
+                    std::make_shared<raft::course::Replay>(raft::course::replay(*assignment, *submission));
+                const std::string reason = raft::course::grade(*exercise, *submission).reason;
+                return BackgroundWork::Finish(
+                    [this, assignment, replayed, reason, exercisePath, answers = submission->answers] {
+                        m_exercise->begin(*assignment, std::move(replayed->lab),
+                                          ExercisePlayer::Purpose::Submission, answers);
+                        if (!reason.empty())
+                            m_exercise->setRejection(reason);
+                        if (exercisePath.isEmpty())
+                            m_context.say(tr("This uses the student's copy of the exercise. To check against "
+                                             "yours, open both files together."));
+                    });
+            });
+}
+
+// It falls back to the author's seed, because a solution need not work for a student's.
+void LessonController::showSolution()
+{
+    prepare(playing()->title, m_editor->isOn(),
+            [this, own = m_exercise->assignment()](const BackgroundWork::Progress&) -> Prepared {
+                const auto assignment = raft::course::solve(own) ? own : raft::course::assign(own.scenario);
+                const auto solution = assignment ? raft::course::solve(*assignment) : assignment.error();
+                if (!solution)
+                    return solution.error();
+                auto replayed =
+                    std::make_shared<raft::course::Replay>(raft::course::replay(*assignment, *solution));
+                return BackgroundWork::Finish([this, assignment, replayed] {
+                    m_exercise->begin(*assignment, std::move(replayed->lab),
+                                      ExercisePlayer::Purpose::Solution, m_exercise->panel().answers());
+                });
+            });
+}
+
+// ------------------------------------------------------------ the course
+
+void LessonController::goToNeighbor(int step)
+{
+    const QString id = m_editor->isOn() ? QString() : m_syllabus->neighbor(step);
+    if (id.isEmpty()) {
+        if (step > 0)
+            m_editor->isOn() ? m_editor->resume() : showGallery();
+    } else if (const auto scenario = raft::scenario::find(id.toStdString())) {
+        play(*scenario, {}, step > 0 ? Entry::AtStart : Entry::AtEnd);
+    } else {
+        complain(&m_context.window, Deed::OpenScenario, scenario.error());
+    }
+}
+
+bool LessonController::loadCourse(const QString& path, QWidget* parent)
+{
+    if (const auto opened = m_syllabus->open(path); !opened) {
+        QMessageBox::warning(
+            parent, tr("Open course"),
+            tr("This course cannot be opened: %1").arg(QString::fromStdString(opened.error().message)));
+        return false;
+    }
+    reportOmissions(parent, tr("These files are left out of the course:"), m_syllabus->course().problems);
+    labelNeighbors();
+    return true;
+}
+
+void LessonController::reportOmissions(QWidget* parent, const QString& heading,
+                                       const std::vector<std::string>& omitted)
+{
+    constexpr std::size_t most = 10;
+    QStringList lines{heading};
+    for (std::size_t i = 0; i < std::min(most, omitted.size()); ++i)
+        lines << QStringLiteral("• ") + QString::fromStdString(omitted[i]);
+    if (omitted.size() > most)
+        lines << tr("… and %n more.", nullptr, static_cast<int>(omitted.size() - most));
+    if (!omitted.empty())
+        QMessageBox::information(parent, QStringLiteral("Raftarium"), lines.join(QLatin1Char('\n')));
+}
+
+void LessonController::showGallery()
+{
+    if (!m_pictures || !m_syllabus->isBuiltIn()) { // A lecturer's files may have changed.
+        m_syllabus->reload();
+        delete std::exchange(m_pictures, new ScenarioPictures(m_context.themes, this));
+    }
+    ui::ScenariosDialog dialog([this] { return m_syllabus->offers(); },
+                               std::bind_front(&ScenarioPictures::preview, m_pictures), m_context.themes,
+                               &m_context.window);
+    const auto showCourse = [&] {
+        dialog.showCourse(QString::fromStdString(m_syllabus->course().title), m_syllabus->isBuiltIn(),
+                          Syllabus::lastEntered());
+    };
+    connect(m_pictures, &ScenarioPictures::arrived, &dialog, &ui::ScenariosDialog::showPreviews);
+    connect(&dialog, &ui::ScenariosDialog::builtInWanted, this, [&] {
+        loadCourse({}, &dialog);
+        showCourse();
+    });
+    connect(&dialog, &ui::ScenariosDialog::folderWanted, this, [&] {
+        if (const QString folder = QFileDialog::getExistingDirectory(&dialog, tr("Open course"));
+            !folder.isEmpty() && loadCourse(folder, &dialog))
+            showCourse();
+    });
+    showCourse();
+    if (dialog.exec() == QDialog::Accepted)
+        dialog.scenario().isEmpty() ? chooseFile() : openScenario(dialog.scenario(), dialog.variant());
+}
+
+} // namespace app

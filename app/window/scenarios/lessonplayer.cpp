@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/scenarios/lessonplayer.h"
+
+#include "app/window/complaint.h"
+#include "app/window/runs/clusterkeeper.h"
+#include "app/window/scenarios/scenariocatalog.h"
+#include "app/window/scenarios/spotlight.h"
+#include "raftcore/scenario/moves.h"
+#include "ui/session/session.h"
+
+#include <QBoxLayout>
+#include <QMainWindow>
+
+#include <algorithm>
+
+namespace app {
+
+using ui::scenarios::StoryPanel;
+
+LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
+    : QObject(parent)
+    , m_context(context)
+    , m_teller(context.session, this)
+    , m_panel(new StoryPanel(context.themes, context.belowPicture.parentWidget()))
+{
+    m_panel->hide();
+    context.belowPicture.addWidget(m_panel);
+    connect(m_panel, &StoryPanel::nextWanted, this, &LessonPlayer::next);
+    connect(m_panel, &StoryPanel::previousWanted, this, &LessonPlayer::previous);
+    connect(m_panel, &StoryPanel::taskWanted, &m_teller, &StoryTeller::playToNext);
+    connect(m_panel, &StoryPanel::playWanted, &m_teller, &StoryTeller::togglePlay);
+    connect(m_panel, &StoryPanel::stopsChanged, &m_teller, &StoryTeller::setStopsAtCaptions);
+    connect(m_panel, &StoryPanel::backToStoryWanted, this, [this] { resume(0); });
+    connect(&m_teller, &StoryTeller::moved, this, &LessonPlayer::showPosition);
+    connect(&m_teller, &StoryTeller::ended, this, &LessonPlayer::showPosition);
+    connect(&m_teller, &StoryTeller::begun, this, [this] {
+        m_panel->setStory(m_teller.story());
+        setSpotlight(m_context, moment(), false);
+    });
+    connect(&m_teller, &StoryTeller::retold, this, [this] { m_panel->retell(m_teller.story()); });
+    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &LessonPlayer::followBranches);
+}
+
+LessonPlayer::~LessonPlayer()
+{
+    setSpotlight(m_context, nullptr, false);
+}
+
+void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player)
+{
+    m_teller.end();
+    if (const auto started =
+            m_context.keeper.startLab(player->options(), {paceFor(player->report().end), false, {}});
+        !started)
+        return complain(&m_context.window, Deed::StartLab, started.error());
+    m_branch = m_context.keeper.branches().current();
+    m_teller.begin(std::move(player), m_context.keeper.lab());
+}
+
+void LessonPlayer::followBranches()
+{
+    if (m_teller.isOn() && m_context.keeper.labOf(m_branch).get() != m_teller.lab())
+        m_teller.end();
+    if (std::exchange(m_playsFork, false) && m_teller.isOn()) {
+        m_context.session.setRate(raft::cluster::LabCluster::Pace().rate);
+        m_context.session.play();
+    }
+}
+
+const raft::scenario::Moment* LessonPlayer::moment() const
+{
+    if (!m_teller.isOn() || m_teller.story().words == 0)
+        return nullptr;
+    const int caption = std::clamp(m_teller.position().caption, 0, m_teller.story().words - 1);
+    return &m_teller.player()->moments()[static_cast<std::size_t>(caption)];
+}
+
+void LessonPlayer::showPosition()
+{
+    const StoryTeller::Position position = m_teller.position();
+    const bool isAtCaption = position.place == StoryPanel::Place::Story && position.caption >= 0;
+    m_panel->setPosition(position);
+    setSpotlight(m_context, moment(), isAtCaption && !position.isRunning);
+    if (isAtCaption && m_teller.story().captions[static_cast<std::size_t>(position.caption)].isEnd)
+        Q_EMIT completed();
+}
+
+// Returns to the lesson, `step` captions after the one at which the learner left it.
+void LessonPlayer::resume(int step)
+{
+    const int last = static_cast<int>(m_teller.story().captions.size()) - 1;
+    const int wanted = m_teller.position().caption + step;
+    m_context.keeper.showBranch(m_branch);
+    m_teller.skipTo(std::min(wanted, last));
+}
+
+bool LessonPlayer::returnTo(ui::branches::BranchId branch)
+{
+    const bool returns =
+        m_teller.isOn() && branch == m_branch && branch != m_context.keeper.branches().current();
+    if (returns)
+        resume(0);
+    return returns;
+}
+
+void LessonPlayer::next()
+{
+    const StoryTeller::Position position = m_teller.position();
+    if (position.place != StoryPanel::Place::Story)
+        return resume(1);
+    if (m_panel->revealAnswer())
+        return;
+    if (position.caption + 1 == std::ssize(m_teller.story().captions))
+        Q_EMIT nextLessonWanted();
+    else if (m_teller.story().isGuided)
+        m_teller.playToNext();
+    else
+        m_teller.next();
+}
+
+void LessonPlayer::previous()
+{
+    const StoryTeller::Position position = m_teller.position();
+    if (position.place != StoryPanel::Place::Story)
+        return resume(0);
+    const std::uint64_t before = m_context.session.state().n;
+    m_teller.previous();
+    if (m_teller.story().isGuided && position == m_teller.position() && before == m_context.session.state().n)
+        Q_EMIT previousLessonWanted();
+}
+
+// The lesson's own run continues with the same command, so the learner's needs no fork.
+bool LessonPlayer::takeTurn(const std::vector<raft::cluster::Command>& commands)
+{
+    const raft::scenario::Moment* now = moment();
+    if (now == nullptr || m_teller.position().place != StoryPanel::Place::Story)
+        return false;
+    const raft::trace::ClusterState& state = m_context.session.state();
+    const auto isSame = [&state](const raft::cluster::Command& given, const raft::cluster::Command& wanted) {
+        const auto* a = std::get_if<raft::cluster::command::AppendCommand>(&given);
+        const auto* b = std::get_if<raft::cluster::command::AppendCommand>(&wanted);
+        if (a && b) // The following captions name the value and the node.
+            return a->entries == b->entries && (a->node.isEmpty() || a->node == b->node);
+        return raft::scenario::isSameMove(given, wanted, state);
+    };
+    const bool isAsked = !m_teller.player()->stepOf(*now).tryIt.empty() && state.n == now->n
+        && std::ranges::equal(commands, now->commands, isSame);
+    m_playsFork = !isAsked && m_teller.story().isGuided; // A beginner expects to see the effect.
+    if (isAsked)
+        m_teller.playToNext();
+    return isAsked;
+}
+
+} // namespace app
+
+#include "moc_lessonplayer.cpp"

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/window/scenarios/storyteller.h"
+#include "app/window/windowcontext.h"
+#include "ui/branches/branchtree.h"
+
+namespace app {
+
+// Plays a lesson in the window: its panel, the spotlight, the learner's turns, and the way back from the learner's own branches.
+class LessonPlayer : public QObject {
+    Q_OBJECT
+
+public:
+    LessonPlayer(const WindowContext& context, QObject* parent);
+    ~LessonPlayer() override;
+
+    void begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player);
+    StoryTeller& teller() { return m_teller; }
+    ui::scenarios::StoryPanel& panel() { return *m_panel; }
+
+    void next(); // reveals the answer to an open question first
+    void previous();
+    bool returnTo(ui::branches::BranchId branch);
+    bool takeTurn(const std::vector<raft::cluster::Command>& commands); // true if the caption asked for them
+
+Q_SIGNALS:
+    void completed();
+    void nextLessonWanted();
+    void previousLessonWanted();
+
+private:
+    void showPosition();
+    void followBranches();
+    void resume(int step);
+    const raft::scenario::Moment* moment() const;
+
+    const WindowContext& m_context;
+    StoryTeller m_teller;
+    ui::scenarios::StoryPanel* m_panel;
+    ui::branches::BranchId m_branch = 0;
+    bool m_playsFork = false;
+};
+
+} // namespace app

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QWidget>
+
+#include <functional>
+#include <vector>
+
+class QLabel;
+class QPushButton;
+class QVBoxLayout;
+
+namespace ui {
+class Theme;
+class ThemeManager;
+} // namespace ui
+
+namespace ui::scenarios {
+
+QLabel* lessonLabel(QWidget* parent); // wraps, and never interprets markup
+void paintLessonGround(QWidget& widget, const Theme& theme);
+
+// A panel under the picture, with a title, a body and buttons that wrap onto more lines.
+class LessonBar : public QWidget {
+    Q_OBJECT
+
+public:
+    LessonBar(ThemeManager& themes, QWidget* parent);
+
+    void setTitle(const QString& title, const QString& note);
+    void setBody(QWidget* body);
+    QPushButton* addButton(std::function<QString()> text, std::function<void()> clicked);
+
+Q_SIGNALS:
+    void closeWanted();
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void retranslate();
+
+    ThemeManager& m_themes;
+    QVBoxLayout* m_rows;
+    QLabel *m_title, *m_note;
+    QWidget *m_close, *m_buttons;
+    std::vector<std::pair<QPushButton*, std::function<QString()>>> m_texts;
+};
+
+} // namespace ui::scenarios
