@@ -17,6 +17,8 @@ Complaint complaintAbout(Deed deed)
     switch (deed) {
     case Deed::OpenRecording:
         return {ComplaintTr::tr("This recording cannot be opened."), {}, ComplaintTr::tr("Choose another file: recordings end in .raftlog or .raftlog.gz.")};
+    case Deed::OpenFiles:
+        return {ComplaintTr::tr("Nothing was opened."), {}, ComplaintTr::tr("Choose a recording, a log, a lesson, an exercise or a submission.")};
     case Deed::OpenScenario:
         return {ComplaintTr::tr("This scenario cannot be opened."), {}, ComplaintTr::tr("Correct the file or choose another scenario.")};
     case Deed::TranslateScenario:

@@ -11,9 +11,9 @@ namespace app {
 
 // What a person wanted, and did not get.
 enum class Deed : std::uint8_t {
-    OpenRecording, OpenScenario, TranslateScenario, StartCluster, StartLab, Fork, RunAgain, Record, SaveCluster, KeepAsScenario
+    OpenRecording, OpenScenario, TranslateScenario, StartCluster, StartLab, Fork, RunAgain, Record, SaveCluster, KeepAsScenario, OpenFiles
 };
-inline constexpr int deedCount = 10;
+inline constexpr int deedCount = 11;
 
 // What happened, why, and what to do next, in the reader's language.
 struct Complaint {

@@ -95,6 +95,12 @@ int main(int argc, char** argv)
         ++argv;
         --argc;
     }
+    // Qt would take options such as -style out of another program's command line, which follows "--".
+    char** const program = std::find(argv, argv + argc, std::string_view("--"));
+    QStringList programArguments;
+    for (char** each = program; each != argv + argc; ++each)
+        programArguments << QString::fromLocal8Bit(*each);
+    argc = static_cast<int>(program - argv);
     QApplication application(argc, argv);
     if (closeDisplay)
         closeDisplay();
@@ -107,7 +113,7 @@ int main(int argc, char** argv)
 
     app::Languages languages;
     languages.load();
-    const auto options = app::parseStartOptions(QCoreApplication::arguments());
+    const auto options = app::parseStartOptions(QCoreApplication::arguments() + programArguments);
     if (!options) {
         app::complain(QString::fromStdString(options.error().message));
         return 2;

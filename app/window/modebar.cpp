@@ -38,11 +38,11 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& me
     row->addSpacing(4);
     row->addWidget(rules);
 
-    const auto refresh = [this, &session, rules] {
-        const bool areKnown = session.isOpen() && session.header().mode != raft::trace::Mode::Imported;
+    const auto refresh = [this, &session, &actions, rules] {
+        const bool areKnown = session.isOpen() && session.header().knows(raft::trace::Known::Rules);
         m_caption->setVisible(areKnown);
         rules->setVisible(areKnown);
-        rules->setEnabled(session.hasCluster());
+        rules->setEnabled(!actions.reason(actionFor(raft::RuleSet::Figure2)));
         rules->setRuleSet(ui::rulesets::inUse(session.state()));
     };
     connect(&session, &ui::Session::opened, this, refresh);

@@ -49,9 +49,9 @@ const PacketState* PacketHand::packet() const
     return nullptr;
 }
 
-std::optional<QString> PacketHand::noPacket() const
+std::optional<QString> PacketHand::noPacket(What what) const
 {
-    if (auto no = needsCluster(m_session)())
+    if (auto no = needsSupport(m_session, command::HandlePacket{0, 0, what})())
         return no;
     const PacketState* found = packet();
     if (!found)
@@ -71,43 +71,43 @@ void PacketHand::give(What what)
 void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
 {
     const ActionMenu menu(actions, "faults/packets", QT_TRANSLATE_NOOP("app::actions", "Packets"));
-    const Forbidden no = [this] { return noPacket(); };
+    const auto no = [this](What what) { return [this, what] { return noPacket(what); }; };
     menu.action("packets.deliver", "send")
         .words(QT_TRANSLATE_NOOP("app::actions", "Deliver this packet now"), QT_TRANSLATE_NOOP("app::actions", "Delivers the packet at once, even if it is delayed or held."))
         .keys({QKeySequence(Qt::Key_J)})
-        .unless(no)
+        .unless(no(What::DeliverNow))
         .does([this] { give(What::DeliverNow); });
     menu.action("packets.drop", "x")
         .words(QT_TRANSLATE_NOOP("app::actions", "Drop this packet"), QT_TRANSLATE_NOOP("app::actions", "The packet never arrives."))
         .keys({QKeySequence(Qt::Key_Delete)})
-        .unless(no)
+        .unless(no(What::Drop))
         .harmful()
         .does([this] { give(What::Drop); });
     menu.action("packets.duplicate", "copy")
         .words(QT_TRANSLATE_NOOP("app::actions", "Duplicate this packet"), QT_TRANSLATE_NOOP("app::actions", "Sends a second copy of the packet."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_J)})
-        .unless(no)
+        .unless(no(What::Duplicate))
         .does([this] { give(What::Duplicate); });
     const auto isHeld = [this] { return packet() && ui::isHeld(*packet()); };
     menu.action("packets.hold", "hand-stop")
         .words(QT_TRANSLATE_NOOP("app::actions", "Hold or release this packet"), QT_TRANSLATE_NOOP("app::actions", "Holds the packet that you selected or are pointing at, or releases it."))
         .keys({QKeySequence(Qt::Key_G)})
-        .unless(no)
+        .unless(no(What::Hold))
         .does([this, isHeld] { give(isHeld() ? What::Release : What::Hold); });
     menu.action("packets.overtake", "arrows-left-right")
         .words(QT_TRANSLATE_NOOP("app::actions", "Swap with the next packet"), QT_TRANSLATE_NOOP("app::actions", "The packet waits until another packet on its link has arrived."))
-        .unless(no)
+        .unless(no(What::Reorder))
         .does([this] { give(What::Reorder); });
     const auto first = [this] { return packet() ? raft::cluster::toArriveFirst(m_session.state(), packet()->id) : std::vector<Command>(); };
     const auto last = [this] { return packet() ? raft::cluster::toArriveLast(m_session.state(), packet()->id) : std::vector<Command>(); };
     menu.action("packets.first", "chevron-up")
         .words(QT_TRANSLATE_NOOP("app::actions", "Deliver first on its link"), QT_TRANSLATE_NOOP("app::actions", "The other packets on the link wait for this one."))
         .separated()
-        .unless(unlessSome(first, no))
+        .unless(unlessSome(first, no(What::Reorder)))
         .does([this, first] { m_session.submitAll(first()); });
     menu.action("packets.last", "chevron-down")
         .words(QT_TRANSLATE_NOOP("app::actions", "Deliver last on its link"), QT_TRANSLATE_NOOP("app::actions", "Delivers the packet after all others now on its link."))
-        .unless(unlessSome(last, no))
+        .unless(unlessSome(last, no(What::Reorder)))
         .does([this, last] { m_session.submitAll(last()); });
     menu.action("packets.read", "eye")
         .words(QT_TRANSLATE_NOOP("app::actions", "Inspect this packet"), QT_TRANSLATE_NOOP("app::actions", "Shows the fields and bytes of the selected packet."))
@@ -121,7 +121,7 @@ void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
         .words(QT_TRANSLATE_NOOP("app::actions", "Manual delivery"), QT_TRANSLATE_NOOP("app::actions", "Holds every packet until you deliver it."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_M)})
         .separated()
-        .unless(needsCluster(m_session))
+        .unless(needsSupport(m_session, ui::manualMode(true)))
         .checkedIf([this] { return ui::isManual(m_session.state()); })
         .does([this] {
             const bool on = !ui::isManual(m_session.state());
@@ -134,18 +134,19 @@ void PacketHand::declarePacketActions(ui::ActionRegistry& actions)
 void PacketHand::declareBreakpointActions(ui::ActionRegistry& actions)
 {
     const ActionMenu menu(actions, "run/breakpoints", QT_TRANSLATE_NOOP("app::actions", "Breakpoints"));
+    const Forbidden cannotStop = [this] { return m_book.unsupported().isEmpty() ? needsCluster(m_session)() : m_book.unsupported(); };
     menu.action("breakpoints.add", "player-stop")
         .words(QT_TRANSLATE_NOOP("app::actions", "Add a breakpoint"), QT_TRANSLATE_NOOP("app::actions", "Pauses the cluster at an event, such as a message arriving or a leader stepping down."))
         .keys({QKeySequence(Qt::Key_F9)})
-        .unless(needsCluster(m_session))
+        .unless(cannotStop)
         .does([this] {
             Q_EMIT wanted();
             m_panel->focusEditor();
         });
     menu.action("breakpoints.like", "target")
         .words(QT_TRANSLATE_NOOP("app::actions", "Break on similar packets"), QT_TRANSLATE_NOOP("app::actions", "Pauses before this receiver gets the same type of message from this sender."))
-        .unless([this]() -> std::optional<QString> {
-            if (auto no = needsCluster(m_session)())
+        .unless([this, cannotStop]() -> std::optional<QString> {
+            if (auto no = cannotStop())
                 return no;
             return packet() && packet()->msg ? std::nullopt : std::optional(Tr::tr("Select or point at a packet in flight first."));
         })

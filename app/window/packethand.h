@@ -41,7 +41,7 @@ private:
     void declarePacketActions(ui::ActionRegistry& actions);
     void declareBreakpointActions(ui::ActionRegistry& actions);
     const raft::trace::PacketState* packet() const; // in flight: the chosen one, or that under the pointer
-    std::optional<QString> noPacket() const;
+    std::optional<QString> noPacket(What what) const;
     void give(What what);
     void stopBeforeNextLikeIt();
     void onStopped(const raft::cluster::BreakpointHit& hit);

@@ -9,9 +9,11 @@
 #include <functional>
 #include <vector>
 
+class QLabel;
+
 namespace ui {
 class ActionRegistry;
-}
+} // namespace ui
 
 namespace app {
 
@@ -33,6 +35,8 @@ struct PanelSpec {
     Scroll scroll = Scroll::Never;
     std::vector<Workspace> shownIn = {}; // by default
     QKeySequence key = {};
+    std::function<QString()> unavailable =
+        {}; // a notice that replaces the view unless it is empty; needs `scroll`
 };
 
 // The window's dockable panels.
@@ -45,6 +49,7 @@ public:
     struct Panel {
         PanelSpec spec;
         QDockWidget* dock;
+        QLabel* notice;
     };
 
     Panels(QMainWindow& window, ui::ActionRegistry& actions);
@@ -52,10 +57,10 @@ public:
     QDockWidget* add(PanelSpec spec); // only while the window is being constructed
     const std::vector<Panel>& all() const { return m_panels; }
     QDockWidget* dock(const QString& id) const; // null if there is none
-    void show(const QString& id);               // and brings its tab to the front
+    void show(const QString& id) const;         // and brings its tab to the front
     void moveFocus(int step, QWidget& picture); // to the next or previous visible panel
     static void focusFirstIn(QWidget& panel);
-    void retranslate();
+    void refresh(); // titles and notices
     DockTabs& tabs() { return m_tabs; }
 
 private:

@@ -6,6 +6,7 @@
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/reservation.h"
+#include "raftcore/outside/options.h"
 #include "ui/theme/thememanager.h"
 
 #include <QSize>
@@ -26,7 +27,9 @@ struct StartOptions {
     bool isLab = false;
     raft::cluster::LabOptions lab; // the same cluster in virtual time
     QString recording; // a file to open instead
-    QString scenario;  // likewise: a name, a number or a file
+    QStringList moreFiles; // to open with it
+    std::optional<raft::outside::Options> outside; // another program to run instead
+    QString scenario;  // a name, a number or a file
     QString variant;   // of it; empty = the standard one
     QString language;
     std::optional<ui::ThemePreference> theme;

@@ -105,7 +105,7 @@ void StatusLine::dress()
 void StatusLine::say(const QString& words, Message kind)
 {
     m_kind = kind;
-    m_said = words;
+    m_said = words.section(u'\n', 0, 0); // More lines would make the status bar grow.
     dress();
     show();
     if (words.isEmpty())

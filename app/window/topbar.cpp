@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/topbar.h"
 
+#include "app/window/verdict.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
@@ -47,10 +48,11 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
     for (const char* id : {"cluster.append", "cluster.killLeader", "faults.partition", "faults.healAll"})
         layout->addWidget(m_buttons.emplace_back(actions.createButton(QString::fromLatin1(id), this)));
     layout->addStretch(2);
-    for (Figure* figure : {&m_leader, &m_term, &m_committed, &m_safety}) {
+    for (Figure* figure : {&m_leader, &m_term, &m_committed, &m_safety, &m_otherSafety}) {
         *figure = makeFigure();
         layout->addWidget(figure->box);
     }
+    m_otherSafety.box->hide();
     layout->addStretch(1);
     layout->addWidget(m_find);
     setTabOrder(m_buttons.back(), m_find);
@@ -87,7 +89,7 @@ void TopBar::dress()
     const ui::Theme& theme = m_themes.theme();
     m_line->setFont(theme.font(ui::FontRole::Mono));
     m_find->setIcon(ui::themedIcon(QStringLiteral("search"), theme));
-    for (const Figure& figure : {m_leader, m_term, m_committed, m_safety}) {
+    for (const Figure& figure : {m_leader, m_term, m_committed, m_safety, m_otherSafety}) {
         QFont caption = theme.font(ui::FontRole::Section);
         caption.setPixelSize(std::max(9, caption.pixelSize() - 2));
         figure.caption->setFont(caption);
@@ -102,13 +104,11 @@ void TopBar::retranslate()
 {
     m_line->setPlaceholderText(tr("set x 3"));
     m_line->setAccessibleName(tr("Entry to append"));
-    m_line->setToolTip(tr("Type a command and press Return to append it. Examples: set x 3, get x, del x, cas x 3 4."));
     m_target->setAccessibleName(tr("Target node"));
     m_target->setToolTip(tr("The node that receives the request. A follower forwards it to the leader."));
     m_leader.caption->setText(tr("LEADER"));
     m_term.caption->setText(tr("TERM"));
     m_committed.caption->setText(tr("COMMITTED"));
-    m_safety.caption->setText(tr("SAFETY"));
     m_find->setText(tr("Find action"));
     m_find->setToolTip(tr("Find any action by name (Ctrl+K)"));
     refreshNodes();
@@ -145,38 +145,42 @@ void TopBar::refresh()
     const raft::trace::NodeState* leader = leaderInForce(state);
     show(m_leader, leader ? ui::text::of(leader->id) : QStringLiteral("–"),
          leader ? theme.termColor(leader->currentTerm.value()) : theme.color(ColorRole::TextMuted));
-    const bool isForeign = m_session.isOpen() && m_session.header().mode == raft::trace::Mode::Imported; // then 0 is not known
+    const bool isForeign = !m_session.header().knows(raft::trace::Known::Disks); // then 0 is not known
     const auto orUnknown = [isForeign](const auto& value) { return isForeign && value.isZero() ? QStringLiteral("?") : ui::text::of(value); };
     show(m_term, orUnknown(state.highestTerm), theme.color(ColorRole::Text));
     show(m_committed, orUnknown(state.highestCommit), theme.color(ColorRole::Text));
+    const QString noAppend = m_session.unsupported(command::AppendCommand{});
+    m_line->setEnabled(noAppend.isEmpty());
+    m_target->setEnabled(noAppend.isEmpty());
+    m_line->setToolTip(noAppend.isEmpty() ? tr("Type a command and press Return to append it. Examples: set x 3, get x, del x, cas x 3 4.") : noAppend);
     refreshSafety();
     refreshMode();
     if (layout()->minimumSize().width() > width()) // a figure has grown
         fit();
 }
 
+void TopBar::setOtherSide(const ui::Session& other)
+{
+    m_other = &other;
+    connect(m_other, &ui::Session::refreshed, this, &TopBar::refresh);
+}
+
 void TopBar::refreshSafety()
 {
-    const ui::Theme& theme = m_themes.theme();
-    QString hint;
-    if (!m_session.isOpen()) {
-        show(m_safety, QStringLiteral("–"), theme.color(ColorRole::TextMuted));
-    } else {
-        switch (ui::safetyOf(m_session.state(), m_session.judgement())) {
-        case ui::Safety::Holds: show(m_safety, tr("✓ holds"), theme.color(ColorRole::Good)); break;
-        case ui::Safety::AssumptionBroken: show(m_safety, tr("– assumption broken"), theme.color(ColorRole::Fault)); break;
-        case ui::Safety::Broken: show(m_safety, tr("✕ violated"), theme.color(ColorRole::Alarm)); break;
-        case ui::Safety::Pending:
-            show(m_safety, QStringLiteral("…"), theme.color(ColorRole::TextMuted));
-            hint = tr("The safety monitor is checking this recording.");
-            break;
-        case ui::Safety::NotJudged:
-            show(m_safety, QStringLiteral("?"), theme.color(ColorRole::TextMuted));
-            hint = tr("An imported log has too little detail for a full check. It only shows that no term had two leaders.");
-            break;
-        }
+    const auto judge = [this](const Figure& figure, const QString& caption, const ui::Session& session) {
+        const ShownVerdict verdict = verdictOf(session);
+        figure.caption->setText(caption);
+        figure.box->setToolTip(verdict.hint);
+        show(figure, verdict.text, m_themes.theme().color(verdict.color));
+    };
+    const bool compares = m_other && m_other->isOpen();
+    judge(m_safety, compares ? tr("SAFETY, LEFT") : tr("SAFETY"), m_session);
+    if (compares)
+        judge(m_otherSafety, tr("SAFETY, RIGHT"), *m_other);
+    if (m_otherSafety.box->isHidden() == compares) {
+        m_otherSafety.box->setVisible(compares);
+        fit();
     }
-    m_safety.box->setToolTip(hint);
 }
 
 // What is shown: nothing, a recording, a Lab or a live cluster.
@@ -187,23 +191,26 @@ void TopBar::refreshMode()
     const bool isNow = m_session.isWaiting() && m_session.isAtLiveEdge(); // at a caption
     const bool past = m_session.hasCluster() && !m_session.isFollowing() && !isNow;
     const bool lab = m_session.isLab();
+    const bool isForeign = !m_session.header().knows(raft::trace::Known::Inputs);
     const QString seed = QString::number(m_session.header().seed);
     const auto& origin = m_session.header().origin;
     const bool fromLive = lab && origin && origin->mode == raft::trace::Mode::Live;
     const QString mode = nothing     ? tr("No cluster")
-                         : recording ? tr("Recording")
+                         : recording ? (m_session.header().sources.empty() ? tr("Recording") : tr("Imported log"))
+                         : isForeign ? (past ? tr("External · rewound") : tr("External"))
                          : fromLive  ? (past ? tr("Lab · rewound") : tr("◆ Lab · fork"))
                          : lab       ? (past ? tr("Lab · rewound") : tr("◆ Lab · seed %1").arg(seed))
                                      : (past ? tr("Live UDP · rewound") : tr("● Live UDP"));
-    if (m_mode->text() == mode)
-        return;
-    m_mode->setText(mode);
     m_mode->setToolTip(nothing     ? tr("Start a cluster, play a lesson or open a recording.")
+                       : isForeign ? tr("This run belongs to another program. Only what it revealed is shown.")
                        : recording ? tr("A recording cannot be changed. Fork it to continue the run in the Lab.")
                        : fromLive  ? tr("The Lab uses virtual time and simulated disks. This run was forked from a live cluster.")
                        : lab       ? tr("The Lab uses virtual time and simulated disks. Seed %1 reproduces this run.").arg(seed)
                                    : tr("A live cluster uses real UDP sockets, real disks and the system clock."));
-    ui::setKind(m_mode, nothing || recording ? "badge" : lab ? "labbadge" : past ? "badge" : "goodbadge");
+    if (m_mode->text() == mode)
+        return;
+    m_mode->setText(mode);
+    ui::setKind(m_mode, nothing || recording || isForeign ? "badge" : lab ? "labbadge" : past ? "badge" : "goodbadge");
     fit(); // it is wider or narrower now
 }
 

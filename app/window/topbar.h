@@ -30,6 +30,8 @@ public:
 
     QSize minimumSizeHint() const override; // small: it folds itself to fit
 
+    void setOtherSide(const ui::Session& other); // While it is open, it has a verdict of its own.
+    void refresh();
     void focusAppend();
     void append(); // what stands in the line, at the chosen node
     void appendAt(const raft::NodeId& node);
@@ -47,7 +49,6 @@ private:
 
     Figure makeFigure();
     static void show(const Figure& figure, const QString& text, const QColor& color);
-    void refresh();
     void refreshNodes();
     void refreshMode();
     void refreshSafety();
@@ -58,11 +59,12 @@ private:
     void fold(int level);
 
     ui::Session& m_session;
+    const ui::Session* m_other = nullptr;
     ui::ThemeManager& m_themes;
     QLabel* m_mode;
     QLineEdit* m_line;
     QComboBox* m_target;
-    Figure m_leader, m_term, m_committed, m_safety;
+    Figure m_leader, m_term, m_committed, m_safety, m_otherSafety;
     QToolButton* m_find;
     std::vector<ui::ActionButton*> m_buttons;
 };

@@ -3,4 +3,6 @@ raftarium_library(ui_accessible
   SOURCES
     items.cpp
     items.h
-  LINK Qt6::Widgets)
+    textview.cpp
+    textview.h
+  LINK ui_theme Qt6::Widgets)

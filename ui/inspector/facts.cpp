@@ -4,6 +4,7 @@
 #include "raftcore/trace/file.h"
 #include "ui/inspector/faulttally.h"
 #include "ui/narration/citationtext.h"
+#include "ui/narration/diagnosis.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
@@ -208,7 +209,7 @@ Section packetsOf(const NodeState& node)
     return section;
 }
 
-Facts factsOfEntry(const EntryRef& ref, const ClusterState& state)
+Facts factsOfEntry(const EntryRef& ref, const ClusterState& state, bool knowsDisks)
 {
     Facts facts;
     const NodeState* node = state.node(ref.node);
@@ -231,9 +232,11 @@ Facts factsOfEntry(const EntryRef& ref, const ClusterState& state)
     Section where{Tr::tr("ON EACH NODE"), {}};
     for (const NodeState& other : state.nodes) {
         const auto term = other.log.termAt(ref.index);
-        QString words = Tr::tr("missing");
+        QString words = knowsDisks ? Tr::tr("missing") : Tr::tr("unknown");
         if (term && *term != entry.term)
             words = Tr::tr("a different entry from term %1").arg(text::of(*term));
+        else if (term && !knowsDisks && ref.index > other.commitIndex)
+            words = Tr::tr("in its log");
         else if (term)
             words = text::standing(ref.index, other.commitIndex, other.durableIndex);
         else if (ref.index <= other.log.baseIndex())
@@ -302,17 +305,8 @@ Facts factsOfEvent(const EventRef& ref, const ClusterState& state, const TraceSt
     facts.sections.push_back({Tr::tr("DESCRIPTION"), {{story.subject + QLatin1Char(' ') + story.sentence, {}, true}}});
     if (!story.citation.isEmpty())
         facts.sections.back().facts.push_back({Tr::tr("reference"), text::fullCitation(story.citation)});
-    if (const auto* violated = std::get_if<Violated>(&event.body)) {
-        Section chain{Tr::tr("CAUSES"), {}};
-        for (const std::uint64_t n : violated->events) {
-            Event cause;
-            if (!store->read(n, cause))
-                continue;
-            const Story told = narrator.tell(cause);
-            chain.facts.push_back({QCoreApplication::translate("ui::inspector", "%1  %2 %3", "time, who, what").arg(text::clock(cause.t), told.subject, told.sentence), {}, true});
-        }
-        facts.sections.push_back(std::move(chain));
-    }
+    if (const auto* violated = std::get_if<Violated>(&event.body))
+        facts.sections.push_back(proofOf(*violated, *store));
     facts.sections.push_back({Tr::tr("AS RECORDED"), {{QString::fromStdString(toJsonLine(event)), {}, true}}});
     return facts;
 }
@@ -384,23 +378,61 @@ Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead
     return facts;
 }
 
-// Of another program's run: what its log has said so far, and of the rest that it is not known.
-Facts factsOfForeignNode(const NodeState& node, Time playhead)
+Facts headingOf(const NodeState& node, Time playhead)
 {
-    const auto orUnknown = [](const auto& value) { return value.isZero() ? QStringLiteral("?") : text::of(value); };
     Facts facts;
     facts.title = text::of(node.id);
     facts.term = node.currentTerm;
-    facts.subtitle = Tr::tr("%1 · for %2").arg(Narrator::role(node.role), text::duration(playhead - node.roleSince));
-    facts.sections = {{Tr::tr("FROM THE IMPORTED LOG"),
+    if (!node.up)
+        facts.subtitle = node.stopped ? Tr::tr("down: %1").arg(Narrator::why(*node.stopped)) : Tr::tr("down");
+    else if (node.paused)
+        facts.subtitle = Tr::tr("%1 · paused").arg(Narrator::role(node.role));
+    else
+        facts.subtitle = Tr::tr("%1 · for %2").arg(Narrator::role(node.role), text::duration(playhead - node.roleSince));
+    return facts;
+}
+
+// What another program has revealed so far. A zero may only mean that it has said nothing yet.
+Facts factsOfForeignNode(const NodeState& node, const Header& header, Time playhead)
+{
+    const QString unknown = Tr::tr("unknown");
+    const auto orUnknown = [&unknown](const auto& value) { return value.isZero() ? unknown : text::of(value); };
+    Facts facts = headingOf(node, playhead);
+    facts.sections = {{header.sources.empty() ? Tr::tr("AS LAST SEEN") : Tr::tr("FROM THE IMPORTED LOG"),
                        {{Tr::tr("currentTerm"), orUnknown(node.currentTerm)},
+                        {Tr::tr("votedFor"), node.votedFor ? text::of(*node.votedFor) : unknown},
                         {Tr::tr("commitIndex"), orUnknown(node.commitIndex)},
-                        {Tr::tr("last entry"), node.log.lastIndex().isZero() ? QStringLiteral("?") : indexAndTerm(node.log.lastIndex(), node.log.lastTerm())}}},
-                      packetsOf(node)};
+                        {Tr::tr("lastApplied"), header.knows(Known::StateMachine) ? text::of(node.lastApplied) : unknown},
+                        {Tr::tr("last entry"), node.log.lastIndex().isZero() ? unknown : indexAndTerm(node.log.lastIndex(), node.log.lastTerm())},
+                        {Tr::tr("leader"), node.leader ? text::of(*node.leader) : unknown},
+                        {Tr::tr("election timer"), unknown},
+                        {Tr::tr("durable state"), unknown}}}};
+    if (node.up && node.role == Role::Candidate && header.knows(Known::Messages))
+        facts.sections.push_back(votesOf(node));
+    if (node.up && node.role == Role::Leader && header.knows(Known::Progress))
+        facts.sections.push_back(progressOf(node));
+    if (header.knows(Known::Messages))
+        facts.sections.push_back(packetsOf(node));
     return facts;
 }
 
 } // namespace
+
+Section proofOf(const Violated& violated, const TraceStore& store)
+{
+    const bool isOurs = store.header().knows(Known::Reasons);
+    const Narrator narrator({}, [&store] { return &store; });
+    Section section{isOurs ? Tr::tr("CAUSES") : Tr::tr("PROOF OF THE VIOLATION"), {}};
+    for (const std::uint64_t n : violated.events) {
+        Event cause;
+        if (!store.read(n, cause))
+            continue;
+        const Story told = narrator.tell(cause);
+        const QString words = Tr::tr("%1  %2 %3", "time, who, what").arg(text::clock(cause.t), told.subject, told.sentence);
+        section.facts.push_back({isOurs ? words : proofText(store.header(), cause), {}, true, n, cause.source});
+    }
+    return section;
+}
 
 QString Facts::toText() const
 {
@@ -415,15 +447,7 @@ QString Facts::toText() const
 
 Facts factsOfNode(const NodeState& node, const ClusterState& state, Time playhead)
 {
-    Facts facts;
-    facts.title = text::of(node.id);
-    facts.term = node.currentTerm;
-    if (!node.up)
-        facts.subtitle = node.stopped ? Tr::tr("down: %1").arg(Narrator::why(*node.stopped)) : Tr::tr("down");
-    else if (node.paused)
-        facts.subtitle = Tr::tr("%1 · paused").arg(Narrator::role(node.role));
-    else
-        facts.subtitle = Tr::tr("%1 · for %2").arg(Narrator::role(node.role), text::duration(playhead - node.roleSince));
+    Facts facts = headingOf(node, playhead);
     if (Section own = ownSettingsOf(node, state.tuning); !own.facts.empty())
         facts.sections.push_back(std::move(own));
     if (node.up)
@@ -445,16 +469,17 @@ Facts factsOfNode(const NodeState& node, const ClusterState& state, Time playhea
 
 Facts factsOf(const Subject& subject, const ClusterState& state, Time playhead, const TraceStore* store, FaultTally* tally)
 {
+    const bool knowsDisks = !store || store->header().knows(Known::Disks);
     const auto ofNode = [&](const NodeId& id) {
         const NodeState* node = state.node(id);
-        if (node && store && store->header().mode == Mode::Imported)
-            return factsOfForeignNode(*node, playhead);
+        if (node && store && !knowsDisks)
+            return factsOfForeignNode(*node, store->header(), playhead);
         return node ? factsOfNode(*node, state, playhead) : Facts{};
     };
     return std::visit(Overloaded{
                           [](const std::monostate&) { return Facts{}; },
                           [&](const NodeRef& r) { return ofNode(r.node); },
-                          [&](const EntryRef& r) { return factsOfEntry(r, state); },
+                          [&](const EntryRef& r) { return factsOfEntry(r, state, knowsDisks); },
                           [&](const PacketRef& r) { return factsOfPacketRef(r, state); },
                           [&](const LinkRef& r) { return factsOfLink(r, state); },
                           [&](const EventRef& r) { return factsOfEvent(r, state, store); },

@@ -17,6 +17,8 @@ struct Fact {
     QString label;
     QString value;
     bool wide = false; // takes the whole width: contents, sentences
+    std::uint64_t event = 0;          // that it links to
+    raft::trace::SourceLine source{}; // likewise
     friend bool operator==(const Fact&, const Fact&) = default;
 };
 
@@ -41,6 +43,7 @@ class FaultTally;
 // Without a tally nothing is said of what a fault has done.
 Facts factsOf(const Subject& subject, const raft::trace::ClusterState& state, raft::Time playhead, const raft::trace::TraceStore* store,
               FaultTally* tally = nullptr);
+Section proofOf(const raft::trace::Violated& violated, const raft::trace::TraceStore& store);
 Facts factsOfNode(const raft::trace::NodeState& node, const raft::trace::ClusterState& state, raft::Time playhead);
 
 } // namespace ui::inspector

@@ -51,7 +51,7 @@ void MembersBoard::move(const NodeId& node, Group group)
 
 void MembersBoard::replaceDraft(members::Draft draft)
 {
-    if (draft == m_draft || !m_session.hasCluster())
+    if (draft == m_draft || !isEditable())
         return;
     m_draft = std::move(draft);
     m_changed = true;
@@ -199,7 +199,7 @@ void MembersBoard::mousePressEvent(QMouseEvent* event)
 void MembersBoard::mouseMoveEvent(QMouseEvent* event)
 {
     m_pointer = event->position();
-    if (m_pressed && m_session.hasCluster() && (m_pointer - m_pressedAt).manhattanLength() > 6)
+    if (m_pressed && isEditable() && (m_pointer - m_pressedAt).manhattanLength() > 6)
         m_dragging = true;
     setCursor(m_dragging ? Qt::ClosedHandCursor : m_board.chipAt(m_pointer) ? Qt::OpenHandCursor : Qt::ArrowCursor);
     if (m_dragging)
@@ -242,7 +242,7 @@ void MembersBoard::showMenu(const NodeId& node, QPoint global)
     const QString name = text::of(node);
     const auto add = [&](const QString& title, Group group) {
         QAction* action = menu->addAction(withoutMnemonic(title), this, [this, node, group] { move(node, group); });
-        action->setEnabled(now != group && m_session.hasCluster());
+        action->setEnabled(now != group && isEditable());
     };
     add(now == Group::Learners ? tr("Promote %1 to voter").arg(name) : tr("Make %1 a voter").arg(name), Group::Voters);
     add(tr("Make %1 a learner").arg(name), Group::Learners);
@@ -258,7 +258,7 @@ void MembersBoard::showMenu(const NodeId& node, QPoint global)
                 replaceDraft(std::move(draft));
             });
         }
-        replace->setEnabled(!replace->isEmpty() && m_session.hasCluster());
+        replace->setEnabled(!replace->isEmpty() && isEditable());
     }
     menu->addSeparator();
     const ActionTarget target{name, name};
@@ -358,6 +358,11 @@ void MembersBoard::selectItem(int item)
         return;
     m_session.select(NodeRef{m_board.chips[static_cast<std::size_t>(item)].node});
     accessible::announce(this, item);
+}
+
+bool MembersBoard::isEditable() const
+{
+    return m_session.hasCluster() && m_session.unsupported(raft::cluster::command::ChangeMembers{}).isEmpty();
 }
 
 } // namespace ui

@@ -21,6 +21,7 @@ public:
     MembersBoard(Session& session, ThemeManager& themes, ActionRegistry& actions, QWidget* parent = nullptr);
 
     const members::Draft& draft() const { return m_draft; }
+    bool isEditable() const;
     bool isChanged() const { return m_changed; }
     const members::Board& board() const { return m_board; }
     void move(const raft::NodeId& node, members::Group group);

@@ -78,17 +78,19 @@ void MembersPanel::refresh()
     const raft::Configuration* now = state.members();
     const auto noJoint = members::obstacle(m_board->draft(), state);
     const auto noSingle = members::obstacleToSingle(m_board->draft(), state);
-    const bool can = m_session.hasCluster();
+    const bool can = m_board->isEditable();
+    const QString noChange = m_session.unsupported(command::ChangeMembers{}), noNode = m_session.unsupported(command::AddNode{});
     m_joint->setEnabled(can && !noJoint);
     m_single->setEnabled(can && !noSingle);
     m_joint->setToolTip(noJoint.value_or(tr("Submit the change. During joint consensus, elections and commits need majorities of both the old and the new voters (%1).").arg(text::citation(raft::cite::paper("6")))));
     m_single->setToolTip(noSingle.value_or(tr("Submit the change as one entry. With one voter added or removed, the old and new majorities always overlap (%1).").arg(text::citation(raft::cite::dissertation("4.1")))));
     m_discard->setVisible(m_board->isChanged());
-    m_add->setEnabled(can);
+    m_add->setEnabled(m_session.hasCluster() && noNode.isEmpty());
+    m_add->setToolTip(noNode.isEmpty() ? tr("Start a new node with an empty disk. It is not a member until you add it to the configuration.") : noNode);
     QString words = now ? members::describe(m_board->draft(), *now) : QString();
     if (m_board->isChanged() && noJoint)
         words += QLatin1Char('\n') + *noJoint;
-    m_words->setText(words);
+    m_words->setText(noChange.isEmpty() ? words : noChange);
     const QString progress = members::progress(state);
     m_progress->setText(progress);
     m_progress->setVisible(!progress.isEmpty());
@@ -102,7 +104,6 @@ void MembersPanel::retranslate()
     m_board->setAccessibleName(tr("Cluster members"));
     m_board->setAccessibleDescription(tr("Left and Right select a node. V makes it a voter, L makes it a learner, and O removes it. The Menu key shows its actions."));
     m_add->setText(tr("Add node"));
-    m_add->setToolTip(tr("Start a new node with an empty disk. It is not a member until you add it to the configuration."));
     m_joint->setText(tr("Joint consensus"));
     m_single->setText(tr("Single-server change"));
     m_discard->setText(tr("Discard"));

@@ -27,6 +27,12 @@ BreakpointBook::BreakpointBook(Session& session, QObject* parent) : QObject(pare
     attach();
 }
 
+QString BreakpointBook::unsupported() const
+{
+    const bool runsFreely = m_session.hasCluster() && !m_session.cluster()->controlsTime();
+    return runsFreely ? tr("Another program runs in real time and cannot stop at a breakpoint.") : QString();
+}
+
 void BreakpointBook::attach()
 {
     BreakpointDesk* const desk = BreakpointDesk::of(m_session.cluster());

@@ -33,6 +33,7 @@ public:
     static QString words(const raft::cluster::Breakpoint& breakpoint);  // "Before S3 gets RequestVote from any node in term 4"
     static QString words(const raft::cluster::BreakpointHit& hit);      // with who it was
     static QString whenWords(raft::cluster::Breakpoint::When when);     // for choosing: "Before a message arrives"
+    QString unsupported() const; // why this cluster has no breakpoints; empty if it has
 
 Q_SIGNALS:
     void changed();

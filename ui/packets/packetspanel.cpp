@@ -116,7 +116,10 @@ PacketsPanel::PacketsPanel(Session& session, ThemeManager& themes, BreakpointBoo
             m_session.select(PacketRef{packet->id});
     });
     connect(&m_session, &Session::selectionChanged, this, &PacketsPanel::onSelection);
-    connect(&m_session, &Session::refreshed, this, &PacketsPanel::refresh);
+    connect(&m_session, &Session::refreshed, this, [this] {
+        if (isVisible())
+            refresh();
+    });
     connect(&m_session, &Session::opened, this, [this] {
         m_settling = true;
         m_model.clear();
@@ -278,7 +281,8 @@ void PacketsPanel::refresh()
     const raft::trace::ClusterState& state = m_session.state();
     m_model.show(state, m_session.playhead(), m_session.isOpen() ? raft::cluster::toBeOvertaken(*m_session.trace(), state) : std::set<raft::PacketId>());
     m_manual->setChecked(isManual(state));
-    m_manual->setEnabled(m_session.hasCluster());
+    m_editor->setEnabled(m_book.unsupported().isEmpty());
+    m_editor->setToolTip(m_book.unsupported());
     std::vector<raft::NodeId> nodes;
     for (const raft::trace::NodeState& node : state.nodes)
         nodes.push_back(node.id);
@@ -298,8 +302,18 @@ void PacketsPanel::refreshButtons()
 {
     const bool can = m_session.hasCluster() && isChosenInFlight();
     const PacketState* packet = can ? chosen() : nullptr;
-    for (QPushButton* button : {m_deliver, m_drop, m_duplicate, m_hold, m_overtake})
-        button->setEnabled(can && packet->where != raft::PacketPlace::Inbox);
+    const auto offer = [this](QWidget* control, bool applies, const raft::cluster::Command& kind, const QString& hint) {
+        const QString reason = m_session.unsupported(kind);
+        control->setEnabled(applies && reason.isEmpty());
+        control->setToolTip(reason.isEmpty() ? hint : reason);
+    };
+    const bool travels = packet && packet->where != raft::PacketPlace::Inbox;
+    offer(m_manual, m_session.hasCluster(), manualMode(true), tr("Hold every packet until you deliver or release it. Timers keep running unless you pause."));
+    offer(m_deliver, travels, command::HandlePacket{0, 0, What::DeliverNow}, tr("Deliver this packet immediately, even if it is delayed or held (Return)"));
+    offer(m_drop, travels, command::HandlePacket{0, 0, What::Drop}, tr("Drop this packet (Delete)"));
+    offer(m_duplicate, travels, command::HandlePacket{0, 0, What::Duplicate}, tr("Send a duplicate of this packet"));
+    offer(m_hold, travels, command::HandlePacket{0, 0, What::Hold}, tr("Hold this packet on its link, or release it"));
+    offer(m_overtake, travels, command::HandlePacket{0, 0, What::Reorder}, tr("Hold this packet until another one on the same link overtakes it"));
     m_hold->setText(packet && isHeld(*packet) ? tr("Release") : tr("Hold"));
 }
 
@@ -323,13 +337,18 @@ void PacketsPanel::refreshDetails()
     const packets::Anatomy anatomy = packets::dissect(*packet, m_session.state(), m_session.header().cluster);
     m_fields->clear();
     for (const packets::Field& field : anatomy.fields) {
+        if (!m_session.header().knows(raft::trace::Known::Inputs) && !field.name.startsWith(u"body."))
+            continue; // The envelope belongs to our own protocol.
         auto* row = new QTreeWidgetItem(m_fields, {field.name, field.value});
         row->setFont(1, m_themes.theme().font(FontRole::MonoSmall));
         row->setToolTip(1, field.value);
     }
     m_bytes->setPlainText(packets::hexDump(anatomy.bytes));
     QStringList notes;
-    if (anatomy.bytes.empty()) {
+    if (!m_session.header().knows(raft::trace::Known::Inputs)) {
+        m_bytes->clear();
+        notes << tr("The bytes of another program's messages are not recorded.");
+    } else if (anatomy.bytes.empty()) {
         notes << tr("This message is too large for a datagram.");
     } else {
         notes << tr("%1, re-encoded from the recorded message. The run's cookie is not recorded and appears as 0.").arg(text::bytes(anatomy.bytes.size()));
@@ -469,18 +488,12 @@ void PacketsPanel::retranslate()
     m_manual->setText(tr("Manual"));
     m_manual->setAccessibleName(tr("Manual delivery"));
     m_manualHint->setText(tr("Packets wait until you deliver them."));
-    m_manual->setToolTip(tr("Hold every packet until you deliver or release it. Timers keep running unless you pause."));
     m_list->setAccessibleName(tr("Packets in flight"));
     m_list->setAccessibleDescription(tr("Return delivers the selected packet now. Delete drops it."));
     m_deliver->setText(tr("Deliver now"));
-    m_deliver->setToolTip(tr("Deliver this packet immediately, even if it is delayed or held (Return)"));
     m_drop->setText(tr("Drop"));
-    m_drop->setToolTip(tr("Drop this packet (Delete)"));
     m_duplicate->setText(tr("Duplicate"));
-    m_duplicate->setToolTip(tr("Send a duplicate of this packet"));
-    m_hold->setToolTip(tr("Hold this packet on its link, or release it"));
     m_overtake->setText(tr("Reorder"));
-    m_overtake->setToolTip(tr("Hold this packet until another one on the same link overtakes it"));
     m_releaseAll->setText(tr("Release all"));
     m_releaseAll->setToolTip(tr("Release all held packets. Held links continue to hold new packets."));
     m_details->setTabText(1, tr("Fields"));
@@ -493,6 +506,12 @@ void PacketsPanel::retranslate()
     m_remove->setText(tr("Remove"));
     m_model.retranslate();
     m_shown.reset();
+    refresh();
+}
+
+void PacketsPanel::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
     refresh();
 }
 

@@ -38,6 +38,7 @@ public:
     void focusEditor(); // with what is selected, if it is a packet
 
 protected:
+    void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 

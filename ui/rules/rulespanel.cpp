@@ -42,7 +42,10 @@ RulesPanel::RulesPanel(Session& session, ThemeManager& themes, QWidget* parent)
             [this](raft::Rule rule, bool on) { m_session.submit(raft::cluster::command::SetRule{rule, on, target()}); });
     m_browser->offerLessons();
     connect(m_browser, &RulesBrowser::lessonAsked, this, &RulesPanel::lessonAsked);
-    connect(&m_session, &Session::refreshed, this, &RulesPanel::refresh);
+    connect(&m_session, &Session::refreshed, this, [this] {
+        if (isVisible())
+            refresh();
+    });
     connect(&m_session, &Session::opened, m_target, &QComboBox::clear);
     connect(&m_session, &Session::opened, this, &RulesPanel::refresh);
     refresh();
@@ -93,10 +96,19 @@ void RulesPanel::refresh()
     const raft::trace::ClusterState& state = m_session.state();
     if (m_target->count() != std::ssize(state.nodes) + 1)
         fillTargets();
+    const QString reason = m_session.unsupported(raft::cluster::command::SetRule{});
+    const bool isEditable = m_session.hasCluster() && reason.isEmpty();
+    setToolTip(reason);
     if (target().isEmpty())
-        m_browser->setRules(state.rules(), m_session.hasCluster(), exceptionsIn(state));
+        m_browser->setRules(state.rules(), isEditable, exceptionsIn(state));
     else
-        m_browser->setRules(state.rulesOf(target()), m_session.hasCluster());
+        m_browser->setRules(state.rulesOf(target()), isEditable);
+}
+
+void RulesPanel::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    refresh();
 }
 
 void RulesPanel::changeEvent(QEvent* event)

@@ -29,6 +29,7 @@ Q_SIGNALS:
     void lessonAsked(raft::Rule rule, bool without); // see RulesBrowser
 
 protected:
+    void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:

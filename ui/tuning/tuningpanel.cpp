@@ -34,7 +34,10 @@ TuningPanel::TuningPanel(Session& session, ThemeManager& themes, QWidget* parent
     connect(m_form, &TuningForm::edited, this, &TuningPanel::apply);
     connect(m_defaults, &QPushButton::clicked, this, [this] { m_session.submit(raft::cluster::command::Tune{defaults(), target()}); });
     connect(m_target, &QComboBox::currentIndexChanged, this, &TuningPanel::showWhatHolds);
-    connect(&m_session, &Session::refreshed, this, &TuningPanel::refresh);
+    connect(&m_session, &Session::refreshed, this, [this] {
+        if (isVisible())
+            refresh();
+    });
     connect(&m_session, &Session::opened, this, &TuningPanel::showWhatHolds);
     connect(&m_session, &Session::commandRefused, this, [this] { // back to what holds
         m_given.reset();
@@ -109,11 +112,14 @@ void TuningPanel::refresh()
         m_form->setTuning(now);
         m_shown = now;
     }
-    m_form->setEditable(m_session.hasCluster());
+    const QString reason = m_session.unsupported(raft::cluster::command::Tune{});
+    const bool isEditable = m_session.hasCluster() && reason.isEmpty();
+    setToolTip(reason);
+    m_form->setEditable(isEditable);
     const auto& nodes = m_session.state().nodes;
     const bool isForAll = target().isEmpty();
     const bool nodesDiffer = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.ownTuning.has_value(); });
-    m_defaults->setEnabled(m_session.hasCluster() && (now != defaults() || (isForAll && nodesDiffer)));
+    m_defaults->setEnabled(isEditable && (now != defaults() || (isForAll && nodesDiffer)));
     m_defaults->setToolTip(isForAll ? tr("Restore the timers and limits that the cluster started with") : tr("Give this node the cluster's timers and limits"));
     showWarning(entered());
 }
@@ -138,6 +144,12 @@ void TuningPanel::retranslate()
     m_defaults->setText(tr("Reset"));
     m_targetTitle->setText(tr("Apply to"));
     m_target->setAccessibleName(tr("Apply to"));
+    refresh();
+}
+
+void TuningPanel::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
     refresh();
 }
 

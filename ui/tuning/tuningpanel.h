@@ -25,6 +25,7 @@ public:
     TuningPanel(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
 protected:
+    void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:

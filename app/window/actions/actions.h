@@ -15,39 +15,38 @@ class Session;
 
 namespace app {
 
-// Declares what a person can do, in one registry. What needs a dialog or a view is asked of the window through these
-// functions.
+class BookmarkController;
+class BranchController;
+class Exporter;
+class Languages;
+class LessonController;
+class RunController;
+struct WindowContext;
+
+// What actions ask of views and controllers that are made after them.
 struct WindowDeeds {
-    std::function<void()> newCluster, scenarios, experiments, openRecording, saveCluster, toggleRecording, quit;
-    std::function<void()> exportPicture, exportFilm, exportTranscript, saveScenario;
-    std::function<void(const QString& format)> exportAs;
-    std::function<void()> nextCaption, previousCaption, endScenario;
-    std::function<void()> append, appendStream, partition;
+    std::function<void()> open, anotherRun, append, partition, resetLayout, saveLayout;
     std::function<void(const raft::NodeId&)> appendAt, inspect, pinTimeout, whyNode;
-    std::function<void()> palette, resetLayout, fullScreen, preferences, shortcuts, about, whatIsThis, searchEvents, goToIndex, why;
-    std::function<void(int)> goToPanel; // how many panels further
-    std::function<bool()> isRecording, isFullScreen, hasScenario;
 };
 
-// What the window does about time; a function that says why not answers nothing where it is possible.
-struct TimeDeeds {
-    std::function<void()> fork, undo, redo, whatIf, compare, compareRecording, goToDifference, previousBranch, nextBranch, renameBranch, removeBranch;
-    std::function<void()> bookmark, previousBookmark, nextBookmark, bookmarks;
-    std::function<std::optional<QString>()> noFork;
-    std::function<bool()> canUndo, canRedo, hasBranches, isComparing, hasDifference;
-};
+void choosePartition(const WindowContext& context);
+void choosePin(const WindowContext& context, const raft::NodeId& node);
+void askWhy(const WindowContext& context); // about the selection
 
-void declareClusterActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
-void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
+// These declare everything that the user can do, in one registry.
+void declareClusterActions(const WindowContext& context, RunController& runs, const WindowDeeds& deeds);
+void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Exporter& exporter);
 void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session);
-void declareQuitAction(ui::ActionRegistry& registry, const WindowDeeds& deeds);
+void declareQuitAction(const WindowContext& context);
 void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::function<std::optional<QString>()> noViolation);
-void declareEditActions(ui::ActionRegistry& registry, const TimeDeeds& deeds);
-void declareTimeActions(ui::ActionRegistry& registry, ui::Session& session, const TimeDeeds& deeds);
-void declareViewActions(ui::ActionRegistry& registry, const WindowDeeds& deeds);
-void declareHelpActions(ui::ActionRegistry& registry, const WindowDeeds& deeds);
+void declareEditActions(const WindowContext& context, BranchController& branches);
+void declareTimeActions(const WindowContext& context, BranchController& branches, BookmarkController& bookmarks);
+void declareViewActions(const WindowContext& context, Languages& languages, const WindowDeeds& deeds);
+void declarePictureActions(const WindowContext& context);
+void declareHelpActions(const WindowContext& context, const WindowDeeds& deeds);
+void makePalette(const WindowContext& context, Languages& languages, LessonController& controller);
 
 } // namespace app

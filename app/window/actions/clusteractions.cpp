@@ -2,8 +2,18 @@
 #include "app/window/actions/actions.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/experiments/experimentsdialog.h"
+#include "app/window/modebar.h"
+#include "app/window/runs/runcontroller.h"
 #include "app/window/tr.h"
+#include "ui/dialogs/partitiondialog.h"
+#include "ui/dialogs/streamdialog.h"
+#include "ui/narration/text.h"
+#include "ui/rules/rulesets.h"
 #include "ui/session/session.h"
+
+#include <QInputDialog>
+#include <QMainWindow>
 
 namespace app {
 
@@ -11,85 +21,119 @@ namespace command = raft::cluster::command;
 
 namespace {
 
-void declareScenarios(const ActionMenu& menu, const WindowDeeds& deeds)
+void declareRuleSets(const WindowContext& context, RunController& runs)
 {
-    const Forbidden none = [hasScenario = deeds.hasScenario]() -> std::optional<QString> {
-        return hasScenario() ? std::nullopt : std::optional(Tr::tr("No lesson is open."));
-    };
-    menu.action("cluster.scenarios", "book")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Lessons…"), QT_TRANSLATE_NOOP("app::actions", "Opens the guided lessons on elections, the paper's figures, and the purpose of each rule."))
-        .keys({QKeySequence(Qt::CTRL | Qt::Key_E)})
-        .does(deeds.scenarios);
-    menu.action("scenario.next", "player-skip-forward")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Next caption"), QT_TRANSLATE_NOOP("app::actions", "Skips to the next caption of the lesson."))
-        .keys({QKeySequence(Qt::CTRL | Qt::Key_Right)})
-        .unless(none)
-        .hiddenInMenus()
-        .does(deeds.nextCaption);
-    menu.action("scenario.previous", "player-skip-back")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Previous caption"), QT_TRANSLATE_NOOP("app::actions", "Returns to the previous caption of the lesson."))
-        .keys({QKeySequence(Qt::CTRL | Qt::Key_Left)})
-        .unless(none)
-        .hiddenInMenus()
-        .does(deeds.previousCaption);
-    menu.action("scenario.end", "x")
-        .words(QT_TRANSLATE_NOOP("app::actions", "End lesson"), QT_TRANSLATE_NOOP("app::actions", "Closes the captions and keeps the cluster."))
-        .unless(none)
-        .hiddenInMenus()
-        .does(deeds.endScenario);
+    const ActionMenu menu(context.actions, "cluster/rules", QT_TRANSLATE_NOOP("app::actions", "Rule set"));
+    for (const raft::RuleSet set : raft::allRuleSets) {
+        menu.action(ModeBar::actionFor(set))
+            .title([set] { return Tr::tr("Use %1 rules", "a rule set").arg(ui::rulesets::title(set)); })
+            .description([set] { return ui::rulesets::description(set); })
+            .checkedIf([&context, set] { return context.session.header().knows(raft::trace::Known::Rules) && ui::rulesets::inUse(context.session.state()) == set; })
+            .unless(needsSupport(context.session, command::SetRule{}))
+            .does([&runs, set] {
+                runs.rememberRuleSet(set);
+                runs.applyRuleSet(set);
+            });
+    }
+}
+
+void chooseStream(const WindowContext& context)
+{
+    ui::StreamDialog dialog(context.session.state(), context.themes, &context.window);
+    if (dialog.exec() == QDialog::Accepted)
+        context.session.submit(dialog.stream());
+}
+
+void showExperiments(const WindowContext& context)
+{
+    auto* dialog = context.window.findChild<ExperimentsDialog*>(); // It keeps what it has measured.
+    if (!dialog)
+        dialog = new ExperimentsDialog(context.themes, &context.window);
+    dialog->show();
+    dialog->raise();
+    dialog->activateWindow();
 }
 
 } // namespace
 
-void declareClusterActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds)
+void choosePartition(const WindowContext& context)
 {
-    const ActionMenu menu(registry, "cluster", QT_TRANSLATE_NOOP("app::actions", "&Cluster"));
+    ui::PartitionDialog dialog(context.session.state(), context.themes, &context.window);
+    if (dialog.exec() == QDialog::Accepted)
+        context.session.submit(command::Inflict{raft::trace::Fault(dialog.partition())});
+}
+
+// The timer that runs goes on; the one that it sets next is the pinned one.
+void choosePin(const WindowContext& context, const raft::NodeId& node)
+{
+    const int proposed = static_cast<int>(context.session.state().tuning.electionTimeoutMin.count() / 1'000);
+    constexpr int longest = 600'000;
+    bool isMeant = false;
+    const int ms = QInputDialog::getInt(&context.window, Tr::tr("Next election timeout"), Tr::tr("Next election timeout of %1, in milliseconds:").arg(ui::text::of(node)),
+                                        std::max(1, proposed), 1, longest, 10, &isMeant);
+    if (isMeant)
+        context.session.submit(command::PinTimeout{node, std::chrono::milliseconds(ms)});
+}
+
+void declareClusterActions(const WindowContext& context, RunController& runs, const WindowDeeds& deeds)
+{
+    ui::Session& session = context.session;
+    const ActionMenu menu(context.actions, "cluster", QT_TRANSLATE_NOOP("app::actions", "&Cluster"));
     menu.action("cluster.new", "file-plus")
         .words(QT_TRANSLATE_NOOP("app::actions", "New cluster…"), QT_TRANSLATE_NOOP("app::actions", "Starts a cluster with the size and timing that you choose."))
         .keys({QKeySequence::New})
-        .does(deeds.newCluster);
-    declareScenarios(menu, deeds);
+        .does([&] { runs.newCluster(); });
     menu.action("cluster.experiments", "chart-line")
         .words(QT_TRANSLATE_NOOP("app::actions", "Experiments…"), QT_TRANSLATE_NOOP("app::actions", "Varies one setting over many Lab runs and plots the results, as in the paper's Figure 16."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)})
-        .does(deeds.experiments);
+        .does([&] { showExperiments(context); });
     menu.action("cluster.open", "folder-open")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Open recording…"), QT_TRANSLATE_NOOP("app::actions", "Opens a recorded run from a .raftlog file."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Open…"), QT_TRANSLATE_NOOP("app::actions", "Opens recordings, other programs' logs, a lesson, an exercise or a submission."))
         .keys({QKeySequence::Open})
-        .does(deeds.openRecording);
+        .does(deeds.open);
+    menu.action("cluster.anotherRun", "list")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Choose another run…"), QT_TRANSLATE_NOOP("app::actions", "Reads the imported log again and lists its tests."))
+        .unless([&session] { return session.header().sources.empty() ? std::optional(Tr::tr("No imported log is open.")) : std::nullopt; })
+        .does(deeds.anotherRun);
     menu.action("cluster.save", "device-floppy")
         .words(QT_TRANSLATE_NOOP("app::actions", "Save cluster…"), QT_TRANSLATE_NOOP("app::actions", "Copies the disks of all nodes to a directory that you can open later."))
         .keys({QKeySequence::Save})
         .unless([&session, recording = needsCluster(session)]() -> std::optional<QString> {
             if (session.isLab())
                 return Tr::tr("The Lab's disks are simulated and cannot be saved. Record the run instead.");
+            if (session.hasCluster() && !session.header().knows(raft::trace::Known::Disks))
+                return Tr::tr("Another program's disks cannot be saved. Record the run instead.");
             return recording();
         })
-        .does(deeds.saveCluster);
+        .does([&] { runs.saveCluster(); });
     menu.action("cluster.record", "player-record")
         .words(QT_TRANSLATE_NOOP("app::actions", "Record to file…"), QT_TRANSLATE_NOOP("app::actions", "Writes every event since the start to a .raftlog file."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_R)})
-        .checkedIf(deeds.isRecording)
-        .unless([&session, cluster = needsCluster(session)] { return session.isOpen() ? std::nullopt : cluster(); })
+        .checkedIf([&] { return context.keeper.isRecording(); })
+        .unless([&session, cluster = needsCluster(session)]() -> std::optional<QString> {
+            if (session.isReading() && !session.hasCluster())
+                return Tr::tr("Wait until the recording has been read.");
+            return session.isOpen() ? std::nullopt : cluster();
+        })
         .separated()
-        .does(deeds.toggleRecording);
-    declareExportActions(registry, session, deeds);
+        .does([&] { runs.toggleRecording(); });
+    declareRuleSets(context, runs);
     menu.action("cluster.append", "plus")
         .words(QT_TRANSLATE_NOOP("app::actions", "Append"), QT_TRANSLATE_NOOP("app::actions", "Sends the command in the toolbar's text field to the cluster."))
         .keys({QKeySequence(Qt::Key_A)})
-        .unless(needsCluster(session))
+        .unless(needsSupport(session, command::AppendCommand{}))
         .separated()
         .does(deeds.append);
     menu.action("cluster.appendStream", "activity")
         .words(QT_TRANSLATE_NOOP("app::actions", "Append a stream…"), QT_TRANSLATE_NOOP("app::actions", "Sends requests at a steady rate until you stop the stream."))
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_A)})
-        .unless(needsCluster(session))
-        .does(deeds.appendStream);
+        .unless(needsSupport(session, command::AppendStream{}))
+        .does([&] { chooseStream(context); });
     menu.action("cluster.killLeader", "skull")
         .words(QT_TRANSLATE_NOOP("app::actions", "Kill leader"), QT_TRANSLATE_NOOP("app::actions", "Crashes the leader. It loses its volatile state and keeps its disk."))
         .keys({QKeySequence(Qt::Key_L)})
         .harmful()
-        .unless([&session, recording = needsCluster(session)]() -> std::optional<QString> {
+        .unless([&session, recording = needsSupport(session, command::KillLeader{})]() -> std::optional<QString> {
             if (auto no = recording())
                 return no;
             return session.state().leader() ? std::nullopt : std::optional(Tr::tr("There is no leader right now."));
@@ -98,13 +142,13 @@ void declareClusterActions(ui::ActionRegistry& registry, ui::Session& session, c
 }
 
 // The last one of its menu, behind what others declare there.
-void declareQuitAction(ui::ActionRegistry& registry, const WindowDeeds& deeds)
+void declareQuitAction(const WindowContext& context)
 {
-    ActionBuilder(registry, QStringLiteral("cluster"), "cluster.quit", "door-exit")
+    ActionBuilder(context.actions, QStringLiteral("cluster"), "cluster.quit", "door-exit")
         .words(QT_TRANSLATE_NOOP("app::actions", "Quit"))
         .keys({QKeySequence::Quit})
         .separated()
-        .does(deeds.quit);
+        .does([&] { context.window.close(); });
 }
 
 } // namespace app

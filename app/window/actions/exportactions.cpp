@@ -1,38 +1,40 @@
 // SPDX-License-Identifier: MIT
-// What takes a run out of the window: pictures, a film, words, a scenario. They stand in the menu of the cluster.
+// What takes a run out of the window: a web page, pictures, a video, a transcript and the formats of other tools.
 #include "app/window/actions/actions.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/runs/exporter.h"
 #include "app/window/tr.h"
 #include "raftcore/export/formats.h"
 #include "ui/session/session.h"
 
 namespace app {
 
-void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds)
+void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Exporter& exporter)
 {
-    const QString menu = QStringLiteral("cluster");
+    const ActionMenu menu(registry, "cluster/exports", QT_TRANSLATE_NOOP("app::actions", "Export"));
     const Forbidden needsRun = [&session]() -> std::optional<QString> {
+        if (session.isReading() && !session.hasCluster())
+            return Tr::tr("Wait until the recording has been read.");
         return session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no run yet. Start a cluster or open a recording."));
     };
-    ActionBuilder(registry, menu, "cluster.exportPicture", "camera")
+    menu.action("cluster.exportPicture", "camera")
         .words(QT_TRANSLATE_NOOP("app::actions", "Export picture…"), QT_TRANSLATE_NOOP("app::actions", "Saves the cluster, space-time diagram, logs or charts as PNG, SVG or PDF."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S)})
         .unless(needsRun)
-        .separated()
-        .does(deeds.exportPicture);
-    ActionBuilder(registry, menu, "cluster.exportFilm", "player-play")
+        .does([&] { exporter.exportPicture(); });
+    menu.action("cluster.exportFilm", "player-play")
         .words(QT_TRANSLATE_NOOP("app::actions", "Export video…"), QT_TRANSLATE_NOOP("app::actions", "Saves the run as a GIF, MP4 or WebM video."))
         .unless(needsRun)
-        .does(deeds.exportFilm);
-    ActionBuilder(registry, menu, "cluster.exportTranscript", "file-export")
+        .does([&] { exporter.exportFilm(); });
+    menu.action("cluster.exportTranscript", "file-export")
         .words(QT_TRANSLATE_NOOP("app::actions", "Export transcript…"), QT_TRANSLATE_NOOP("app::actions", "Saves a timestamped description of the run as text or Markdown."))
         .unless(needsRun)
-        .does(deeds.exportTranscript);
-    ActionBuilder(registry, menu, "cluster.saveScenario", "book")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Save as scenario…"), QT_TRANSLATE_NOOP("app::actions", "Saves your commands and their timing as a scenario that you can replay."))
+        .does([&] { exporter.exportTranscript(); });
+    menu.action("cluster.exportPage", "world")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Export run as web page…"), QT_TRANSLATE_NOOP("app::actions", "Saves the run as one HTML file that plays offline in any browser."))
         .unless(needsRun)
-        .does(deeds.saveScenario);
+        .does([&] { exporter.exportPage(); });
 
     const QHash<QString, const char*> titles{
         {QStringLiteral("etcd-tla"), QT_TRANSLATE_NOOP("app::actions", "Export etcd TLA+ trace…")},
@@ -47,7 +49,7 @@ void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, co
     const ActionMenu tools(registry, "cluster/export", QT_TRANSLATE_NOOP("app::actions", "Export for other tools"));
     for (const raft::trace::ExportFormat& format : raft::exportFormats()) {
         const QString name = QString::fromStdString(std::string(format.name));
-        tools.action(QStringLiteral("export.") + name, "file-export").words(titles.value(name)).unless(needsRun).does([run = deeds.exportAs, name] { run(name); });
+        tools.action(QStringLiteral("export.") + name, "file-export").words(titles.value(name)).unless(needsRun).does([&exporter, name] { exporter.exportAs(name); });
     }
 }
 

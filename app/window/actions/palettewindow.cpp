@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: MIT
 // Puts the palette's catalog together, and adds the commands that need the window: lessons, panels and appearance.
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/actions/actions.h"
 #include "app/window/actions/palette.h"
-#include "app/window/mainwindow.h"
+#include "app/window/languages.h"
+#include "app/window/panels.h"
+#include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/tr.h"
+#include "app/window/windowcontext.h"
 #include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/scenario/library.h"
+#include "ui/actions/actionregistry.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/actions/palettemodel.h"
 #include "ui/faults/faultform.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
+#include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
 
 #include <QDockWidget>
 #include <QScrollArea>
@@ -69,7 +76,7 @@ std::optional<QStringList> nodesSelectedBy(QString word, const ui::Session& sess
     return names;
 }
 
-std::vector<PaletteCommand> lessonCommands(MainWindow& window)
+std::vector<PaletteCommand> lessonCommands(LessonController& controller)
 {
     PaletteCatalog lessons;
     const PaletteSection section{lessons, Tr::tr("Lessons"), "book"};
@@ -91,7 +98,7 @@ std::vector<PaletteCommand> lessonCommands(MainWindow& window)
                 entry.phrases << lesson + ui::rules::title(info.rule);
         }
         entry.bias = -12; // an action comes before the lesson about it
-        entry.offer = running([&window, name] { window.openScenario(name, {}); });
+        entry.offer = running([&controller, name] { controller.openScenario(name, {}); });
     }
     return lessons.commands;
 }
@@ -158,36 +165,37 @@ void replaceToggles(PaletteCatalog& catalog, ui::Session& session, const ui::Act
 
 } // namespace
 
-void MainWindow::fillPalette()
+void makePalette(const WindowContext& context, Languages& languages, LessonController& controller)
 {
-    const auto editPacketRule = [this] {
-        const auto* dock = findChild<QDockWidget*>(QStringLiteral("faults"));
+    const auto editPacketRule = [&context] {
+        const auto* dock = context.panels.dock(QStringLiteral("faults"));
         auto* form = dock->findChild<ui::FaultForm*>();
-        showDock(dock->widget());
+        context.panels.show(dock->objectName());
         form->choose(QStringLiteral("rule"));
-        focusFirstIn(*form);
+        Panels::focusFirstIn(*form);
         if (auto* area = qobject_cast<QScrollArea*>(dock->widget()))
             QTimer::singleShot(0, form, [area, form] { area->ensureWidgetVisible(form); });
     };
     using LessonsByLanguage =
         QHash<QString, std::vector<PaletteCommand>>; // reading all their files takes a moment
-    m_palette->model()->setExtension([this, editPacketRule,
-                                      lessons = LessonsByLanguage()](PaletteCatalog& catalog) mutable {
-        catalog.select = [this](const QString& word) { return nodesSelectedBy(word, m_session); };
-        replaceToggles(catalog, m_session, m_actions);
-        addFaultCommands(catalog, m_session, m_actions);
-        PaletteSection{catalog, m_actions.categoryTitle(QStringLiteral("faults")), "filter"}
+    auto* palette = new ui::CommandPalette(context.actions, &context.window);
+    palette->model()->setExtension([&, editPacketRule,
+                                    lessons = LessonsByLanguage()](PaletteCatalog& catalog) mutable {
+        catalog.select = [&context](const QString& word) { return nodesSelectedBy(word, context.session); };
+        replaceToggles(catalog, context.session, context.actions);
+        addFaultCommands(catalog, context.session, context.actions);
+        PaletteSection{catalog, context.actions.categoryTitle(QStringLiteral("faults")), "filter"}
             .add("network.rule", QT_TRANSLATE_NOOP("app::actions", "Add packet rule…"),
                  QT_TRANSLATE_NOOP(
                      "app::actions",
                      "Drops, delays or duplicates only certain messages, such as the next AppendEntries."))
             .offer = running(editPacketRule);
-        addSettingCommands(catalog, m_session);
-        addAppearance({catalog, m_actions.categoryTitle(QStringLiteral("view")), "palette"}, m_themes,
-                      m_languages);
-        std::vector<PaletteCommand>& known = lessons[m_languages.preference()];
+        addSettingCommands(catalog, context.session);
+        addAppearance({catalog, context.actions.categoryTitle(QStringLiteral("view")), "palette"},
+                      context.themes, languages);
+        std::vector<PaletteCommand>& known = lessons[languages.preference()];
         if (known.empty())
-            known = lessonCommands(*this);
+            known = lessonCommands(controller);
         catalog.commands.insert(catalog.commands.end(), known.begin(), known.end());
         addVocabulary(catalog);
     });

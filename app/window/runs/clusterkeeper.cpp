@@ -27,8 +27,12 @@ LabCluster::Observers monitors()
 ClusterKeeper::ClusterKeeper(ui::Session& session, QObject* parent) : QObject(parent), m_session(session)
 {
     connect(&m_judge, &RecordingJudge::judged, this, [this] {
-        if (current() && !isLive() && !isLab())
+        if (current() && !m_session.hasCluster())
             m_session.setJudgement(m_judge.judgement());
+    });
+    connect(&m_session, &ui::Session::readingFinished, this, [this](const QString& remark) {
+        if (!remark.isEmpty())
+            Q_EMIT m_session.commandRefused(remark);
     });
 }
 
@@ -117,24 +121,40 @@ void ClusterKeeper::show(std::shared_ptr<LiveCluster> cluster, const raft::clust
 
 Result<Ok> ClusterKeeper::startLab(const raft::cluster::LabOptions& options, const LabCluster::Pace& pace)
 {
-    auto created = LabCluster::create(options, pace, monitors());
-    if (!created)
-        return created.error();
-    close();
-    m_labOptions = options;
-    std::shared_ptr<LabCluster> cluster = std::move(*created);
-    m_courses[m_branches.addRoot(tr("First run"), cluster->trace())].lab = cluster;
-    openBranch(m_branches.current());
+    if (const Result<Ok> sound = raft::cluster::checkLab(options); !sound)
+        return sound.error();
+    show(std::make_unique<raft::cluster::Lab>(options, monitors()), pace);
     return Ok{};
 }
 
-void ClusterKeeper::show(Recording recording)
+void ClusterKeeper::show(std::unique_ptr<raft::cluster::Lab> lab, const LabCluster::Pace& pace)
+{
+    const std::shared_ptr<LabCluster> cluster = LabCluster::adopt(std::move(lab), pace);
+    close();
+    m_labOptions = cluster->options();
+    m_courses[m_branches.addRoot(tr("First run"), cluster->trace())].lab = cluster;
+    openBranch(m_branches.current());
+}
+
+void ClusterKeeper::show(Recording recording, const QString& name)
 {
     close();
-    m_courses[m_branches.addRoot(tr("Recording"), recording.trace.store)] = {nullptr, nullptr, std::move(recording.history), recording.file};
+    m_courses[m_branches.addRoot(name, recording.trace.store)] = {nullptr, nullptr, std::move(recording.history), recording.file};
     openBranch(m_branches.current());
     if (!recording.trace.remark.empty())
         Q_EMIT m_session.commandRefused(QString::fromStdString(recording.trace.remark));
+}
+
+void ClusterKeeper::showOutside(const std::shared_ptr<raft::cluster::Cluster>& cluster, const QString& name)
+{
+    close();
+    m_courses[m_branches.addRoot(name, cluster->trace())].outside = cluster;
+    openBranch(m_branches.current());
+}
+
+bool ClusterKeeper::hasOutside() const
+{
+    return std::any_of(m_courses.begin(), m_courses.end(), [](const auto& each) { return each.second.outside != nullptr; });
 }
 
 std::map<ClusterKeeper::BranchId, ClusterKeeper::Course>::const_iterator ClusterKeeper::liveCourse() const
@@ -209,7 +229,7 @@ void ClusterKeeper::keepCurrent()
     const auto found = m_courses.find(m_branches.current());
     if (found == m_courses.end())
         return;
-    if (m_session.cluster())
+    if (m_session.cluster() && m_session.cluster()->controlsTime())
         m_session.cluster()->submit(raft::cluster::command::Pause{});
     found->second.history = m_session.takeHistory();
     stopRecording();
@@ -219,7 +239,7 @@ void ClusterKeeper::openBranch(BranchId id)
 {
     m_branches.setCurrent(id);
     Course& course = m_courses[id];
-    std::shared_ptr<raft::cluster::Cluster> cluster = course.live;
+    std::shared_ptr<raft::cluster::Cluster> cluster = course.live ? course.live : course.outside;
     if (course.lab)
         cluster = course.lab;
     const auto trace = m_branches.find(id)->trace;
@@ -228,6 +248,8 @@ void ClusterKeeper::openBranch(BranchId id)
         if (!m_judge.isAbout(trace.get()))
             m_judge.judge(trace);
         m_session.setJudgement(m_judge.judgement());
+    } else if (course.outside) {
+        m_session.setJudgement({ui::Judgement::Scope::LeadersOnly});
     }
     Q_EMIT changed();
     Q_EMIT branchesChanged();
@@ -273,16 +295,24 @@ void ClusterKeeper::removeBranch(BranchId id)
 ClusterKeeper::BranchId ClusterKeeper::adopt(std::unique_ptr<raft::cluster::Lab> lab, std::unique_ptr<raft::trace::History> history,
                                              const LabCluster::Pace& pace)
 {
+    const BranchId id = addFork(m_branches.current(), std::move(lab), std::move(history), pace);
+    m_labOptions = labOf(id)->options();
+    keepCurrent();
+    openBranch(id);
+    return id;
+}
+
+ClusterKeeper::BranchId ClusterKeeper::addFork(BranchId parent, std::unique_ptr<raft::cluster::Lab> lab, std::unique_ptr<raft::trace::History> history,
+                                               const LabCluster::Pace& pace)
+{
+    const std::shared_ptr<const raft::trace::TraceStore> past = m_branches.find(parent)->trace;
     // A recording may end in the midst of what one input did; the fork does the rest of it, too.
-    const std::uint64_t lastCommon = std::min(lab->trace()->size(), m_session.trace()->size());
+    const std::uint64_t lastCommon = std::min(lab->trace()->size(), past->size());
     const raft::Time forkAt = std::max(lab->now(), pace.from);
     std::shared_ptr<LabCluster> cluster = LabCluster::adopt(std::move(lab), pace);
-    m_labOptions = cluster->options();
-    m_session.bookmarks().inherit(m_session.trace(), cluster->trace(), lastCommon);
-    const BranchId id = m_branches.add(m_branches.current(), lastCommon, forkAt, cluster->trace());
-    keepCurrent();
+    m_session.bookmarks().inherit(past, cluster->trace(), lastCommon);
+    const BranchId id = m_branches.add(parent, lastCommon, forkAt, cluster->trace());
     m_courses[id] = Course{nullptr, cluster, std::move(history)};
-    openBranch(id);
     return id;
 }
 

@@ -45,7 +45,10 @@ public:
     void letGoOf(const QString& directory);
     void show(std::shared_ptr<raft::cluster::LiveCluster> cluster, const raft::cluster::LiveOptions& asked, Chosen chosen);
     raft::Result<raft::Ok> startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace);
-    void show(Recording recording);
+    void show(std::unique_ptr<raft::cluster::Lab> lab, const raft::cluster::LabCluster::Pace& pace); // one that has run already
+    void show(Recording recording, const QString& name = tr("Recording"));
+    void showOutside(const std::shared_ptr<raft::cluster::Cluster>& cluster, const QString& name); // another program's
+    bool hasOutside() const; // in any branch
 
     const raft::cluster::LiveOptions& liveOptions() const { return m_options; } // those of the cluster shown, or last shown
     const raft::cluster::LabOptions& labOptions() const { return m_labOptions; } // likewise
@@ -67,6 +70,9 @@ public:
     // A Lab that was forked from the branch shown: it is shown from now on, at its newest instant.
     BranchId adopt(std::unique_ptr<raft::cluster::Lab> lab, std::unique_ptr<raft::trace::History> history,
                    const raft::cluster::LabCluster::Pace& pace);
+    // A Lab that was forked from any branch. It is not shown.
+    BranchId addFork(BranchId parent, std::unique_ptr<raft::cluster::Lab> lab, std::unique_ptr<raft::trace::History> history,
+                     const raft::cluster::LabCluster::Pace& pace);
     // Another run, beside the branch shown: it has no beginning in common with it, or nothing promises one. It waits.
     BranchId addBeside(std::unique_ptr<raft::cluster::Lab> lab, std::unique_ptr<raft::trace::History> history, double rate, const QString& name);
     BranchId addBeside(Recording recording, const QString& name);
@@ -100,6 +106,7 @@ private:
         std::shared_ptr<raft::cluster::LabCluster> lab;
         std::unique_ptr<raft::trace::History> history; // while it is not shown
         raft::files::Reservation file = {};            // of a recording
+        std::shared_ptr<raft::cluster::Cluster> outside = {};
     };
 
     BranchId add(Course course, const std::shared_ptr<const raft::trace::TraceStore>& trace, const QString& name);

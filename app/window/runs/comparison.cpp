@@ -10,6 +10,7 @@
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
+#include <QCheckBox>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -44,7 +45,8 @@ QString sentence(const raft::trace::TraceStore& store, std::uint64_t n, raft::Ti
 Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistry& actions, ClusterKeeper& keeper, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_keeper(keeper), m_half(new QWidget(parent)),
       m_picture(new ui::ClusterView(m_second, themes, actions, m_half)), m_name(new QLabel(this)), m_otherName(new QLabel(this)),
-      m_words(new ElidedLabel(this)), m_go(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this))
+      m_words(new ElidedLabel(this)), m_go(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
+      m_both(new QCheckBox(this))
 {
     auto* half = new QHBoxLayout(m_half);
     half->setContentsMargins(0, 0, 0, 0);
@@ -82,6 +84,8 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     bar->setSpacing(2);
     bar->addLayout(names);
     bar->addWidget(m_words);
+    bar->addWidget(m_both);
+    m_both->setChecked(true);
     hide();
     m_half->hide();
 
@@ -96,6 +100,10 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     connect(&m_keeper, &ClusterKeeper::leaving, this, &Comparison::giveBack);
     connect(&m_keeper, &ClusterKeeper::branchesChanged, this, &Comparison::followBranches);
     connect(&m_work, &QTimer::timeout, this, &Comparison::look);
+    connect(&m_judge, &RecordingJudge::judged, this, [this] {
+        if (m_judge.isAbout(m_second.trace().get()))
+            m_second.setJudgement(m_judge.judgement());
+    });
     m_work.setSingleShot(true);
     retranslate();
 }
@@ -106,6 +114,7 @@ void Comparison::retranslate()
 {
     m_go->setText(tr("Go to difference"));
     m_go->setToolTip(tr("Moves the playhead to the first event that differs."));
+    m_both->setText(tr("Commands reach both sides"));
     m_swap->setIcon(ui::themedIcon(QStringLiteral("arrows-left-right"), m_themes));
     m_swap->setToolTip(tr("Swap the two branches"));
     m_swap->setAccessibleName(m_swap->toolTip());
@@ -124,12 +133,20 @@ void Comparison::changeEvent(QEvent* event)
 
 // ------------------------------------------------------------ which two
 
+bool Comparison::sharesCommands() const
+{
+    return isOn() && m_both->isChecked();
+}
+
 void Comparison::compareWith(BranchId other)
 {
     if (other == m_keeper.branches().current() || !m_keeper.branches().find(other))
         return;
+    const bool wasOn = isOn();
     giveBack();
     begin(other);
+    if (!wasOn)
+        Q_EMIT begun();
 }
 
 void Comparison::begin(BranchId other)
@@ -140,6 +157,10 @@ void Comparison::begin(BranchId other)
     m_second.open(nullptr, tree.find(other)->trace, m_keeper.lendHistory(other));
     if (const auto lab = m_keeper.labOf(other))
         m_arrivals = connect(lab.get(), &raft::cluster::Cluster::grown, this, &Comparison::keepPace);
+    if (!m_keeper.labOf(other) && !m_keeper.isLive(other)) { // A recording's own verdict is not trusted.
+        m_judge.judge(m_second.trace());
+        m_second.setJudgement(m_judge.judgement());
+    }
     // Two runs that differ from their beginning on are compared by what is decided in them.
     const std::uint64_t common = tree.lastCommon(m_current, other);
     m_difference.open(common > 0 ? m_session.trace() : nullptr, m_second.trace(), common);
@@ -156,6 +177,7 @@ void Comparison::begin(BranchId other)
 void Comparison::giveBack()
 {
     disconnect(m_arrivals);
+    m_judge.giveUp();
     if (m_other && m_second.isOpen())
         m_keeper.giveBack(m_other, m_second.takeHistory());
 }
@@ -206,7 +228,7 @@ void Comparison::keepPace()
         m_second.seekEvent(n);
         return;
     }
-    if (const auto lab = m_keeper.labOf(m_other); lab && m_session.isFollowing() && lab->clock().now < now)
+    if (const auto lab = m_keeper.labOf(m_other); lab && lab->clock().now < now)
         lab->runTo(now);
     m_second.seek(now);
 }

@@ -12,7 +12,7 @@
 #include <memory>
 #include <optional>
 
-class QHBoxLayout;
+class QCheckBox;
 class QLabel;
 class QToolButton;
 
@@ -27,8 +27,8 @@ namespace app {
 class ElidedLabel;
 
 // Two branches side by side: the one that is shown, and beside it another one at the same instant. The bar tells where
-// they part and which nodes differ now; otherHalf() is the second picture. The other branch is only looked at; a Lab is
-// run on as far as the first one has come. GUI thread.
+// they part and which nodes differ now; otherHalf() is the second picture. A Lab on the right
+// runs as far as the left side has come, and Lockstep passes commands to it. GUI thread.
 class Comparison : public QWidget {
     Q_OBJECT
 
@@ -40,6 +40,8 @@ public:
 
     QWidget* otherHalf() const { return m_half; }
     ui::ClusterView* otherPicture() const { return m_picture; }
+    const ui::Session& otherSession() const { return m_second; } // open while two branches are compared
+    bool sharesCommands() const;
     void setPicture(const ui::ClusterView* picture); // of the branch shown: the other one stands and looks as it does
     void compareWith(BranchId other);
     void end();
@@ -50,6 +52,7 @@ public:
     void goToDifference();
 
 Q_SIGNALS:
+    void begun();
     void changed(); // begun, ended, or the difference was found
 
 protected:
@@ -80,6 +83,8 @@ private:
     QToolButton* m_go;
     QToolButton* m_swap;
     QToolButton* m_close;
+    QCheckBox* m_both;
+    RecordingJudge m_judge;
     ui::branches::FirstDifference m_difference; // of two with a beginning in common: the first event
     ui::branches::FirstDecision m_decision;     // of two without
     QTimer m_work;

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/exporter.h"
 
-#include "app/window/complaint.h"
-#include "app/window/runs/clusterkeeper.h"
+#include "app/page/page.h"
 #include "app/window/savepath.h"
-#include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/export/formats.h"
 #include "raftcore/files/output.h"
-#include "raftcore/scenario/runner.h"
 #include "raftcore/trace/rulesoff.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"
@@ -15,15 +12,15 @@
 #include "ui/export/picturedialog.h"
 #include "ui/export/transcriptdialog.h"
 #include "ui/logs/logsview.h"
-#include "ui/narration/commandtext.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
 #include "ui/theme/thememanager.h"
 
-#include <QFileInfo>
-#include <QMessageBox>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QScopeGuard>
 #include <QSettings>
@@ -48,14 +45,6 @@ QString bannerOf(const ui::Session& session)
         return {};
     const std::vector<std::string>& off = session.state().rulesEverOff;
     return off.empty() ? QString() : Exporter::tr("Rules off: %1").arg(ui::rules::titles(off));
-}
-
-QStringList lines(const std::vector<std::string>& texts)
-{
-    QStringList list;
-    for (const std::string& text : texts)
-        list << QStringLiteral("• ") + ui::text::plain(text);
-    return list;
 }
 
 // The events so far. A running cluster adds more, but an exporter must see the same ones in each pass.
@@ -98,8 +87,8 @@ raft::Result<std::string> exportToFile(const RunSoFar& run, const raft::trace::E
 
 } // namespace
 
-Exporter::Exporter(ui::Session& session, ui::ThemeManager& themes, ClusterKeeper& keeper, QWidget* window)
-    : QObject(window), m_session(session), m_themes(themes), m_keeper(keeper), m_window(window), m_work(window)
+Exporter::Exporter(ui::Session& session, ui::ThemeManager& themes, QWidget* window)
+    : QObject(window), m_session(session), m_themes(themes), m_window(window), m_work(window)
 {
 }
 
@@ -213,80 +202,43 @@ void Exporter::exportAs(const QString& format)
     });
 }
 
-// ------------------------------------------------------------ a scenario of what was done
+// ------------------------------------------------------------ a web page
 
-// Read back as anybody would read it, and run.
-raft::Result<Exporter::Tried> Exporter::tryOut(raft::Result<raft::scenario::KeptRun> kept, const BackgroundWork::Progress& progress)
-{
-    if (!kept)
-        return kept.error();
-    std::string json = raft::scenario::toJson(kept->scenario);
-    Tried tried{std::move(*kept), std::move(json), {}};
-    const auto read = raft::scenario::fromJson(tried.json);
-    if (!read)
-        return read.error();
-    const auto run = raft::scenario::run(*read, std::string(raft::scenario::standard), progress);
-    if (!run)
-        return run.error();
-    for (const raft::scenario::Failure& failure : run->report.failures)
-        tried.failures.push_back(failure.message);
-    return tried;
-}
-
-void Exporter::saveAsScenario()
+void Exporter::exportPage()
 {
     if (!mayBegin())
         return;
-    const std::shared_ptr<raft::cluster::LabCluster> lab = m_keeper.lab();
-    const bool isExact = lab && !lab->isRebuilt();
-    raft::cluster::LabOptions options;
-    std::vector<raft::cluster::Planned> given;
-    if (isExact) {
-        options = lab->options();
-        given = lab->schedule();
-    }
-    const auto words = [run = m_session.trace()](raft::Time at, const raft::cluster::Command& command) {
-        return ui::deedAt(at, raft::cluster::toJson(command), run.get()).toStdString();
-    };
-    m_work.begin(tr("Save as scenario"), tr("Replaying the run…"),
-                 [this, isExact, options, given, words, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
-                     const auto tried = tryOut(isExact ? raft::scenario::keepLab(options, given, *trace, words) : raft::scenario::keepRun(*trace, words), progress);
-                     return [this, tried] {
-                         if (tried)
-                             offerScenario(*tried);
-                         else
-                             complain(m_window, Deed::KeepAsScenario, tried.error());
-                     };
-                 });
-}
-
-void Exporter::offerScenario(const Tried& tried)
-{
-    if (tried.kept.commands == 0 && tried.kept.leftOut.empty())
-        return (void)failed(tr("There is nothing to save yet"), tr("A scenario stores your commands. First append an entry, kill a node or cut a link."));
-    QStringList remarks;
-    if (!tried.kept.leftOut.empty()) {
-        remarks << tr("A scenario cannot express these commands, so they are left out:") + QLatin1Char('\n')
-                       + lines({tried.kept.leftOut.begin(), tried.kept.leftOut.begin() + static_cast<std::ptrdiff_t>(std::min<std::size_t>(12, tried.kept.leftOut.size()))}).join(QLatin1Char('\n'));
-        if (tried.kept.leftOut.size() > 12)
-            remarks << tr("… and %n more.", nullptr, static_cast<int>(tried.kept.leftOut.size() - 12));
-    }
-    if (!tried.failures.empty())
-        remarks << tr("The scenario ends differently when it runs in the Lab:") + QLatin1Char('\n') + lines({tried.failures.front()}).join(QString());
-    if (!remarks.isEmpty()) {
-        QMessageBox box(QMessageBox::Information, tr("The scenario differs from the run"), remarks.join(QStringLiteral("\n\n")), QMessageBox::Cancel, m_window);
-        QPushButton* save = box.addButton(tr("Save anyway…"), QMessageBox::AcceptRole);
-        box.exec();
-        if (box.clickedButton() != save)
-            return;
-    }
-    const QString path = askPath(tr("Save as scenario"), QStringLiteral("scenario"), tr("Scenarios (*.json)"), QStringLiteral("json"));
+    QDialog dialog(m_window);
+    dialog.setWindowTitle(tr("Export web page"));
+    auto* title = new QLineEdit;
+    auto* span = new ui::exports::SpanBox(m_session.liveEdge(), m_session.playhead());
+    span->retranslate();
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
+    buttons->button(QDialogButtonBox::Ok)->setText(tr("Export…"));
+    auto* form = new QFormLayout(&dialog);
+    form->setContentsMargins(20, 16, 20, 16);
+    form->addRow(tr("Title"), title);
+    form->addRow(tr("Range"), span);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, &dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
+    if (dialog.exec() != QDialog::Accepted)
+        return;
+    const page::Options chosen{title->text().toStdString(), span->from(), span->isToTheEnd() ? std::nullopt : std::optional(span->to())};
+    const QString path = askPath(tr("Export web page"), QStringLiteral("run"), tr("Web pages (*.html)"), QStringLiteral("html"));
     if (path.isEmpty())
         return;
-    if (const auto saved = raft::files::writeFile(path.toStdString(), tried.json); !saved)
-        Q_EMIT failed(tr("The scenario was not saved"), QString::fromStdString(saved.error().message));
-    else
-        Q_EMIT said(tr("Saved the scenario to %1. Press Ctrl+E to open it.").arg(path));
+    m_work.begin(tr("Export web page"), tr("Exporting the run…"), [this, path, chosen, trace = m_session.trace()](const BackgroundWork::Progress& progress) {
+        page::Options options = chosen;
+        options.progress = progress;
+        const auto html = page::ofRun(*trace, options);
+        return [this, path, saved = html ? raft::files::writeFile(path.toStdString(), *html) : html.error()] {
+            if (saved)
+                Q_EMIT said(tr("Saved to %1.").arg(path));
+            else
+                Q_EMIT failed(tr("The run was not exported"), QString::fromStdString(saved.error().message));
+        };
+    });
 }
 
 } // namespace app

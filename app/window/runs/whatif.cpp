@@ -62,6 +62,8 @@ RunPlan differing(RunPlan plan, const ui::WhatIf& difference, raft::Time until)
 
 raft::Result<RunPlan> planOf(const raft::trace::TraceStore& run, raft::Time until, const raft::scenario::Progress& progress)
 {
+    if (!run.waitUntilLoaded(progress))
+        return raft::Error{};
     const auto kept = raft::scenario::keepRun(run);
     if (!kept)
         return kept.error();

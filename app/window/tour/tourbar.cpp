@@ -39,6 +39,7 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
     , m_progress(new QLabel(this))
     , m_text(new QLabel(this))
     , m_follow(new QPushButton(this))
+    , m_introduction(new QPushButton(this))
     , m_lessons(new QPushButton(this))
     , m_close(new QToolButton(this))
 {
@@ -46,7 +47,7 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
     ui::setKind(m_lessons, "link");
     ui::setKind(m_close, "quiet");
     m_text->setWordWrap(true);
-    for (QWidget* button : std::initializer_list<QWidget*>{m_follow, m_lessons, m_close})
+    for (QWidget* button : std::initializer_list<QWidget*>{m_follow, m_introduction, m_lessons, m_close})
         button->setFocusPolicy(Qt::TabFocus);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 3, 6, 3);
@@ -54,6 +55,7 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
     row->addWidget(m_progress);
     row->addWidget(m_follow);
     row->addWidget(m_text, 1);
+    row->addWidget(m_introduction);
     row->addWidget(m_lessons);
     row->addWidget(m_close);
 
@@ -64,6 +66,8 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
         else
             m_actions.trigger(advice.action, ui::text::of(advice.node));
     });
+    connect(m_introduction, &QPushButton::clicked, this,
+            [this] { m_actions.trigger(QStringLiteral("lessons.introduction")); });
     connect(m_lessons, &QPushButton::clicked, this, [this] { m_actions.trigger(lessonsAction); });
     connect(m_close, &QToolButton::clicked, this, [this] { setWanted(false); });
     connect(&m_session, &ui::Session::opened, this, [this] {
@@ -80,7 +84,7 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
 
 bool TourBar::isOn() const
 {
-    return m_isWanted && !m_isSuspended && m_session.hasCluster();
+    return m_isWanted && !m_isSuspended && m_session.hasCluster() && m_session.cluster()->controlsTime();
 }
 
 void TourBar::setWanted(bool wanted)
@@ -145,6 +149,7 @@ void TourBar::refresh()
     const Tour::Advice advice = currentAdvice();
     m_progress->setText(tr("%1 of %2").arg(static_cast<int>(m_tour.step()) + 1).arg(Tour::stepCount));
     m_text->setText(advice.text);
+    m_introduction->setVisible(m_start != nullptr);
     m_follow->setVisible(!advice.action.isEmpty() && !m_start);
     if (advice.action.isEmpty())
         return;
@@ -160,6 +165,7 @@ void TourBar::retranslate()
     const QFontMetrics metrics(m_themes.theme().font(ui::FontRole::Body));
     m_text->setFixedHeight(2 * metrics.lineSpacing() + 4);
     m_follow->setText(tr("Next step"));
+    m_introduction->setText(tr("New to Raft? Start here"));
     m_lessons->setText(withKey(tr("Lessons"), lessonsAction));
     m_close->setIcon(ui::themedIcon(QStringLiteral("x"), m_themes.theme()));
     m_close->setToolTip(tr("Close the tour. You can restart it from the Help menu."));

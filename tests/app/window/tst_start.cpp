@@ -165,6 +165,9 @@ private Q_SLOTS:
         QCOMPARE(program.panels(), "legend logs time");
         QVERIFY(program.run("view.workspace.faults"));
         QCOMPARE(program.panels(), "charts packets");
+        QVERIFY(program.run("view.dock.outcomes"));
+        auto* newer = program.window.findChild<QDockWidget*>(QStringLiteral("outcomes"));
+        QCOMPARE(program.window.dockWidgetArea(newer), Qt::RightDockWidgetArea);
     }
 };
 

@@ -59,7 +59,7 @@ private Q_SLOTS:
         ClusterState state(header);
         store.forEach(1, store.size(), [&](const Event& event) { return state.apply(event), true; });
         const QString words = factsOf(ui::NodeRef{NodeId("S1")}, state, state.t, &store).toText();
-        QVERIFY2(words.contains(QStringLiteral("currentTerm: 2")) && words.contains(QStringLiteral("commitIndex: ?")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("currentTerm: 2")) && words.contains(QStringLiteral("commitIndex: unknown")), qPrintable(words));
         QVERIFY2(!words.contains(QStringLiteral("disk")) && !words.contains(QStringLiteral(": 0\nlast")), qPrintable(words));
     }
 

@@ -195,7 +195,7 @@ private:
             themes.setPreference(preferenceFor(theme.kind()));
             PageView view(session, themes);
             view.setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-            drawWidget(painter, size, view, [&] { return view.index().lookedAt() == run->size(); });
+            drawWidget(painter, size, view, [&] { return !session.isReading(); });
         };
         const auto minimap = [this](QPainter& painter, QSizeF size, const Theme& theme, double) {
             session.seek(Time(1'600'000));

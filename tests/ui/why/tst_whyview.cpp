@@ -56,7 +56,7 @@ private Q_SLOTS:
             ++item;
         QVERIFY(item < view->itemCount());
         QVERIFY(answer.reasons.front().event != 0);
-        view->activate(item);
+        QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, view->itemRect(item).topLeft() + QPoint(12, 5));
         QCOMPARE(session->state().n, answer.reasons.front().event);
         QCOMPARE(session->selected(), answer.reasons.front().subject);
         QVERIFY(view->isKept());

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/panels.h"
+
+#include "ui/actions/actionregistry.h"
+#include "ui/theme/kind.h"
+
+#include <QEvent>
+#include <QLabel>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace app {
+
+namespace {
+
+// Scrolls up and down only: it is as wide as its contents need, also when the type has become larger.
+class Column : public QScrollArea {
+public:
+    Column(QWidget* content, QWidget* parent) : QScrollArea(parent)
+    {
+        setFrameShape(QFrame::NoFrame);
+        setWidgetResizable(true);
+        setFocusPolicy(Qt::NoFocus); // it scrolls along with the focus inside
+        setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        setWidget(content);
+    }
+    QSize minimumSizeHint() const override
+    {
+        return {widget()->minimumSizeHint().width() + verticalScrollBar()->sizeHint().width(), 60};
+    }
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override
+    {
+        if (watched == widget() && event->type() == QEvent::LayoutRequest)
+            updateGeometry();
+        return QScrollArea::eventFilter(watched, event);
+    }
+};
+
+// For a panel that fills its room and has lists of its own: scrolls only where not even its least height is there, which
+// would else make the whole window higher than the screen when the type is large.
+class Shallow : public Column {
+public:
+    Shallow(QWidget* content, QWidget* parent) : Column(content, parent) { setWidgetResizable(false); }
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override
+    {
+        if (watched == widget() && event->type() == QEvent::LayoutRequest)
+            fit();
+        return Column::eventFilter(watched, event);
+    }
+    void resizeEvent(QResizeEvent* event) override
+    {
+        Column::resizeEvent(event);
+        fit();
+    }
+
+private:
+    void fit()
+    {
+        widget()->resize(viewport()->width(),
+                         std::max(viewport()->height(), widget()->minimumSizeHint().height()));
+    }
+};
+
+// A detached panel is a window of its own: keys that nothing in it took end here, not at the main window.
+class PanelDock : public QDockWidget {
+public:
+    // `actions` tells, as a filter of events, which keys belong to the widget with the focus and which to the program.
+    PanelDock(QObject& actions, QWidget* parent) : QDockWidget(parent), m_actions(actions) { }
+
+protected:
+    bool event(QEvent* event) override
+    {
+        const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+        return (isFloating() && isKey && m_actions.eventFilter(this, event)) || QDockWidget::event(event);
+    }
+
+private:
+    QObject& m_actions;
+};
+
+} // namespace
+
+Panels::Panels(QMainWindow& window, ui::ActionRegistry& actions)
+    : m_window(window)
+    , m_actions(actions)
+    , m_tabs(window)
+{ }
+
+QDockWidget* Panels::add(PanelSpec spec)
+{
+    auto* added = new PanelDock(m_actions, &m_window);
+    added->setObjectName(QString::fromLatin1(spec.id));
+    QLabel* notice = nullptr;
+    if (spec.scroll == PanelSpec::Scroll::Never) {
+        added->setWidget(spec.view);
+    } else {
+        auto* area = spec.scroll == PanelSpec::Scroll::Column ? new Column(spec.view, added)
+                                                              : new Shallow(spec.view, added);
+        added->setWidget(area);
+        if (spec.unavailable) {
+            notice = new QLabel(area);
+            notice->setWordWrap(true);
+            ui::setKind(notice, "muted");
+            (new QVBoxLayout(area))->addWidget(notice, 0, Qt::AlignTop);
+        }
+    }
+    m_window.addDockWidget(
+        spec.place == PanelSpec::Place::Bottom ? Qt::BottomDockWidgetArea : Qt::RightDockWidgetArea, added);
+    if (added->objectName() == u"time") // The timeline needs no title bar, so the picture gets its height.
+        added->setTitleBarWidget(new QWidget(added));
+    else
+        m_tabs.watch(added);
+    m_panels.push_back({std::move(spec), added, notice});
+    return added;
+}
+
+QDockWidget* Panels::dock(const QString& id) const
+{
+    return id.isEmpty() ? nullptr : m_window.findChild<QDockWidget*>(id, Qt::FindDirectChildrenOnly);
+}
+
+void Panels::show(const QString& id) const
+{
+    if (QDockWidget* found = dock(id)) {
+        found->show();
+        found->raise();
+    }
+}
+
+void Panels::refresh()
+{
+    for (const Panel& panel : m_panels) {
+        panel.dock->setWindowTitle(tr(panel.spec.title));
+        if (!panel.notice)
+            continue;
+        panel.notice->setText(panel.spec.unavailable());
+        panel.notice->setHidden(panel.notice->text().isEmpty());
+        panel.spec.view->setVisible(panel.notice->isHidden());
+    }
+}
+
+void Panels::focusFirstIn(QWidget& panel)
+{
+    QWidget* each = &panel;
+    do {
+        const bool isInside = each == &panel || panel.isAncestorOf(each);
+        if (isInside && each->isVisible() && each->isEnabled() && (each->focusPolicy() & Qt::TabFocus))
+            return each->setFocus(Qt::ShortcutFocusReason);
+        each = each->nextInFocusChain();
+    } while (each != &panel);
+}
+
+void Panels::moveFocus(int step, QWidget& picture)
+{
+    std::vector<QWidget*> panels{&picture};
+    for (const Panel& each : m_panels) {
+        if (each.dock->objectName() == u"legend") // it has nothing to operate
+            continue;
+        if (!each.dock->isHidden() && !each.dock->isFloating() && !DockTabs::isBehind(*each.dock))
+            panels.push_back(each.dock->widget());
+    }
+    const QWidget* focus = m_window.focusWidget();
+    const auto at = std::find_if(panels.begin(), panels.end(), [focus](const QWidget* panel) {
+        return panel == focus || panel->isAncestorOf(focus);
+    });
+    const auto count = static_cast<int>(panels.size());
+    const int now = at != panels.end() ? static_cast<int>(at - panels.begin()) : step > 0 ? -1 : 0;
+    focusFirstIn(*panels[static_cast<std::size_t>((now + step + count) % count)]);
+}
+
+} // namespace app
+
+#include "moc_panels.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,0 +1,372 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/runs/branchcontroller.h"
+
+#include "app/window/runs/comparison.h"
+#include "app/window/runs/whatif.h"
+#include "app/window/scenarios/lessoncontroller.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/narration/text.h"
+
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QInputDialog>
+#include <QMainWindow>
+#include <QMenu>
+#include <QMessageBox>
+#include <QPushButton>
+
+#include <algorithm>
+#include <utility>
+
+namespace app {
+
+namespace cluster = raft::cluster;
+using ui::branches::BranchId;
+
+BranchController::BranchController(const WindowContext& context, Comparison& comparison)
+    : m_context(context)
+    , m_session(context.session)
+    , m_keeper(context.keeper)
+    , m_comparison(comparison)
+    , m_lockstep(context, comparison)
+    , m_forker(&context.window)
+    , m_opener(&context.window)
+{
+    connect(&m_session, &ui::Session::commandsWhileRewound, this, &BranchController::askAboutThePast);
+    connect(&m_forker, &Forker::cancelled, this, &BranchController::goOnWithoutFork);
+    connect(&m_keeper, &ClusterKeeper::leaving, &m_forker, &Forker::giveUp);
+    connect(&context.picture, &ui::ClusterView::moved, this,
+            [this] { m_movedIn.push_back(m_keeper.branches().current()); });
+}
+
+void BranchController::giveUp()
+{
+    m_forker.giveUp();
+    m_opener.giveUp();
+}
+
+std::optional<QString> BranchController::noFork() const
+{
+    if (!m_session.isOpen())
+        return tr("There is no run yet.");
+    if (m_session.state().n == 0)
+        return tr("Nothing has happened yet.");
+    if (!m_session.header().knows(raft::trace::Known::Inputs))
+        return tr("Another program's run cannot be forked, because its timers, disks and code are unknown.");
+    return std::nullopt;
+}
+
+void BranchController::forkHere(const std::vector<cluster::Command>& commands)
+{
+    if (const auto why = noFork()) {
+        m_context.warn(*why);
+        return;
+    }
+    if (const auto toDo = m_toDoInFork.lock(); toDo && !commands.empty()) {
+        toDo->insert(toDo->end(), commands.begin(), commands.end());
+        return;
+    }
+    const auto toDo = std::make_shared<std::vector<cluster::Command>>(commands);
+    m_toDoInFork = toDo;
+    // Between two events the clock of the fork goes on to the instant that is looked at.
+    const raft::trace::ClusterState& state = m_session.state();
+    const raft::Time playhead = m_session.playhead();
+    // What is done to a run that was running goes on running.
+    const bool isPaused = commands.empty() || (m_session.isClusterPaused() && !m_session.isWaiting());
+    const QString at = ui::text::clock(playhead);
+    const bool dropsPlan = m_lessons->dropsPlanOnFork();
+    const BranchId from = m_keeper.branches().current();
+    const QString recordedTo = m_keeper.recordingPath();
+    forkAfter(
+        state.n, {m_session.rate(), isPaused, playhead > state.t ? playhead : raft::Time{}},
+        [this, toDo, at, from, recordedTo](BranchId id) {
+            m_session.submitNow(*toDo);
+            QStringList words{wordsOfFork(from, id, at)};
+            if (!recordedTo.isEmpty())
+                words << tr("Stopped recording to %1.").arg(recordedTo);
+            m_context.say(words.join(QLatin1Char(' ')));
+        },
+        dropsPlan);
+}
+
+// What becomes of what was shown, too.
+QString BranchController::wordsOfFork(BranchId from, BranchId to, const QString& at) const
+{
+    const ui::branches::BranchTree& tree = m_keeper.branches();
+    const QString former = tree.find(from)->name, name = tree.find(to)->name;
+    if (m_keeper.labOf(from))
+        return tr("%1 starts at %2. The original branch is kept.", "a branch, an instant").arg(name, at);
+    if (m_keeper.isLive(from))
+        return tr("%1 starts at %2 in the Lab. The live cluster is paused and kept as the branch “%3”.",
+                  "a branch, an instant, a branch")
+            .arg(name, at, former);
+    return tr("%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.",
+              "a branch, an instant, a branch")
+        .arg(name, at, former);
+}
+
+void BranchController::forkAfter(std::uint64_t n, cluster::LabCluster::Pace pace,
+                                 std::function<void(BranchId)> done, bool dropsPlan)
+{
+    pauseForFork();
+    const ForkPlan plan{m_keeper.lab(), m_session.trace(), n, m_session.state().t, dropsPlan};
+    make(Forker::madeBy(plan), Deed::Fork, [this, pace, done = std::move(done)](Forked forked) {
+        done(m_keeper.adopt(std::move(forked.lab), std::move(forked.history), pace));
+    });
+}
+
+void BranchController::make(Forker::Make lab, Deed deed, std::function<void(Forked)> done)
+{
+    m_forker.fork(std::move(lab), [this, deed, done = std::move(done)](raft::Result<Forked> forked) {
+        if (!forked) {
+            goOnWithoutFork();
+            complain(&m_context.window, deed, forked.error());
+            return;
+        }
+        m_goesOnWithoutFork = false;
+        done(std::move(*forked));
+    });
+}
+
+void BranchController::pauseForFork()
+{
+    m_goesOnWithoutFork = m_session.isFollowing() && m_session.isRunning();
+    m_session.pause();
+}
+
+void BranchController::goOnWithoutFork()
+{
+    if (std::exchange(m_goesOnWithoutFork, false) && m_session.isFollowing())
+        m_session.play();
+}
+
+// So long the run was when nodes were moved last; in another branch, as far as that one is the same run.
+std::uint64_t BranchController::movedAt() const
+{
+    const std::uint64_t events = m_context.picture.movedAt();
+    const BranchId shown = m_keeper.branches().current();
+    return events == 0 || m_movedIn.back() == shown
+        ? events
+        : std::min(events, m_keeper.branches().lastCommon(m_movedIn.back(), shown));
+}
+
+// The newest thing that the person did: to the run, or to where its nodes stand in the picture.
+void BranchController::undo()
+{
+    const auto last = m_keeper.lastIntervention();
+    if (m_context.picture.movedAt() > 0 && (!last || movedAt() > last->events)) {
+        m_context.picture.moveBack();
+        m_movedIn.resize(m_movedIn.size() - 2); // the way back was a move, too
+        m_hasMovedBack = true;
+        m_context.say(tr("Moved the nodes back."));
+        return;
+    }
+    if (!last) {
+        m_context.say(tr("There is nothing to undo in this run."));
+        return;
+    }
+    const BranchId from = m_keeper.branches().current();
+    const QString at = ui::text::clock(last->at);
+    const bool isPaused = m_session.isClusterPaused() && !m_session.isWaiting();
+    forkAfter(
+        last->events, {m_session.rate(), isPaused, last->at}, [this, from, at, time = last->at](BranchId) {
+            m_lockstep.undo(from, time);
+            m_keeper.noteUndone(from);
+            m_hasMovedBack = false;
+            m_context.say(
+                tr("Undid your command at %1. Redo returns to the original branch.", "an instant").arg(at));
+        });
+}
+
+// What was undone last comes first.
+void BranchController::redo()
+{
+    if (!m_context.picture.canMoveAgain() || (m_keeper.canRedo() && !m_hasMovedBack)) {
+        m_keeper.redo();
+        m_lockstep.redo();
+        m_context.say(tr("Redid your command."));
+        return;
+    }
+    m_context.picture.moveAgain();
+    m_context.say(tr("Moved the nodes again."));
+}
+
+// A command belongs to the present. The person may be looking at the past, or at a scenario: a Lab forks there.
+void BranchController::askAboutThePast(const std::vector<cluster::Command>& commands)
+{
+    if (m_keeper.isLab()) {
+        forkHere(commands);
+        return;
+    }
+    QMessageBox box(
+        QMessageBox::Question, tr("The playhead is in the past"),
+        tr("The picture shows an earlier point in the run. Apply this command to the cluster as it is now?"),
+        QMessageBox::Cancel, &m_context.window);
+    box.setInformativeText(noFork().value_or(tr("You can also fork the run at the playhead and apply the "
+                                                "command in the Lab. This pauses the live cluster.")));
+    QPushButton* now = box.addButton(tr("Apply now"), QMessageBox::AcceptRole);
+    QPushButton* fork = box.addButton(tr("Apply in a fork"), QMessageBox::AcceptRole);
+    fork->setEnabled(!noFork());
+    box.setDefaultButton(now);
+    box.exec();
+    if (box.clickedButton() == fork)
+        forkHere(commands);
+    if (box.clickedButton() != now)
+        return;
+    m_session.follow();
+    m_session.submitNow(commands);
+}
+
+// A story is taken up at its caption, not a little behind it.
+void BranchController::goToBranch(BranchId id)
+{
+    if (id != m_keeper.branches().current() && !m_lessons->returnTo(id))
+        m_keeper.showBranch(id);
+}
+
+void BranchController::stepBranch(int by)
+{
+    const std::vector<ui::branches::Row> rows = m_keeper.branches().rows();
+    const auto at = std::find_if(rows.begin(), rows.end(), [this](const auto& row) {
+        return row.branch == m_keeper.branches().current();
+    });
+    const std::ptrdiff_t wanted = at - rows.begin() + by;
+    if (at != rows.end() && wanted >= 0 && wanted < static_cast<std::ptrdiff_t>(rows.size()))
+        goToBranch(rows[static_cast<std::size_t>(wanted)].branch);
+}
+
+void BranchController::renameBranch(BranchId id)
+{
+    const auto* branch = m_keeper.branches().find(id);
+    if (!branch)
+        return;
+    bool isMeant = false;
+    const QString name = QInputDialog::getText(&m_context.window, tr("Rename branch"), tr("Name"),
+                                               QLineEdit::Normal, branch->name, &isMeant);
+    if (isMeant)
+        m_keeper.renameBranch(id, name);
+}
+
+void BranchController::removeBranch(BranchId id)
+{
+    const auto* branch = m_keeper.branches().find(id);
+    if (!branch || m_keeper.branches().size() < 2)
+        return;
+    const QString question = m_keeper.isLive(id)
+        ? tr("Delete the branch “%1”? This also closes the live cluster.").arg(branch->name)
+        : tr("Delete the branch “%1”?").arg(branch->name);
+    const auto answer = QMessageBox::question(&m_context.window, tr("Delete branch"), question,
+                                              QMessageBox::Yes | QMessageBox::Cancel, QMessageBox::Cancel);
+    if (answer == QMessageBox::Yes)
+        m_keeper.removeBranch(id);
+}
+
+void BranchController::showBranchMenu(BranchId id, QPoint global)
+{
+    const bool isShown = id == m_keeper.branches().current();
+    auto* menu = new QMenu(&m_context.window);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QAction* show = menu->addAction(tr("Show this branch"), this, [this, id] { goToBranch(id); });
+    show->setEnabled(!isShown);
+    QAction* compare = menu->addAction(tr("Compare with current branch"), this,
+                                       [this, id] { m_comparison.compareWith(id); });
+    compare->setEnabled(!isShown);
+    menu->addSeparator();
+    menu->addAction(tr("Rename…"), this, [this, id] { renameBranch(id); });
+    menu->addAction(tr("Delete…"), this, [this, id] { removeBranch(id); });
+    menu->popup(global);
+}
+
+// With which one, when nobody said: the parent, or for the first run the newest of the others.
+BranchId BranchController::usualPartner() const
+{
+    const ui::branches::BranchTree& tree = m_keeper.branches();
+    const auto* current = tree.find(tree.current());
+    if (!current || tree.size() < 2)
+        return 0;
+    if (current->parent)
+        return current->parent;
+    const auto newest = std::find_if(tree.all().rbegin(), tree.all().rend(),
+                                     [&tree](const auto& each) { return each.id != tree.current(); });
+    return newest->id;
+}
+
+void BranchController::toggleComparison()
+{
+    if (m_comparison.isOn())
+        m_comparison.end();
+    else
+        m_comparison.compareWith(usualPartner());
+}
+
+void BranchController::askWhatIf()
+{
+    pauseForFork();
+    const raft::Time until = m_session.playhead();
+    const raft::trace::ClusterState& state = m_session.state();
+    ui::RunFacts facts{state.rules(), state.tuning, m_session.header().delay, m_session.header().jitter};
+    ui::WhatIfDialog dialog(std::move(facts), m_context.themes, &m_context.window);
+    if (dialog.exec() != QDialog::Accepted)
+        return goOnWithoutFork();
+    const ui::WhatIf difference = dialog.difference();
+    const auto lab = m_keeper.lab();
+    if (lab && !lab->isRebuilt()) {
+        runBeside({lab->options(), lab->schedule()}, difference, until);
+        return;
+    }
+    // No Lab's run, or none from its beginning: first one that is, by the same commands.
+    const auto plan = std::make_shared<RunPlan>();
+    const auto trace = m_session.trace();
+    const auto repeat =
+        [plan, trace,
+         until](const Forker::Progress& progress) -> raft::Result<std::unique_ptr<raft::cluster::Lab>> {
+        auto found = planOf(*trace, until, progress);
+        if (!found)
+            return found.error();
+        *plan = std::move(*found);
+        return madeOf(*plan, until)(progress);
+    };
+    make(repeat, Deed::RunAgain, [this, plan, difference, until](Forked forked) {
+        m_keeper.showBranch(m_keeper.addBeside(std::move(forked.lab), std::move(forked.history),
+                                               m_session.rate(), tr("In the Lab")));
+        runBeside(*plan, difference, until);
+    });
+}
+
+void BranchController::runBeside(const RunPlan& plan, const ui::WhatIf& difference, raft::Time until)
+{
+    const RunPlan other = differing(plan, difference, until);
+    make(madeOf(other, until), Deed::RunAgain,
+         [this, difference, ofPackets = other.ofPackets](Forked forked) {
+             const QString name = ui::nameOf(difference);
+             m_comparison.compareWith(m_keeper.addBeside(std::move(forked.lab), std::move(forked.history),
+                                                         m_session.rate(), name));
+             QStringList words{tr("The run on the right has one change (%1).", "a difference").arg(name)};
+             if (ofPackets > 0)
+                 words << tr("Your commands on individual packets are skipped, because that run has "
+                             "different packets.");
+             m_context.say(words.join(QLatin1Char(' ')));
+         });
+}
+
+void BranchController::compareWithRecording()
+{
+    const QString path =
+        QFileDialog::getOpenFileName(&m_context.window, tr("Compare with a recording"), {},
+                                     tr("Recordings (*.raftlog *.raftlog.gz);;All files (*)"));
+    if (!path.isEmpty())
+        compareWithFile(path);
+}
+
+void BranchController::compareWithFile(const QString& path)
+{
+    m_opener.open(path, [this, path](raft::Result<Recording> recording) {
+        if (!recording)
+            return complain(&m_context.window, Deed::OpenRecording, recording.error());
+        m_comparison.compareWith(m_keeper.addBeside(std::move(*recording), QFileInfo(path).fileName()));
+    });
+}
+
+} // namespace app
+
+#include "moc_branchcontroller.cpp" // NOLINT(bugprone-suspicious-include)

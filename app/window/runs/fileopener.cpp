@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/runs/fileopener.h"
+
+#include "app/window/complaint.h"
+#include "app/window/runs/branchcontroller.h"
+#include "app/window/scenarios/lessoncontroller.h"
+#include "raftcore/files/linereader.h"
+#include "raftcore/storage/clusterdirectory.h"
+#include "raftcore/trace/merge.h"
+#include "ui/session/session.h"
+
+#include <QDropEvent>
+#include <QFileDialog>
+#include <QMainWindow>
+#include <QMimeData>
+#include <QTemporaryDir>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace app {
+
+namespace {
+
+const QStringList recordingNames{QStringLiteral("*.raftlog"), QStringLiteral("*.raftlog.gz")};
+
+bool looksLikeRecording(const QFileInfo& file)
+{
+    if (file.isDir())
+        return false;
+    if (!file.isFile() || QDir::match(recordingNames, file.fileName())) // A pipe can be read only once.
+        return true;
+    using raft::files::LineReader;
+    const auto reader = LineReader::open(file.filePath().toStdString());
+    std::string_view line;
+    constexpr int firstLines = 10; // Comments may precede the header.
+    for (int i = 0; reader && i < firstLines && (*reader)->next(line) == LineReader::Next::Line; ++i) {
+        if (line.find("\"raftlog\":") != std::string_view::npos)
+            return true;
+    }
+    return false;
+}
+
+} // namespace
+
+FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches)
+    : m_context(context)
+    , m_lessons(lessons)
+    , m_branches(branches)
+    , m_recordings(&context.window)
+{
+    context.window.setAcceptDrops(true);
+    context.window.installEventFilter(this);
+}
+
+bool FileOpener::eventFilter(QObject* /*watched*/, QEvent* event)
+{
+    if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop)
+        return false;
+    auto* drop = static_cast<QDropEvent*>(event);
+    QStringList paths;
+    for (const QUrl& url : drop->mimeData()->urls()) {
+        if (url.isLocalFile())
+            paths << url.toLocalFile();
+    }
+    if (paths.isEmpty())
+        return false;
+    drop->setDropAction(Qt::CopyAction); // After a move, the file manager would delete the files.
+    drop->accept();
+    if (event->type() == QEvent::Drop) // A dialog must not keep the file manager waiting.
+        QTimer::singleShot(0, this, [this, paths] { open(paths); });
+    return true;
+}
+
+void FileOpener::choose()
+{
+    open(QFileDialog::getOpenFileNames(&m_context.window, tr("Open"), {},
+                                       tr("All files (*);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log "
+                                          "*.txt *.out);;Lessons, exercises and submissions (*.json)")));
+}
+
+void FileOpener::chooseAnotherRun()
+{
+    QStringList paths;
+    for (const std::string& source : m_context.session.header().sources)
+        paths << QString::fromStdString(source);
+    openLogs(paths);
+}
+
+void FileOpener::giveUp()
+{
+    m_recordings.giveUp();
+}
+
+void FileOpener::refuse(const QString& reason)
+{
+    complain(&m_context.window, Deed::OpenFiles, raft::Error{reason.toStdString()});
+}
+
+void FileOpener::open(const QStringList& paths)
+{
+    QStringList recordings, lessons, logs;
+    for (const QString& path : paths) {
+        const QFileInfo file(path);
+        if (!file.exists() && path != u"-")
+            return refuse(tr("%1 does not exist.").arg(path));
+        if (raft::storage::ClusterDirectory::holdsCluster(path))
+            return refuse(tr("%1 holds a saved cluster. To start it, enter it under “Store disks in” in New "
+                             "cluster, or use --data.")
+                              .arg(path));
+        const QFileInfoList inside =
+            file.isDir() ? QDir(path).entryInfoList(recordingNames, QDir::Files) : QFileInfoList();
+        if (looksLikeRecording(file)) {
+            recordings << path;
+        } else if (LessonController::recognizes(path)) {
+            lessons << path;
+        } else if (inside.isEmpty()) {
+            logs << path;
+        } else {
+            for (const QFileInfo& each : inside)
+                recordings << each.filePath();
+        }
+    }
+    if (recordings.isEmpty() + lessons.isEmpty() + logs.isEmpty() < 2)
+        refuse(tr("Recordings, logs and lessons cannot be opened together."));
+    else if (!lessons.isEmpty())
+        m_lessons.open(lessons);
+    else if (!logs.isEmpty())
+        openLogs(logs);
+    else if (!recordings.isEmpty())
+        m_context.leaveCluster([this, recordings] { openRecordings(recordings); }, false);
+}
+
+void FileOpener::openLogs(const QStringList& paths)
+{
+    m_context.giveUpWork();
+    openRecording(paths.front());
+}
+
+void FileOpener::openRecordings(const QStringList& paths)
+{
+    std::vector<std::string> members;
+    for (const QString& path : paths) {
+        if (QFileInfo(path).isFile() && raft::trace::isMemberRecording(path.toStdString()))
+            members.push_back(path.toStdString());
+    }
+    if (members.empty() && paths.size() <= 2)
+        return openRecording(paths.front(), paths.value(1));
+    if (std::ssize(members) != paths.size())
+        return refuse(tr("These recordings are not all from members of one cluster. Open one run, or two to "
+                         "compare them."));
+    m_context.giveUpWork();
+    const auto merge = [this, members](const BackgroundWork::Progress&) {
+        const auto folder = std::make_shared<QTemporaryDir>();
+        const QString path = folder->filePath(QStringLiteral("members.raftlog"));
+        return [this, folder, path, merged = raft::trace::mergeRecordings(members, path.toStdString())] {
+            if (!merged)
+                return complain(&m_context.window, Deed::OpenFiles, merged.error());
+            m_merged = folder;
+            openRecording(path);
+        };
+    };
+    m_context.preparing.begin(tr("Open"), tr("Merging the members' recordings…"), merge);
+}
+
+void FileOpener::openRecording(const QString& path, const QString& beside)
+{
+    m_context.giveUpWork();
+    const bool isAgreed =
+        m_context.keeper.wouldLoseSomething(); // Only entries appended from now on need a question.
+    m_recordings.open(path, [this, path, beside, isAgreed](raft::Result<Recording> recording) {
+        if (!recording)
+            return complain(&m_context.window, Deed::OpenRecording, recording.error());
+        const auto show = [this, path, beside, read = std::make_shared<Recording>(std::move(*recording))] {
+            m_context.keeper.show(std::move(*read), QFileInfo(path).fileName());
+            if (!beside.isEmpty())
+                m_branches.compareWithFile(beside);
+        };
+        m_context.leaveCluster(show, isAgreed);
+    });
+}
+
+} // namespace app
+
+#include "moc_fileopener.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/window/logs/logopener.h"
+#include "app/window/runs/recordingopener.h"
+#include "app/window/windowcontext.h"
+
+class QTemporaryDir;
+
+namespace app {
+
+class BranchController;
+class LessonController;
+
+// Opens files from the command line, the Open dialog, and drag and drop. It tells their kinds apart by content, and
+// never starts a program.
+class FileOpener : public QObject {
+    Q_OBJECT
+
+public:
+    FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches);
+
+    void choose();
+    void chooseAnotherRun(); // of the log that is shown
+    void open(const QStringList& paths);
+    void openRecording(const QString& path,
+                       const QString& beside = {}); // does not ask about the current cluster
+    void giveUp();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void openRecordings(const QStringList& paths);
+    void openLogs(const QStringList& paths);
+    void refuse(const QString& reason);
+
+    const WindowContext& m_context;
+    LessonController& m_lessons;
+    BranchController& m_branches;
+    std::shared_ptr<QTemporaryDir> m_merged; // holds the merged recording while it is read
+    RecordingOpener m_recordings;
+};
+
+} // namespace app

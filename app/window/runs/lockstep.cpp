@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/runs/lockstep.h"
+
+#include "app/window/runs/comparison.h"
+#include "raftcore/scenario/keptrun.h"
+
+#include <QMainWindow>
+
+#include <algorithm>
+#include <utility>
+
+namespace app {
+
+using raft::cluster::Command;
+
+namespace {
+
+std::optional<raft::cluster::Planned> lastByHand(const raft::cluster::LabCluster& lab)
+{
+    const std::vector<raft::cluster::Planned> all = lab.schedule();
+    const auto last = std::find_if(all.rbegin(), all.rend(), [](const auto& each) { return each.byHand; });
+    return last == all.rend() ? std::nullopt : std::optional(*last);
+}
+
+// Packets and faults are numbered within one run, so the same number means something else in another.
+std::optional<Command> forAnotherRun(const Command& given, const raft::trace::ClusterState& state)
+{
+    if (const auto* heal = std::get_if<raft::cluster::command::Heal>(&given)) {
+        for (const raft::trace::ActiveFault& active : state.faults) {
+            if (active.id == heal->id)
+                return raft::cluster::command::HealSame{active.fault};
+        }
+        return std::nullopt;
+    }
+    return raft::scenario::isOfOnePacket(given) ? std::nullopt : std::optional(given);
+}
+
+} // namespace
+
+Lockstep::Lockstep(const WindowContext& context, Comparison& comparison)
+    : m_context(context)
+    , m_comparison(comparison)
+    , m_forker(&context.window)
+{
+    connect(&context.session, &ui::Session::submitted, this, &Lockstep::repeat);
+    connect(&context.keeper, &ClusterKeeper::leaving, this, &Lockstep::giveUp);
+    connect(&m_forker, &Forker::cancelled, this, &Lockstep::giveUp);
+    connect(&comparison, &Comparison::begun, this, [this] { m_rightBeforeUndo.clear(); });
+}
+
+void Lockstep::giveUp()
+{
+    m_forker.giveUp();
+    disconnect(m_refusals);
+    if (!std::exchange(m_pending, {}).empty())
+        m_context.warn(tr("The command reached only the left side."));
+}
+
+void Lockstep::repeat(const std::vector<Command>& commands)
+{
+    if (!m_comparison.sharesCommands()
+        || std::all_of(commands.begin(), commands.end(), &raft::cluster::isOfTheClock))
+        return;
+    const auto left = m_context.keeper.lab();
+    const auto given = left ? lastByHand(*left) : std::nullopt;
+    const raft::Time at = given ? given->at : m_context.session.cluster()->clock().now;
+    for (const Command& each : commands) {
+        if (raft::cluster::isOfTheClock(each))
+            continue;
+        if (auto same = forAnotherRun(each, m_context.session.state()))
+            m_pending.emplace_back(at, std::move(*same));
+        else
+            m_context.warn(tr("The command reached only the left side, because the right side has different "
+                              "packets and faults."));
+    }
+    if (m_pending.empty() || m_forker.isBusy())
+        return;
+    const auto right = m_context.keeper.labOf(m_comparison.other());
+    if (right)
+        (void)right->schedule(); // This waits for its thread, so that its clock is final.
+    if (right && right->clock().now <= at)
+        deliver(*right);
+    else
+        forkRight(m_comparison.otherSession().trace()->firstAtOrAfter(at + raft::Duration(1)) - 1, at);
+}
+
+void Lockstep::deliver(raft::cluster::LabCluster& lab)
+{
+    disconnect(m_refusals);
+    m_refusals = connect(&lab, &raft::cluster::Cluster::commandRefused, this, [this](const QString& reason) {
+        m_context.warn(tr("On the right: %1").arg(reason));
+    });
+    for (auto& [at, given] : std::exchange(m_pending, {})) {
+        lab.runTo(at);
+        lab.submit(std::move(given));
+    }
+}
+
+void Lockstep::forkRight(std::uint64_t n, raft::Time at)
+{
+    const BranchId right = m_comparison.other();
+    const ForkPlan plan{m_context.keeper.labOf(right), m_comparison.otherSession().trace(), n, at};
+    m_forker.fork(plan, [this, right, at](raft::Result<Forked> forked) {
+        if (!forked) {
+            m_pending.clear();
+            m_context.warn(tr("The command reached only the left side: %1")
+                               .arg(QString::fromStdString(forked.error().message)));
+        }
+        if (!forked || m_comparison.other() != right) {
+            giveUp();
+            return;
+        }
+        ClusterKeeper& keeper = m_context.keeper;
+        const BranchId id = keeper.addFork(right, std::move(forked->lab), std::move(forked->history),
+                                           {m_context.session.rate(), true, at});
+        deliver(*keeper.labOf(id));
+        m_comparison.compareWith(id);
+        keeper.renameBranch(id, keeper.branches().find(right)->name + u'′');
+    });
+}
+
+void Lockstep::undo(BranchId left, raft::Time at)
+{
+    const auto right = m_comparison.sharesCommands() ? m_context.keeper.labOf(m_comparison.other()) : nullptr;
+    const auto last = right ? lastByHand(*right) : std::nullopt;
+    if (!last || std::chrono::abs(last->at - at) > raft::Duration(1)) // A what-if gives commands 1 µs later.
+        return;
+    m_rightBeforeUndo[left] = m_comparison.other();
+    forkRight(last->events, at);
+}
+
+void Lockstep::redo()
+{
+    const auto found = m_rightBeforeUndo.find(m_context.keeper.branches().current());
+    if (found != m_rightBeforeUndo.end() && m_comparison.isOn())
+        m_comparison.compareWith(found->second);
+}
+
+} // namespace app
+
+#include "moc_lockstep.cpp" // NOLINT(bugprone-suspicious-include)

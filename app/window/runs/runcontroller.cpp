@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/runs/runcontroller.h"
+
+#include "app/window/complaint.h"
+#include "app/window/savepath.h"
+#include "app/window/startoptions.h"
+#include "app/window/tour/tourbar.h"
+#include "raftcore/storage/clusterdirectory.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/dialogs/newclusterdialog.h"
+#include "ui/rules/rulespanel.h"
+
+#include <QDir>
+#include <QFileDialog>
+#include <QMainWindow>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QSettings>
+
+#include <future>
+
+namespace app {
+
+constexpr QLatin1String ruleSetSetting("cluster/rules");
+
+RunController::RunController(const WindowContext& context)
+    : m_context(context)
+    , m_keeper(context.keeper)
+    , m_saving(&context.window)
+{
+    m_ruleSet = raft::ruleSetFromString(QSettings().value(ruleSetSetting).toString().toStdString())
+                    .value_or(m_ruleSet);
+    connect(&m_keeper, &ClusterKeeper::recordingEnded, this, &RunController::recordingEnded);
+    // Canceling may come too late.
+    connect(&m_saving, &BackgroundWork::cancelled, this, &RunController::directoryChanged);
+}
+
+void RunController::applyRuleSet(raft::RuleSet set)
+{
+    m_context.window.findChild<ui::RulesPanel*>()->applyRuleSet(set);
+}
+
+void RunController::rememberRuleSet(raft::RuleSet set)
+{
+    m_ruleSet = set;
+    QSettings().setValue(ruleSetSetting, QString::fromUtf8(raft::toString(set)));
+}
+
+void RunController::start(const StartOptions& options, TourBar& tour)
+{
+    if (options.rules || options.choosesSeed)
+        m_ruleSet = options.rules.value_or(
+            raft::RuleSet::Production); // a seed keeps giving the run that it always gave
+    raft::cluster::LiveOptions live = options.cluster;
+    raft::cluster::LabOptions lab = options.lab;
+    live.rules = lab.rules = raft::rulesOf(m_ruleSet);
+    if (options.isLab) {
+        startLab(lab, {live.rate, live.startPaused, {}});
+        return;
+    }
+    if (!options.choosesSeed)
+        live.firstElectionAfter = {}; // the timers run down in full view
+    const bool waits = tour.isWanted() && options.mayWaitForUser;
+    live.startPaused |= waits;
+    if (options.rules) { // a saved cluster opens with its own rules
+        const auto apply = [this, set = *options.rules, directory = live.directory] {
+            if (m_keeper.isLive() && !directory.isEmpty() && m_keeper.liveOptions().directory == directory)
+                applyRuleSet(set);
+        };
+        connect(&m_keeper, &ClusterKeeper::changed, this, apply, Qt::SingleShotConnection);
+    }
+    if (startLive(live, options.choosesNodes ? ClusterKeeper::Chosen::Nodes : ClusterKeeper::Chosen::Nothing)
+        && waits)
+        tour.offerStart(m_context.picture);
+}
+
+bool RunController::startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen,
+                              Then ifNot)
+{
+    m_context.say({}); // of a former one
+    m_context.giveUpWork();
+    if (!options.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(options.directory)) {
+        raft::cluster::LiveOptions saved = options;
+        saved.rules = {}; // the directory lists only the rules that differ from the defaults
+        return openCluster(saved, chosen, std::move(ifNot)), true; // its logs may be long
+    }
+    if (const auto started = m_keeper.startLive(options, chosen); !started)
+        return complain(&m_context.window, Deed::StartCluster, started.error()), false;
+    return true;
+}
+
+void RunController::openCluster(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen,
+                                Then ifNot)
+{
+    m_keeper.letGoOf(options.directory);
+    const bool isAgreed = m_keeper.wouldLoseSomething(); // who was asked once is not asked again
+    m_context.preparing.begin(
+        tr("Open cluster"), tr("Reading the logs in %1…").arg(QDir(options.directory).dirName()),
+        [this, options, chosen, isAgreed,
+         ifNot = std::move(ifNot)](const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
+            auto created = raft::cluster::LiveCluster::create(options, monitors(), progress);
+            if (!created) {
+                return [this, why = created.error(), ifNot] {
+                    complain(&m_context.window, Deed::StartCluster, why);
+                    if (ifNot)
+                        ifNot();
+                };
+            }
+            (*created)->moveToThread(thread());
+            const std::shared_ptr<raft::cluster::LiveCluster> cluster = std::move(*created);
+            return [this, options, chosen, isAgreed, cluster] {
+                leaveCluster([this, options, chosen, cluster] { m_keeper.show(cluster, options, chosen); },
+                             isAgreed);
+            };
+        });
+}
+
+bool RunController::startLab(const raft::cluster::LabOptions& options,
+                             const raft::cluster::LabCluster::Pace& pace)
+{
+    m_context.say({});
+    m_context.giveUpWork();
+    if (const auto started = m_keeper.startLab(options, pace); !started)
+        return complain(&m_context.window, Deed::StartLab, started.error()), false;
+    return true;
+}
+
+void RunController::newCluster()
+{
+    raft::cluster::LiveOptions former = m_keeper.liveOptions();
+    if (m_keeper.isLab()) {
+        const raft::cluster::LiveOptions live = former;
+        static_cast<raft::cluster::ClusterOptions&>(former) = m_keeper.labOptions();
+        former.trace = live.trace; // the dialog does not ask for it
+    }
+    former.firstElectionAfter = {};
+    former.rules = raft::rulesOf(m_ruleSet);
+    askForCluster(former, m_keeper.isLab() ? std::optional(m_keeper.labOptions().seed) : std::nullopt);
+}
+
+void RunController::askForCluster(const raft::cluster::LiveOptions& proposed,
+                                  std::optional<std::uint64_t> seedOfLab)
+{
+    ui::NewClusterDialog dialog(proposed, m_context.themes, &m_context.window);
+    if (seedOfLab)
+        dialog.proposeLab(*seedOfLab);
+    bool isDone = false;
+    while (!isDone
+           && dialog.exec() == QDialog::Accepted) { // who stays after all finds it as it was filled in
+        const auto hasFailed = std::make_shared<bool>(false);
+        isDone = leaveCluster([this, hasFailed, isLab = dialog.isLab(), lab = dialog.labOptions(),
+                               live = dialog.options()] {
+                     if (const auto set = raft::ruleSetOf(live.rules))
+                         rememberRuleSet(*set);
+                     const auto askAgain = [this, live] { askForCluster(live, std::nullopt); };
+                     *hasFailed =
+                         isLab ? !startLab(lab, {}) : !startLive(live, ClusterKeeper::Chosen::All, askAgain);
+                 })
+            && !*hasFailed;
+    }
+}
+
+bool RunController::leaveCluster(Then then, bool isAgreed)
+{
+    if (isAgreed || !m_keeper.wouldLoseSomething()) {
+        then();
+        return true;
+    }
+    QMessageBox box(QMessageBox::Question, tr("Unsaved cluster"),
+                    tr("This cluster has temporary disks, so its entries will be lost. Save it first?"),
+                    QMessageBox::Cancel, &m_context.window);
+    QPushButton* save = box.addButton(tr("Save…"), QMessageBox::AcceptRole);
+    QPushButton* drop = box.addButton(tr("Do not save"), QMessageBox::DestructiveRole);
+    box.setDefaultButton(save);
+    box.exec();
+    if (box.clickedButton() == save)
+        return saveCluster(std::move(then));
+    if (box.clickedButton() == drop)
+        then();
+    return box.clickedButton() == drop;
+}
+
+bool RunController::saveCluster(Then then)
+{
+    if (m_saving.isBusy()) {
+        m_context.say(tr("The cluster is already being saved."));
+        return false;
+    }
+    const auto cluster = m_keeper.liveCluster();
+    const QString path =
+        QFileDialog::getSaveFileName(&m_context.window, tr("Save cluster to a new directory"), {}, QString(),
+                                     nullptr, QFileDialog::DontConfirmOverwrite);
+    if (!cluster || path.isEmpty())
+        return false;
+    m_saving.begin(tr("Save cluster"), tr("Copying the nodes' disks…"),
+                   [this, cluster, path, then = std::move(then)](const BackgroundWork::Progress& progress) {
+                       std::promise<raft::Result<raft::Ok>> done;
+                       cluster->saveTo(
+                           path,
+                           [&done](raft::Result<raft::Ok> result) { done.set_value(std::move(result)); },
+                           progress);
+                       return BackgroundWork::Finish([this, path, then, saved = done.get_future().get()] {
+                           Q_EMIT directoryChanged(); // a temporary cluster lives there now
+                           if (!saved) {
+                               complain(&m_context.window, Deed::SaveCluster, saved.error());
+                               return;
+                           }
+                           m_context.say(tr("Saved the cluster to %1.").arg(path));
+                           if (then)
+                               then();
+                       });
+                   });
+    return true;
+}
+
+void RunController::toggleRecording()
+{
+    if (m_keeper.isRecording())
+        return m_keeper.stopRecording();
+    const QString path =
+        askSavePath(&m_context.window, tr("Record to a file"), QStringLiteral("cluster.raftlog"),
+                    tr("Recordings (*.raftlog *.raftlog.gz)"),
+                    {QStringLiteral(".raftlog"), QStringLiteral(".raftlog.gz")});
+    if (path.isEmpty())
+        return;
+    if (const auto started = m_keeper.startRecording(path); !started)
+        recordingEnded(path, QString::fromStdString(started.error().message));
+}
+
+void RunController::recordingEnded(const QString& path, const QString& problem)
+{
+    if (problem.isEmpty())
+        m_context.say(tr("Recorded to %1.").arg(path));
+    else
+        complain(&m_context.window, Deed::Record, raft::Error{problem.toStdString()});
+}
+
+} // namespace app
+
+#include "moc_runcontroller.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/window/windowcontext.h"
+
+#include <QObject>
+
+class QToolBar;
+
+namespace app {
+
+class LessonController;
+class TourBar;
+
+// Puts the tour under the toolbar, and hides it during lessons and presentations.
+class TourController : public QObject {
+    Q_OBJECT
+
+public:
+    TourController(const WindowContext& context, const LessonController& lessons);
+
+    [[nodiscard]] TourBar& bar() const { return *m_tour; }
+    void refresh();
+
+private:
+    const WindowContext& m_context;
+    const LessonController& m_lessons;
+    TourBar* m_tour;
+    QToolBar* m_stepsBar;
+};
+
+} // namespace app
