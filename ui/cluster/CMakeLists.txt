@@ -23,6 +23,7 @@ raftarium_library(ui_cluster
     lineparting.h
     linkcondition.cpp
     linkcondition.h
+    motion.cpp
     nodepainting.cpp
     picture.cpp
     picture.h

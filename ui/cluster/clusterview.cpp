@@ -2,6 +2,7 @@
 #include "ui/cluster/clusterview.h"
 
 #include "ui/actions/actionregistry.h"
+#include "ui/cluster/motion.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
@@ -47,7 +48,7 @@ ClusterView::ClusterView(Session& session, ThemeManager& themes, ActionRegistry&
     m_travel.setEasingCurve(QEasingCurve::InOutCubic);
     connect(&m_travel, &QVariantAnimation::valueChanged, this, [this] { Q_EMIT layoutChanged(); });
     connect(this, &ClusterView::layoutChanged, this, qOverload<>(&QWidget::update));
-    connect(&m_session, &Session::frameChanged, this, qOverload<>(&QWidget::update));
+    connect(&m_session, &Session::frameChanged, this, &ClusterView::onFrame);
     connect(&m_session, &Session::selectionChanged, this, &ClusterView::onSelectionChanged);
     connect(&m_session, &Session::hoverChanged, this, qOverload<>(&QWidget::update));
     connect(&m_session, &Session::transportChanged, this, qOverload<>(&QWidget::update));
@@ -253,6 +254,24 @@ void ClusterView::showFit()
 
 // ------------------------------------------------------------ the picture
 
+// At teaching speed most frames bring no event, and only a few pixels change.
+void ClusterView::onFrame()
+{
+    if (!isVisible() || m_session.state().n != m_builtAfter || !m_session.isRunning() || m_edit || m_overlay)
+        return update();
+    // Timers alone move about a pixel per frame at this speed, so every other frame is enough.
+    m_skipsFrame = !m_skipsFrame && m_picture.packets.empty() && m_session.rate() <= 0.05;
+    if (m_skipsFrame)
+        return;
+    const picture::Picture before = m_picture;
+    rebuild();
+    const auto region = picture::movedBetween(before, m_picture, m_themes.theme().size(SizeRole::Packet) + 3);
+    if (!region)
+        return update();
+    m_moved += *region;
+    update(*region);
+}
+
 void ClusterView::rebuild()
 {
     // Somebody joins, or a partition has made other datacentres: the rest makes room.
@@ -278,6 +297,7 @@ void ClusterView::rebuild()
             look.apart.push_back(packet->packet);
     }
     m_picture = picture::build(m_session.state(), look);
+    m_builtAfter = m_session.state().n;
     if (m_edit)
         m_edit(m_picture);
 }
@@ -307,9 +327,12 @@ void ClusterView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) con
     painting.paint(painter, picture::build(m_session.state(), lookAt(size, theme)), highlight, 1);
 }
 
-void ClusterView::paintEvent(QPaintEvent*)
+void ClusterView::paintEvent(QPaintEvent* event)
 {
-    rebuild();
+    const bool isMotion = event->rect() != rect() && event->region().subtracted(m_moved).isEmpty();
+    m_moved = {};
+    if (!isMotion)
+        rebuild();
     picture::Highlight highlight;
     highlight.selected = m_session.selected();
     highlight.hovered = m_session.hovered();
@@ -324,7 +347,12 @@ void ClusterView::paintEvent(QPaintEvent*)
         highlight.dragTo = m_pointer;
     }
     QPainter painter(this);
-    m_painter.paint(painter, m_picture, highlight, devicePixelRatioF());
+    // Qt copies pixels quickly only within a single rectangle.
+    for (const QRect& part : isMotion ? event->region() : QRegion(event->rect())) {
+        painter.setClipRect(part);
+        m_painter.paint(painter, m_picture, highlight, devicePixelRatioF());
+    }
+    painter.setClipping(false);
     if (m_overlay)
         m_overlay(painter, m_picture);
     if (!m_session.isOpen())

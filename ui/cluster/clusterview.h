@@ -111,6 +111,7 @@ private:
     };
 
     void onOpened();
+    void onFrame();
     void travel();
     void keepPlaces(); // as they are now: from here on the person puts them
     void noteMove(picture::Layout before);
@@ -146,6 +147,9 @@ private:
     picture::Picture m_picture;
     std::function<void(picture::Picture&)> m_edit;
     std::function<void(QPainter&, const picture::Picture&)> m_overlay;
+    std::uint64_t m_builtAfter = 0; // the event that m_picture shows
+    bool m_skipsFrame = false;
+    QRegion m_moved;                // since the last paint, if nothing else changed
     picture::Show m_show;
     picture::Layout m_layout, m_layoutBefore; // before a node was moved
     std::vector<Move> m_moves;

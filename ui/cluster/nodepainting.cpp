@@ -60,10 +60,13 @@ void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Pi
         painter.drawEllipse(node.center, node.radius * selectionRing, node.radius * selectionRing);
     }
     drawGlow(painter, node);
-    drawKeptBody(painter, node);
-    drawTimer(painter, node, m_shapesOnly ? nullptr : &m_stamps);
-    drawVotes(painter, node);
-    drawReceived(painter, node);
+    const QPointF reach = QPointF(1, 1) * (node.radius * 1.25 + 2);
+    if (!painter.hasClipping() || painter.clipBoundingRect().intersects({node.center - reach, node.center + reach})) {
+        drawKeptBody(painter, node);
+        drawTimer(painter, node, m_shapesOnly ? nullptr : &m_stamps);
+        drawVotes(painter, node);
+        drawReceived(painter, node);
+    }
     if (picture.labelled) {
         drawKeptWords(painter, node, picture, highlight);
     } else {

@@ -8,6 +8,8 @@
 #include "ui/cluster/walls.h"
 #include "ui/rules/rulesets.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 #include <cmath>
 #include <numbers>
@@ -330,6 +332,8 @@ Picture build(const ClusterState& state, const Look& look)
     for (std::size_t i = 0; i < placement.boxes.size(); ++i)
         picture.boxes.push_back({datacentres[i].name, i + 1, datacentres[i].nodes, placement.boxes[i]});
     addNodes(picture, state, placement, look);
+    if (std::any_of(picture.nodes.begin(), picture.nodes.end(), [](const NodeShape& node) { return !node.isDiskKnown; }))
+        picture.badges << QCoreApplication::translate("ui::ClusterPainter", "Timers and disks are unknown");
     addLinks(picture, state, look);
     addWalls(picture, state);
     addTraffic(picture, state, look);

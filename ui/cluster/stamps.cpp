@@ -74,7 +74,14 @@ void Stamps::arc(QPainter& painter, QPointF center, double radius, double width,
     const QRgb rgb = color.rgb() & RGB_MASK;
     const int edge = ring.image.width();
     auto* const bits = reinterpret_cast<QRgb*>(ring.image.bits());
-    for (const RingPixel& pixel : ring.pixels) {
+    const QRectF clip = painter.clipBoundingRect().adjusted(-2, -2, 2, 2);
+    const QRect seen = painter.hasClipping()
+        ? QRectF(clip.topLeft() * m_ratio - corner, clip.size() * m_ratio).toRect()
+        : ring.image.rect();
+    const auto first = std::partition_point(ring.pixels.begin(), ring.pixels.end(),
+                                            [&](const RingPixel& pixel) { return pixel.y < seen.top(); });
+    for (auto next = first; next != ring.pixels.end() && next->y <= seen.bottom(); ++next) {
+        const RingPixel& pixel = *next;
         const double beyond = std::min(pixel.along - share * whole, whole - pixel.along); // the nearer end
         const double distance =
             beyond <= 0 ? pixel.across : std::sqrt(beyond * beyond + pixel.across * pixel.across);

@@ -31,7 +31,7 @@ private:
         double along = 0, across = 0; // from the top and from the middle line, in device pixels
     };
     struct Ring {
-        std::vector<RingPixel> pixels;
+        std::vector<RingPixel> pixels; // row by row
         QImage image;
     };
     using Geometry = std::tuple<double, double, double, double>;

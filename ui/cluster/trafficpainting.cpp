@@ -84,7 +84,8 @@ QPointF besideLane(const FlowShape& flow, double share)
     return QPointF(-std::sin(angle), std::cos(angle)) * (flow.place * 6.0);
 }
 
-// In a large cluster a ribbon is about a pixel wide, and Qt draws hairlines many times faster than polygons.
+// In a large cluster a ribbon is about a pixel wide, and Qt draws hairlines many times faster than polygons,
+// provided that the painter is clipped to a rectangle.
 void drawFlowsAsLines(QPainter& painter, const Picture& picture, const Theme& theme, double calm)
 {
     for (const FlowShape& flow : picture.flows) {

@@ -6,6 +6,7 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/cluster/motion.h"
 #include "ui/events/eventsview.h"
 #include "ui/events/headline.h"
 #include "ui/faults/faultspanel.h"
@@ -80,6 +81,70 @@ private Q_SLOTS:
             return image.copy(20, 12, 60, 12);
         };
         QVERIFY(drawn({}) != drawn({"preVote"}));
+    }
+
+    void repaintingWhatMovedGivesTheWholePicture()
+    {
+        const ThemeManager themes;
+        picture::ClusterPainter painting(themes.theme());
+        raft::trace::History history(raft::test::syntheticElection());
+        int moved = 0;
+        for (std::uint64_t n = 1; n < history.store().size(); n += history.store().size() / 40) {
+            const int ratio = 1 + moved % 2;
+            const auto paint = [&](QImage image, const picture::Picture& shown, const QRegion& region) {
+                image.setDevicePixelRatio(ratio);
+                for (const QRect& part : region) {
+                    QPainter painter(&image);
+                    painter.setClipRect(part);
+                    painting.paint(painter, shown, {}, ratio);
+                }
+                return image;
+            };
+            const QRect all(0, 0, 640, 480);
+            picture::Look look;
+            look.size = all.size();
+            look.playhead = history.stateAfter(n).t;
+            const picture::Picture before = picture::build(history.current(), look);
+            look.playhead += Time(moved % 3 == 0 ? 20'000 : 700);
+            const picture::Picture after = picture::build(history.current(), look);
+            const auto region = picture::movedBetween(before, after, themes.theme().size(SizeRole::Packet) + 3);
+            if (!region || region->isEmpty())
+                continue;
+            ++moved;
+            const QImage old = paint(QImage(all.size() * ratio, QImage::Format_RGB32), before, all);
+            const QImage patched = paint(old, after, *region), whole = paint(old, after, all);
+            // Qt rounds differently where it clips an outline.
+            QVERIFY(std::equal(whole.bits(), whole.bits() + whole.sizeInBytes(), patched.bits(), [](int a, int b) { return std::abs(a - b) <= 2; }));
+        }
+        QVERIFY(moved > 10);
+    }
+
+    void unknownFactsAreNotShownAsKnown()
+    {
+        using namespace raft::trace;
+        const NodeId id("S1");
+        Header header = trace->header();
+        header.known = KnownFacts{Known::Terms, Known::Roles, Known::Logs};
+        const auto observed = std::make_shared<TraceStore>(header);
+        Started started;
+        started.disk = "unknown";
+        observed->append(Time(0), id, started);
+        observed->append(Time(0), id, EntryAppended{Index(1), std::make_shared<Entry>()});
+        observed->append(Time(9), id, Stopped{});
+        ThemeManager themes;
+        ActionRegistry actions(themes);
+        Session session;
+        session.open(nullptr, observed);
+        ClusterView view(session, themes, actions);
+        view.grab();
+        QCOMPARE(view.shownPicture().badges, QStringList{QStringLiteral("Timers and disks are unknown")});
+        QVERIFY(view.shownPicture().node(id)->log.at(0).durable); // not hatched
+        QCOMPARE(view.describeNode(id), QStringLiteral("S1 has not revealed its term yet.\nIts timers are unknown."));
+        QVERIFY(view.explain(EntryRef{id, Index(1)}).endsWith(u"durability unknown"));
+        QVERIFY(!LogsView(session, themes).itemName(0).contains(u"durable"));
+        session.follow();
+        QCOMPARE(view.describeNode(id), QStringLiteral("S1 is down. What its disk holds is unknown."));
+        QCOMPARE(session.state().node(id)->log.lastIndex(), Index(1));
     }
 
     void everyViewDrawsInEveryThemeAndSizeWithoutWarnings()

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "ui/cluster/picture.h"
+
+#include <QRegion>
+
+namespace ui::picture {
+
+// What must be repainted between two pictures that differ only in their playhead: the packets, which reach
+// `packetReach` from their centers, and the ends of the timers. None if it is simpler to repaint everything.
+std::optional<QRegion> movedBetween(const Picture& before, const Picture& after, double packetReach);
+
+} // namespace ui::picture
