@@ -280,7 +280,7 @@ private:
             const raft::EntryPtr& entry = log.at(index);
             if (std::exchange(tracks.shown[index], entry) != entry)
                 tracks.entries.append(QJsonArray{frame(), whole(index.value()), whole(entry->term.value()),
-                                                 textOf(ui::Narrator::entry(*entry))});
+                                                 entry->term == raft::Term() ? 0 : textOf(ui::Narrator::entry(*entry))});
         }
         tracks.changedFrom = log.lastIndex().next();
     }

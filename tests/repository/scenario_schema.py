@@ -100,10 +100,12 @@ def main(arguments):
     wrong = 0
     files = [path for path in sorted(folder.glob("*.json")) if path.name != "schema.json"]
     translations = sorted(folder.glob("*/*.json"))
+    files += sorted(folder.parent.glob("exercises/*.json"))
+    translations += sorted(folder.parent.glob("exercises/*/*.json"))
     for path, shape in [(path, schema) for path in files] + [(path, schema["$defs"]["translation"]) for path in translations]:
         value = json.loads(path.read_text(encoding="utf-8"))
         for error in Schema(schema).errors(value, shape) or wordless(value):
-            print(f"{path.relative_to(folder)}: {error}")
+            print(f"{path.relative_to(folder.parent)}: {error}")
             wrong += 1
     print(f"{len(files)} scenarios and {len(translations)} translations checked: {wrong} mistakes")
     return 1 if wrong or not files else 0

@@ -11,7 +11,7 @@ import pathlib
 import re
 import sys
 
-TOLD = {"title", "about", "moral", "caption", "why", "text", "answers", "say"}  # members that are words for a person
+TOLD = {"title", "about", "moral", "caption", "why", "text", "answers", "say", "try", "hints"}  # members that are words for a person
 # Nodes and numbers, and the words of the program and of commands, stay as they are.
 KEPT = (("names in braces", r"\{[^}]*\}"), ("sections", r"§[\d.]*\d"), ("nodes", r"\bS\d+"), ("numbers", r"\d+"),
         ("values", r"\bx = \w+"),
@@ -54,9 +54,9 @@ def text_problems(language, english, text):
     return found
 
 
-def problems(root):
+def problems(root, kind="scenarios"):
     root = pathlib.Path(root)
-    folder = root / "resources" / "scenarios"
+    folder = root / "resources" / kind
     languages = sorted({path.stem.split("_", 1)[1] for path in (root / "translations").glob("raftarium_*.ts")} - {"en"})
     scenarios = [path for path in sorted(folder.glob("*.json")) if path.name != "schema.json"]
     found = [f"{path.relative_to(folder)}: there is no such scenario or language" for path in sorted(folder.glob("*/*.json"))
@@ -82,6 +82,7 @@ def problems(root):
 
 if __name__ == "__main__":
     found, languages, scenarios = problems(sys.argv[1])
+    found += problems(sys.argv[1], "exercises")[0] + problems(sys.argv[1], "course")[0]
     print("\n".join(found) or f"{len(scenarios)} scenarios are told in {', '.join(languages)}")
     if not scenarios or not languages:
         found.append("nothing was checked")

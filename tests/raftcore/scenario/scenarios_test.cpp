@@ -77,8 +77,9 @@ private Q_SLOTS:
         QVERIFY(!first->report.moments.empty());
         std::uint64_t previous = 0;
         for (const Moment& moment : first->report.moments) {
-            // The window shows one caption for each event.
-            QVERIFY2(std::exchange(previous, moment.n) < moment.n, moment.caption.c_str());
+            // Only the introduction, which builds up the picture part by part, has several captions for one event.
+            QVERIFY2(previous < moment.n || (previous == moment.n && name.startsWith(u"00-intro")), moment.caption.c_str());
+            previous = moment.n;
             QVERIFY2(QString::fromStdString(moment.caption).count(QStringLiteral(". ")) <= 1, moment.caption.c_str()); // two sentences
             // A caption comes before the commands of its step, so it cannot describe a fault that they inject.
             static const QRegularExpression cutOff(QStringLiteral("is isolated|(is|are) (now )?cut|A partition|cannot reach"));

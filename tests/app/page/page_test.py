@@ -1,0 +1,206 @@
+# SPDX-License-Identifier: MIT
+"""Opens exported pages in Chromium. usage: page_test.py RAFTARIUM_CLI"""
+import base64
+import html
+import json
+import os
+import random
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+import zlib
+from pathlib import Path
+
+from selenium import webdriver
+from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.common.keys import Keys
+from selenium.webdriver.support.wait import WebDriverWait
+
+CLI = Path(sys.argv.pop(1)).resolve()
+RESOURCES = Path(__file__).resolve().parents[3] / "resources"
+FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
+         "--disable-component-update", "--disable-sync", "--window-size=1280,800"]
+SHOWN_AT = """
+const [link, done] = arguments;
+const read = () => done(Object.fromEntries([...document.querySelectorAll(".node")].map((node, i) => {
+  const cells = [...document.querySelectorAll("#logs tr")[i + 1].querySelectorAll(".entry")];
+  return [node.querySelector(".name").textContent, {
+    role: node.querySelector(".role").textContent.replace("-", "").replace(", paused", ""),
+    term: Number(node.querySelector(".term").textContent),
+    log: cells.map(cell => [Number(cell.dataset.index), Number(cell.textContent)])}];
+})));
+addEventListener("hashchange", read, {once: true});
+location.hash = link;
+"""
+
+
+def running_nodes(events, time):
+    """Folds a recording without Raftarium's code."""
+    nodes = {}
+    for event in (each for each in events if each["t"] <= time and "node" in each):
+        node, kind = nodes.setdefault(event["node"], {"role": "down", "log": []}), event["kind"]
+        first, last = 0, float("inf")
+        if kind == "started":
+            node.update(role="follower", term=event["term"])
+            first, last = event["firstIndex"], event["lastIndex"]
+        elif kind == "stopped":
+            node["role"] = "down"
+        elif kind in ("role", "term"):
+            node[kind] = event["to"]
+        elif kind in ("append", "loaded"):
+            node["log"] = [each for each in node["log"] if each[0] < event["index"]] + [[event["index"], event["term"]]]
+        elif kind == "truncate":
+            last = event["from"] - 1
+        elif kind == "compacted":
+            first = event["firstIndex"]
+        elif kind == "snapshot" and event["what"] == "installed":
+            first = event["why"]["firstIndex"]
+        node["log"] = [each for each in node["log"] if first <= each[0] <= last]
+    return {name: node for name, node in nodes.items() if node["role"] != "down"}
+
+
+class Page(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        options = webdriver.ChromeOptions()
+        options.binary_location = shutil.which("chromium")
+        for flag in FLAGS + (["--no-sandbox"] if os.geteuid() == 0 else []):
+            options.add_argument(flag)
+        service = Service(shutil.which("chromedriver"))
+        cls.browser = cls.enterClassContext(webdriver.Chrome(service=service, options=options))
+
+    def tearDown(self):
+        self.assertEqual(self.browser.execute_script("return performance.getEntriesByType('resource')"), [])
+        self.browser.switch_to.default_content()
+        # Script errors and requests that the page's policy blocked would be here.
+        self.assertEqual([each for each in self.browser.get_log("browser") if each["level"] == "SEVERE"], [])
+
+    def cli(self, *arguments, fails=False):
+        done = subprocess.run([CLI, *arguments], cwd=self.folder, capture_output=True, encoding="utf-8")
+        self.assertEqual(done.returncode != 0, fails, done.stderr)
+        return done.stderr if fails else done.stdout
+
+    def find(self, selector):
+        return self.browser.find_element("css selector", selector)
+
+    def wait(self, condition):
+        WebDriverWait(self.browser, 120, 0.05).until(lambda _: condition())
+
+    def open(self, page, link="", ready=".node"):
+        (self.folder / "page.html").write_text(page, encoding="utf-8")
+        self.browser.get("about:blank")
+        self.browser.get(f"{(self.folder / 'page.html').as_uri()}#{link}")
+        self.wait(lambda: self.find(ready))
+
+    def press(self, *keys):
+        webdriver.ActionChains(self.browser).send_keys(*keys).perform()
+
+    def compare_with_recording(self, begin=0, end=float("inf")):
+        lines = (self.folder / "run.raftlog").read_text(encoding="utf-8").splitlines()
+        events = [json.loads(line) for line in lines[1:-1]]
+        changes = {each["t"] - before for each in events for before in (0, 1)
+                   if each["kind"] in ("role", "term", "append", "truncate", "snapshot") and begin < each["t"] <= end}
+        for time in [begin] + random.Random(1).sample(sorted(changes), 16):
+            shown = self.browser.execute_async_script(SHOWN_AT, f"t={time / 1e6:.7f}")
+            running = {name: node for name, node in shown.items() if node["role"] != "down"}
+            self.assertEqual(running, running_nodes(events, time), time)
+
+    def test_lessons_show_their_traces(self):
+        for name in ("figure-7", "figure-8", "snapshots", "membership-joint"):
+            with self.subTest(name):
+                self.cli("scenario", "run", name, "--variant", "standard", "--trace", "run.raftlog")
+                self.open(self.cli("scenario", "export", name))
+                self.compare_with_recording()
+
+    def test_a_range_shows_its_trace(self):
+        self.cli("scenario", "run", "figure-8", "--variant", "standard", "--trace", "run.raftlog")
+        self.open(self.cli("trace", "export", "run.raftlog", "--format", "html", "--from", "75ms", "--to", "400ms"))
+        self.compare_with_recording(75_000, 400_000)
+
+    def test_a_long_run_is_refused_with_a_range_that_fits(self):
+        long = {"scenario": 1, "title": "Long", "cluster": {"nodes": 9, "heartbeat": "5ms"},
+                "steps": [{"until": {"time": "1s", "events": 210_000}, "within": "2min"}]}
+        (self.folder / "long.json").write_text(json.dumps(long))
+        self.cli("scenario", "run", "long.json", "--trace", "long.raftlog")
+        export = ["trace", "export", "long.raftlog", "--format", "html"]
+        advice = re.search(r"--from \w+ --to \w+", self.cli(*export, fails=True))
+        self.open(self.cli(*export, *advice.group().split()))
+
+    def test_keyboard_questions_and_links(self):
+        page = self.cli("scenario", "export", "figure-8")
+        self.open(page)
+        self.press(" ")
+        self.wait(lambda: self.find("#position").text == "1 of 6")
+        self.open(page, "step=4")
+        self.find("#answer-0").send_keys(Keys.ENTER)
+        self.assertIn("Not quite. A majority protects", self.find(".feedback").text)
+        self.press(Keys.PAGE_DOWN)
+        self.assertEqual(self.find("button.right").text, "No, it is from an earlier term")
+        self.assertEqual(self.find("#position").text, "4 of 6")
+        self.press(Keys.ARROW_RIGHT)
+        self.wait(lambda: self.find("#position").text == "5 of 6")
+        self.press(Keys.ARROW_LEFT, Keys.ARROW_LEFT, ".", ".")
+        shown = self.find("#player").text
+        self.open(page, self.browser.current_url.split("#")[1])
+        self.assertEqual(self.find("#player").text, shown)
+        self.find("#scrub").click()
+        self.assertNotEqual(self.find("#player").text, shown)
+
+    def test_messages_move(self):
+        self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")
+        place = self.find("#cluster .ask").get_attribute("transform")
+        self.browser.execute_async_script(SHOWN_AT, "t=0.008")
+        self.assertNotEqual(self.find("#cluster .ask").get_attribute("transform"), place)
+
+    def test_text_stays_text_in_a_narrow_frame(self):
+        text = "</script></title><!--<img src=x> %1 %8 $& &amp;"
+        lesson = {"scenario": 1, "title": text, "about": text,
+                  "steps": [{"caption": text, "ask": {"text": text, "answers": [text, "x" * 200], "right": 0}}]}
+        (self.folder / "text.json").write_text(json.dumps(lesson))
+        page = html.escape(self.cli("scenario", "export", "text.json"))
+        self.open(f'<meta charset="utf-8"><iframe width="340" height="640" sandbox="allow-scripts" srcdoc="{page}">',
+                  ready="iframe")
+        self.browser.switch_to.frame(0)
+        self.wait(lambda: self.find(".node"))
+        self.find("#next").send_keys(Keys.ENTER)
+        for selector in ("#title", "#caption .text", ".question", "#answer-0"):
+            self.assertEqual(self.find(selector).text, text)
+        self.assertLessEqual(self.browser.execute_script("return document.documentElement.scrollWidth"), 340)
+
+    def test_colors_follow_the_system(self):
+        page = self.cli("scenario", "export", "1", "--language", "de")
+        for scheme in ("dark", "light"):
+            features = [{"name": "prefers-color-scheme", "value": scheme}]
+            self.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": features})
+            self.open(page)
+            self.assertEqual(self.find("html").value_of_css_property("color-scheme"), scheme)
+        self.assertEqual(self.browser.title, "Die erste Wahl")
+
+    def test_the_course_is_small_and_keeps_its_solutions(self):
+        page = self.cli("scenario", "export", "all")
+        data = re.search(r'type="application/json">(.*?)</script>', page).group(1)
+        course = json.loads(data)
+        player = len(page) - len(data) + len(json.dumps(course["labels"]))
+        lessons = {lesson["id"]: lesson for chapter in course["chapters"] for lesson in chapter["lessons"]}
+        for name, lesson in lessons.items():
+            self.assertLess(player + len(json.dumps(lesson)), 500_000, name)
+        for path in (RESOURCES / "exercises").glob("*.json"):
+            original, lesson = json.loads(path.read_text(encoding="utf-8")), lessons[path.stem]
+            film = json.loads(zlib.decompress(base64.b64decode(lesson["variants"][0]["film"])))
+            self.assertEqual(film["end"], film["captions"][-1]["time"])
+            for secret in (original["moral"], original["exercise"]["questions"][0]["why"], '"solution"', '"right"'):
+                self.assertNotIn(secret, f"{lesson}{film}")
+        self.open(page, ready="nav a")
+        self.find("nav a").click()
+        self.wait(lambda: self.find(".node"))
+        self.assertEqual(self.browser.find_elements("css selector", ".node .term"), [])  # not introduced yet
+        self.press(Keys.END, Keys.ARROW_RIGHT)
+        self.wait(lambda: self.browser.title == course["chapters"][0]["lessons"][1]["title"])
+
+
+if __name__ == "__main__":
+    unittest.main()
