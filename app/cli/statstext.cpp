@@ -2,6 +2,8 @@
 #include "app/cli/statstext.h"
 
 #include "app/cli/banner.h"
+#include "app/support/console.h"
+#include "raftcore/index/runindex.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
 
@@ -13,9 +15,10 @@
 
 namespace cli {
 
-using raft::check::Durations;
-using raft::check::PacketFates;
-using raft::check::Statistics;
+using raft::index::Durations;
+using raft::index::PacketFates;
+using raft::index::Statistics;
+using raft::trace::Known;
 using namespace ui;
 
 namespace {
@@ -69,60 +72,66 @@ QJsonObject asJson(const PacketFates& packets)
 
 } // namespace
 
-QString toText(const Statistics& s)
+QString toText(const raft::index::RunIndex& run)
 {
+    const Statistics s = run.statistics();
     QStringList lines = rulesWereOffBanner(s.rulesOff);
     const auto add = [&lines](const QString& label, const QString& value) { lines << QStringLiteral("%1  %2").arg(label.leftJustified(22), value); };
+    const auto known = [&run](Known fact, const QString& value) { return run.knows(fact) ? value : StatsTr::tr("unknown"); };
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
-    add(StatsTr::tr("Terms"), text::of(s.highestTerm));
-    add(StatsTr::tr("Elections"), StatsTr::tr("%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)", nullptr, static_cast<int>(s.elections.campaigns))
+    add(StatsTr::tr("Terms"), known(Known::Terms, text::of(s.highestTerm)));
+    add(StatsTr::tr("Elections"), known(Known::Roles, StatsTr::tr("%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)", nullptr, static_cast<int>(s.elections.campaigns))
                              .arg(text::of(s.elections.transferred), text::of(s.elections.won),
-                                  text::of(s.elections.failed), text::of(s.elections.splitVotes)));
-    add(StatsTr::tr("Election durations"), spread(s.elections.durations));
-    add(StatsTr::tr("Without a leader"), StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
-                                    .arg(text::duration(s.leaderless), text::duration(s.longestLeaderless)));
-    add(StatsTr::tr("Committed"), StatsTr::tr("%Ln entries, %1 per second", nullptr, static_cast<int>(s.committed)).arg(QLocale().toString(s.committedPerSecond(), 'f', 1)));
-    add(StatsTr::tr("Commit latency"), spread(s.commitLatency));
-    add(StatsTr::tr("Requests"), StatsTr::tr("%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown").arg(text::of(s.requests), text::of(s.ok), text::of(s.refused), text::of(s.unknown)));
-    add(StatsTr::tr("Request latency"), spread(s.requestLatency));
-    add(StatsTr::tr("Sessions"), StatsTr::tr("%1 opened, %2 closed").arg(text::of(s.sessionsOpened), text::of(s.sessionsClosed)));
-    add(StatsTr::tr("Retries"), StatsTr::tr("%1; answered from a session: %2").arg(text::of(s.retries), text::of(s.duplicates)));
+                                  text::of(s.elections.failed), text::of(s.elections.splitVotes))));
+    add(StatsTr::tr("Election durations"), known(Known::Roles, spread(s.elections.durations)));
+    add(StatsTr::tr("Without a leader"), known(Known::Roles, StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
+                                    .arg(text::duration(s.leaderless), text::duration(s.longestLeaderless))));
+    add(StatsTr::tr("Unable to commit"), s.unavailable ? StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.unavailable->times))
+                                                             .arg(text::duration(s.unavailable->total), text::duration(s.unavailable->longest))
+                                                       : StatsTr::tr("unknown"));
+    add(StatsTr::tr("Committed"), known(Known::Commits, StatsTr::tr("%Ln entries, %1 per second", nullptr, static_cast<int>(s.committed)).arg(QLocale().toString(s.committedPerSecond(), 'f', 1))));
+    add(StatsTr::tr("Commit latency"), known(Known::Commits, spread(s.commitLatency)));
+    add(StatsTr::tr("Requests"), known(Known::Clients, StatsTr::tr("%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown").arg(text::of(s.requests), text::of(s.ok), text::of(s.refused), text::of(s.unknown))));
+    add(StatsTr::tr("Request latency"), known(Known::Clients, spread(s.requestLatency)));
+    add(StatsTr::tr("Sessions"), known(Known::Reasons, StatsTr::tr("%1 opened, %2 closed").arg(text::of(s.sessionsOpened), text::of(s.sessionsClosed))));
+    add(StatsTr::tr("Retries"), known(Known::Clients, StatsTr::tr("%1; answered from a session: %2").arg(text::of(s.retries), text::of(s.duplicates))));
     const auto reads = [&s](raft::ReadMode mode) {
         const auto found = s.reads.find(mode);
         return text::of(found == s.reads.end() ? 0 : found->second);
     };
-    add(StatsTr::tr("Reads"), StatsTr::tr("%1 through the log, %2 by ReadIndex, %3 by lease, %4 local")
-                         .arg(reads(raft::ReadMode::Log), reads(raft::ReadMode::ReadIndex), reads(raft::ReadMode::Lease), reads(raft::ReadMode::Local)));
-    add(StatsTr::tr("Pre-votes"), StatsTr::tr("%1 requested").arg(text::of(s.elections.preVotes)));
-    add(StatsTr::tr("Leadership transfers"), StatsTr::tr("%1 started, %2 completed, %3 canceled, %4 rejected")
-                             .arg(text::of(s.transfers.begun), text::of(s.transfers.done), text::of(s.transfers.givenUp), text::of(s.transfers.refused)));
-    add(StatsTr::tr("Membership changes"), StatsTr::tr("%1 completed, %2 canceled, %3 rejected")
-                                      .arg(text::of(s.memberChanges), text::of(s.memberChangesGivenUp), text::of(s.memberChangesRefused)));
-    add(StatsTr::tr("Snapshots"), StatsTr::tr("%1 taken (%2 bytes), %3 installed (%4 bytes), log compactions: %5")
+    add(StatsTr::tr("Reads"), known(Known::Reasons, StatsTr::tr("%1 through the log, %2 by ReadIndex, %3 by lease, %4 local")
+                         .arg(reads(raft::ReadMode::Log), reads(raft::ReadMode::ReadIndex), reads(raft::ReadMode::Lease), reads(raft::ReadMode::Local))));
+    add(StatsTr::tr("Pre-votes"), known(Known::Messages, StatsTr::tr("%1 requested").arg(text::of(s.elections.preVotes))));
+    add(StatsTr::tr("Leadership transfers"), known(Known::Reasons, StatsTr::tr("%1 started, %2 completed, %3 canceled, %4 rejected")
+                             .arg(text::of(s.transfers.begun), text::of(s.transfers.done), text::of(s.transfers.givenUp), text::of(s.transfers.refused))));
+    add(StatsTr::tr("Membership changes"), known(Known::Reasons, StatsTr::tr("%1 completed, %2 canceled, %3 rejected")
+                                      .arg(text::of(s.memberChanges), text::of(s.memberChangesGivenUp), text::of(s.memberChangesRefused))));
+    add(StatsTr::tr("Snapshots"), known(Known::Reasons, StatsTr::tr("%1 taken (%2 bytes), %3 installed (%4 bytes), log compactions: %5")
                              .arg(text::of(s.snapshots.taken), text::of(s.snapshots.bytesTaken), text::of(s.snapshots.installed),
-                                  text::of(s.snapshots.bytesInstalled), text::of(s.snapshots.compactions)));
-    add(StatsTr::tr("Disk writes"), StatsTr::tr("%1; %2").arg(text::of(s.writes), spread(s.writeDurations)));
-    add(StatsTr::tr("Packets"), fates(s.packets));
+                                  text::of(s.snapshots.bytesInstalled), text::of(s.snapshots.compactions))));
+    add(StatsTr::tr("Disk writes"), known(Known::Disks, StatsTr::tr("%1; %2").arg(text::of(s.writes), spread(s.writeDurations))));
+    add(StatsTr::tr("Packets"), known(Known::Messages, fates(s.packets)));
     for (const auto& [kind, packets] : s.packetsByKind)
         add(QStringLiteral("  ") + Narrator::messageName(kind), fates(packets));
-    add(StatsTr::tr("Faults"), text::of(s.faults));
+    add(StatsTr::tr("Faults"), known(Known::Faults, text::of(s.faults)));
     add(StatsTr::tr("Violations"), text::of(s.violations));
     lines << QString() << StatsTr::tr("Leaders");
-    for (const raft::check::Reign& reign : s.reigns)
+    for (const raft::index::Reign& reign : s.reigns)
         lines << StatsTr::tr("  term %1: %2 from %3 %4")
                      .arg(text::of(reign.term), text::of(reign.leader), text::clock(reign.from),
                           reign.to ? StatsTr::tr("to %1").arg(text::clock(*reign.to)) : StatsTr::tr("until the end"));
     lines << QString() << StatsTr::tr("Nodes");
-    for (const raft::check::NodeStatistics& node : s.nodes) {
+    for (const raft::index::NodeStatistics& node : s.nodes) {
         lines << StatsTr::tr("  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8")
-                     .arg(text::of(node.node), text::of(node.term), text::of(node.commitIndex), text::duration(node.leading), text::duration(node.down),
-                          text::duration(node.paused), text::of(node.campaigns), text::of(node.starts));
+                     .arg(text::of(node.node), text::of(node.term), known(Known::Commits, text::of(node.commitIndex)), text::duration(node.leading), known(Known::Faults, text::duration(node.down)),
+                          known(Known::Faults, text::duration(node.paused)), text::of(node.campaigns), text::of(node.starts));
     }
     return lines.join(QLatin1Char('\n'));
 }
 
-QString toJson(const Statistics& s)
+QString toJson(const raft::index::RunIndex& run)
 {
+    const Statistics s = run.statistics();
     QJsonObject kinds, packets;
     for (const auto& [kind, count] : s.eventsByKind)
         kinds.insert(QString::fromStdString(kind), static_cast<qint64>(count));
@@ -134,12 +143,12 @@ QString toJson(const Statistics& s)
     QJsonArray reigns, nodes, rulesOff;
     for (const std::string& name : s.rulesOff)
         rulesOff.append(QString::fromStdString(name));
-    for (const raft::check::Reign& reign : s.reigns)
+    for (const raft::index::Reign& reign : s.reigns)
         reigns.append(QJsonObject{{QStringLiteral("term"), static_cast<qint64>(reign.term.value())},
                                   {QStringLiteral("leader"), text::of(reign.leader)},
                                   {QStringLiteral("fromUs"), static_cast<qint64>(reign.from.count())},
                                   {QStringLiteral("toUs"), reign.to ? QJsonValue(static_cast<qint64>(reign.to->count())) : QJsonValue()}});
-    for (const raft::check::NodeStatistics& node : s.nodes)
+    for (const raft::index::NodeStatistics& node : s.nodes)
         nodes.append(QJsonObject{{QStringLiteral("node"), text::of(node.node)},
                                  {QStringLiteral("term"), static_cast<qint64>(node.term.value())},
                                  {QStringLiteral("commitIndex"), static_cast<qint64>(node.commitIndex.value())},
@@ -158,6 +167,7 @@ QString toJson(const Statistics& s)
                           {QStringLiteral("splitVotes"), static_cast<qint64>(s.elections.splitVotes)},
                           {QStringLiteral("electionDurations"), asJson(s.elections.durations)},
                           {QStringLiteral("leaderlessUs"), static_cast<qint64>(s.leaderless.count())},
+                          {QStringLiteral("unavailableUs"), s.unavailable ? QJsonValue(static_cast<qint64>(s.unavailable->total.count())) : QJsonValue()},
                           {QStringLiteral("committed"), static_cast<qint64>(s.committed)},
                           {QStringLiteral("committedPerSecond"), s.committedPerSecond()},
                           {QStringLiteral("commitLatency"), asJson(s.commitLatency)},
@@ -190,6 +200,33 @@ QString toJson(const Statistics& s)
                           {QStringLiteral("reigns"), reigns},
                           {QStringLiteral("nodes"), nodes}};
     return QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Indented)).trimmed();
+}
+
+QString toText(const std::array<ComparedRun, 2>& runs)
+{
+    const auto& [a, b] = runs;
+    const auto line = [](const std::string& label, const std::string& left, const std::string& right) {
+        return QString::fromStdString(label).leftJustified(24) + QString::fromStdString(left).rightJustified(19) + QString::fromStdString(right).rightJustified(19);
+    };
+    QStringList lines{QStringLiteral("A: ") + app::console::oneLine(a.path), QStringLiteral("B: ") + app::console::oneLine(b.path), QString(), line("", "A", "B")};
+    for (std::size_t i = 0; i < a.rows.size(); ++i)
+        lines << line(a.rows[i].label, a.rows[i].text, b.rows[i].text);
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString toJson(const std::array<ComparedRun, 2>& runs)
+{
+    const auto side = [](const ComparedRun& run) {
+        QJsonObject all{{QStringLiteral("file"), run.path}};
+        for (const raft::index::OutcomeRow& row : run.rows)
+            all.insert(QString::fromStdString(row.key), row.value ? QJsonValue(static_cast<qint64>(*row.value)) : QJsonValue());
+        const char* unbroken = run.safety.scope == raft::index::SafetyResult::Scope::Whole ? "holds" : "partly-checked";
+        const char* broken = run.safety.violations > run.safety.excused ? "violated" : "assumption-broken";
+        all.insert(QStringLiteral("safety"), QLatin1String(run.safety.violations == 0 ? unbroken : broken));
+        return all;
+    };
+    const QJsonObject both{{QStringLiteral("a"), side(runs[0])}, {QStringLiteral("b"), side(runs[1])}};
+    return QString::fromUtf8(QJsonDocument(both).toJson(QJsonDocument::Indented)).trimmed();
 }
 
 } // namespace cli

@@ -1,13 +1,23 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/check/statistics.h"
+#include "raftcore/index/outcome.h"
 
 #include <QString>
 
+#include <array>
+
 namespace cli {
 
-QString toText(const raft::check::Statistics& statistics); // for a person
-QString toJson(const raft::check::Statistics& statistics); // one object; durations in microseconds
+QString toText(const raft::index::RunIndex& run);
+QString toJson(const raft::index::RunIndex& run);
+
+struct ComparedRun {
+    QString path;
+    raft::index::SafetyResult safety;
+    std::vector<raft::index::OutcomeRow> rows;
+};
+QString toText(const std::array<ComparedRun, 2>& runs);
+QString toJson(const std::array<ComparedRun, 2>& runs);
 
 } // namespace cli

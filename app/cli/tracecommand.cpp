@@ -3,17 +3,18 @@
 
 #include "app/cli/banner.h"
 #include "app/cli/exportcommand.h"
-#include "app/cli/help.h"
 #include "app/cli/statstext.h"
 #include "app/cli/terminal.h"
+#include "app/support/commandline.h"
 #include "app/support/console.h"
-#include "raftcore/check/statistics.h"
+#include "app/support/progress.h"
 #include "raftcore/check/verdict.h"
 #include "raftcore/cluster/lab/replay.h"
+#include "raftcore/index/indexer.h"
 #include "raftcore/trace/file.h"
+#include "ui/narration/diagnosis.h"
 #include "ui/narration/text.h"
 
-#include <QCommandLineParser>
 #include <QCoreApplication>
 
 #include <optional>
@@ -48,23 +49,85 @@ void tellHistory(const raft::check::LinearizabilitySummary& history)
         printLine(TraceTr::tr("Keys for which the linearizability check reached its limit without a result: %1").arg(ui::text::of(history.undecided)));
 }
 
-int check(const QString& path)
+// What one pass over a recording finds.
+struct Survey {
+    raft::trace::Header header;
+    std::string remark;
+    raft::check::Verdict verdict;
+    raft::index::RunIndex run;
+    std::unique_ptr<raft::trace::TraceStore> events; // of another program's run, to quote as proof
+};
+enum class Sought : std::uint8_t { Verdict, Index, Both };
+
+// Prints the reason if it fails.
+std::optional<Survey> survey(const QString& path, Sought wanted)
 {
-    const auto verdict = raft::check::checkFile(path.toStdString());
-    if (!verdict) {
-        Terminal::problem(QString::fromStdString(verdict.error().message));
-        return 3;
+    Survey found;
+    std::optional<raft::check::TraceChecker> checker;
+    std::optional<raft::index::Indexer> indexer;
+    app::Progress progress(TraceTr::tr("Reading events"));
+    const auto remark = raft::trace::streamFile(
+        path.toStdString(),
+        [&](const raft::trace::Header& header) {
+            found.header = header;
+            if (wanted != Sought::Index)
+                checker.emplace(header);
+            if (wanted != Sought::Verdict)
+                indexer.emplace(header);
+            else if (!raft::check::judgedProperties(header).empty())
+                found.events = std::make_unique<raft::trace::TraceStore>(header);
+        },
+        [&](const raft::trace::Event& event) {
+            if (checker)
+                checker->observe(event);
+            if (indexer)
+                indexer->add(event);
+            if (found.events)
+                found.events->append(event);
+            if (event.n % 4'096 == 0)
+                progress.set(event.n, 0);
+            return true;
+        });
+    if (!remark) {
+        Terminal::problem(QString::fromStdString(remark.error().message));
+        return std::nullopt;
     }
+    found.remark = *remark;
+    if (checker) {
+        checker->conclude();
+        found.verdict = checker->verdict();
+    }
+    if (indexer)
+        found.run = indexer->index();
+    return found;
+}
+
+void tellProof(const raft::trace::Violated& violated, const raft::trace::TraceStore& events)
+{
+    if (const QString diagnosis = ui::diagnosisText(violated); !diagnosis.isEmpty())
+        printLine(QStringLiteral("  ") + diagnosis);
+    for (const std::uint64_t n : violated.events) {
+        if (raft::trace::Event event; events.read(n, event))
+            printLine(QStringLiteral("    ") + ui::proofText(events.header(), event));
+    }
+}
+
+int check(const app::CommandLine& command)
+{
+    const auto found = survey(command.words().first(), Sought::Verdict);
+    if (!found)
+        return 3;
+    const raft::check::Verdict* verdict = &found->verdict;
     printLine(TraceTr::tr("%1 events, %2 of cluster time, %Ln entries committed", nullptr, static_cast<int>(verdict->chosenIndex.value()))
               .arg(ui::text::of(verdict->events), ui::text::duration(verdict->last - verdict->first)));
     for (const QString& line : rulesWereOffBanner(verdict->rulesOff))
         printLine(line);
-    if (!verdict->importedFrom.empty()) {
-        printLine(TraceTr::tr("Imported from %1: the log has too little detail for most properties. Only Election Safety is checked.")
-                  .arg(QString::fromStdString(verdict->importedFrom)));
-    }
-    if (!verdict->remark.empty())
-        printLine(QString::fromStdString(verdict->remark));
+    if (!verdict->importedFrom.empty())
+        printLine(TraceTr::tr("Imported from %1.").arg(QString::fromStdString(verdict->importedFrom)));
+    if (!verdict->judged.empty())
+        printLine(ui::judgedText(verdict->judged));
+    if (!found->remark.empty())
+        printLine(QString::fromStdString(found->remark));
     else if (!verdict->hasEnd)
         printLine(TraceTr::tr("The recording has no end line, so it may be incomplete."));
     for (const raft::trace::Violated& violated : verdict->violations) {
@@ -76,13 +139,17 @@ int check(const QString& path)
             : TraceTr::tr("VIOLATION: %1 (nodes %2, index %3, term %4; %5; events %6)");
         printLine(form.arg(ui::Narrator::property(violated.property), ui::text::nodes(violated.nodes), ui::text::of(violated.index),
                        ui::text::of(violated.term), numbersOf(violated.why), events.join(QStringLiteral(", "))));
+        if (found->events)
+            tellProof(violated, *found->events);
     }
     if (verdict->suppressed > 0)
         printLine(TraceTr::tr("… and %1 more").arg(ui::text::of(verdict->suppressed)));
-    if (verdict->importedFrom.empty())
+    if (found->header.knows(raft::trace::Known::Clients))
         tellHistory(verdict->linearizability);
-    if (verdict->holds() && !verdict->importedFrom.empty())
+    if (verdict->holds() && verdict->judged == std::vector{raft::trace::Property::ElectionSafety})
         printLine(TraceTr::tr("No term has two leaders, as far as the log shows."));
+    else if (verdict->holds() && !verdict->judged.empty())
+        printLine(TraceTr::tr("Every property that could be checked held."));
     else if (verdict->holds())
         printLine(TraceTr::tr("Every property held."));
     else if (!verdict->hasBug())
@@ -92,37 +159,56 @@ int check(const QString& path)
     return verdict->hasBug() ? 1 : 0;
 }
 
-int stats(const QString& path, bool json)
+void printFigures(const app::CommandLine& command, const auto& figures)
 {
-    std::optional<raft::check::StatisticsGatherer> gatherer;
-    const auto remark = raft::trace::streamFile(
-        path.toStdString(),
-        [&](const raft::trace::Header& header) {
-            gatherer.emplace(header);
-            if (header.mode == raft::trace::Mode::Imported)
-                Terminal::problem(TraceTr::tr("This run was imported from %1. Only events in that log are counted.")
-                                      .arg(app::console::oneLine(QString::fromStdString(header.importedFrom))));
-        },
-        [&](const raft::trace::Event& event) {
-            gatherer->observe(event);
-            return true;
-        });
-    if (!remark) {
-        Terminal::problem(QString::fromStdString(remark.error().message));
-        return 3;
-    }
-    if (!remark->empty())
-        Terminal::problem(QString::fromStdString(*remark));
-    const raft::check::Statistics statistics = gatherer->statistics();
-    if (json)
-        app::console::printJson(toJson(statistics).toStdString() + '\n');
+    if (command.isSet(QStringLiteral("json")))
+        app::console::printJson(toJson(figures).toStdString() + '\n');
     else
-        print(toText(statistics) + QLatin1Char('\n'));
+        print(toText(figures) + QLatin1Char('\n'));
+}
+
+int stats(const app::CommandLine& command)
+{
+    const auto found = survey(command.words().first(), Sought::Index);
+    if (!found)
+        return 3;
+    if (!found->header.importedFrom.empty())
+        Terminal::problem(TraceTr::tr("This run was imported from %1. Only events in that log are counted.")
+                              .arg(app::console::oneLine(QString::fromStdString(found->header.importedFrom))));
+    if (!found->remark.empty())
+        Terminal::problem(QString::fromStdString(found->remark));
+    printFigures(command, found->run);
     return 0;
 }
 
-int replay(const QString& path)
+int compareRuns(const app::CommandLine& command)
 {
+    using Scope = raft::index::SafetyResult::Scope;
+    QStringList paths = command.words();
+    if (paths.count(QStringLiteral("-")) > 1) {
+        Terminal::problem(TraceTr::tr("only one of the recordings can come from standard input"));
+        return 2;
+    }
+    std::array<ComparedRun, 2> runs;
+    for (ComparedRun& run : runs) {
+        run.path = paths.takeFirst();
+        const auto found = survey(run.path, Sought::Both);
+        if (!found)
+            return 3;
+        if (!found->remark.empty())
+            Terminal::problem(QStringLiteral("%1: %2").arg(app::console::oneLine(run.path), QString::fromStdString(found->remark)));
+        const raft::check::Verdict& verdict = found->verdict;
+        const std::uint64_t violations = verdict.violations.size() + verdict.suppressed;
+        run.safety = {violations, verdict.hasBug() ? verdict.excused() : violations, verdict.judged.empty() ? Scope::Whole : Scope::Partial};
+        run.rows = raft::index::outcomeOf(found->run, run.safety);
+    }
+    printFigures(command, runs);
+    return 0;
+}
+
+int replay(const app::CommandLine& command)
+{
+    const QString path = command.words().first();
     using Verdict = raft::cluster::ReplayReport::Verdict;
     const auto report = raft::cluster::replayFile(path.toStdString());
     if (!report) {
@@ -148,44 +234,76 @@ int replay(const QString& path)
     return 2;
 }
 
+int runOnRecordings(const app::Usage& usage, qsizetype recordings, const QStringList& arguments, int (*work)(const app::CommandLine&))
+{
+    app::CommandLine command(usage);
+    if (const auto read = command.read(arguments); !read) {
+        Terminal::problem(QString::fromStdString(read.error().message));
+        return 2;
+    }
+    if (command.words().size() == recordings)
+        return work(command);
+    Terminal::problem((recordings == 1 ? TraceTr::tr("expected one recording; see %1 --help") : TraceTr::tr("expected two recordings; see %1 --help")).arg(usage.name));
+    return 2;
+}
+
+app::OptionGroup jsonOption()
+{
+    return {TraceTr::tr("Options"), {{QStringLiteral("json"), {}, TraceTr::tr("Print one JSON object.")}}};
+}
+
 } // namespace
 
-int runTrace(const QStringList& arguments)
+app::Usage traceCheckUsage()
 {
-    if (arguments.value(1) == QLatin1String("export"))
-        return runExport(arguments);
-    if (arguments.value(1) == QLatin1String("import"))
-        return runImport(arguments);
-    QCommandLineParser parser;
-    parser.setApplicationDescription(TraceTr::tr("Checks, analyzes and converts recordings.\n\n"
-                                        "trace check FILE   runs the safety monitor; exit code 1 for a violation that no broken assumption explains\n"
-                                        "trace stats FILE   reports elections, packets, commits and latencies for the cluster and for each node\n"
-                                        "trace export --format NAME FILE -o OUT   converts it for another tool; see trace export --help\n"
-                                        "trace import --format NAME FILE -o OUT.raftlog   converts another program's log to a recording\n"
-                                        "trace replay FILE  gives the recorded inputs to fresh nodes; exit code 1 if they behave differently, 2 if replay is impossible"));
-    addHelpOption(parser);
-    parser.addPositionalArgument(QStringLiteral("what"), TraceTr::tr("check, stats, export, import or replay"), QStringLiteral("check|stats|export|import|replay"));
-    parser.addPositionalArgument(QStringLiteral("file"), TraceTr::tr("The recording; - is standard input."), QStringLiteral("FILE"));
-    const QCommandLineOption json(QStringLiteral("json"), TraceTr::tr("With stats: print one JSON object."));
-    parser.addOption(json);
-    if (!parser.parse(arguments)) {
-        Terminal::problem(parser.errorText());
-        return 2;
-    }
-    showHelpIfAsked(parser, QStringLiteral("trace"));
-    const QStringList words = parser.positionalArguments();
-    const QStringList known{QStringLiteral("check"), QStringLiteral("stats"), QStringLiteral("replay")};
-    if (words.size() != 2 || !known.contains(words[0])) {
-        Terminal::problem(TraceTr::tr("expected check, stats, export, import or replay, and a file; see trace --help"));
-        return 2;
-    }
-    if (parser.isSet(json) && words[0] != known[1]) {
-        Terminal::problem(TraceTr::tr("--json works only with “trace stats”"));
-        return 2;
-    }
-    if (words[0] == known[2])
-        return replay(words[1]);
-    return words[0] == QLatin1String("check") ? check(words[1]) : stats(words[1], parser.isSet(json));
+    return {QStringLiteral("raftarium-cli trace check"), QStringLiteral("FILE"), TraceTr::tr("Check a recording for violations of Raft's properties."),
+            TraceTr::tr("Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. "
+                        "Use - to read standard input."),
+            {},
+            {QStringLiteral("raftarium-cli trace check run.raftlog"),
+             QStringLiteral("raftarium-cli trace check other.raftlog"),
+             QStringLiteral("raftarium-cli trace check - < run.raftlog")}};
 }
+
+app::Usage traceStatsUsage()
+{
+    return {QStringLiteral("raftarium-cli trace stats"), QStringLiteral("FILE"), TraceTr::tr("Print statistics about a recording."),
+            TraceTr::tr("Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.\n"
+                        "“Without a leader” is the time in which no node claims to lead. "
+                        "“Unable to commit” also counts the time in which the leader is paused or has no working majority."),
+            {jsonOption()},
+            {QStringLiteral("raftarium-cli trace stats run.raftlog"),
+             QStringLiteral("raftarium-cli trace stats --json run.raftlog"),
+             QStringLiteral("raftarium-cli trace stats - < run.raftlog")}};
+}
+
+app::Usage traceCompareUsage()
+{
+    return {QStringLiteral("raftarium-cli trace compare"), QStringLiteral("FILE FILE"), TraceTr::tr("Compare the outcomes of two recordings."),
+            TraceTr::tr("Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. "
+                        "The exit code is 0 if both can be read, whatever their outcomes.\n"
+                        "In JSON, the runs are “a” and “b”, times are in microseconds, and a figure that is unknown or was never measured is null."),
+            {jsonOption()},
+            {QStringLiteral("raftarium-cli trace compare run.raftlog other.raftlog"),
+             QStringLiteral("raftarium-cli trace compare --json run.raftlog other.raftlog"),
+             QStringLiteral("raftarium-cli trace compare run.raftlog - < other.raftlog")}};
+}
+
+app::Usage traceReplayUsage()
+{
+    return {QStringLiteral("raftarium-cli trace replay"), QStringLiteral("FILE"), TraceTr::tr("Replay a recording on fresh nodes."),
+            TraceTr::tr("Gives the recorded inputs to fresh nodes and reports the first difference. "
+                        "The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input."),
+            {},
+            {QStringLiteral("raftarium-cli trace replay run.raftlog"),
+             QStringLiteral("raftarium-cli trace replay other.raftlog"),
+             QStringLiteral("raftarium-cli trace replay - < run.raftlog")}};
+}
+
+int runTraceCheck(const QStringList& arguments) { return runOnRecordings(traceCheckUsage(), 1, arguments, check); }
+int runTraceStats(const QStringList& arguments) { return runOnRecordings(traceStatsUsage(), 1, arguments, stats); }
+int runTraceCompare(const QStringList& arguments) { return runOnRecordings(traceCompareUsage(), 2, arguments, compareRuns); }
+int runTraceReplay(const QStringList& arguments) { return runOnRecordings(traceReplayUsage(), 1, arguments, replay); }
+int runTrace(const QStringList& a) { const auto is = [&](const char* w) { return a.value(1) == QLatin1String(w); }; return (is("export") ? runExport : is("import") ? runImport : is("stats") ? runTraceStats : is("compare") ? runTraceCompare : is("replay") ? runTraceReplay : runTraceCheck)(a); }
 
 } // namespace cli

@@ -19,7 +19,6 @@ struct Memory {
         std::uint64_t to = 0; // … up to this event
     };
     std::map<std::string, Found> found;
-    raft::index::RunIndex ownIndex;
     std::pair<std::uint64_t, Answer> span; // the last answer about a time range, and the last event that it covers
 };
 
@@ -56,7 +55,6 @@ public:
     Evidence(const raft::trace::ClusterState& now, raft::Time at, const raft::trace::TraceStore& trace, const raft::index::RunIndex& index,
              Memory* remembered = nullptr);
 
-    Evidence(const raft::trace::ClusterState& now, raft::Time at, const raft::trace::TraceStore& trace, Memory* remembered) : Evidence(now, at, trace, remembered->ownIndex = indexOf(trace), remembered) { }
     using Events = raft::index::EventSet;
     template <class... Body>
     Events all(const raft::NodeId& node = {}) const // of any node if none is given
