@@ -173,8 +173,10 @@ private:
     {
         if (event.n > m_assignment.startEvent) {
             const auto* given = std::get_if<trace::CommandGiven>(&event.body);
-            if (given != nullptr || event.t > m_director.state().t)
+            if (given != nullptr || event.t > m_director.state().t) {
                 m_history.push_back(evaluated());
+                watchParts();
+            }
             if (given != nullptr) {
                 const auto command = cluster::commandFromTrace(given->command);
                 if (!command || !scenario::moveKind(*command).empty())
@@ -184,8 +186,22 @@ private:
         m_director.observe(event);
         if (event.n == m_assignment.startEvent) {
             m_director.takeOver(m_assignment.names, m_assignment.startTime);
-            for (const scenario::GoalPart& part : m_assignment.exercise().goal)
-                m_director.watch(part.that);
+            watchParts();
+        }
+    }
+
+    bool hasBegun(std::size_t part, const GoalStatus& status) const
+    {
+        return part == 0 || !m_assignment.exercise().goal[part].afterward || m_watched.contains(part)
+            || status.parts[part - 1];
+    }
+
+    void watchParts()
+    {
+        const std::vector<scenario::GoalPart>& goal = m_assignment.exercise().goal;
+        for (std::size_t i = 0; i < goal.size(); ++i) {
+            if (hasBegun(i, latest()) && m_watched.insert(i).second)
+                m_director.watch(goal[i].that);
         }
     }
 
@@ -204,7 +220,7 @@ private:
             const scenario::GoalPart& part = exercise.goal[i];
             const bool isSettled =
                 part.when == (status.parts[i] ? scenario::When::Once : scenario::When::Always);
-            if (!isSettled)
+            if (!isSettled && hasBegun(i, status))
                 status.parts[i] = m_director.isTrue(part.that);
         }
         status.isSolved = std::find(status.parts.begin(), status.parts.end(), false) == status.parts.end();
@@ -216,6 +232,7 @@ private:
     scenario::Director m_director;
     GoalStatus m_initial;
     std::vector<GoalStatus> m_history;
+    std::set<std::size_t> m_watched;
     std::uint64_t m_moves = 0;
 };
 

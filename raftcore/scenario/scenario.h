@@ -76,6 +76,7 @@ struct GoalPart {
     Condition that;  // events and `after` count from where the student takes over
     std::string say; // may be empty
     When when = When::End;
+    bool afterward = false; // it and its events count only once the previous part has held
 };
 
 // The scenario's steps prepare the cluster, and then the student takes over. raftcore/course plays and grades it.

@@ -190,12 +190,13 @@ private:
 
     void readGoalPart(const Json& json, GoalPart& out)
     {
-        Result<Condition> that = conditionFromJson(m_lines, json, {"say", "when"});
+        Result<Condition> that = conditionFromJson(m_lines, json, {"say", "when", "afterward"});
         if (!that)
             return take(that.error());
         out.that = std::move(*that);
         checkNodes(json, out.that);
         text(json, "say", out.say);
+        flag(json, "afterward", out.afterward);
         if (const Json* when = trace::find(json, "when"))
             out.when = static_cast<When>(choice(json, "when", *when, whenNames));
     }

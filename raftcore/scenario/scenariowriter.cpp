@@ -76,6 +76,8 @@ std::string written(const GoalPart& part)
     Object more;
     if (part.when != When::End)
         more.text("when", whenNames.at(static_cast<std::size_t>(part.when)));
+    if (part.afterward)
+        more.raw("afterward", "true");
     more.text("say", part.say);
     return written(part.that, more);
 }
