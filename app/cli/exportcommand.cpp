@@ -3,18 +3,17 @@
 
 #include "app/cli/banner.h"
 #include "app/cli/commandfiles.h"
-#include "app/cli/help.h"
 #include "app/cli/terminal.h"
+#include "app/page/page.h"
+#include "app/support/commandline.h"
+#include "app/support/progress.h"
 #include "app/support/units.h"
 #include "raftcore/export/formats.h"
-#include "raftcore/files/errortext.h"
-#include "raftcore/files/limits.h"
 #include "raftcore/files/output.h"
 #include "raftcore/trace/file.h"
-#include "raftcore/trace/import/importer.h"
 
-#include <QCommandLineParser>
 #include <QCoreApplication>
+#include <QFileInfo>
 
 #include <memory>
 
@@ -31,12 +30,12 @@ QString text(std::string_view words)
     return QString::fromUtf8(words.data(), static_cast<qsizetype>(words.size()));
 }
 
-QString formatNames()
+QStringList formatNames()
 {
     QStringList names;
     for (const raft::trace::ExportFormat& format : raft::exportFormats())
         names << text(format.name);
-    return names.join(QStringLiteral(", "));
+    return names << QStringLiteral("html");
 }
 
 int wrong(const QString& problem)
@@ -85,41 +84,85 @@ raft::Result<std::unique_ptr<raft::trace::EventSource>> sourceOf(const QString& 
     return std::unique_ptr<raft::trace::EventSource>(new raft::trace::StoreSource(loaded->store));
 }
 
+int exportPage(const QString& file, const raft::trace::ExportRange& range, const std::string& out)
+{
+    app::Progress progress(ExportTr::tr("Exporting"));
+    const auto loaded = raft::trace::loadFile(file.toStdString(), progress.callback());
+    if (!loaded)
+        return failed(loaded.error());
+    if (!loaded->remark.empty())
+        Terminal::problem(text(loaded->remark));
+    app::page::Options options;
+    options.title = QFileInfo(file).fileName().toStdString();
+    options.from = range.from;
+    if (range.to != raft::trace::ExportRange().to)
+        options.to = range.to;
+    options.progress = progress.callback();
+    const auto page = app::page::ofRun(*loaded->store, options);
+    const auto written = page ? raft::files::writeFile(out, *page) : page.error();
+    return written ? 0 : failed(written.error());
+}
+
+class CountedSource : public raft::trace::EventSource {
+public:
+    explicit CountedSource(const EventSource& source) : m_source(source) {}
+
+    raft::Result<std::string> read(const OnHeader& onHeader, const OnEvent& onEvent) const override
+    {
+        app::Progress progress(ExportTr::tr("Exporting"));
+        return m_source.read(onHeader, [&](const raft::trace::Event& event) {
+            progress.set(event.n, 0);
+            return onEvent(event);
+        });
+    }
+
+private:
+    const EventSource& m_source;
+};
+
 } // namespace
+
+app::Usage traceExportUsage()
+{
+    return {QStringLiteral("raftarium-cli trace export"),
+            QStringLiteral("FILE"),
+            ExportTr::tr("Convert a recording to a web page or for another tool."),
+            ExportTr::tr("Formats: %1.\nA run that the format cannot express is refused. The file - is standard input. "
+                         "docs/exports.md describes each format.").arg(formatNames().join(QStringLiteral(", "))),
+            {{ExportTr::tr("Options"),
+              {{QStringLiteral("format"), QStringLiteral("NAME"), ExportTr::tr("The format."), {}, formatNames()},
+               {QStringLiteral("from"), QStringLiteral("TIME"), ExportTr::tr("Omit events before this time, such as 2s.")},
+               {QStringLiteral("to"), QStringLiteral("TIME"), ExportTr::tr("Omit events after this time.")},
+               {QStringLiteral("out|output|o"), QStringLiteral("FILE"), ExportTr::tr("The file to write; - is standard output."), QStringLiteral("-")}}}},
+            {QStringLiteral("raftarium-cli trace export --format html run.raftlog -o run.html"),
+             QStringLiteral("raftarium-cli trace export --format mermaid --to 300ms run.raftlog"),
+             QStringLiteral("raftarium-cli trace export --format dslogs run.raftlog -o lab.log")}};
+}
 
 int runExport(const QStringList& arguments)
 {
-    QCommandLineParser parser;
-    parser.setApplicationDescription(ExportTr::tr("Converts a recording for another tool. Formats: %1.\n"
-                                            "docs/exports.md describes each format.").arg(formatNames()));
-    addHelpOption(parser);
-    parser.addPositionalArgument(QStringLiteral("export"), QString(), QStringLiteral("export"));
-    parser.addPositionalArgument(QStringLiteral("file"), ExportTr::tr("The recording; - is standard input."), QStringLiteral("FILE"));
-    const QCommandLineOption formatOption(QStringLiteral("format"), ExportTr::tr("The format."), ExportTr::tr("name"));
-    const QCommandLineOption fromOption(QStringLiteral("from"), ExportTr::tr("Omit events before this time, such as 2s."), ExportTr::tr("time"));
-    const QCommandLineOption toOption(QStringLiteral("to"), ExportTr::tr("Omit events after this time."), ExportTr::tr("time"));
-    const QCommandLineOption outOption({QStringLiteral("o"), QStringLiteral("out")}, ExportTr::tr("The file to write; - is standard output (the default)."), ExportTr::tr("file"),
-                                       QStringLiteral("-"));
-    parser.addOptions({formatOption, fromOption, toOption, outOption});
-    if (!parser.parse(arguments))
-        return wrong(parser.errorText());
-    showHelpIfAsked(parser, QStringLiteral("trace"));
-    const QStringList words = parser.positionalArguments();
-    if (words.size() != 2)
+    app::CommandLine parser(traceExportUsage());
+    if (const auto read = parser.read(arguments); !read)
+        return wrong(text(read.error().message));
+    const QStringList words = parser.words();
+    if (words.size() != 1)
         return wrong(ExportTr::tr("expected “trace export --format NAME FILE -o OUT”"));
-    const raft::trace::ExportFormat* format = raft::exportFormat(parser.value(formatOption).toStdString());
-    if (!format)
-        return wrong(ExportTr::tr("--format: expected one of %1").arg(formatNames()));
-    const auto range = rangeOf(parser.value(fromOption), parser.value(toOption));
+    const auto name = parser.choice(QStringLiteral("format"));
+    if (!name)
+        return wrong(text(name.error().message));
+    const auto range = rangeOf(parser.value(QStringLiteral("from")), parser.value(QStringLiteral("to")));
     if (!range)
         return wrong(QString::fromStdString(range.error().message));
-    const std::string out = parser.value(outOption).toStdString();
+    const std::string out = parser.value(QStringLiteral("out")).toStdString();
     CommandFiles files;
-    files.addInput(words[1].toStdString());
+    files.addInput(words[0].toStdString());
     files.addOutput(out);
     if (const int code = files.check(); code != 0)
         return code;
-    const auto source = sourceOf(words[1]);
+    const raft::trace::ExportFormat* format = raft::exportFormat(name->toStdString());
+    if (!format)
+        return exportPage(words[0], *range, out);
+    const auto source = sourceOf(words[0]);
     if (!source)
         return failed(source.error());
 
@@ -129,7 +172,7 @@ int runExport(const QStringList& arguments)
     std::ostream& stream = (*output)->stream();
     const auto exporter = format->make();
     std::vector<std::string> rulesOff;
-    const auto remark = raft::trace::exportRun(**source, *exporter, *range, stream, &rulesOff);
+    const auto remark = raft::trace::exportRun(CountedSource(**source), *exporter, *range, stream, &rulesOff);
     if (!remark && stream)
         return failed(remark.error());
     if (const auto finished = (*output)->commit(); !finished)
@@ -139,50 +182,6 @@ int runExport(const QStringList& arguments)
     for (const QString& line : rulesWereOffBanner(rulesOff)) // not every format has a place for it
         Terminal::problem(line);
     return 0;
-}
-
-int runImport(const QStringList& arguments)
-{
-    QStringList names;
-    for (const raft::trace::ImportFormat& format : raft::trace::importFormats())
-        names << text(format.name);
-    QCommandLineParser parser;
-    parser.setApplicationDescription(ExportTr::tr("Converts another program's log to a recording. Formats: %1.\n"
-                                            "docs/exports.md lists the lines that are recognized.")
-                                         .arg(names.join(QStringLiteral(", "))));
-    addHelpOption(parser);
-    parser.addPositionalArgument(QStringLiteral("import"), QString(), QStringLiteral("import"));
-    parser.addPositionalArgument(QStringLiteral("file"), ExportTr::tr("The log; - is standard input."), QStringLiteral("FILE"));
-    const QCommandLineOption formatOption(QStringLiteral("format"), ExportTr::tr("The format."), ExportTr::tr("name"));
-    const QCommandLineOption outOption({QStringLiteral("o"), QStringLiteral("out")}, ExportTr::tr("The .raftlog or .raftlog.gz file to write; - is standard output."), ExportTr::tr("file"));
-    parser.addOptions({formatOption, outOption});
-    if (!parser.parse(arguments))
-        return wrong(parser.errorText());
-    showHelpIfAsked(parser, QStringLiteral("trace"));
-    const QStringList words = parser.positionalArguments();
-    const QString out = parser.value(outOption);
-    if (words.size() != 2 || out.isEmpty())
-        return wrong(ExportTr::tr("expected “trace import --format NAME FILE -o OUT.raftlog”"));
-    for (const raft::trace::ImportFormat& format : raft::trace::importFormats()) {
-        if (text(format.name) != parser.value(formatOption))
-            continue;
-        CommandFiles files;
-        files.addInput(words[1].toStdString());
-        files.addOutput(out.toStdString());
-        if (const int code = files.check(); code != 0)
-            return code;
-        const auto imported = format.run(words[1].toStdString(), out.toStdString());
-        if (!imported)
-            return failed(imported.error());
-        if (imported->shortened > 0) {
-            Terminal::problem(ExportTr::tr("lines shortened to the limit of %1: %2")
-                                  .arg(text(raft::files::sizeText(raft::files::limit::logLineKeptBytes))).arg(imported->shortened));
-        }
-        if (imported->skipped > 0)
-            Terminal::problem(ExportTr::tr("lines skipped because they do not match the format: %1").arg(imported->skipped));
-        return 0;
-    }
-    return wrong(ExportTr::tr("--format: expected one of %1").arg(names.join(QStringLiteral(", "))));
 }
 
 } // namespace cli

@@ -1,1 +1,4 @@
 # SPDX-License-Identifier: MIT
+find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_reader.hpp REQUIRED)
+target_include_directories(raftcore_outside SYSTEM PRIVATE ${PROTOZERO_INCLUDE_DIR})
+target_sources(raftcore_outside PRIVATE etcdadapter.cpp peerproxy.cpp raftpb.cpp)

@@ -1,2 +1,6 @@
 # SPDX-License-Identifier: MIT
-target_sources(raftcore_trace PRIVATE dslogs.cpp foreign.cpp shiviz.cpp)
+raftarium_library(raftcore_import
+  SOURCES
+    claims.cpp dialects.cpp events.cpp grammar.cpp log.cpp messages.cpp patterns.cpp preview.cpp runs.cpp
+    sentences.cpp shape.cpp shiviz.cpp times.cpp
+  LINK raftcore_observe raftcore_trace Qt6::Core)

@@ -11,7 +11,7 @@
 namespace raft::trace {
 
 // Other people's runs as traces (mode "import:…"). What their log does not say stays unknown: terms and indexes are 0,
-// and every line that is not understood is a `note` of its node, word for word. docs/exports.md says what is understood.
+// and every line that is not understood is a `note` of its node, word for word. docs/logs.md says what is understood.
 constexpr std::string_view unknownDisk = "unknown"; // of their nodes
 
 struct Imported {
@@ -20,6 +20,7 @@ struct Imported {
     std::uint64_t shortened = 0; // lines longer than files::limit::logLineKeptBytes
 };
 
+// These convert the first run of a log, or its first failed test; log.h offers more.
 // MIT 6.5840: "008258 VOTE S1 …".
 Result<Imported> importDslogs(const std::string& path, const std::string& to);
 // ShiViz: a line with the host and its vector clock, before or behind the line with the event.

@@ -110,7 +110,7 @@ private Q_SLOTS:
     {
         const Scratch scratch;
         put("d.log", dslogs);
-        QCOMPARE(shell("LAB --trace r && R trace import --format dslogs d.log -o i").code, 0);
+        QCOMPARE(shell("LAB --trace r && R trace import --format dslogs - -o i < d.log").code, 0);
         QCOMPARE(shell("cat d.log | R trace import --format dslogs - -o -").output, contents("i"));
         QVERIFY(!QFile::exists("-"));
         for (const char* command : {"LAB --trace -", "LAB --trace /dev/stdout", "LAB --trace x > x; cat x",
@@ -144,7 +144,11 @@ private Q_SLOTS:
             for (auto form = forms.begin(); form != forms.end(); ++form) {
                 put("in", *form);
                 const Run run = shell(command);
-                QVERIFY2(run.code == 0 && run.output == clean.output,
+                // Blank lines move the source lines of an import, and with them its hash.
+                static const QRegularExpression moved(R"re("source":[[{][^\]}]*|"hash":"\w+")re");
+                const bool movesLines = form.key() == "blank lines" && command.contains("import");
+                const auto kept = [&](QString output) { return movesLines ? output.remove(moved) : output; };
+                QVERIFY2(run.code == 0 && kept(run.output) == kept(clean.output),
                          qPrintable(command + ": " + form.key() + run.error));
             }
         }
@@ -187,6 +191,24 @@ private Q_SLOTS:
             QVERIFY2(run.code == 3 && run.error.contains("more than 1024 nodes"), run.error);
             QCOMPARE(contents("x"), "old");
         }
+    }
+
+    void anImportDetectsTheFormatAndPicksARun()
+    {
+        const Scratch scratch;
+        put("in",
+            "Test (3A): one ...\nnode 1 becomes leader, term 1\n  ... Passed\n"
+            "Test (3A): two ...\nnode 2 becomes leader, term 1\n--- FAIL: TestTwo\n");
+        QVERIFY(shell("R trace import in").output.contains("*  2  Test (3A): two [Failed]"));
+        QVERIFY(shell("R trace import in -o -").output.contains("\"nodes\":[\"S2\"]"));
+        QVERIFY(shell("R trace import in --run one -o -").output.contains("\"nodes\":[\"S1\"]"));
+        QCOMPARE(shell("R trace import in --run 3 -o x").code, 2);
+        put("in", "oak rules 3\n");
+        const QString import = "export XDG_CONFIG_HOME=$PWD; R trace import in -o x ";
+        QCOMPARE(shell(import).code, 3);
+        QVERIFY(!QFile::exists("x"));
+        QCOMPARE(shell(import + "--pattern 'leader: {node} rules {term}' --save-patterns").code, 0);
+        QVERIFY(shell(import + "--json").output.contains("\"node\":\"oak\",\"term\":3"));
     }
 
     void eventTextThatEndsLikeAClockStaysText()

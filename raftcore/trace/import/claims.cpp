@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: MIT
+// Checks what the lines of a run claim against each other. A log can look like a violation for many harmless
+// reasons, so two leaders of one term reach the safety monitor only if all of those are ruled out.
+#include "raftcore/files/errortext.h"
+#include "raftcore/trace/import/reading.h"
+
+namespace raft::trace::logs {
+
+namespace {
+
+using Terms = std::map<NodeId, Term>;
+
+bool givesRole(const Line& line)
+{
+    return line.meaning >= Meaning::Leader && line.meaning <= Meaning::Follower;
+}
+
+void forget(Line& line)
+{
+    line.term = Term();
+    line.meaning = Meaning::None;
+}
+
+// Weak evidence of a role counts only in a log that has no better.
+void keepBestEvidence(Run& run, Evidence best)
+{
+    std::set<std::pair<NodeId, Term>> leaders;
+    for (const Line& line : run.lines) {
+        if (line.isElection() && !line.isHearsay)
+            leaders.emplace(line.node, line.term);
+    }
+    for (Line& line : run.lines) {
+        if (line.isHearsay && leaders.contains({line.node, line.term})) {
+            std::swap(line.node, line.peer);
+            line.meaning = Meaning::None;
+        }
+        if (givesRole(line) && line.evidence < best)
+            line.meaning = Meaning::None;
+        if (best == Evidence::Behavior && line.meaning == Meaning::Send && !line.isExported
+            && std::holds_alternative<AppendEntries>(messageOf(line))
+            && leaders.emplace(line.node, line.term).second) {
+            line.meaning = Meaning::Leader;
+            line.evidence = best;
+        }
+    }
+}
+
+// The nodes of a finished test often go on printing. Their terms continue where that test ended.
+void dropLeftovers(Run& run, Terms& earlier)
+{
+    Term highest;
+    Terms reached;
+    bool hasElection = false;
+    for (Line& line : run.lines) {
+        if (line.term.isZero() || line.isExported)
+            continue;
+        Term& old = earlier[line.node];
+        const bool continues = line.term <= old.next() && (!hasElection || line.term >= old);
+        if (continues && line.term.value() > highest.value() + 2 && !line.isElection()) {
+            old = std::max(old, line.term);
+            run.mayBeMixed = true;
+            forget(line);
+        }
+        hasElection = hasElection || line.meaning == Meaning::Leader;
+        highest = std::max(highest, line.term);
+        reached[line.node] = std::max(reached[line.node], line.term);
+    }
+    earlier = reached;
+}
+
+// Terms never fall, so a node was not past a term that it wins later.
+void dropImpossibleTerms(Run& run)
+{
+    Terms ceilings;
+    for (auto line = run.lines.rbegin(); line != run.lines.rend(); ++line) {
+        if (line->term.isZero() || line->isExported)
+            continue;
+        Term& ceiling = ceilings[line->node];
+        const bool isTooHigh = !ceiling.isZero() && line->term > ceiling;
+        run.mayBeMixed = run.mayBeMixed || isTooHigh;
+        if (line->isElection())
+            ceiling = line->term;
+        else if (isTooHigh)
+            forget(*line);
+    }
+}
+
+// The term that the node mentions next, if nothing suggests another election before that.
+Term nextTermOf(const Lines& lines, std::size_t election)
+{
+    for (std::size_t i = election + 1; i < std::min(lines.size(), election + 200); ++i) {
+        const Line& line = lines[i];
+        const bool isOwn = line.node == lines[election].node;
+        if (line.meaning == Meaning::Candidate
+            || line.meaning == (isOwn ? Meaning::Follower : Meaning::Leader))
+            break;
+        if (isOwn && !line.term.isZero())
+            return line.term;
+    }
+    return {};
+}
+
+// Gives elections and votes the terms that their lines leave out, and drops repeated or late claims.
+void inferTerms(Run& run)
+{
+    struct Node {
+        Term term;
+        bool isCurrent = false; // it has not campaigned since it named `term`
+        bool leads = false;
+        Term changed, supported; // of its last change of role, and its last vote for another node
+    };
+    std::map<NodeId, Node> nodes;
+    std::map<Term, NodeId> leaders;
+    for (const Line& line : run.lines) {
+        if (line.isElection() && !line.term.isZero())
+            leaders.emplace(line.term, line.node);
+    }
+    NodeId newest;
+    Term newestTerm;
+    for (std::size_t i = 0; i < run.lines.size(); ++i) {
+        Line& line = run.lines[i];
+        if (line.node.isEmpty())
+            continue;
+        Node& node = nodes[line.node];
+        if (givesRole(line) && !line.term.isZero() && line.evidence >= Evidence::Change) {
+            const bool campaignsAgain = line.meaning != Meaning::Follower && line.term == node.supported;
+            run.mayBeMixed = run.mayBeMixed || line.term < node.changed || campaignsAgain;
+            node.changed = line.term;
+        }
+        if (line.meaning == Meaning::Vote && line.peer != line.node) {
+            Node& candidate = nodes[line.peer];
+            if (line.term.isZero() && candidate.isCurrent && candidate.term >= node.term)
+                line.term = candidate.term;
+            if (!candidate.isCurrent && line.term > candidate.term) {
+                candidate.term = line.term;
+                candidate.isCurrent = true;
+            }
+            node.supported = line.term;
+        }
+        if (line.meaning == Meaning::Leader) {
+            const bool isStated = !line.term.isZero();
+            if (!isStated) {
+                // Some candidates print their term before they increment it.
+                const Term next = nextTermOf(run.lines, i);
+                line.term =
+                    node.isCurrent && node.term > newestTerm && next != node.term.next() ? node.term : next;
+            }
+            const bool isTaken =
+                !line.term.isZero() && leaders.emplace(line.term, line.node).first->second != line.node;
+            if (!isStated && (isTaken || line.term < node.term))
+                line.term = Term();
+            const bool isRepeated = node.leads
+                && (line.term.isZero() ? newest == line.node || !line.isElection() : line.term == node.term);
+            if ((isStated && line.term < node.term) || (isTaken && !line.isElection())) {
+                line.meaning = Meaning::None;
+            } else if (isRepeated) {
+                line.meaning = Meaning::None;
+                line.term = node.term;
+            } else {
+                run.elections.push_back(i);
+                newest = line.node;
+                newestTerm = std::max(newestTerm, line.term);
+            }
+        }
+        if (givesRole(line) || line.term > node.term || line.meaning == Meaning::Down)
+            node.leads = line.meaning == Meaning::Leader;
+        if (line.meaning == Meaning::Candidate || line.term >= std::max(node.term, Term(1)))
+            node.isCurrent = !line.term.isZero();
+        const bool namesCampaign = line.meaning == Meaning::Candidate && node.isCurrent;
+        node.term = namesCampaign ? line.term : std::max(node.term, line.term);
+    }
+}
+
+// Votes without a term that come shortly before their candidate wins belong to that election.
+void dateVotes(Run& run)
+{
+    std::size_t first = 0;
+    for (const std::size_t election : run.elections) {
+        const Line& won = run.lines[election];
+        std::set<NodeId> voters;
+        for (std::size_t i = election; i-- > first && run.lines[i].meaning != Meaning::Candidate;) {
+            Line& line = run.lines[i];
+            if (line.meaning == Meaning::Vote && voters.insert(line.node).second && line.peer == won.node
+                && line.term.isZero())
+                line.term = won.term;
+        }
+        first = election;
+    }
+}
+
+// Nodes that vote for or write to each other, directly or not, get the same representative.
+std::map<NodeId, NodeId> acquaintances(const Run& run)
+{
+    std::map<NodeId, NodeId> circle;
+    for (const Line& line : run.lines) {
+        if (line.peer.isEmpty())
+            continue;
+        const NodeId kept = circle.try_emplace(line.node, line.node).first->second;
+        const NodeId replaced = circle.try_emplace(line.peer, line.peer).first->second;
+        for (auto each = circle.begin(); kept != replaced && each != circle.end(); ++each)
+            each->second = each->second == replaced ? kept : each->second;
+    }
+    return circle;
+}
+
+// A node that repeats its very first line may be part of a new cluster.
+bool startsAgain(const Run& run, const Line& first, const Line& second)
+{
+    const auto opening = std::find_if(run.lines.begin(), run.lines.end(),
+                                      [&](const Line& line) { return line.node == second.node; });
+    return &*opening < &first
+        && std::any_of(&first, &second, [&](const Line& line) { return line.words == opening->words; });
+}
+
+void judgeRivals(Run& run, const Log& log)
+{
+    auto circle = acquaintances(run);
+    const auto provesViolation = [&](const Line& first, const Line& second) {
+        if (first.isExported && second.isExported)
+            return true;
+        const bool bothHavePeers = circle.contains(first.node) && circle.contains(second.node);
+        const bool isOneCluster = bothHavePeers
+            ? circle[first.node] == circle[second.node]
+            : first.source.file == second.source.file && log.format != "etcd" && log.format != "hashicorp";
+        // A second run of the program would also begin with a leader of the first term.
+        const bool isOneRun = run.result == TestResult::Failed || &first != &run.lines[run.elections.front()]
+            || log.format == "shiviz"
+            || (run.hasTimes ? *second.time - *first.time < std::chrono::milliseconds(1500)
+                             : !run.name.empty());
+        return first.evidence == Evidence::Proof && second.evidence == Evidence::Proof
+            && first.context == second.context && isOneCluster && isOneRun && !startsAgain(run, first, second)
+            && !run.mayBeMixed && run.result != TestResult::Passed;
+    };
+    const auto place = [&log](const Line& line) {
+        const std::string& path = log.files[line.source.file];
+        return path.substr(path.rfind('/') + 1).append(":").append(std::to_string(line.source.line));
+    };
+    std::map<Term, const Line*> leaders;
+    for (const std::size_t election : run.elections) {
+        Line& line = run.lines[election];
+        const Line& first = *leaders.emplace(line.term, &line).first->second;
+        if (line.term.isZero() || first.node == line.node || provesViolation(first, line))
+            continue;
+        line.isDisputed = true;
+        run.mayBeMixed = true;
+        if (run.warnings.empty()) {
+            run.warnings.push_back(
+                files::ErrorText::tr("%1 and %2 seem to name different leaders for term %3. This does not "
+                                     "count as a violation, "
+                                     "because the lines may be ambiguous or come from different clusters.")
+                    .arg(place(first), place(line), line.term.value()));
+        }
+    }
+}
+
+} // namespace
+
+void settleClaims(Log& log)
+{
+    Evidence best = Evidence::Behavior;
+    for (const Run& run : log.runs) {
+        for (const Line& line : run.lines) {
+            if (line.meaning == Meaning::Leader)
+                best = std::max(best, std::min(line.evidence, Evidence::Change));
+        }
+    }
+    Terms earlier;
+    for (Run& run : log.runs) {
+        keepBestEvidence(run, best);
+        dropLeftovers(run, earlier);
+        dropImpossibleTerms(run);
+        inferTerms(run);
+        dropImpossibleTerms(run); // more elections have terms now
+        dateVotes(run);
+        judgeRivals(run, log);
+    }
+}
+
+} // namespace raft::trace::logs

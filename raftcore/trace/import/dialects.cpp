@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: MIT
+// Lines with fixed wording: Go's test runner, etcd, hashicorp/raft and our own exports.
+#include "raftcore/trace/import/reading.h"
+
+namespace raft::trace::logs {
+
+namespace {
+
+bool mentions(const Line& line, std::string_view part)
+{
+    return line.text.find(part) != std::string::npos;
+}
+
+struct Phrase {
+    Meaning meaning; // None: as the group "role" says
+    QRegularExpression words;
+};
+
+// Sets the line's meaning and term from the first phrase that matches.
+QRegularExpressionMatch matchPhrase(const std::vector<Phrase>& phrases, const QString& text, Line& line)
+{
+    for (const Phrase& phrase : phrases) {
+        auto found = phrase.words.match(text);
+        if (!found.hasMatch())
+            continue;
+        line.meaning = phrase.meaning == Meaning::None ? roleNamed(found.captured(u"role")) : phrase.meaning;
+        line.term = termFrom(found.captured(u"term"));
+        line.evidence = line.term.isZero() ? Evidence::Change : Evidence::Proof;
+        return found;
+    }
+    return {};
+}
+
+// In a file that one node wrote, the remaining lines are that node's too.
+void giveToOnlyWriter(Lines& lines)
+{
+    std::set<NodeId> writers;
+    for (const Line& line : lines) {
+        if (!line.node.isEmpty() && !line.isHearsay)
+            writers.insert(line.node);
+    }
+    for (Line& line : lines) {
+        if (writers.size() == 1 && line.node.isEmpty() && line.time && !line.isInterpreted)
+            line.node = *writers.begin();
+        if (line.node.isEmpty() && !line.isInterpreted) {
+            line.meaning = Meaning::None;
+            line.term = Term();
+        }
+    }
+}
+
+} // namespace
+
+void readTestLines(Lines& lines)
+{
+    static const std::vector<Phrase> phrases{
+        {Meaning::RunStart,
+         expression(
+             R"(^\W*(?:(?:TEST|INFO) |\w+\.go:\d+: )?(?|(Test ?(?:\([^)]{1,20}\):?|:) .*?)\s*(?:\.\.\..*)?$|RUN +(Test\S+)))")},
+        {Meaning::RunStart,
+         expression(R"((Test \(\d[A-D]\): .*?) ?\.\.\.)")}, // after a line without its break
+        {Meaning::Passed, expression(R"(\.\.\. Passed|^--- PASS: (\S+)|^PASS$|^ok\s+\S+\s+[\d.]+s$)")},
+        {Meaning::Failed,
+         expression(
+             R"(^--- FAIL: (\S+)|^FAIL(?:$|\s+\S+\s+[\d.]+s$)|^(?:panic|Fatal|fatal error): |^exit status \d)")},
+    };
+    // The labs end a test's name with dots, and students' own remarks often imitate the rest of that line.
+    const auto isTitle = [](const Line& line) {
+        return line.words.starts_with("Test") && mentions(line, "...");
+    };
+    const bool hasTitles = std::any_of(lines.begin(), lines.end(), isTitle);
+    for (Line& line : lines) {
+        if (hasTitles && line.words.starts_with("Test") && !isTitle(line))
+            continue;
+        const QString text = searchedPart(std::string_view(line.words).substr(0, 200));
+        if (const auto found = matchPhrase(phrases, text, line); found.hasMatch()) {
+            line.words = found.captured(1).toStdString(); // the test's name
+            line.isInterpreted = true;
+        }
+    }
+}
+
+bool isEtcd(const Lines& lines)
+{
+    // Course labs borrow etcd's sentences, but not its ids or its logger.
+    static const auto form = expression(
+        R"((?:\b[\da-f]{12,16}|(?:"msg":"|INFO: |raft: )[\da-f]+) (?:became \S+|elected leader \w+) at term \d)");
+    return std::any_of(lines.begin(), lines.end(), [](const Line& line) {
+        return mentions(line, " at term ") && searchedPart(line.text).contains(form);
+    });
+}
+
+void readEtcd(Lines& lines, HostNames& names)
+{
+    const auto form = [](const char* middle) {
+        return expression(
+            std::string(
+                R"((?:^|"msg": ?"|msg="|[:\]] |\.go:\d+ +|\[")(?<node>[\da-f]{1,16}) (?:\[[^\]]*\] )?)")
+            + middle + R"( (?:\[[^\]]*\] )?at term (?<term>\d+))");
+    };
+    static const std::vector<Phrase> phrases{
+        {Meaning::None, form(R"(became (?<role>\S+))")},
+        {Meaning::Vote, form(R"((?:cast MsgVote|voted) for (?<peer>\w+))")},
+        {Meaning::Denial, form(R"(rejected (?:MsgVote|vote) from (?<peer>\w+))")},
+        {Meaning::Send, form(R"(sent (?:MsgVote|vote) request to (?<peer>\w+))")},
+        {Meaning::Receive, form(R"(received (?:MsgVoteResp|vote)(?: rejection)? from (?<peer>\w+))")},
+        {Meaning::Leader, form(R"((?:elected leader|changed leader from \w+ to) (?<leader>\w+))")},
+        {Meaning::None,
+         form(R"((?:is starting a new election|(?:lost leader|\w+ MsgPreVote\w* [a-z ]+) (?<peer>\w+)))")},
+    };
+    static const auto message = expression(R"re("msg": ?"((?:[^"\\]|\\.)*)")re");
+    static const auto stop = expression("^closed etcd server|received \\w+ signal, shutting down");
+    static const auto group =
+        expression(R"re(\b(?:group|shard|region|range)(?:[-_]?[iI][dD])?"?[:= ] ?"?(\d+))re");
+    const auto idOf = [&names](const QString& id) {
+        return id.isEmpty() ? NodeId() : names.of(id.toStdString(), id.left(6).toStdString());
+    };
+    for (Line& line : lines) {
+        if (line.isInterpreted)
+            continue;
+        const QString text = searchedPart(line.words);
+        if (const auto quoted = message.match(text); quoted.hasMatch())
+            line.words = quoted.captured(1).toStdString();
+        if (searchedPart(line.words).contains(stop))
+            line.meaning = Meaning::Down;
+        if (!mentions(line, " at term "))
+            continue;
+        const auto found = matchPhrase(phrases, text, line);
+        if (!found.hasMatch())
+            continue;
+        line.node = idOf(found.captured(u"node"));
+        line.peer = idOf(found.captured(u"peer"));
+        if (const auto number = group.match(text); number.hasMatch())
+            line.group = number.captured(1).toULongLong();
+        if (const NodeId leader = idOf(found.captured(u"leader")); !leader.isEmpty()) {
+            line.peer = std::exchange(line.node, leader);
+            line.isHearsay = line.peer != leader;
+            line.evidence = Evidence::Change;
+        } else if (line.peer == line.node && line.meaning == Meaning::Receive) {
+            line.meaning = Meaning::Vote;
+        }
+    }
+    giveToOnlyWriter(lines);
+}
+
+bool isHashicorp(const Lines& lines)
+{
+    static const auto form = expression(R"((?i)entering \w+ state)");
+    return std::any_of(lines.begin(), lines.end(), [](const Line& line) {
+        return (mentions(line, "Node at ") || mentions(line, "\"@message\""))
+            && searchedPart(line.text).contains(form);
+    });
+}
+
+void readHashicorp(Lines& lines, HostNames& names)
+{
+    const std::string term = R"((?:.*?[ "]term"?[ =:](?<term>\d+))?)";
+    static const std::vector<Phrase> phrases{
+        {Meaning::None, expression(R"((?i)entering (?<role>follower|candidate|leader) state)" + term)},
+        {Meaning::Leader, expression("(?i)election won" + term)},
+        {Meaning::None, expression("(?i)(?<!pre-)(?:vote granted|voting for self)" + term)},
+    };
+    static const auto address = expression(R"(Node at (\S+) \[)");
+    for (Line& line : lines) {
+        const QString text = searchedPart(line.words);
+        if (line.isInterpreted || !matchPhrase(phrases, text, line).hasMatch())
+            continue;
+        const std::string host = address.match(text).captured(1).toStdString();
+        if (!host.empty())
+            line.node =
+                names.of(host, host.size() > NodeId::maxSize ? host.substr(0, host.rfind(':')) : host);
+    }
+    // The JSON form leaves out the address.
+    if (std::all_of(lines.begin(), lines.end(), [](const Line& line) { return line.node.isEmpty(); })
+        && !lines.empty())
+        lines.front().node = NodeId::numbered(lines.front().source.file + 1);
+    giveToOnlyWriter(lines);
+}
+
+std::string_view afterNode(const Line& line)
+{
+    const std::string_view words = line.words;
+    const std::size_t end = 5 + line.node.size();
+    const bool hasPrefix = words.size() > end && words[4] == ' ' && words[end] == ' '
+        && words.substr(5).starts_with(line.node.view());
+    return hasPrefix ? words.substr(end + 1) : words;
+}
+
+void readExportedLines(Lines& lines)
+{
+    static const auto prefix = expression(R"(^[A-Z][A-Z\d]{3} (S\d{1,6}) )");
+    static const std::vector<Phrase> anywhere{
+        {Meaning::LogChange,
+         expression(R"(^(?:appends entry \d+ of term \d+: |truncates its log from \d|commits up to \d))")},
+        {Meaning::Up, expression(R"(^starts in term (?<term>\d+) with a log up to \d)")},
+        {Meaning::Down, expression(R"(^stops(?:$| \(|: ))")},
+        {Meaning::Loss, expression(R"(^never gets from (?<peer>S\d+) .* \([a-z-]+\)$)")},
+    };
+    static const std::vector<Phrase> inExports{
+        {Meaning::Send, expression(R"(^-> (?<peer>S\d+) )")},
+        {Meaning::Receive, expression(R"(^<- (?<peer>S\d+) )")},
+        {Meaning::None, expression(R"(^becomes (?<role>\w+) of term (?<term>\d+))")},
+        {Meaning::None, expression(R"(^goes from term \d+ to term (?<term>\d+))")},
+        {Meaning::Vote, expression(R"(^grants (?<peer>\S+) its vote in term (?<term>\d+))")},
+        {Meaning::Denial, expression(R"(^refuses (?<peer>\S+) its vote in term (?<term>\d+))")},
+    };
+    static const auto ownMessage = expression(
+        R"((?:(?:Pre|Request)Vote term \d+, last|(?:Heartbeat|AppendEntries) term \d+, prev) \d+ \(term \d+\))");
+    const bool isExport = std::any_of(lines.begin(), lines.end(), [](const Line& line) {
+        return mentions(line, " (term ") && searchedPart(line.words).contains(ownMessage);
+    });
+    for (Line& line : lines) {
+        if (line.isInterpreted)
+            continue;
+        QString text = searchedPart(line.words);
+        NodeId node = line.node;
+        if (const auto start = prefix.match(text); start.hasMatch() && node.isEmpty()) {
+            node = NodeId(start.captured(1).toStdString());
+            text.remove(0, start.capturedLength());
+        }
+        line.isInterpreted = isExport;
+        if (node.isEmpty())
+            continue;
+        auto found = matchPhrase(anywhere, text, line);
+        if (!found.hasMatch() && isExport)
+            found = matchPhrase(inExports, text, line);
+        if (!found.hasMatch() && !isExport)
+            continue;
+        line.node = node;
+        line.peer = NodeId::parse(found.captured(u"peer").toStdString()).value_or(NodeId());
+        line.isInterpreted = line.isExported = true;
+    }
+}
+
+} // namespace raft::trace::logs

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/trace/import/log.h"
+
+namespace raft::trace::logs {
+
+// What the lines of one shape (shape.h) say. A slot is the position of a number in the line.
+struct Sentence {
+    static constexpr int none = -1;
+
+    Meaning meaning = Meaning::None;
+    Evidence evidence = Evidence::Change;
+    int node = none;
+    bool isNodeNamed = false; // "node 7" is certainly a node; a bare 7 may be anything
+    int subject = none;       // the node that the verb is about; the meaning holds only if that is `node`
+    int peer = none;
+    int group = none;
+    std::vector<int> terms; // the highest one is the node's
+
+    // Of an election: the words and numbers that might tell one cluster from another.
+    std::string otherWords;
+    std::vector<int> otherNumbers;
+};
+
+Sentence parseSentence(const std::string& shape);
+
+} // namespace raft::trace::logs

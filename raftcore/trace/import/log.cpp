@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/trace/import/log.h"
+
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
+#include "raftcore/files/reservation.h"
+#include "raftcore/trace/export/wording.h"
+#include "raftcore/trace/import/importer.h"
+#include "raftcore/trace/import/reading.h"
+
+#include <QDir>
+
+namespace raft::trace::logs {
+
+namespace {
+
+namespace limit = files::limit;
+
+// At most `size` bytes, without splitting a character.
+std::string_view leadingBytes(std::string_view text, std::size_t size)
+{
+    while (size > 0 && size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0U) == 0x80U)
+        --size;
+    return text.substr(0, size);
+}
+
+class LogReader {
+public:
+    explicit LogReader(const Options& options) : m_options(options), m_report(options.progress)
+    {
+        m_options.progress = [this](double share) { return report(share); };
+    }
+
+    Result<Log> read(const std::vector<std::string>& paths)
+    {
+        std::vector<Lines> files;
+        m_fileCount = paths.size();
+        for (const std::string& path : paths) {
+            if (const auto loaded = load(path, files.emplace_back()); !loaded)
+                return loaded.error();
+        }
+        const bool hasClocks = m_options.format.empty() ? std::any_of(files.begin(), files.end(), isShiviz)
+                                                        : m_options.format == "shiviz";
+        if (const auto done = hasClocks ? readClocks(files) : readText(std::move(files)); !done)
+            return done.error();
+        if (!report(0))
+            return canceled();
+        settleClaims(m_log);
+        std::size_t number = 0;
+        for (Run& run : m_log.runs) {
+            run.number = ++number;
+            if (!hasClocks)
+                listNodesAndMessages(run);
+            if (run.nodes.size() > limit::recordingNodes || m_names.size() > limit::recordingNodes)
+                return tooManyNodes(paths.front());
+        }
+        assess(paths.front());
+        std::stable_partition(m_log.runs.begin(), m_log.runs.end(),
+                              [](const Run& run) { return run.result == TestResult::Failed; });
+        return std::move(m_log);
+    }
+
+private:
+    Error canceled() const
+    {
+        return Error{files::ErrorText::tr("%1: loading was canceled").arg(m_log.files.front())};
+    }
+    bool report(double share)
+    {
+        m_done =
+            std::max(m_done, (static_cast<double>(m_filesDone) + share) / static_cast<double>(m_fileCount));
+        return !m_report || m_report(m_done);
+    }
+
+    Result<Ok> load(const std::string& path, Lines& lines)
+    {
+        SourceLine source{static_cast<std::uint32_t>(m_log.files.size()), 0};
+        m_log.files.push_back(
+            path == "-" ? path : QFileInfo(QString::fromStdString(path)).absoluteFilePath().toStdString());
+        return files::readLines(
+            path, limit::logBytes, limit::logLineBytes, [&](std::string_view text) -> Result<Ok> {
+                if (++source.line > limit::logLines)
+                    return Error{files::ErrorText::tr("%1: the file has more than %2 lines")
+                                     .arg(path, limit::logLines)};
+                if (source.line % 1024 == 0 && !report(0))
+                    return canceled();
+                if (text.empty())
+                    return Ok{};
+                if (lines.empty() && text.starts_with("{\"raftlog\":"))
+                    return Error{files::ErrorText::tr("%1 is already a recording").arg(path)};
+                m_bytes += text.size();
+                if (++m_log.lines > limit::logLines || m_bytes > limit::logBytes)
+                    return Error{
+                        files::ErrorText::tr("Together, the logs exceed the limit of %1 lines or %2.")
+                            .arg(limit::logLines, files::sizeText(limit::logBytes))};
+                const std::string_view kept = leadingBytes(text, limit::logLineKeptBytes);
+                m_log.shortened += kept.size() < text.size() ? 1U : 0U;
+                const QByteArrayView bytes(kept);
+                Line& line = lines.emplace_back();
+                line.text = bytes.isValidUtf8() ? onOneLine(kept)
+                                                : onOneLine(QString::fromLatin1(bytes).toStdString());
+                line.source = source;
+                return Ok{};
+            });
+    }
+
+    Result<Ok> readClocks(std::vector<Lines>& files)
+    {
+        m_log.format = "shiviz";
+        Lines all;
+        for (Lines& lines : files)
+            std::move(lines.begin(), lines.end(), std::back_inserter(all));
+        auto runs = readShiviz(all, m_log);
+        if (!runs)
+            return runs.error();
+        m_log.runs = std::move(*runs);
+        for (Run& run : m_log.runs) {
+            if (const auto applied = applyPatterns(run.lines, m_options, m_names); !applied)
+                return applied.error();
+            readExportedLines(run.lines);
+            readSentences(run.lines, m_options.progress);
+        }
+        return Ok{};
+    }
+
+    Result<Ok> readText(std::vector<Lines> files)
+    {
+        std::string& format = m_log.format = m_options.format;
+        if (format.empty() && std::any_of(files.begin(), files.end(), isEtcd))
+            format = "etcd";
+        if (format.empty() && std::any_of(files.begin(), files.end(), isHashicorp))
+            format = "hashicorp";
+        bool hasTicks = false;
+        for (Lines& lines : files) {
+            hasTicks = readTimes(lines) || hasTicks;
+            readTestLines(lines);
+            if (const auto applied = applyPatterns(lines, m_options, m_names); !applied)
+                return applied.error();
+            if (format == "etcd")
+                readEtcd(lines, m_names);
+            else if (format == "hashicorp")
+                readHashicorp(lines, m_names);
+            else
+                readFreeText(lines);
+            ++m_filesDone;
+        }
+        if (format.empty())
+            format = hasTicks ? "dslogs" : "text";
+        m_log.runs = splitRuns(std::move(files));
+        for (Run& run : m_log.runs)
+            settleTimes(run, hasTicks && &run == &m_log.runs.front());
+        return Ok{};
+    }
+
+    void readFreeText(Lines& lines)
+    {
+        readExportedLines(lines);
+        readSentences(lines, m_options.progress);
+        if (m_fileCount == 1 || std::any_of(lines.begin(), lines.end(), [](const Line& line) {
+                return line.meaning != Meaning::None;
+            }))
+            return;
+        // A node that has a file of its own need not name itself.
+        Lines named = lines;
+        const NodeId node =
+            m_names.of(m_log.files[m_filesDone],
+                       QFileInfo(QString::fromStdString(m_log.files[m_filesDone])).baseName().toStdString());
+        for (Line& line : named)
+            line.node = node;
+        readSentences(named, m_options.progress);
+        for (Line& line : named) // the numbers of its peers cannot be matched with file names
+            line.peer = NodeId();
+        if (std::any_of(named.begin(), named.end(),
+                        [](const Line& line) { return line.time && line.meaning != Meaning::None; }))
+            lines = std::move(named);
+    }
+
+    void listNodesAndMessages(Run& run) const
+    {
+        std::set<NodeId> nodes;
+        for (const Line& line : run.lines)
+            nodes.insert({line.node, line.peer});
+        nodes.erase(NodeId());
+        run.nodes.assign(nodes.begin(), nodes.end());
+        m_names.explainIn(run);
+        pairMessages(run);
+    }
+
+    void assess(const std::string& path)
+    {
+        std::uint64_t facts = 0, ofNodes = 0;
+        for (const Run& run : m_log.runs) {
+            for (const Line& line : run.lines) {
+                m_log.understood += line.isUnderstood() ? 1U : 0U;
+                m_log.skipped += line.node.isEmpty() && !line.isInterpreted ? 1U : 0U;
+                ofNodes += line.node.isEmpty() ? 0U : 1U;
+                facts += !line.node.isEmpty() && line.isUnderstood() ? 1U : 0U;
+            }
+        }
+        // A few facts are enough if most lines at least name their node, and so is a format that the user chose.
+        const bool fitsFormat = ofNodes * 2 > m_log.lines && (facts > 0 || !m_options.format.empty());
+        bool isEnough = fitsFormat || (facts > 0 && (facts * 20 >= m_log.lines || facts >= 10));
+        if (m_log.format == "shiviz") {
+            m_log.understood = m_log.lines - m_log.skipped;
+            isEnough = ofNodes > 0 && m_log.understood * 20 >= m_log.lines;
+        }
+        if (!isEnough) {
+            m_log.problem =
+                Error{files::ErrorText::tr(
+                          "%1: too few lines were understood (%2 of %3). A line should name a node and what "
+                          "happened, "
+                          "such as “S1 becomes leader in term 3”. Add a pattern for other wording.")
+                          .arg(path, m_log.understood, m_log.lines)};
+        }
+    }
+
+    Options m_options;
+    Progress m_report;
+    Log m_log;
+    HostNames m_names;
+    std::size_t m_bytes = 0, m_fileCount = 0, m_filesDone = 0;
+    double m_done = 0;
+};
+
+Result<Imported> importAs(const char* format, const std::string& path, const std::string& to)
+{
+    const auto input = files::Reservation::forInput(path);
+    const auto log = readLog({path}, {format});
+    if (!log || log->problem)
+        return log ? *log->problem : log.error();
+    const auto events = saveRun(*log, log->runs.front(), to);
+    if (!events)
+        return events.error();
+    return Imported{*events, log->skipped, log->shortened};
+}
+
+} // namespace
+
+NodeId HostNames::of(const std::string& host, const std::string& shorter)
+{
+    if (const auto known = m_ids.find(host); known != m_ids.end())
+        return known->second;
+    if (size() > limit::recordingNodes)
+        return {};
+    auto id = NodeId::parse(shorter.empty() ? host : shorter);
+    for (std::size_t number = 1; !id || m_taken.contains(*id); ++number)
+        id = NodeId::parse(std::string("host-").append(std::to_string(number)));
+    m_taken.insert(*id);
+    return m_ids[host] = *id;
+}
+
+void HostNames::explainIn(Run& run) const
+{
+    for (const auto& [host, id] : m_ids) {
+        if (host != id.view() && std::find(run.nodes.begin(), run.nodes.end(), id) != run.nodes.end())
+            run.notes.push_back(id.toString() + " is “" + host + "”.");
+    }
+}
+
+QRegularExpression expression(const std::string& pattern)
+{
+    return QRegularExpression(QString::fromStdString(pattern));
+}
+
+QString searchedPart(std::string_view text)
+{
+    return QString::fromUtf8(QByteArrayView(leadingBytes(text, limit::logLineSearchedBytes)));
+}
+
+Term termFrom(const QString& digits)
+{
+    return Term(digits.size() > 15 ? 0 : digits.toULongLong());
+}
+
+Meaning roleNamed(const QString& word)
+{
+    const auto begins = [&word](const char* start) {
+        return word.startsWith(QLatin1String(start), Qt::CaseInsensitive);
+    };
+    return begins("lead") || begins("master") ? Meaning::Leader
+        : begins("pre")                       ? Meaning::PreCandidate
+        : begins("c")                         ? Meaning::Candidate
+        : begins("f") || begins("learner")    ? Meaning::Follower
+                                              : Meaning::None;
+}
+
+Error tooManyNodes(const std::string& path)
+{
+    return Error{files::ErrorText::tr("%1: the log has more than %2 nodes, the limit for a recording")
+                     .arg(path, limit::recordingNodes)};
+}
+
+const std::vector<std::string>& formatNames()
+{
+    static const std::vector<std::string> names{"dslogs", "shiviz", "text", "etcd", "hashicorp"};
+    return names;
+}
+
+std::vector<std::string> filesIn(const std::vector<std::string>& paths)
+{
+    std::vector<std::string> found;
+    for (const std::string& path : paths) {
+        const QDir folder(QString::fromStdString(path));
+        const QStringList names = path.empty()
+            ? QStringList()
+            : folder.entryList(QStringLiteral("*.log *.log.* *.txt *.out *.err").split(u' '), QDir::Files);
+        for (const QString& name : names)
+            found.push_back(folder.filePath(name).toStdString());
+        if (names.isEmpty() && std::find(found.begin(), found.end(), path) == found.end())
+            found.push_back(path);
+    }
+    return found;
+}
+
+Result<Log> readLog(const std::vector<std::string>& paths, const Options& options)
+{
+    const std::vector<std::string> found = filesIn(paths);
+    if (found.empty())
+        return Error{files::ErrorText::tr("No log file was given.")};
+    if (QFileInfo(QString::fromStdString(found.front())).isDir())
+        return Error{
+            files::ErrorText::tr("%1: the folder has no .log, .txt, .out or .err files").arg(found.front())};
+    return LogReader(options).read(found);
+}
+
+} // namespace raft::trace::logs
+
+namespace raft::trace {
+
+Result<Imported> importDslogs(const std::string& path, const std::string& to)
+{
+    return logs::importAs("dslogs", path, to);
+}
+
+Result<Imported> importShiviz(const std::string& path, const std::string& to)
+{
+    return logs::importAs("shiviz", path, to);
+}
+
+const std::vector<ImportFormat>& importFormats()
+{
+    static const std::vector<ImportFormat> all{{"dslogs", importDslogs}, {"shiviz", importShiviz}};
+    return all;
+}
+
+} // namespace raft::trace

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QRegularExpression>
+
+#include "raftcore/trace/import/log.h"
+
+#include <map>
+#include <set>
+
+// The steps of readLog(), in order.
+namespace raft::trace::logs {
+
+using Lines = std::vector<Line>;
+
+// Gives hosts ids that fit into a NodeId.
+class HostNames {
+public:
+    NodeId of(const std::string& host, const std::string& shorter = {});
+    std::size_t size() const { return m_ids.size(); }
+    void explainIn(Run& run) const;
+
+private:
+    std::map<std::string, NodeId> m_ids;
+    std::set<NodeId> m_taken;
+};
+
+QRegularExpression expression(const std::string& pattern);
+QString searchedPart(std::string_view text);
+Term termFrom(const QString& digits);
+Meaning roleNamed(const QString& word);
+Error tooManyNodes(const std::string& path);
+
+bool isShiviz(const Lines& lines);
+Result<std::vector<Run>> readShiviz(const Lines& lines, Log& log);
+
+// Sets `time` and `words`. Returns whether the clock is that of dslogs.
+bool readTimes(Lines& lines);
+void readTestLines(Lines& lines);
+Result<Ok> applyPatterns(Lines& lines, const Options& options, HostNames& names);
+bool isEtcd(const Lines& lines);
+bool isHashicorp(const Lines& lines);
+void readEtcd(Lines& lines, HostNames& names);
+void readHashicorp(Lines& lines, HostNames& names);
+void readExportedLines(Lines& lines);
+void readSentences(Lines& lines, const Progress& progress);
+
+std::vector<Run> splitRuns(std::vector<Lines> files);
+void settleTimes(Run& run, bool keepsOrigin);
+void settleClaims(Log& log);
+void pairMessages(Run& run);
+Message messageOf(const Line& line);
+std::string_view afterNode(const Line& line); // the words, without the topic and node of a dslogs line
+
+} // namespace raft::trace::logs

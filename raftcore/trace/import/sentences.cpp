@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: MIT
+// Applies the grammar to a whole file. What one line leaves open, the file's habits often decide.
+#include "raftcore/trace/import/grammar.h"
+#include "raftcore/trace/import/reading.h"
+#include "raftcore/trace/import/shape.h"
+
+#include <unordered_map>
+
+namespace raft::trace::logs {
+
+namespace {
+
+constexpr std::int64_t largestBareNode = 15;
+
+struct Occurrence {
+    Line* line = nullptr;
+    std::size_t form = 0;
+    std::vector<std::int64_t> numbers;
+    std::size_t quoted = 0; // a hash
+
+    std::int64_t at(int slot) const
+    {
+        return slot < 0 ? Shape::unusable : numbers[static_cast<std::size_t>(slot)];
+    }
+};
+
+struct Form {
+    QString shape;
+    Sentence sentence{};
+    bool printsOldTerm = false; // a candidate that has not incremented its term yet
+};
+
+// The topic of a dslogs line is a tag, not a word of the sentence.
+std::string withTaggedTopic(const std::string& words)
+{
+    static const auto topic = expression(R"(^(?:T\d+ )?\K(?!NODE|PEER|RAFT)[A-Z]{3}[A-Z\d](?= ))");
+    const auto found = topic.match(searchedPart(std::string_view(words).substr(0, 20)));
+    if (!found.hasMatch())
+        return words;
+    const auto at = static_cast<std::size_t>(found.capturedStart());
+    const std::string name = words.substr(at, words[at + 3] <= '9' ? 3 : 4);
+    return words.substr(0, at)
+        .append("[")
+        .append(name == "TERM" ? "term_" : name)
+        .append("]")
+        .append(words, at + 4);
+}
+
+class SentenceReader {
+public:
+    void add(Line& line)
+    {
+        Shape shape = shapeOf(withTaggedTopic(line.words));
+        const auto [known, isNew] = m_formOf.try_emplace(shape.words, m_forms.size());
+        if (isNew)
+            m_forms.push_back({QString::fromStdString(shape.words)});
+        m_lines.push_back(
+            {&line, known->second, std::move(shape.numbers), std::hash<std::string>()(shape.quoted)});
+    }
+
+    // A host whose name ends in a number is the node with that number.
+    void addHost(const NodeId& host)
+    {
+        if (m_hosts.insert(host).second) {
+            if (const auto numbers = shapeOf(host.view()).numbers; !numbers.empty())
+                m_numbered.emplace(numbers.back(), host);
+        }
+    }
+
+    void read(const Progress& progress)
+    {
+        if (m_hosts.empty()) {
+            labelLeadingPair();
+            labelFirstNumber();
+        }
+        for (Form& form : m_forms) {
+            if (!progress(1))
+                return;
+            form.sentence = parseSentence(form.shape.toStdString());
+        }
+        findNodes();
+        for (const Occurrence& each : m_lines)
+            interpret(each);
+    }
+
+private:
+    // How many lines contradict the guess that these slots hold a node and its term.
+    static std::size_t contradictions(const std::vector<const Occurrence*>& lines, int node, int term)
+    {
+        std::map<std::int64_t, std::int64_t> terms;
+        std::size_t surprises = 0;
+        for (const Occurrence* each : lines) {
+            const auto [last, isNew] = terms.try_emplace(each->at(node), 0);
+            const std::int64_t step = each->at(term) - std::exchange(last->second, each->at(term));
+            surprises += step < 0 || step > 30 || each->at(node) > largestBareNode ? 1U : 0U;
+        }
+        return terms.size() > 1 ? surprises : lines.size();
+    }
+
+    // Many logs begin each line with two unlabeled numbers: "[2]<1>", "p0(F,4)", "[term] node".
+    void labelLeadingPair()
+    {
+        static const auto pair = expression("^([^#]*)(?<! t | term | g | gid | group )# "
+                                            "((?:(?:,|[fcl]|follower|candidate|leader) )*)# (?=.*[a-z])");
+        std::vector<bool> hasPair;
+        hasPair.reserve(m_forms.size());
+        for (const Form& form : m_forms)
+            hasPair.push_back(form.shape.contains(pair));
+        std::vector<const Occurrence*> lines;
+        std::size_t equal = 0, large = 0;
+        for (const Occurrence& each : m_lines) {
+            if (!hasPair[each.form])
+                continue;
+            lines.push_back(&each);
+            equal += each.at(0) == each.at(1) ? 1U : 0U;
+            large += each.at(0) > largestBareNode && each.at(1) <= largestBareNode ? 1U : 0U;
+        }
+        if (lines.size() * 10 < m_lines.size() || equal == lines.size())
+            return;
+        const std::size_t nodeFirst = contradictions(lines, 0, 1), termFirst = contradictions(lines, 1, 0);
+        const std::size_t tolerated = lines.size() / 20;
+        const char* labels = nodeFirst <= std::min(termFirst, tolerated) ? R"(\1node # \2term # )"
+            : termFirst <= tolerated                                     ? R"(\1term # \2node # )"
+            : large * 2 > lines.size()                                   ? R"(\1index # \2node # )"
+                                                                         : nullptr;
+        if (!labels)
+            return;
+        m_hasGuessedLabels = true;
+        for (Form& form : m_forms)
+            form.shape.replace(pair, QString::fromLatin1(labels));
+    }
+
+    // If most lines begin with the same word and a small number, that word means "node".
+    void labelFirstNumber()
+    {
+        static const auto start = expression(
+            R"(^ (?:@\S+ )*\K(?!(?:t|term|g|gid|group|cluster|shard|region|client|leader|candidate|follower) )[a-z]+(?= # ))");
+        static const auto namesNode = expression("^[^#]*# (?:, )?(?:s|node|server|peer|raft) # ");
+        QStringList labels;
+        for (const Form& form : m_forms)
+            labels << (form.shape.contains(namesNode) ? QString() : start.match(form.shape).captured());
+        std::map<QString, std::size_t> counts;
+        for (const Occurrence& each : m_lines) {
+            const QString& label = labels.at(static_cast<qsizetype>(each.form));
+            if (!label.isEmpty() && each.at(0) <= largestBareNode)
+                ++counts[label];
+        }
+        for (std::size_t i = 0; i < m_forms.size(); ++i) {
+            if (counts[labels.at(static_cast<qsizetype>(i))] * 2 > m_lines.size())
+                m_forms[i].shape.replace(start, QStringLiteral("node"));
+        }
+    }
+
+    // A number is a node if it does something that nodes do, or is the first thing in its line and has a label.
+    void findNodes()
+    {
+        for (const Occurrence& each : m_lines) {
+            Form& form = m_forms[each.form];
+            const Sentence& sentence = form.sentence;
+            if (sentence.meaning == Meaning::Candidate && sentence.evidence >= Evidence::Change
+                && termOf(each) == 0)
+                form.printsOldTerm = true;
+            const std::int64_t node = each.at(sentence.node);
+            const bool acts = sentence.meaning != Meaning::None && sentence.evidence != Evidence::Behavior;
+            const bool isSmall = node <= largestBareNode;
+            if (node < 0 || !m_hosts.empty())
+                continue;
+            if (sentence.isNodeNamed
+                    ? acts || (sentence.node == 0 && (isSmall || form.shape.indexOf(u'#') < 14))
+                    : isSmall && ((acts && !form.shape.contains(u"# -> # ")) || !sentence.terms.empty()))
+                addNumbered(node);
+            const std::int64_t peer = each.at(sentence.peer);
+            if (peer >= 0 && peer <= largestBareNode && sentence.isNodeNamed && m_lines.size() < 100)
+                addNumbered(peer); // in an excerpt, some nodes write nothing
+        }
+    }
+    void addNumbered(std::int64_t number)
+    {
+        if (!m_numbered.contains(number))
+            m_numbered.emplace(number, NodeId::numbered(static_cast<std::uint64_t>(number)));
+    }
+    NodeId nodeNumbered(std::int64_t number) const
+    {
+        const auto found = m_numbered.find(number);
+        return found == m_numbered.end() ? NodeId() : found->second;
+    }
+    std::int64_t termOf(const Occurrence& each) const
+    {
+        std::int64_t term = Shape::unusable;
+        for (const int slot : m_forms[each.form].sentence.terms)
+            term = std::max(term, each.at(slot));
+        return term;
+    }
+
+    bool isAboutOtherHost(const Line& line) const
+    {
+        const auto first = NodeId::parse(std::string_view(line.words).substr(0, line.words.find(' ')));
+        return first && *first != line.node && m_hosts.contains(*first);
+    }
+
+    void interpret(const Occurrence& each) const
+    {
+        const Form& form = m_forms[each.form];
+        const Sentence& sentence = form.sentence;
+        Line& line = *each.line;
+        const NodeId named = nodeNumbered(each.at(sentence.node));
+        if (line.node.isEmpty())
+            line.node = named;
+        if (each.at(sentence.group) >= 0 && (sentence.group < 2 || sentence.meaning != Meaning::None))
+            line.group = static_cast<std::uint64_t>(each.at(sentence.group));
+        const NodeId subject =
+            sentence.subject == Sentence::none ? named : nodeNumbered(each.at(sentence.subject));
+        if (line.node.isEmpty() || isAboutOtherHost(line)
+            || (subject != line.node && (!subject.isEmpty() || sentence.subject != Sentence::none)))
+            return;
+        const std::int64_t term = termOf(each);
+        if (term >= 0)
+            line.term = Term(static_cast<std::uint64_t>(term + (form.printsOldTerm ? 1 : 0)));
+        const std::int64_t peer = each.at(sentence.peer);
+        line.peer = nodeNumbered(peer);
+        if (line.peer.isEmpty() && peer >= 0 && m_numbered.size() == 1) // the others have their own files
+            line.peer = NodeId::numbered(static_cast<std::uint64_t>(peer));
+        if (sentence.peer != Sentence::none
+            && (line.peer.isEmpty() || (line.peer == line.node && sentence.meaning != Meaning::Vote)))
+            return;
+        line.meaning = sentence.meaning;
+        const bool isCertain = term > 0 && !m_hasGuessedLabels
+            && std::all_of(sentence.terms.begin(), sentence.terms.end(),
+                           [&](int slot) { return each.at(slot) == term; });
+        line.evidence = isCertain ? sentence.evidence : std::min(sentence.evidence, Evidence::Change);
+        line.context = std::hash<std::string>()(sentence.otherWords) ^ each.quoted;
+        for (const int slot : sentence.otherNumbers)
+            line.context = qHash(each.at(slot), line.context);
+    }
+
+    std::unordered_map<std::string, std::size_t> m_formOf;
+    std::vector<Form> m_forms;
+    std::vector<Occurrence> m_lines;
+    std::set<NodeId> m_hosts; // known before the sentences are read
+    std::map<std::int64_t, NodeId> m_numbered;
+    bool m_hasGuessedLabels = false;
+};
+
+} // namespace
+
+void readSentences(Lines& lines, const Progress& progress)
+{
+    SentenceReader reader;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        if (i % 1024 == 0 && !progress(static_cast<double>(i) / static_cast<double>(lines.size())))
+            return;
+        if (lines[i].isInterpreted)
+            continue;
+        if (!lines[i].node.isEmpty())
+            reader.addHost(lines[i].node);
+        reader.add(lines[i]);
+    }
+    reader.read(progress);
+}
+
+} // namespace raft::trace::logs

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/trace/import/shape.h"
+
+#include "raftcore/files/limits.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace raft::trace::logs {
+
+namespace {
+
+// Many course logs are in Chinese. Longer phrases come before their prefixes.
+// clang-format off
+constexpr std::pair<std::string_view, std::string_view> vocabulary[] = {
+    {"→", "->"}, {"←", "<-"}, {"，", ","}, {"。", ","}, {"；", ","}, {"！", ","}, {"？", "?"},
+    {"成为", "become"}, {"变为", "become"}, {"变成", "become"}, {"转为", "become"}, {"换为", "become"},
+    {"换成", "become"}, {"化为", "become"}, {"升为", "become"}, {"级为", "become"}, {"选为", "become"},
+    {"改为", "become"}, {"置为", "become"}, {"成了", "become"}, {"转成", "become"}, {"主节点", "leader"},
+    {"当选", "elected"}, {"选举成功", "wins election"}, {"竞选成功", "wins election"}, {"赢得", "wins"},
+    {"领导", "leader"}, {"候选", "candidate"}, {"跟随", "follower"}, {"追随", "follower"},
+    {"任期", "term"}, {"节点", "node"}, {"结点", "node"}, {"服务器", "server"}, {"当前", "current"},
+    {"发起", "start"}, {"开始", "start"}, {"选举", "election"}, {"竞选", "election"}, {"超时", "timeout"},
+    {"投票给", "vote for"}, {"投给", "vote for"}, {"投票", "vote"}, {"请求", "request"}, {"回复", "reply"},
+    {"拒绝", "reject"}, {"同意", "agree"}, {"发送", "send"}, {"收到", "receive"}, {"心跳", "heartbeat"},
+    {"来自", "from"}, {"向", "to"}, {"给", "to"}, {"日志", "log"}, {"命令", "command"}, {"客户", "client"},
+    {"发现", "finds"}, {"尝试", "try"}, {"失败", "failed"}, {"其他", "other"}, {"想", "want"},
+    {"不", "not"}, {"没", "not"}, {"未", "not"}, {"无法", "not"},
+};
+// clang-format on
+
+bool isDigit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+bool isUpper(char c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+bool isLower(char c)
+{
+    return c >= 'a' && c <= 'z';
+}
+bool isLetter(char c)
+{
+    return isUpper(c) || isLower(c);
+}
+
+class Shaper {
+public:
+    explicit Shaper(std::string_view text) : m_text(text) { }
+
+    Shape read()
+    {
+        m_shape.words.push_back(' ');
+        while (m_at < m_text.size()) {
+            const char c = m_text[m_at];
+            m_at += c == ' ' ? 1 : isLetter(c) ? word() : isDigit(c) ? number() : symbol();
+        }
+        return std::move(m_shape);
+    }
+
+private:
+    char peek(std::size_t offset) const
+    {
+        return m_at + offset < m_text.size() ? m_text[m_at + offset] : '\0';
+    }
+    char behind(std::size_t offset) const { return m_at >= offset ? m_text[m_at - offset] : ' '; }
+    std::size_t skip(std::size_t offset, bool (*matches)(char)) const
+    {
+        while (matches(peek(offset)))
+            ++offset;
+        return offset;
+    }
+    void add(std::string_view token)
+    {
+        for (const char c : token)
+            m_shape.words += isUpper(c) ? static_cast<char>(c - 'A' + 'a') : c;
+        m_shape.words += ' ';
+    }
+
+    // These return the number of bytes that they have read.
+    std::size_t word()
+    {
+        if (!isLetter(behind(1)) && !isDigit(behind(1))) {
+            const std::size_t name =
+                skip(0, [](char c) { return isLetter(c) || isDigit(c) || c == '_' || c == '/'; });
+            if (m_text.substr(m_at + name).starts_with(".go:"))
+                return skip(name + 4, isDigit);
+            if (name > 40) // a random command
+                return m_text.size();
+        }
+        for (const std::string_view variable : {"otedFor", "oteFor", "oted_for"}) { // not a new vote
+            if (m_text.substr(m_at + 1).starts_with(variable)) {
+                add("votedfor");
+                return variable.size() + 1;
+            }
+        }
+        const std::size_t capitals = skip(0, isUpper);
+        const std::size_t size =
+            capitals > 1 && isLower(peek(capitals)) ? capitals - 1 : skip(capitals, isLower);
+        for (const std::string_view negation : {"'t", "’t"}) {
+            if (m_text.substr(m_at + size).starts_with(negation)) {
+                add("not");
+                return size + negation.size();
+            }
+        }
+        add(m_text.substr(m_at, size));
+        return size;
+    }
+
+    std::size_t number()
+    {
+        std::size_t size = skip(0, isDigit);
+        std::int64_t value = Shape::unusable;
+        const bool isNegative =
+            behind(1) == '-' && std::string_view(" :=[({").find(behind(2)) != std::string_view::npos;
+        if (peek(size) == '.' && isDigit(peek(size + 1))) {
+            size = skip(size, [](char c) { return isDigit(c) || c == '.'; });
+            if (peek(size) == ':' && isDigit(peek(size + 1))) { // the port stands for an address
+                m_shape.quoted += m_text.substr(m_at, size);
+                return size;
+            }
+        } else if (size <= 12 && !isNegative) {
+            std::from_chars(m_text.data() + m_at, m_text.data() + m_at + size, value);
+        }
+        add("#");
+        m_shape.numbers.push_back(value);
+        return size;
+    }
+
+    std::size_t bracket(std::string_view rest)
+    {
+        if (peek(1) == '{')
+            return std::min(rest.find("}]"), rest.size());
+        const std::size_t end = skip(1, [](char c) { return isLetter(c) || c == '_' || c == '.'; });
+        if (peek(end) != ']' || end < 3)
+            return 1;
+        const std::size_t start = m_shape.words.size();
+        add(rest.substr(1, end - 1));
+        const std::string_view name = std::string_view(m_shape.words).substr(start);
+        if (name != "leader " && name != "candidate " && name != "follower " && name != "term "
+            && name != "node " && name != "server " && name != "id ")
+            m_shape.words.insert(start, 1, '@');
+        return end;
+    }
+
+    // Structured logs quote their keys and their message. Other quoted sentences are somebody's data.
+    std::size_t quotation(std::string_view rest)
+    {
+        const std::size_t end = rest.find(rest.front(), 1);
+        if (end == std::string_view::npos || m_at == m_closingQuote)
+            return 1;
+        const std::string& words = m_shape.words;
+        if (rest.find(' ') > end || words.ends_with(" msg ") || words.ends_with(" message ")
+            || words.ends_with(" event ")) {
+            m_closingQuote = m_at + end;
+            return 1;
+        }
+        m_shape.quoted += rest.substr(0, end);
+        return end + 1;
+    }
+
+    std::size_t symbol()
+    {
+        const std::string_view rest = m_text.substr(m_at);
+        const char c = rest.front();
+        if (c == '[')
+            return bracket(rest);
+        if (c == '"' || (c == '\'' && !isLetter(behind(1)) && !isDigit(behind(1))))
+            return quotation(rest);
+        if (rest.starts_with("'s "))
+            return 2;
+        if (c == '>' && (behind(1) == '-' || behind(1) == '='))
+            add("->");
+        else if (rest.starts_with("<-"))
+            add("<-");
+        else if (rest.starts_with("!="))
+            add("not");
+        else if (c == '?')
+            add("?");
+        else if ((c == ',' || c == ';' || c == '!' || rest.starts_with(". "))
+                 && !m_shape.words.ends_with(", "))
+            add(",");
+        if (static_cast<unsigned char>(c) < 0xE0)
+            return 1;
+        for (const auto& [foreign, english] : vocabulary) {
+            if (rest.starts_with(foreign)) {
+                add(english);
+                return foreign.size();
+            }
+        }
+        return 1;
+    }
+
+    std::string_view m_text;
+    std::size_t m_at = 0;
+    std::size_t m_closingQuote = std::string_view::npos;
+    Shape m_shape;
+};
+
+} // namespace
+
+Shape shapeOf(std::string_view text)
+{
+    return Shaper(text.substr(0, files::limit::logLineSearchedBytes)).read();
+}
+
+} // namespace raft::trace::logs

@@ -1,0 +1,329 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest>
+
+#include "raftcore/check/verdict.h"
+#include "raftcore/trace/import/log.h"
+#include "raftcore/trace/import/patterns.h"
+#include "tests/app/files/filefixture.h"
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+// A form feed begins the next file.
+Result<logs::Log> logOf(const QByteArray& text, const logs::Options& options = {})
+{
+    std::vector<std::string> paths;
+    for (const QByteArray& file : text.split('\f'))
+        filetest::put(paths.emplace_back(QString("n%1.log").arg(paths.size()).toStdString()).c_str(), file);
+    return logs::readLog(paths, options);
+}
+
+// The events of each run in short: "S1:leader@2" for a role, "S0>S1@2" for a vote, and the kinds of messages.
+QString story(const QByteArray& text, const logs::Options& options = {})
+{
+    const auto log = logOf(text, options);
+    if (!log || log->problem)
+        return QString::fromStdString((log ? *log->problem : log.error()).message);
+    QStringList runs;
+    for (const logs::Run& run : log->runs) {
+        QStringList told;
+        check::TraceChecker checker(logs::headerOf(*log, run));
+        logs::forEachEvent(run, [&](const Event& event) {
+            checker.observe(event);
+            const QString node = event.node.toString().c_str();
+            if (const auto* role = std::get_if<RoleChanged>(&event.body))
+                told << QString("%1:%2@%3").arg(node, toString(role->to).data()).arg(role->term.value());
+            else if (const auto* vote = std::get_if<VoteDecided>(&event.body); vote && vote->granted)
+                told << QString("%1>%2@%3")
+                            .arg(node, vote->candidate.toString().c_str())
+                            .arg(vote->term.value());
+            else if (const auto* sent = std::get_if<PacketSent>(&event.body))
+                told << toString(kindOf(sent->msg)).data();
+        });
+        runs << told.join(' ') + (checker.verdict().holds() ? "" : " VIOLATION");
+    }
+    return runs.join(" | ");
+}
+
+QByteArray etcdLine(const char* time, const char* message)
+{
+    return QString(R"({"level":"info","ts":"2024-03-05T%1","logger":"raft","msg":"%2"})")
+               .arg(time, message)
+               .toUtf8()
+        + '\n';
+}
+
+} // namespace
+
+class TestImport : public QObject {
+    Q_OBJECT
+
+    filetest::Scratch m_scratch;
+
+private Q_SLOTS:
+    void init() { QTest::failOnWarning(QRegularExpression(".")); }
+
+    void anElectionIsReadInManyWordings()
+    {
+        for (const char* line :
+             {"000100 LEAD S2 becomes leader in T3", "000100 LEAD 2 becomes leader at term 3",
+              "000100 T0003 LEAD S2 Candidate->Leader",
+              "2024/05/16 17:42:43 raft.go:88: [term 3] server 2 won the election",
+              "14:42:05.50 LEAD S2 is elected for term 3", "[raft-2]@ 1.432s term=3 convertToLeader",
+              "Server: 2, Term: 3, I am now the leader", "become leader, id:2, term:3",
+              "[Node 2] (lastLogTerm 1) changes state from Candidate to Leader in term 3",
+              "Candidate 2 wins the leader at 3 term", "S2 got the vote of S0, becoming leader of T3",
+              "节点2成为领导者，任期3", "peer 2 is leader for term 3", "Leader 2 (term 3) broadcasts",
+              "Term 3: 2 becomes leader", "raft 2 term 3 isLeader=true",
+              R"({"time":"2024-05-16T17:42:43Z","msg":"became leader","node":2,"term":3})"})
+            QVERIFY2(story(line) == "S2:leader@3", qPrintable(line + (": " + story(line))));
+    }
+
+    void otherTalkOfLeadersIsNoElection()
+    {
+        for (const char* line : {"LEAD S2 cannot become leader T1, only 1 vote",
+                                 "LEAD S2 can't become leader T1",
+                                 "LEAD S2 failed to become leader in T1",
+                                 "LEAD S2 did not win the election in T1",
+                                 "LEAD S2 tries to become leader in T1",
+                                 "LEAD S2 needs 2 more votes to become leader in T1",
+                                 "LEAD S2 become leader failed T1",
+                                 "LEAD S2 T1 became leader? false",
+                                 "LEAD S2 is no longer leader in T1",
+                                 "INFO S2 sees S1 is now leader of T1",
+                                 "INFO S2 T1: S1 became leader",
+                                 "INFO S2 T1 another node became leader",
+                                 "INFO S2 T1 elected leader is S1",
+                                 "LOG1 S2 T1 replies to leader",
+                                 "LOG1 S2 T1 sends the result back to leader",
+                                 "CLNT S2 becomes leader in T1",
+                                 "LOG1 S2 appends \"S2 becomes leader in T1\"",
+                                 "LOG1 S2 got command: S2 becomes leader in T1",
+                                 "LOG1 S2 appends entry: S2 becomes leader in T1",
+                                 "LOG1 S2 Start(S2 becomes leader in T1)",
+                                 "INFO S2 [becomeLeader] T1 too few votes",
+                                 "LEAD S2 T1 Leader->Follower",
+                                 "VOTE S2 wins the pre-vote election for T1",
+                                 "LEAD S2 不能成为leader T1"}) {
+            const QString told = story(QByteArray("000010 LEAD S1 becomes leader T1\n000020 ") + line);
+            QVERIFY2(told.startsWith("S1:leader@1") && told.count("leader") == 1,
+                     qPrintable(line + (": " + told)));
+        }
+    }
+
+    void logsGiveTheseEvents_data()
+    {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char* name, const QByteArray& text, const char* expected) {
+            QTest::newRow(name) << text << expected;
+        };
+        const QByteArray first = "000100 LEAD S1 becomes leader in T1\n",
+                         rival = "000200 LEAD S2 becomes leader in T1\n";
+        const QByteArray second = "005000 LEAD S2 becomes leader in T2\n";
+        row("leads again", first + second + "009000 LEAD S1 becomes leader in T3",
+            "S1:leader@1 S2:leader@2 S1:follower@3 S1:leader@3");
+        row("term rises", first + "000200 TIMR S1 T2 resets its timer", "S1:leader@1 S1:follower@2");
+        row("bare numbers", "014599 VOTE 0 votes for 1\n014603 LEAD 1 becomes leader at term 1",
+            "S0>S1@1 S1:leader@1");
+        row("vote for",
+            "000010 VOTE S0 vote for S1 Term: 1\n000011 VOTE S2 T1 vote for S1\n000012 VOTE S3 grant S1\n"
+            "000013 PERS S4 T1 votedFor: 1\n"
+                + first,
+            "S0>S1@1 S2>S1@1 S3>S1@1 S1:leader@1");
+        row("term column",
+            "000004 T0000 VOTE S0 Follower->Candidate, for T1\n000107 T0001 VOTE S1 grants its vote to S0",
+            "S0:candidate@1 S1>S0@1");
+        row("role and term in the name", "000004 p0(F,3) waits\n000005 p1(C,4) becomes leader",
+            "S1:leader@4");
+        row("term of the candidate", "S1 starts an election, term 0\nS1 becomes leader",
+            "S1:candidate@1 S1:leader@1");
+        row("no terms", "S1 becomes leader\nS2 becomes leader", "S1:leader@0 S1:follower@0 S2:leader@0");
+        row("replies",
+            first
+                + "000200 LOG1 S1 -> S2 AppendEntries\n000201 LOG1 S2 -> S1 AppendEntries reply "
+                  "success=false\n"
+                  "000202 VOTE S2 -> S1 RequestVote reply granted\n000203 VOTE S2 -> S1 RequestVoteReply",
+            "S1:leader@1 Heartbeat EntriesRejected VoteAccepted Forward");
+        row("out of order", first + "005010 LEAD S0 becomes leader in T3\n" + second,
+            "S1:leader@1 S2:leader@2 S0:leader@3");
+        row("failed test first",
+            "Test (3A): a ...\n" + first + "  ... Passed --\nTest (3A): b ...\n" + rival
+                + "--- FAIL: TestB (1s)\nFAIL",
+            "S2:leader@1 | S1:leader@1");
+        row("repeated test", "=== RUN   TestA\n" + first + "=== RUN   TestA\n" + rival,
+            "S1:leader@1 | S2:leader@1");
+        row("leftover nodes",
+            "Test (3A): a ...\nS1 becomes leader T8\nTest (3A): b ...\nS1 becomes leader T1\nS1 starts "
+            "election T9",
+            "S1:leader@8 | S1:leader@1");
+        row("clock starts again", first + second + rival, "S1:leader@1 S2:leader@2 | S2:leader@1");
+        row("terms start again",
+            "10:00:01 node 1 becomes leader, term 1\n10:00:09 node 2 becomes leader, term 1",
+            "S1:leader@1 | S2:leader@1");
+        row("groups", "000100 LEAD G100 S1 becomes leader T1\n000101 LEAD G101 S2 becomes leader T1",
+            "S1:leader@1 | S2:leader@1");
+
+        const char* unproved = "S1:leader@1 S2:leader@0";
+        row("unlabeled groups",
+            "000100 LEAD [100] S1 becomes leader T1\n000101 LEAD [101] S2 becomes leader T1", unproved);
+        row("named groups", "000100 [users] S1 becomes leader T1\n000101 [orders] S2 becomes leader T1",
+            unproved);
+        row("groups named by a letter", "000100 [r] S1 becomes leader T1\n000101 [s] S2 becomes leader T1",
+            unproved);
+        row("guessed term", first + "000150 TIMR S2 T1 waits\n000200 LEAD S2 becomes leader", unproved);
+        row("short runs joined", rival + first, unproved);
+        row("nodes start again", "000001 INFO S2 started\n" + first + "000150 INFO S2 started\n" + rival,
+            unproved);
+        row("passed", "Test (3A): a ...\n" + first + rival + "  ... Passed --", unproved);
+        row("separate files", first + '\f' + rival, unproved);
+        row("two leaders", first + rival, "S1:leader@1 S2:leader@1 VIOLATION");
+        row("two leaders in a failed test",
+            "Test (3A): a ...\nnode 1 wins the election for term 4 with 2 votes\n"
+            "node 2 wins the election for term 4 with 3 votes\n--- FAIL: TestA",
+            "S1:leader@4 S2:leader@4 VIOLATION");
+
+        row("a file per node",
+            "10:00:01.5 became leader, term 1\n10:00:03.5 became follower, term 2\f10:00:02.5 became leader, "
+            "term 2",
+            "n0:leader@1 n1:leader@2 n0:follower@2");
+        row("etcd in two time zones",
+            etcdLine("10:00:01.100Z", "1a became candidate at term 2")
+                + etcdLine("10:00:01.101Z", "1a [logterm: 1, index: 4] sent MsgVote request to 2b at term 2")
+                + etcdLine("10:00:01.110Z", "1a became leader at term 2") + '\f'
+                + etcdLine(
+                    "12:00:01.105+0200",
+                    "2b [logterm: 1, index: 4, vote: 0] cast MsgVote for 1a [logterm: 1, index: 4] at term 2")
+                + etcdLine("12:00:01.108+0200", "raft.node: 2b elected leader 1a at term 2"),
+            "1a:candidate@2 RequestVote 2b>1a@2 1a:leader@2");
+        row("an etcd follower",
+            "raft2024/03/05 10:00:01 INFO: raft.node: 8e9e05c52164694d elected leader 91bc3c398fb3c146 at "
+            "term 7",
+            "91bc3c:leader@7");
+        row("two etcd clusters",
+            etcdLine("10:00:01.1Z", "1a became leader at term 2")
+                + etcdLine("10:00:01.2Z", "2b became leader at term 2"),
+            "1a:leader@2 2b:leader@0");
+        row("hashicorp",
+            "2024-03-05T10:00:01.100Z [INFO]  raft: entering candidate state: node=\"Node at a:1 "
+            "[Candidate]\" term=2\n"
+            "2024-03-05T10:00:01.110Z [INFO]  raft: election won: tally=2\n"
+            "2024-03-05T10:00:01.111Z [INFO]  raft: entering leader state: leader=\"Node at a:1 [Leader]\"\f"
+            "2024/03/05 10:00:03 [INFO] raft: Node at b:1 [Candidate] entering Candidate state in term 3",
+            "a:1:candidate@2 a:1:leader@2 b:1:candidate@3");
+        row("clocks with trailing blanks",
+            "a {\"a\":1} \nasks\nb {\"b\":1,\"a\":1} \nhears\nb {\"b\":2,\"a\":1} \nanswers\na "
+            "{\"a\":2,\"b\":2}\nhears",
+            "Forward Forward");
+        row("a ShiViz expression and delimiter",
+            "(?<event>.*) @(?<host>\\w+)=(?<clock>{.*})\n^-- (?<trace>.*)$\n-- one\n"
+            "becomes leader in term 1 @a={\"a\":1}\n-- two\nbecomes leader in term 1 @b={\"b\":1}",
+            "a:leader@1 | b:leader@1");
+    }
+    void logsGiveTheseEvents()
+    {
+        QFETCH(QByteArray, text);
+        QFETCH(QString, expected);
+        QCOMPARE(story(text), expected);
+    }
+
+    void everySavedFormIsDetected()
+    {
+        for (const QByteArray& form :
+             filetest::savedForms("Test (3A): a ...\n000100 LEAD S1 becomes leader in T1\n")) {
+            filetest::put("saved", form);
+            const auto log = logs::readLog({"saved"});
+            QVERIFY(log && log->format == "dslogs" && log->runs.front().name == "Test (3A): a");
+            QCOMPARE(logs::leadersText(log->runs.front(), 9), "S1 (1)");
+        }
+    }
+
+    void eventsCiteTheirLines()
+    {
+        const auto log = logOf("10:00:01.5 S0 waits in term 1\f\n\n10:00:01.75 S1 becomes leader in term 1");
+        Event election;
+        logs::forEachEvent(log->runs.front(), [&](const Event& event) {
+            election = std::holds_alternative<RoleChanged>(event.body) ? event : election;
+        });
+        QCOMPARE(election.source, (SourceLine{1, 3}));
+        QCOMPARE(election.t.count(), 250'000);
+        QVERIFY(logs::headerOf(*log, log->runs.front()).sources.at(1).ends_with("/n1.log"));
+    }
+
+    void almostNothingIsAnError()
+    {
+        for (const QByteArray& text :
+             QByteArrayList{"", "000100 INFO hello", "Test (3A): a ...\nPASS",
+                            QByteArray("noise\n").repeated(200) + "S1 becomes leader T1"})
+            QVERIFY2(story(text).contains("too few lines"), qPrintable(story(text)));
+    }
+
+    void patternsComeFirst()
+    {
+        const QByteArray text =
+            "oak takes the crown (round 12)\nS1 becomes leader T13\n~~~\nnode-2 bows to elm";
+        QCOMPARE(story(text,
+                       {{},
+                        {"leader: {node} takes * (round {term})", "ignore: T13", "run: ~~~",
+                         R"(vote: (?<node>\S+) bows to (?<peer>\w+))"}}),
+                 "oak:leader@12 | S2>elm@0");
+        for (const char* pattern :
+             {"", "king: {node}", "leader:", "leader: x", "vote: {node}", "leader: (?<node>"})
+            QVERIFY2(!logs::checkPattern(pattern), pattern);
+    }
+
+    void joinedCorrectRunsAreNeverAccused()
+    {
+        QRandomGenerator random(1);
+        for (int round = 0; round < 200; ++round) {
+            QString text;
+            for (int run = 0, time = 0; run < 3; ++run, time = round % 2 == 0 ? 0 : time) {
+                for (int term = 1, last = random.bounded(1, 5); term <= last; ++term) {
+                    const int node = random.bounded(3);
+                    const QString stamp = round % 5 == 0
+                        ? ""
+                        : QString("%1 INFO ").arg(time += random.bounded(1, 9000), 6, 10, QChar('0'));
+                    text += stamp + QString("S%1 starts an election for T%2\n").arg(node).arg(term);
+                    if (random.bounded(3) == 0 && term < last)
+                        continue;
+                    for (const int voter : {(node + 1) % 3, (node + 2) % 3})
+                        text += stamp + QString("S%1 votes for S%2 in T%3\n").arg(voter).arg(node).arg(term);
+                    text += stamp + QString("S%1 becomes leader in T%2\n").arg(node).arg(term);
+                }
+            }
+            const QString told = story(text.toUtf8());
+            QVERIFY2(told.contains(":leader@") && !told.contains("VIOLATION"), qPrintable(text + told));
+        }
+    }
+
+    void anyTextGivesAnErrorOrAValidRecording()
+    {
+        const QByteArrayList pieces = QByteArray("\n|\n000100 LEAD S1 |\n000090 LOG1 S2 |\n10:00:01 |\f|S0 "
+                                                 "|7 |-> S2 |<- S1 |T2 |term 99999999999999999999 |"
+                                                 "becomes leader |votes for |[|]|\"|[{|\xff|成为|\nTest "
+                                                 "(3A): a ...\n|\nFAIL\n|\na {\"a\":1}\n|stops|G1 |"
+                                                 "never gets from S1 x (loss)|appends entry 1 of term 1: "
+                                                 "|commits up to 9|truncates its log from 0|"
+                                                 "starts in term 1 with a log up to 5|raft: 1a became leader "
+                                                 "at term 2|Node at x [ entering leader state")
+                                          .split('|');
+        QRandomGenerator random(2);
+        int recordings = 0;
+        for (int round = 0; round < 400; ++round) {
+            QByteArray text;
+            for (int count = random.bounded(40); count > 0; --count)
+                text += pieces[random.bounded(pieces.size())];
+            const auto log = logOf(text);
+            if (!log || log->problem)
+                continue;
+            QVERIFY2(logs::saveRun(*log, log->runs.front(), "out") && check::checkFile("out"), text);
+            ++recordings;
+        }
+        QVERIFY(recordings > 50);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestImport)
+#include "tst_import.moc"
