@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(tst_trace_exports SOURCES tst_exports.cpp LINK raftcore_export raftcore_cluster raftcore_check LABELS trace TIMEOUT 240)
+raftarium_test(tst_trace_exports SOURCES tst_exports.cpp LINK raftcore_export raftcore_import raftcore_cluster raftcore_check LABELS trace TIMEOUT 240)
 raftarium_test(tst_trace_exporttext SOURCES tst_exporttext.cpp LINK raftcore_export LABELS trace)
