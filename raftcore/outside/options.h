@@ -8,8 +8,6 @@
 
 #include <map>
 
-class QCommandLineParser;
-
 namespace raft::outside {
 
 enum class Kind : std::uint8_t { Tap, Exec, Etcd };
@@ -31,10 +29,5 @@ struct Options {
     std::uint64_t requestsPerSecond = 5; // Exec: random reads, writes and compare-and-sets
     Duration startTimeout{10'000'000};   // how long a node may take to come up
 };
-
-// The options that both programs share: --play, --until-failure, --max-runs, --field, --disks and --requests.
-void addOptions(QCommandLineParser& parser, std::optional<Kind> only = {});
-// Reads them into `options`, whose `kind` is set. An option of another kind is an error.
-Result<Ok> readOptions(const QCommandLineParser& parser, Options& options);
 
 } // namespace raft::outside

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QHash>
+#include <QJsonObject>
+#include <QSet>
+
+#include "raftcore/consensus/message.h"
+
+#include <map>
+
+namespace raft::outside {
+
+// Translates the messages of one cluster of another program into ours (raftcore/trace/observe/messages.h). Programs
+// name their fields and count their indexes in many ways. A message that is in any doubt becomes an unrecognized one.
+class Dialect {
+public:
+    using Names = std::map<QString, QString>; // as in Options::fields
+    using Notice = std::function<void(const QString&)>;
+
+    Dialect(const Names& names, Notice notice);
+    static QStringList standardNames();
+
+    struct Request { // what is needed to read its reply
+        MessageKind kind = MessageKind::Forward;
+        Term term;
+        Index previous, last;
+        std::uint64_t round = 0;
+        friend bool operator==(const Request&, const Request&) = default;
+    };
+    static Request summary(const Message& request);
+
+    // A request, or a reply that names no request. `round` is 0 if no reply will name it.
+    Message read(const NodeId& from, const QString& type, const QJsonObject& body, std::uint64_t round);
+    Message readReply(const Request& request, const QString& type, const QJsonObject& body);
+    // The term in which an unrecognized AppendEntries shows that its sender leads, or 0.
+    Term ledTerm(const QString& type, const QJsonObject& body);
+
+private:
+    class Fields;
+
+    QString plain(const QString& name);
+    Message readVote(const NodeId& from, const QString& name, Fields& fields);
+    Message readAppend(const NodeId& from, const QString& name, Fields& fields, std::uint64_t round);
+    Entries readEntries(const QJsonArray& list, Fields& fields, qint64& previous, qint64 previousTerm);
+    Message readAnswer(const Request& request, Fields& fields) const;
+    Message checked(Message message, const Fields& fields, const QString& type, const QJsonObject& body);
+    qint64 base() const { return m_appendBase.value_or(m_voteBase.value_or(0)); }
+
+    QHash<QString, QString> m_names, m_plain;
+    Notice m_notice;
+    QSet<QString> m_noticed;
+    std::optional<qint64> m_voteBase, m_appendBase, m_commitBase; // what these indexes are for an empty log
+    std::optional<qint64> m_entryOffset;                          // of an entry's own index from its position
+    bool m_beganEmpty = true, m_flagsPreVotes = false;
+};
+
+QString jsonText(const QJsonValue& value); // a string without its quotes, and anything else as compact JSON
+// "set x 3", "get x" or "cas x 3 4" for a request of Maelstrom's lin-kv workload; empty for other values.
+QString keyValueCommand(const QJsonValue& value);
+
+} // namespace raft::outside

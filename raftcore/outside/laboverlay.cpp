@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/outside/laboverlay.h"
+
+#include "raftcore/files/errortext.h"
+#include "raftcore/outside/tr.h"
+
+#include <QDir>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+namespace raft::outside {
+
+namespace {
+
+using Sources = std::map<QString, QString>; // by path
+
+Sources sourcesIn(const QString& directory)
+{
+    constexpr qint64 largest = 4 << 20;
+    Sources sources;
+    for (const QFileInfo& info : QDir(directory).entryInfoList({QStringLiteral("*.go")}, QDir::Files)) {
+        if (QFile file(info.filePath()); info.size() < largest && file.open(QIODevice::ReadOnly))
+            sources[info.filePath()] = QString::fromUtf8(file.readAll());
+    }
+    return sources;
+}
+
+QString findAbove(QDir directory, const QStringList& names)
+{
+    do {
+        for (const QString& name : names) {
+            if (directory.exists(name))
+                return directory.filePath(name);
+        }
+    } while (directory.cdUp());
+    return {};
+}
+
+QRegularExpression linePattern(const QString& pattern)
+{
+    return QRegularExpression(pattern, QRegularExpression::MultilineOption);
+}
+
+// The shim wraps these methods. No edit adds a line, so Go's messages keep their line numbers.
+Result<Ok> hookNetwork(const QString& path, QString& source)
+{
+    const auto hook = [&](const QString& pattern, const QString& replacement) {
+        const QString before = source;
+        return source.replace(linePattern(pattern), replacement) != before;
+    };
+    QString missing;
+    for (const char* each : {"AddServer", "DeleteServer", "Connect", "Enable", "ProcessReq"}) {
+        const QString name = QLatin1String(each);
+        if (!hook(QStringLiteral(R"(^(func \(\w+ \*Network\) )(?i:%1)\()").arg(name),
+                  QStringLiteral(R"(\1untapped%1()").arg(name)))
+            missing = name;
+    }
+    if (!hook(QStringLiteral(R"((go \w+\.)[pP]rocessReq\()"), QStringLiteral(R"(\1tapRequest()")))
+        missing = QStringLiteral("go processReq");
+    if (!hook(QStringLiteral(R"(\bserver\.dispatch\((?:\w+, )?(\w+)\))").prepend(u'(').append(u')'),
+              QStringLiteral(R"(tapDispatch(server, \2, func() replyMsg { return \1 }))")))
+        missing = QStringLiteral("server.dispatch");
+    if (missing.isEmpty())
+        return Ok{};
+    return Error{
+        OutsideText::tr("Cannot tap %1, because it has no “%2”. Restore the course's version of this file.")
+            .arg(path, missing)
+            .toStdString()};
+}
+
+// Gives the shim the test that a network belongs to, for its name and result.
+void hookTests(const QString& directory, Sources& overlay)
+{
+    static const QRegularExpression creation = linePattern(QStringLiteral(
+        R"(^(func [^\n]*?\b([a-zA-Z]\w*) \*testing\.[TB]\b[^\n]*\{\r?\n(?:(?!\})[^\n]*\n)*?[^\n]*?)labrpc\.MakeNetwork\(\))"));
+    for (auto& [path, source] : sourcesIn(directory)) {
+        if (source.contains(u"labrpc.MakeNetwork()"))
+            overlay[path] =
+                source.replace(creation, QStringLiteral(R"(\1labrpc.TapTest(\2, labrpc.MakeNetwork()))"));
+    }
+}
+
+Result<Ok> addPlayTest(const QDir& directory, std::size_t nodes, Sources& overlay)
+{
+    for (const auto& [path, source] : sourcesIn(directory.path())) {
+        if (!source.contains(u"\nfunc Make("))
+            continue;
+        const QString package = linePattern(QStringLiteral(R"(^package \w+)")).match(source).captured();
+        const QString labrpc =
+            linePattern(QStringLiteral(R"(^(?:import)?\s*("[^"\n]*labrpc"))")).match(source).captured(1);
+        overlay[directory.filePath(QStringLiteral("raftarium_play_test.go"))] =
+            QStringLiteral("%1\nimport %2\nimport \"testing\"\nfunc TestRaftariumPlay(*testing.T) { "
+                           "labrpc.TapPlay(%3, Make) }\n")
+                .arg(package, labrpc, QString::number(nodes));
+        return Ok{};
+    }
+    return Error{
+        OutsideText::tr(
+            "--play must run in the directory with your Raft's Make function, such as src/raft or src/raft1.")
+            .toStdString()};
+}
+
+Result<Ok> writeScratchFile(const QString& path, const QByteArray& bytes)
+{
+    QFile file(path);
+    if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush())
+        return Ok{};
+    return files::cannotWrite(path.toStdString(), file.errorString().toStdString());
+}
+
+Result<Ok> writeOverlay(const Sources& overlay, const QString& path)
+{
+    QJsonObject replacements;
+    for (const auto& [original, source] : overlay) {
+        const QString copy =
+            QStringLiteral("%1-%2-%3")
+                .arg(path, QString::number(replacements.size()), QFileInfo(original).fileName());
+        replacements[original] = copy;
+        if (Result<Ok> written = writeScratchFile(copy, source.toUtf8()); !written)
+            return written;
+    }
+    return writeScratchFile(path,
+                            QJsonDocument(QJsonObject{{QStringLiteral("Replace"), replacements}}).toJson());
+}
+
+// Labs up to 2020 have no go.mod. They import either "labrpc" from the GOPATH, or "../labrpc".
+void useOldLayout(const QDir& source, QProcessEnvironment& environment)
+{
+    environment.insert(QStringLiteral("GO111MODULE"), QStringLiteral("off"));
+    for (const auto& [path, text] : sourcesIn(source.filePath(QStringLiteral("raft")))) {
+        if (!text.contains(linePattern(QStringLiteral(R"(^(import)?\s*"labrpc")"))))
+            continue;
+        const QString name = QStringLiteral("GOPATH"), root = QFileInfo(source.path()).path();
+        environment.insert(name,
+                           environment.value(name).isEmpty() ? root : root + u':' + environment.value(name));
+        return;
+    }
+}
+
+} // namespace
+
+Result<Child::Setup> overlayLab(const Options& options, const QString& scratch)
+{
+    const QDir directory(QDir(options.directory).canonicalPath());
+    const QString network =
+        findAbove(directory, {QStringLiteral("labrpc/labrpc.go"), QStringLiteral("src/labrpc/labrpc.go")});
+    if (network.isEmpty())
+        return Error{OutsideText::tr("There is no labrpc/labrpc.go in or above %1. Run this in your lab's "
+                                     "src/raft or src/raft1 directory.")
+                         .arg(directory.path())
+                         .toStdString()};
+    const QDir labrpc = QFileInfo(network).dir(), source = QFileInfo(labrpc.path()).dir();
+    Sources overlay{{network, sourcesIn(labrpc.path())[network]}};
+    if (const Result<Ok> hooked = hookNetwork(network, overlay[network]); !hooked)
+        return hooked.error();
+    for (const auto& [path, text] : sourcesIn(QStringLiteral(":/tap")))
+        overlay[labrpc.filePath(QStringLiteral("raftarium_") + QFileInfo(path).fileName())] = text;
+    hookTests(directory.path(), overlay);
+    for (const QFileInfo& sibling : source.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        if (sibling.filePath() != labrpc.path())
+            hookTests(sibling.filePath(), overlay);
+    }
+
+    Child::Setup setup;
+    setup.directory = directory.path();
+    setup.command = options.command.isEmpty() ? QStringList{QStringLiteral("go"), QStringLiteral("test")}
+                                              : options.command;
+    if (options.play) {
+        if (const Result<Ok> added = addPlayTest(directory, options.nodes, overlay); !added)
+            return added.error();
+        setup.command << QStringLiteral("-run=^TestRaftariumPlay$") << QStringLiteral("-timeout=0");
+    }
+    const QString file = scratch + QStringLiteral("/overlay");
+    if (const Result<Ok> written = writeOverlay(overlay, file); !written)
+        return written.error();
+    // GOFLAGS also reaches Go through make or a script. Cached tests would not run, and vet cannot read overlays.
+    const QString flags = QStringLiteral("GOFLAGS"),
+                  quote = file.contains(u' ') ? QStringLiteral("\"") : QString();
+    setup.environment.insert(flags,
+                             setup.environment.value(flags)
+                                 + QStringLiteral(" %1-overlay=%2%1 -count=1 -vet=off").arg(quote, file));
+    setup.environment.insert(QStringLiteral("GOTMPDIR"), scratch);
+    setup.environment.insert(QStringLiteral("PWD"), directory.path()); // Go prefers it to the real path
+    if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()
+        && !directory.exists(QStringLiteral("go.mod")))
+        useOldLayout(source, setup.environment);
+    return setup;
+}
+
+} // namespace raft::outside

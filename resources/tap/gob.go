@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: MIT
+
+package labrpc
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"math/bits"
+	"strconv"
+)
+
+// The tap reads the bytes that were really sent. Package encoding/gob cannot decode them without their Go types, which
+// the network does not know. This reader follows the format in that package's documentation.
+type tapGob struct {
+	in, out []byte
+	types   map[int64]tapGobType
+}
+
+type tapGobType struct {
+	kind      int
+	key, elem int64
+	names     []string
+	fields    []int64
+}
+
+// The predefined type ids.
+const (
+	tapBool = iota + 1
+	tapInt
+	tapUint
+	tapFloat
+	tapBytes
+	tapString
+	tapComplex
+	tapInterface
+)
+
+// The kinds of defined types. Later kinds encode themselves as bytes.
+const (
+	tapArray = iota + 1
+	tapSlice
+	tapStruct
+	tapMap
+)
+
+// tapGobToJSON returns nil if the bytes are malformed. It shortens strings, and gives only the size of byte slices.
+func tapGobToJSON(data []byte) (text []byte) {
+	defer func() { _ = recover() }()
+	g := tapGob{in: data, out: make([]byte, 0, 256), types: map[int64]tapGobType{}}
+	g.unsigned() // the length
+	g.topValue(g.typeID())
+	return g.out
+}
+
+func (g *tapGob) take(size uint64) []byte {
+	rest := g.in[size:]
+	taken := g.in[:size]
+	g.in = rest
+	return taken
+}
+
+func (g *tapGob) unsigned() (value uint64) {
+	first := g.take(1)[0]
+	if first < 0x80 {
+		return uint64(first)
+	}
+	for _, b := range g.take(uint64(-first)) {
+		value = value<<8 | uint64(b)
+	}
+	return value
+}
+
+func (g *tapGob) signed() int64 {
+	value := g.unsigned()
+	return int64(value>>1) ^ -int64(value&1)
+}
+
+// eachField numbers the fields of a struct from 1. Fields with zero values are absent.
+func (g *tapGob) eachField(read func(field int)) {
+	field := 0
+	for delta := g.unsigned(); delta != 0; delta = g.unsigned() {
+		field += int(delta)
+		read(field)
+	}
+}
+
+func (g *tapGob) nameAndID() (name string, id int64) {
+	g.eachField(func(field int) {
+		if field == 1 {
+			name = string(g.take(g.unsigned()))
+		} else {
+			id = g.signed()
+		}
+	})
+	return name, id
+}
+
+// typeID reads the definitions that precede a value, and the value's type.
+func (g *tapGob) typeID() int64 {
+	id := g.signed()
+	for ; id < 0; id = g.signed() {
+		g.eachField(func(kind int) { g.types[-id] = g.definition(kind) })
+		g.unsigned() // the length of what follows
+	}
+	return id
+}
+
+func (g *tapGob) definition(kind int) tapGobType {
+	t := tapGobType{kind: kind}
+	g.eachField(func(field int) {
+		switch {
+		case field == 1:
+			g.nameAndID()
+		case kind == tapStruct:
+			for count := g.unsigned(); count > 0; count-- {
+				name, id := g.nameAndID()
+				t.names, t.fields = append(t.names, name), append(t.fields, id)
+			}
+		case kind == tapMap && field == 2:
+			t.key = g.signed()
+		case kind == tapArray && field == 3:
+			g.signed() // the length, which each value repeats
+		default:
+			t.elem = g.signed()
+		}
+	})
+	return t
+}
+
+func (g *tapGob) write(text string) {
+	g.out = append(g.out, text...)
+}
+
+func (g *tapGob) quote(text string) {
+	if len(text) > 200 {
+		text = text[:200]
+	}
+	quoted, _ := json.Marshal(text)
+	g.out = append(g.out, quoted...)
+}
+
+func (g *tapGob) topValue(id int64) {
+	if g.types[id].kind != tapStruct {
+		g.unsigned()
+	}
+	g.value(id)
+}
+
+func (g *tapGob) float() float64 {
+	return math.Float64frombits(bits.ReverseBytes64(g.unsigned()))
+}
+
+func (g *tapGob) value(id int64) {
+	switch t := g.types[id]; {
+	case id == tapBool:
+		g.out = strconv.AppendBool(g.out, g.unsigned() != 0)
+	case id == tapInt:
+		g.out = strconv.AppendInt(g.out, g.signed(), 10)
+	case id == tapUint:
+		g.out = strconv.AppendUint(g.out, g.unsigned(), 10)
+	case id == tapFloat:
+		g.quote(fmt.Sprint(g.float()))
+	case id == tapComplex:
+		g.quote(fmt.Sprint(complex(g.float(), g.float())))
+	case id == tapString:
+		g.quote(string(g.take(g.unsigned())))
+	case id == tapInterface:
+		if name := g.take(g.unsigned()); len(name) == 0 {
+			g.write("null")
+			return
+		}
+		concrete := g.typeID()
+		g.unsigned() // the length
+		g.topValue(concrete)
+	case t.kind == tapStruct:
+		g.object(t)
+	case t.kind == tapArray || t.kind == tapSlice || t.kind == tapMap:
+		g.list(t)
+	default:
+		g.quote(fmt.Sprint(len(g.take(g.unsigned())), " bytes"))
+	}
+}
+
+// list writes a map as its keys and values in turn.
+func (g *tapGob) list(t tapGobType) {
+	g.write("[")
+	for count := g.unsigned(); count > 0; count-- {
+		if t.kind == tapMap {
+			g.value(t.key)
+			g.write(",")
+		}
+		g.value(t.elem)
+		if count > 1 {
+			g.write(",")
+		}
+	}
+	g.write("]")
+}
+
+func (g *tapGob) object(t tapGobType) {
+	g.write("{")
+	next := int(g.unsigned()) - 1
+	for field, id := range t.fields {
+		if field > 0 {
+			g.write(",")
+		}
+		g.out = append(strconv.AppendQuote(g.out, t.names[field]), ':')
+		switch {
+		case field == next:
+			g.value(id)
+			next += int(g.unsigned())
+		case id == tapBool:
+			g.write("false")
+		case id == tapInt || id == tapUint:
+			g.write("0")
+		case id == tapString:
+			g.write(`""`)
+		default:
+			g.write("null")
+		}
+	}
+	g.write("}")
+}

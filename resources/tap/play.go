@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: MIT
+
+package labrpc
+
+import (
+	"fmt"
+	"reflect"
+	"sync"
+)
+
+// A tapPlayer runs a lab's Raft without its tester. It uses reflection, because the persister and the apply message
+// are in different packages from year to year.
+type tapPlayer struct {
+	network    *Network
+	makeRaft   reflect.Value
+	rafts      []tapRaft // nil while a node is down
+	persisters []reflect.Value
+	ends       int
+	mutex      sync.Mutex
+	waiting    map[int]tapLine // appends, by index
+}
+
+type tapRaft interface {
+	Start(command interface{}) (index int, term int, isLeader bool)
+}
+
+// TapPlay runs a cluster and follows Raftarium's orders ("start", "kill" and "append") until Raftarium ends.
+func TapPlay(size int, makeRaft interface{}) {
+	p := &tapPlayer{
+		network:  MakeNetwork(),
+		makeRaft: reflect.ValueOf(makeRaft),
+		rafts:    make([]tapRaft, size),
+		waiting:  map[int]tapLine{},
+	}
+	c := tapLock(p.network)
+	c.title, c.orders = "Play", make(chan tapLine, 1<<12)
+	tapMutex.Unlock()
+	for node := range p.rafts {
+		p.persisters = append(p.persisters, reflect.New(p.makeRaft.Type().In(2).Elem()))
+		p.start(node)
+	}
+	for {
+		select {
+		case <-c.closed:
+			return
+		case order := <-c.orders:
+			switch order.Type {
+			case "start":
+				p.start(order.To)
+			case "kill":
+				p.kill(order.To)
+			case "append":
+				p.offer(order)
+			}
+		}
+	}
+}
+
+func (p *tapPlayer) tell(line tapLine) {
+	tapLock(p.network).tell(line)
+	tapMutex.Unlock()
+}
+
+func (p *tapPlayer) start(node int) {
+	first := p.ends
+	var peers []*ClientEnd
+	for peer := range p.rafts {
+		peers = append(peers, p.network.MakeEnd(p.ends))
+		p.network.Connect(p.ends, peer)
+		p.ends++
+	}
+	applied := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, p.makeRaft.Type().In(3).Elem()), 0)
+	go p.apply(applied)
+	arguments := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(node), p.persisters[node], applied}
+	p.rafts[node] = p.makeRaft.Call(arguments)[0].Interface().(tapRaft)
+	server := MakeServer()
+	server.AddService(MakeService(p.rafts[node]))
+	p.network.AddServer(node, server)
+	for end := first; end < p.ends; end++ {
+		p.network.Enable(end, true)
+	}
+}
+
+func (p *tapPlayer) kill(node int) {
+	p.network.DeleteServer(node)
+	// The killed Raft may still write to its persister, so the next life gets a copy.
+	for _, name := range []string{"Copy", "Checkpoint"} {
+		if method := p.persisters[node].MethodByName(name); method.IsValid() {
+			p.persisters[node] = method.Call(nil)[0]
+		}
+	}
+	if raft, ok := p.rafts[node].(interface{ Kill() }); ok {
+		go raft.Kill()
+	}
+	p.rafts[node] = nil
+}
+
+// offer tries the chosen node and then the others, as a lab's clerk does.
+func (p *tapPlayer) offer(order tapLine) {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	for k := range p.rafts {
+		if raft := p.rafts[(order.To+k)%len(p.rafts)]; raft != nil {
+			if index, _, isLeader := raft.Start(order.Text); isLeader {
+				p.waiting[index] = order
+				return
+			}
+		}
+	}
+	p.tell(tapLine{Type: "refused", ID: order.ID})
+}
+
+func (p *tapPlayer) apply(applied reflect.Value) {
+	for message, ok := applied.Recv(); ok; message, ok = applied.Recv() {
+		index := message.FieldByName("CommandIndex")
+		if !index.IsValid() {
+			index = message.FieldByName("Index")
+		}
+		command, _ := message.FieldByName("Command").Interface().(string)
+		go p.confirm(int(index.Int()), command) // the Raft may hold the lock that offer is waiting for
+	}
+}
+
+func (p *tapPlayer) confirm(index int, command string) {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	if order, ok := p.waiting[index]; ok && order.Text == command {
+		p.tell(tapLine{Type: "applied", ID: order.ID, Text: fmt.Sprint(index)})
+		delete(p.waiting, index)
+	}
+}

@@ -1,0 +1,443 @@
+// SPDX-License-Identifier: MIT
+
+// Raftarium adds these files to a lab's labrpc package with "go test -overlay". They use no language feature after
+// Go 1.13, because the lab's go.mod decides the version.
+//
+// Each cluster has one TCP connection, with one tapLine per line. The shim reports:
+//
+//	new, end      a cluster of ID nodes, with the test's name or result
+//	up, down      node From
+//	open, cut     the test's link From → To
+//	call, reply   the two messages of RPC ID
+//	handling      the request has reached its handler
+//	done          the RPC is over; Text says why its latest message was lost, if it was
+//
+// Raftarium sends "wait" while it injects faults, and then answers each message with "deliver" or "drop". After
+// "pass", messages do not wait, and are decoded and reported in the background.
+
+package labrpc
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"log"
+	"net"
+	"os"
+	"runtime"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+)
+
+type tapLine struct {
+	Type  string          `json:"type"`
+	ID    int             `json:"id,omitempty"`
+	From  int             `json:"from,omitempty"`
+	To    int             `json:"to,omitempty"`
+	Text  string          `json:"text,omitempty"`
+	Token string          `json:"token,omitempty"`
+	Waits bool            `json:"waits,omitempty"`
+	Body  json.RawMessage `json:"body,omitempty"`
+	gob   []byte
+}
+
+// A tapNode is one life of a node. A killed Raft keeps running, but nothing that it does may count.
+type tapNode struct {
+	number int
+	server *Server
+}
+
+type tapEnd struct {
+	from *tapNode
+	to   int
+}
+
+type tapCall struct {
+	tapEnd
+	cluster *tapCluster
+	id      int
+	verdict chan bool // for its latest message; nil if that does not wait
+	over    bool
+}
+
+type tapCluster struct {
+	title, group string
+	size         int
+	lines        chan tapLine // nil unless it is being recorded
+	orders       chan tapLine // in play mode
+	closed       chan struct{}
+	waits        bool
+	calls        int
+	nodes        map[int]*tapNode
+	ends         map[interface{}]tapEnd
+	enabled      map[interface{}]bool
+	fresh        map[string]map[string]interface{} // ends without an owner, by goroutine and destination
+	verdicts     map[int]chan bool
+}
+
+// The capacity of its reply channel marks a tapped RPC, even after the caller has given up on it.
+const tapMark = 3
+
+var (
+	tapMutex    sync.Mutex // guards all of the above, and so orders the lines
+	tapClusters = map[*Network]*tapCluster{}
+	tapCalls    = map[chan replyMsg]*tapCall{}
+	tapUnnamed  *tapCluster // has no test to end it
+)
+
+// tapLock returns the network's cluster with tapMutex held.
+func tapLock(rn *Network) *tapCluster {
+	tapMutex.Lock()
+	if tapClusters[rn] == nil {
+		tapClusters[rn] = &tapCluster{
+			nodes:    map[int]*tapNode{},
+			ends:     map[interface{}]tapEnd{},
+			enabled:  map[interface{}]bool{},
+			fresh:    map[string]map[string]interface{}{},
+			verdicts: map[int]chan bool{},
+		}
+	}
+	return tapClusters[rn]
+}
+
+// TapTest ties a network to the test that created it.
+func TapTest(test interface {
+	Name() string
+	Failed() bool
+	Cleanup(func())
+}, rn *Network) *Network {
+	c := tapLock(rn)
+	defer tapMutex.Unlock()
+	c.title = test.Name()
+	test.Cleanup(func() {
+		result := "passed"
+		if test.Failed() || strings.Contains(tapStack(1<<16), "\npanic(") {
+			result = "failed"
+		}
+		tapMutex.Lock()
+		defer tapMutex.Unlock()
+		c.end(result)
+		delete(tapClusters, rn)
+	})
+	return rn
+}
+
+func tapStack(size int) string {
+	buffer := make([]byte, size)
+	return string(buffer[:runtime.Stack(buffer, false)])
+}
+
+func tapGoroutine() string {
+	return strings.Fields(tapStack(40))[1]
+}
+
+// tapSplit turns "server-0-2" into "server-0-" and 2.
+func tapSplit(server interface{}) (string, int) {
+	name := fmt.Sprint(server)
+	group := strings.TrimRight(name, "0123456789")
+	number, _ := strconv.Atoi(name[len(group):])
+	return group, number
+}
+
+func (c *tapCluster) begin() {
+	if tapUnnamed != nil {
+		tapUnnamed.end("")
+	}
+	if c.title == "" {
+		tapUnnamed = c
+	}
+	conn, err := net.Dial("tcp", os.Getenv("RAFTARIUM"))
+	if err != nil {
+		log.Fatal("cannot reach Raftarium: ", err)
+	}
+	c.lines, c.closed = make(chan tapLine, 1<<12), make(chan struct{})
+	go tapWrite(conn, c.lines)
+	c.tell(tapLine{Type: "new", ID: c.size, Text: c.title, Token: os.Getenv("RAFTARIUM_TOKEN")})
+	in := json.NewDecoder(conn)
+	var first tapLine
+	c.waits = in.Decode(&first) == nil && first.Type == "wait"
+	go c.read(in, conn)
+}
+
+// end returns when Raftarium has read everything. It releases tapMutex meanwhile.
+func (c *tapCluster) end(result string) {
+	if c.lines == nil {
+		return
+	}
+	c.tell(tapLine{Type: "end", Text: result})
+	close(c.lines)
+	c.lines = nil
+	tapMutex.Unlock()
+	<-c.closed
+	tapMutex.Lock()
+}
+
+func tapWrite(conn net.Conn, lines chan tapLine) {
+	out := bufio.NewWriterSize(conn, 1<<16)
+	encoder := json.NewEncoder(out)
+	for line := range lines {
+		if line.gob != nil {
+			line.Body = tapGobToJSON(line.gob)
+		}
+		encoder.Encode(line) // read notices a broken connection
+		if len(lines) == 0 {
+			out.Flush()
+		}
+	}
+}
+
+func (c *tapCluster) read(in *json.Decoder, conn net.Conn) {
+	for line := (tapLine{}); in.Decode(&line) == nil; line = (tapLine{}) {
+		switch line.Type {
+		case "wait", "pass":
+			tapMutex.Lock()
+			c.waits = line.Type == "wait"
+			tapMutex.Unlock()
+		case "deliver", "drop":
+			tapMutex.Lock()
+			if verdict := c.verdicts[line.ID]; verdict != nil {
+				verdict <- line.Type == "deliver"
+				delete(c.verdicts, line.ID)
+			}
+			tapMutex.Unlock()
+		default:
+			c.orders <- line
+		}
+	}
+	conn.Close()
+	close(c.closed)
+}
+
+func (c *tapCluster) tell(line tapLine) {
+	if c.lines != nil {
+		c.lines <- line
+	}
+}
+
+func (c *tapCluster) tellLink(name interface{}) {
+	if end, known := c.ends[name]; known && c.isUp(end.from) {
+		line := tapLine{Type: "cut", From: end.from.number, To: end.to}
+		if c.enabled[name] {
+			line.Type = "open"
+		}
+		c.tell(line)
+	}
+}
+
+func (c *tapCluster) isUp(node *tapNode) bool {
+	return node != nil && c.nodes[node.number] == node
+}
+
+func (c *tapCluster) isFresh(name interface{}) bool {
+	for _, ends := range c.fresh {
+		for _, end := range ends {
+			if end == name {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (c *tapCluster) stop(number int) {
+	if c.nodes[number] != nil {
+		delete(c.nodes, number)
+		c.tell(tapLine{Type: "down", From: number})
+	}
+}
+
+func (rn *Network) Connect(end interface{}, server interface{}) {
+	c := tapLock(rn)
+	defer tapMutex.Unlock()
+	caller := tapGoroutine()
+	if c.fresh[caller] == nil {
+		c.fresh[caller] = map[string]interface{}{}
+	}
+	c.fresh[caller][fmt.Sprint(server)] = end
+	rn.untappedConnect(end, server)
+}
+
+func (rn *Network) Enable(end interface{}, enabled bool) {
+	c := tapLock(rn)
+	defer tapMutex.Unlock()
+	if enabled {
+		c.enabled[end] = true
+	} else {
+		delete(c.enabled, end)
+	}
+	c.tellLink(end)
+	rn.untappedEnable(end, enabled)
+}
+
+// AddServer also finds out whose ends are whose: testers connect a server's ends just before they add it.
+// Only the group of the first server is recorded.
+func (rn *Network) AddServer(name interface{}, server *Server) {
+	c := tapLock(rn)
+	defer tapMutex.Unlock()
+	rn.untappedAddServer(name, server)
+	group, number := tapSplit(name)
+	node := &tapNode{number, server}
+	peers, highest := map[interface{}]int{}, number
+	for destination, end := range c.fresh[tapGoroutine()] {
+		if other, to := tapSplit(destination); other == group && to != number {
+			peers[end] = to
+			if to > highest {
+				highest = to
+			}
+		}
+	}
+	delete(c.fresh, tapGoroutine())
+	if c.size == 0 {
+		c.group, c.size = group, len(peers)+1
+		c.begin()
+	}
+	if group != c.group {
+		return
+	}
+	if len(peers)+1 != c.size || highest >= c.size {
+		c.end("unclear")
+	}
+	c.stop(number)
+	c.nodes[number] = node
+	c.tell(tapLine{Type: "up", From: number})
+	for end, to := range peers {
+		c.ends[end] = tapEnd{node, to}
+		c.tellLink(end)
+	}
+}
+
+func (rn *Network) DeleteServer(name interface{}) {
+	c := tapLock(rn)
+	defer tapMutex.Unlock()
+	if group, number := tapSplit(name); group == c.group {
+		c.stop(number)
+	}
+	rn.untappedDeleteServer(name)
+}
+
+func (call *tapCall) send(line tapLine) {
+	c := call.cluster
+	line.ID, line.Waits, call.verdict = call.id, c.waits, nil
+	if c.waits {
+		call.verdict = make(chan bool, 1)
+		c.verdicts[call.id] = call.verdict
+	}
+	c.tell(line)
+}
+
+// await waits for the verdict on the latest message. It releases tapMutex meanwhile.
+func (call *tapCall) await() {
+	verdict, deliver := call.verdict, true
+	if verdict == nil || call.over {
+		return
+	}
+	tapMutex.Unlock()
+	select {
+	case deliver = <-verdict:
+	case <-call.cluster.closed:
+	}
+	if !deliver {
+		time.Sleep(50 * time.Millisecond) // like a timeout, so that the caller does not retry in a tight loop
+	}
+	tapMutex.Lock()
+	if !deliver {
+		call.finish("loss")
+	}
+}
+
+func (call *tapCall) finish(loss string) {
+	if !call.over {
+		call.over = true
+		call.cluster.tell(tapLine{Type: "done", ID: call.id, Text: loss})
+	}
+}
+
+// tapRequest takes one RPC through the lab's own network. What it reports as lost never arrives.
+func (rn *Network) tapRequest(req reqMsg) {
+	tapMutex.Lock()
+	c := tapClusters[rn]
+	if c == nil || c.lines == nil || c.ends[req.endname].from == nil {
+		isEarly := c != nil && (c.lines != nil || c.size == 0) &&
+			strings.HasPrefix(req.svcMeth, "Raft.") && c.isFresh(req.endname)
+		tapMutex.Unlock()
+		if isEarly { // its node has not been added yet, and no message may arrive unreported
+			time.Sleep(time.Millisecond)
+			req.replyCh <- replyMsg{}
+		} else {
+			rn.untappedProcessReq(req)
+		}
+		return
+	}
+	c.calls++
+	call := &tapCall{tapEnd: c.ends[req.endname], cluster: c, id: c.calls}
+	if call.over = !c.isUp(call.from); !call.over {
+		call.send(tapLine{Type: "call", From: call.from.number, To: call.to, Text: req.svcMeth, gob: req.args})
+	}
+	call.await()
+	if c.nodes[call.to] == nil {
+		call.finish("receiver-down")
+	} else if !c.enabled[req.endname] {
+		call.finish("cut")
+	}
+	caller := req.replyCh
+	req.replyCh = make(chan replyMsg, tapMark)
+	tapCalls[req.replyCh] = call
+	tapMutex.Unlock()
+
+	rn.untappedProcessReq(req)
+	reply := <-req.replyCh
+
+	tapMutex.Lock()
+	delete(tapCalls, req.replyCh)
+	if !reply.ok {
+		call.finish("loss")
+	}
+	call.await()
+	if !c.isUp(call.from) {
+		call.finish("receiver-down")
+	}
+	reply.ok = !call.over
+	call.finish("")
+	tapMutex.Unlock()
+	caller <- reply
+}
+
+// tapDispatch surrounds the RPC's handler.
+func tapDispatch(server *Server, req reqMsg, handle func() replyMsg) replyMsg {
+	if cap(req.replyCh) != tapMark {
+		return handle()
+	}
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	call := tapCalls[req.replyCh]
+	if call == nil || call.over {
+		return replyMsg{}
+	}
+	node := call.cluster.nodes[call.to]
+	if node == nil || node.server != server {
+		return replyMsg{}
+	}
+	call.cluster.tell(tapLine{Type: "handling", ID: call.id})
+	reply := tapUnlocked(handle)
+	if !reply.ok || call.over || !call.cluster.isUp(node) {
+		return replyMsg{}
+	}
+	call.send(tapLine{Type: "reply", gob: reply.reply})
+	return reply
+}
+
+func tapUnlocked(handle func() replyMsg) replyMsg {
+	tapMutex.Unlock()
+	returned := false
+	defer func() {
+		if !returned {
+			time.Sleep(100 * time.Millisecond) // lets the message that caused the panic reach Raftarium
+		}
+		tapMutex.Lock()
+	}()
+	reply := handle()
+	returned = true
+	return reply
+}
