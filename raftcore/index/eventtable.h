@@ -11,7 +11,7 @@ namespace raft::index {
 
 inline constexpr std::size_t noRow = SIZE_MAX; // the event concerns the whole cluster
 
-// Term: the first node reaches it. Election: a node becomes a candidate. Commit: the highest commit index grows.
+// Term: the first node reaches it. Election: a node starts one. Commit: the highest commit index grows.
 enum class Milestone : std::uint8_t { None, Term, Election, Leader, Commit };
 
 // How the views present an event. The index stores these values without interpreting them.
@@ -28,7 +28,6 @@ struct EventClass {
     std::size_t row = noRow;
     Milestone milestone = Milestone::None;
     Label label{};
-    friend bool operator==(const EventClass&, const EventClass&) = default;
 
     template <class... Body>
     bool is() const

@@ -36,9 +36,9 @@ public:
         if (m_row != noRow)
             ++stats().events;
 
-        if (const auto took = m_timeline.m_leadership.observe(event))
-            m_samples.elections.add(m_now, *took);
-        m_milestone = m_timeline.apply(event, m_row);
+        m_milestone = Milestone::None;
+        if (m_counted.events == 1 || !isRoutine(event))
+            extendTimeline(event);
         std::visit([&](const auto& body) { take(event, body); }, event.body);
     }
 
@@ -68,7 +68,7 @@ private:
 
     std::size_t rowOf(const NodeId& id, Standing ifNew = Standing::Absent)
     {
-        std::size_t& row = m_recentRows[id.hash() % m_recentRows.size()];
+        std::size_t& row = m_recentRows[(id.hash() >> 16U) % m_recentRows.size()];
         if (row < m_nodes.size() && m_timeline.nodes()[row].id == id)
             return row;
         row = m_timeline.find(id).value_or(m_nodes.size());
@@ -86,6 +86,25 @@ private:
     bool leads() { return m_timeline.leadership().claimants().contains(stats().node); }
     bool keepsTables() const { return m_annotator && m_counted.events < UINT32_MAX; }
 
+    static bool isRoutine(const Event& event) // nine in ten are, and the timeline has no use for them
+    {
+        return EventClass{event.body.index()}
+            .is<PacketSent, PacketDue, PacketDelivered, TimerSet, EntryAppended, WriteStarted, WriteDurable,
+                ProgressChanged, Applied>();
+    }
+    void extendTimeline(const Event& event)
+    {
+        const std::optional<Term> candidacy = m_timeline.leadership().candidacyIn(event);
+        if (const auto took = m_timeline.m_leadership.observe(event))
+            m_samples.elections.add(m_now, *took);
+        m_milestone = m_timeline.apply(event, m_row);
+        if (candidacy) {
+            m_timeline.m_elections.push_back({m_now, event.node, *candidacy, false});
+            m_milestone = Milestone::Election;
+            ++stats().campaigns;
+        }
+    }
+
     template <class Body>
     void take(const Event& event, const Body& body)
     {
@@ -98,25 +117,32 @@ private:
         list(event);
     }
 
+    Annotation annotate(const Event& event, const Packet& packet)
+    {
+        return m_annotator(event, &packet, m_timeline);
+    }
     // Adds the event to the EventTable.
     Annotation list(const Event& event, std::uint32_t listed = unlisted)
     {
-        if (!keepsTables())
-            return {};
-        const Packet packet = listed == unlisted ? Packet() : m_packets[listed];
-        const Annotation note = m_annotator(event, listed == unlisted ? nullptr : &packet, m_timeline);
-        const EventClass wanted{event.body.index(), m_row < mostClassRows ? m_row : noRow, m_milestone,
-                                note.label};
-        const std::size_t slot = (wanted.row == noRow ? 0 : wanted.row + 1) * kinds + wanted.kind;
+        return keepsTables() ? classify(event, listed) : Annotation();
+    }
+    Annotation classify(const Event& event, std::uint32_t listed)
+    {
+        Annotation note =
+            listed == unlisted ? m_annotator(event, nullptr, m_timeline) : annotate(event, m_packets[listed]);
+        const std::size_t row = m_row < mostClassRows ? m_row : noRow;
+        const std::size_t slot = (row == noRow ? 0 : row + 1) * kinds + event.body.index();
         if (slot >= m_classes.size())
             m_classes.resize(slot + 1);
         std::vector<std::uint32_t>& ids = m_classes[slot];
         EventTable& table = m_index.m_events;
-        auto id = std::find_if(ids.begin(), ids.end(),
-                               [&](std::uint32_t each) { return table.m_classes[each] == wanted; });
+        auto id = std::find_if(ids.begin(), ids.end(), [&](std::uint32_t each) {
+            return table.m_classes[each].label == note.label
+                && table.m_classes[each].milestone == m_milestone;
+        });
         if (id == ids.end()) {
             id = ids.insert(id, static_cast<std::uint32_t>(table.m_classes.size()));
-            table.m_classes.push_back(wanted);
+            table.m_classes.push_back({event.body.index(), row, m_milestone, note.label});
         }
         table.add(m_now, *id);
         if (note.label.isRepeat)
@@ -249,7 +275,6 @@ private:
         m_counted.transfers.done +=
             change.to == Role::Leader && node().transferredIn == change.term ? 1U : 0U;
         m_counted.elections.preVotes += change.to == Role::PreCandidate ? 1U : 0U;
-        stats().campaigns += change.to == Role::Candidate ? 1U : 0U;
         if (change.to == Role::Candidate && std::holds_alternative<why::TransferAsked>(change.why)) {
             node().transferredIn = change.term;
             ++m_counted.elections.transferred;
@@ -389,7 +414,7 @@ private:
     Milestone m_milestone = Milestone::None;
 
     std::array<std::uint64_t*, kinds> m_kinds{};       // into Statistics::eventsByKind
-    std::array<std::size_t, 251> m_recentRows{};       // a cache, by the hash of the node's id
+    std::array<std::size_t, 256> m_recentRows{};       // a cache, by the hash of the node's id
     std::vector<std::vector<std::uint32_t>> m_classes; // by row and kind
     std::vector<Node> m_nodes;
     Flights<Route> m_flights;

@@ -20,6 +20,19 @@ Outage outageOf(const LeaderSpans& spans, Time end)
     return outage;
 }
 
+std::optional<Term> Leadership::candidacyIn(const trace::Event& event) const
+{
+    if (const auto* role = std::get_if<RoleChanged>(&event.body);
+        role && role->to == Role::Candidate && !event.node.isEmpty())
+        return role->term;
+    const auto* vote = std::get_if<VoteDecided>(&event.body);
+    if (!vote || vote->pre || vote->candidate != event.node)
+        return std::nullopt;
+    const auto earlier = m_candidates.find(event.node);
+    return earlier != m_candidates.end() && earlier->second < vote->term ? std::optional(vote->term)
+                                                                         : std::nullopt;
+}
+
 std::optional<Duration> Leadership::observe(const trace::Event& event)
 {
     if (m_claims.empty())
@@ -27,14 +40,17 @@ std::optional<Duration> Leadership::observe(const trace::Event& event)
     const auto* role = std::get_if<RoleChanged>(&event.body);
     const bool restarts = std::holds_alternative<trace::Started>(event.body)
         || std::holds_alternative<trace::Stopped>(event.body);
-    if ((!role && !restarts) || event.node.isEmpty())
+    const std::optional<Term> candidacy = candidacyIn(event);
+    if ((!role && !restarts && !candidacy) || event.node.isEmpty())
         return std::nullopt;
 
     if (const auto claim = m_claimants.extract(event.node))
         m_reigns[claim.mapped()].to = event.t;
     std::optional<Duration> took;
-    if (role && role->to == Role::Candidate) {
-        Election& election = m_elections[role->term];
+    m_candidates.erase(event.node);
+    if (candidacy) {
+        m_candidates[event.node] = *candidacy;
+        Election& election = m_elections[*candidacy];
         if (election.candidates++ == 0)
             election.begun = event.t;
     } else if (role && role->to == Role::Leader) {

@@ -54,6 +54,9 @@ struct Election { // of one term
 // The elections of a run, and who claims to lead. A leader that is paused or cut off still claims to.
 class Leadership {
 public:
+    // The term for which the next event starts an election, if it does. A candidate that times out without PreVote
+    // keeps its role, so only its vote for itself shows the new election.
+    std::optional<Term> candidacyIn(const trace::Event& event) const;
     // Takes each event in order. Returns the duration of the election that the event decides, if any.
     std::optional<Duration> observe(const trace::Event& event);
 
@@ -64,6 +67,7 @@ public:
 
 private:
     std::map<Term, Election> m_elections;
+    std::map<NodeId, Term> m_candidates; // now
     std::vector<Reign> m_reigns;
     std::map<NodeId, std::size_t> m_claimants;
     LeaderSpans m_claims;

@@ -122,9 +122,9 @@ Milestone Timeline::applyToNode(const Event& event, std::size_t row)
     } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
         facts.role = role->to;
         facts.term = role->term;
-        if (role->to == Role::Candidate || role->to == Role::Leader) {
-            m_elections.push_back({event.t, event.node, role->term, role->to == Role::Leader});
-            milestone = role->to == Role::Leader ? Milestone::Leader : Milestone::Election;
+        if (role->to == Role::Leader) {
+            m_elections.push_back({event.t, event.node, role->term, true});
+            milestone = Milestone::Leader;
         }
     } else {
         return milestone;

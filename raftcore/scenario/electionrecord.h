@@ -23,7 +23,7 @@ public:
         const auto* role = std::get_if<RoleChanged>(&event.body);
         if (role && role->to == Role::Leader) {
             m_inARow = 0;
-        } else if (role && role->to == Role::Candidate && !elections.empty() && role->term > elections.rbegin()->first) {
+        } else if (const auto term = m_leadership.candidacyIn(event); term && !elections.empty() && *term > elections.rbegin()->first) {
             m_inARow = elections.rbegin()->second.isSplit() ? m_inARow + 1 : 0;
             m_mostInARow = std::max(m_mostInARow, m_inARow);
         }

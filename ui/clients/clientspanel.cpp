@@ -92,7 +92,10 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
         if (const auto* request = m_model.request(index))
             m_session.seekEvent(request->answerEvent != 0 ? request->answerEvent : request->event);
     });
-    connect(&m_session, &Session::refreshed, this, &ClientsPanel::refresh);
+    connect(&m_session, &Session::refreshed, this, [this] {
+        if (isVisible())
+            refresh();
+    });
     connect(&m_session, &Session::opened, this, [this] {
         const bool isKnown = m_session.isOpen() && m_session.state().client(m_client.toStdString());
         showClient(isKnown ? m_client : usualClient);
@@ -144,6 +147,7 @@ void ClientsPanel::makeRows()
     m_list->setFrameShape(QFrame::NoFrame);
     setKind(m_list, "bare");
     m_list->header()->setStretchLastSection(false);
+    m_list->header()->setResizeContentsPrecision(0); // measures only the rows in sight
     for (int column = 0; column < RequestsModel::ColumnCount; ++column) {
         const bool wide = column == RequestsModel::Request;
         m_list->header()->setSectionResizeMode(column, wide ? QHeaderView::Stretch : QHeaderView::ResizeToContents);
@@ -274,6 +278,12 @@ void ClientsPanel::refreshSettings(const raft::trace::ClientView* client)
                                        : tr("In a session, a retried request is applied only once (%1)").arg(text::citation(raft::cite::dissertation("6.3"))));
     m_limitTitle->setVisible(m_inSession->isChecked());
     m_limit->setVisible(m_inSession->isChecked());
+}
+
+void ClientsPanel::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    refresh();
 }
 
 void ClientsPanel::refresh()

@@ -38,6 +38,7 @@ public:
     void showIntervals(bool on);
 
 protected:
+    void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/events/headline.h"
 
+#include "raftcore/index/runindex.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
 #include "ui/narration/citationtext.h"
@@ -135,15 +136,13 @@ std::uint64_t Headline::chosenEvent()
     const std::uint64_t chosen = selected && selected->n <= m_session.state().n ? selected->n : 0;
     if (chosen != 0 && !m_session.isFollowing())
         return chosen;
-    // The last headline stays until there is a newer one, but only where everything since was looked at.
+    const auto isHeadline = [](const raft::index::EventClass& event) { return static_cast<Weight>(event.label.weight) == Weight::Headline; };
     const std::uint64_t last = m_session.state().n;
+    std::uint64_t found = raft::index::EventSet(m_session.index().events(), isHeadline).before(last + 1);
+    // An old headline stays only if the playhead has moved on from it without a jump.
     const bool isNext = m_lookedTo != 0 && last >= m_lookedTo && last - m_lookedTo <= lookBack;
-    std::uint64_t found = isNext ? m_newest : 0;
-    m_session.trace()->forEach(isNext ? m_lookedTo + 1 : last > lookBack ? last - lookBack + 1 : 1, last, [&](const Event& event) {
-        if (m_narrator.weightOf(event) == Weight::Headline)
-            found = event.n;
-        return true;
-    });
+    if (last - found >= lookBack && !(isNext && found == m_newest))
+        found = 0;
     m_lookedTo = last;
     m_newest = found;
     return chosen != 0 && found <= m_chosenAt ? chosen : found;
@@ -175,7 +174,7 @@ QString Headline::explanation() const
 void Headline::refresh()
 {
     const std::uint64_t n = chosenEvent();
-    if (n == m_shown && !m_force && n != 0)
+    if (n == m_shown && !m_force && (n != 0 || m_words == present()))
         return;
     m_force = false;
     m_shown = n;

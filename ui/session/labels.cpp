@@ -98,6 +98,16 @@ public:
         // Wiping a disk or rolling it back is healed at once, which is no news.
         const bool followsDisk =
             std::exchange(m_diskChanged, std::holds_alternative<DiskChanged>(event.body));
+        // Many events are labeled like the first of their kind.
+        const bool isUniform =
+            raft::index::EventClass{event.body.index()}.is<PacketDue, WriteStarted, WriteDurable>()
+            || (packet && std::holds_alternative<PacketDelivered>(event.body));
+        std::optional<raft::index::Label>& uniform = m_uniform[event.body.index()];
+        if (isUniform && uniform) {
+            note.label = *uniform;
+            note.label.category = packet ? packet->category : uniform->category;
+            return note;
+        }
         const Weight weight = followsDisk && std::holds_alternative<FaultHealed>(event.body)
             ? Weight::Detail
             : m_narrator.weightOf(event);
@@ -108,16 +118,19 @@ public:
         note.label.rules = m_page.read(event).lines;
         if (const auto mark = spacetime::markOf(event))
             note.label.mark = static_cast<std::uint8_t>(static_cast<int>(*mark) + 1);
+        if (isUniform)
+            uniform = note.label;
         if (const auto* started = std::get_if<Started>(&event.body))
             m_envelope.disk = started->disk; // all disk ids are equally long
 
         if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
             note.bytes = sizeOf(event.node, *sent);
-            if (auto& example = m_examples[raft::kindOf(sent->msg)]; !example)
-                example = std::make_shared<const raft::Message>(sent->msg);
-        } else if (weight != Weight::Detail && !std::holds_alternative<PacketDelivered>(event.body)) {
+        } else if (weight != Weight::Detail
+                   && !raft::index::EventClass{event.body.index()}
+                           .is<PacketDelivered, raft::EntryAppended, raft::CommitAdvanced>()) {
+            // Repeats looks only at the kind of a message, so any message of that kind will do.
             const KnownPacket known = packet
-                ? KnownPacket{timeline.nodes()[packet->from].id, m_examples[packet->kind]}
+                ? KnownPacket{timeline.nodes()[packet->from].id, m_encoded[packet->kind].message}
                 : KnownPacket();
             for (Repeats& repeats : m_repeats)
                 repeats.advance(event);
@@ -130,9 +143,21 @@ public:
     }
 
 private:
+    struct Encoded {
+        std::shared_ptr<raft::Message> message;
+        std::size_t size = 0; // without the sender, the receiver and the id
+    };
+
     // The size of the message as a datagram without a key.
     std::size_t sizeOf(const raft::NodeId& from, const PacketSent& sent)
     {
+        // A broadcast repeats its message, and so do the replies to it.
+        std::size_t address = from.size() + sent.to.size();
+        for (std::uint64_t digits = sent.id.number; digits > 0; digits /= 10)
+            ++address;
+        Encoded& last = m_encoded[raft::kindOf(sent.msg)];
+        if (last.message && *last.message == sent.msg)
+            return last.size + address;
         m_envelope.src = from;
         m_envelope.dest = sent.to;
         m_envelope.id = sent.id;
@@ -144,16 +169,21 @@ private:
         if (const auto* chunk = std::get_if<raft::InstallSnapshot>(&sent.msg);
             chunk && chunk->data.bytes.size() < chunk->data.length)
             size += static_cast<std::size_t>(chunk->data.length) - chunk->data.bytes.size();
+        if (!last.message)
+            last.message = std::make_shared<raft::Message>();
+        *last.message = sent.msg;
+        last.size = size - address;
         return size;
     }
 
     Narrator m_narrator;
+    std::array<std::optional<raft::index::Label>, std::variant_size_v<EventBody::variant>>
+        m_uniform; // by kind
     alight::Reader m_page;
     // Heartbeats have their own series, so that hiding them never hides the first row of visible repeats.
     std::array<Repeats, 2> m_repeats;
-    std::map<raft::MessageKind, std::shared_ptr<const raft::Message>>
-        m_examples;             // Repeats needs only the kind
-    bool m_diskChanged = false; // in the previous event
+    std::map<raft::MessageKind, Encoded> m_encoded; // the latest
+    bool m_diskChanged = false;                     // in the previous event
     raft::wire::Envelope m_envelope;
     std::string m_bytes;
 };

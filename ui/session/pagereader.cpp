@@ -107,13 +107,13 @@ void snapshot(const raft::SnapshotNoted& noted, Acted& acted)
 Acted Reader::read(const Event& event)
 {
     Acted acted;
-    if (as<PacketDue>(event) || as<PacketDelivered>(event)) // a third of all events
-        return acted;
     if (event.node.isEmpty()) {
         clients(event, acted);
         return acted;
     }
-    Node& node = m_nodes[event.node];
+    if (event.node != m_latest.first) // a node's events come in bursts
+        m_latest = *m_places.try_emplace(event.node, m_nodes.size()).first;
+    Node& node = m_latest.second < m_nodes.size() ? m_nodes[m_latest.second] : m_nodes.emplace_back();
     // A transfer or a membership change that ends with the leadership repeats the reason of that role change.
     const auto* change = as<raft::MembersChanging>(event);
     const bool repeatsReason = as<raft::TransferChanged>(event) || (change && change->what != raft::MembersChanging::What::Refused);

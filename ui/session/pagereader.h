@@ -47,7 +47,9 @@ private:
     static void configuration(Node& node, const raft::ConfigurationTaken& taken, Acted& acted);
     static void progress(Node& node, const raft::ProgressChanged& change, Acted& acted);
 
-    std::unordered_map<raft::NodeId, Node> m_nodes;
+    std::vector<Node> m_nodes;
+    std::unordered_map<raft::NodeId, std::size_t> m_places; // into m_nodes
+    std::pair<raft::NodeId, std::size_t> m_latest;
     std::map<std::pair<std::string, std::uint64_t>, raft::trace::ClientOp> m_asked; // and not answered yet
 };
 

@@ -40,8 +40,6 @@ void Happened::take(const trace::Event& event, Term& highest, Index& commit)
 {
     std::visit(Overloaded{
                    [&](const RoleChanged& e) {
-                       if (e.to == Role::Candidate)
-                           campaigns.add(event.n);
                        if (e.to == Role::Leader)
                            leaders.add(event.n);
                        if (e.from == Role::Leader)
@@ -148,6 +146,8 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
     constexpr std::size_t most = 6;
     std::set<std::pair<int, std::uint64_t>> ranked;
     if (from <= to) {
+        const Evidence::Events elections(evidence.run.events(), [](const auto& event) { return event.milestone == raft::index::Milestone::Election; });
+        all.campaigns = {elections.countUpTo(to) - elections.countUpTo(from - 1), elections.after(from - 1)};
         commit = committedBefore(evidence, from);
         evidence.each(notable, from, to, [&](const trace::Event& event) {
             all.take(event, highest, commit);
