@@ -36,8 +36,13 @@ missing_packages() {
 install_missing() {
     local missing as_root=()
     if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
-        say "This is not a Debian system: nothing is installed. Needed, by Debian's names:" \
-            "$(listed_packages | tr '\n' ' ')"
+        [[ -e $top/build/build.ninja ]] ||
+            say "This system has no apt, so please install these yourself, with their development files:" \
+                "  a C++20 compiler (GCC 12 or newer), CMake 3.25 or newer, Ninja" \
+                "  Qt 6.4 or newer: Base, Svg, Charts and the Linguist tools" \
+                "  SQLite, zlib, libb2, giflib, RapidJSON, protozero" \
+                "If they are outside the usual paths, set CMAKE_PREFIX_PATH. Debian calls the packages:" \
+                "  $(listed_packages | tr '\n' ' ')" ""
         return
     fi
     missing=($(missing_packages))

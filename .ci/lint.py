@@ -18,13 +18,14 @@ CLANG_TIDY = "clang-tidy-22"  # skips system headers, where older versions spend
 SHALLOW_ANALYSIS = ("-Xclang", "-analyzer-config", "-Xclang", "mode=shallow")
 CLANG_FORMAT = "clang-format-14"
 FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
+LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell", ".bash": "shell", ".js": "js", ".go": "go"}
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 
 
 def language_of(file: Path) -> str | None:
     if not file.suffix and re.match(rb"#!.*\b(ba)?sh\b", file.read_bytes()):
         return "shell"
-    return {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell"}.get(file.suffix)
+    return LANGUAGES.get(file.suffix)
 
 
 def new_files() -> list[Path]:
@@ -64,9 +65,10 @@ def passes(command: list[str]) -> bool:
     except FileNotFoundError:
         print(f"{command[0]} is not installed", flush=True)
         return False
-    if done.returncode != 0:
+    is_clean = done.returncode == 0 and not (command[0] == "gofmt" and done.stdout)
+    if not is_clean:
         print(done.stdout, flush=True)
-    return done.returncode == 0
+    return is_clean
 
 
 def tidy_passes(files: list[Path], build: Path) -> bool:
@@ -97,13 +99,18 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
 
 def main(build: Path, named: list[str]) -> int:
     files = [Path(name) for name in named] or new_files()
-    cpp, python, shell = ([file for file in files if language_of(file) == each] for each in ("c++", "python", "shell"))
+    cpp, python, shell, scripts, go = ([file for file in files if language_of(file) == each]
+                                       for each in ("c++", "python", "shell", "js", "go"))
+    os.environ["NODE_PATH"] = "/usr/share/nodejs"  # Debian's modules, which a Node.js from elsewhere does not search
     checks = [
         ([CLANG_FORMAT, "--dry-run", "--Werror"], cpp),
         (["flake8", "--max-line-length=120"], python),
         (["mypy", "--strict", "--follow-imports=silent", f"--cache-dir={build}/mypy"],
          [file for file in python if file.parts[0] != "tests"]),
         (["shellcheck", "--external-sources"], shell),
+        (["eslint", "--max-warnings=0"], scripts),
+        *((["tsc", "--project"], [folder]) for folder in {file.parent for file in scripts if file.parts[0] != "tests"}),
+        (["gofmt", "-d"], go),  # the tap's test runs go vet, because the shim compiles only inside a lab
     ]
     results = [passes([*command, *map(str, inputs)]) for command, inputs in checks if inputs]
     is_clean = tidy_passes(cpp, build) and all(results)

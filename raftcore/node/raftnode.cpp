@@ -59,6 +59,14 @@ public:
     std::mutex mutex;
     std::uint64_t nextSerial = 1;                // under mutex
     std::unordered_map<std::uint64_t, Done> waiting; // under mutex
+    std::vector<ClientRequest> inbox;                // under mutex
+
+    void emptyInbox(UdpNode& into)
+    {
+        const std::lock_guard lock(mutex);
+        for (ClientRequest& request : std::exchange(inbox, {}))
+            into.request(std::move(request));
+    }
 
     template <class Work>
     void onNode(Work work)
@@ -126,9 +134,11 @@ void NodeChannel::request(Body body, Done done)
     const std::uint64_t serial = m_impl->admit(append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1, done);
     if (serial == 0)
         return;
-    m_impl->onNode([request = ClientRequest{m_impl->client, serial, std::move(body)}](UdpNode& node) mutable {
-        node.request(std::move(request));
-    });
+    // One event carries all requests that arrive before the node gets to them.
+    const std::lock_guard lock(m_impl->mutex);
+    m_impl->inbox.push_back({m_impl->client, serial, std::move(body)});
+    if (m_impl->inbox.size() == 1)
+        m_impl->onNode([impl = m_impl.get()](UdpNode& node) { impl->emptyInbox(node); });
 }
 
 void NodeChannel::administer(client::AdminRequest request, Done done)

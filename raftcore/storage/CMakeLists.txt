@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: MIT
+# It calls SQLite directly, because Qt Sql converts every value. Qt Sql stays in LINK for programs that get it from here.
+find_package(SQLite3 REQUIRED)
 raftarium_library(raftcore_storage
   SOURCES
     checksum.cpp checksum.h
@@ -16,7 +18,8 @@ raftarium_library(raftcore_storage
     sqliteconnection.cpp sqliteconnection.h
     sqlitedisk.cpp sqlitedisk.h
     sqlitefile.cpp sqlitefile.h
+    statement.cpp statement.h
     volume.cpp volume.h
     witness.cpp witness.h
   LINK raftcore_consensus raftcore_files Qt6::Core Qt6::Sql
-  PRIVATE_LINK ZLIB::ZLIB)
+  PRIVATE_LINK SQLite::SQLite3 ZLIB::ZLIB)

@@ -3,23 +3,13 @@
 
 #include "raftcore/storage/checksum.h"
 #include "raftcore/storage/messages.h"
+#include "raftcore/storage/statement.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
-#include <QSqlError>
 
 namespace raft::storage {
 namespace {
-
-std::uint64_t number(const QSqlQuery& query, int column)
-{
-    return static_cast<std::uint64_t>(query.value(column).toLongLong());
-}
-
-std::string text(const QSqlQuery& query, int column)
-{
-    return query.value(column).toByteArray().toStdString();
-}
 
 // Through SQLite, never by reading the file itself: closing a file also gives up every lock that this process
 // holds on it, those of another connection too.
@@ -67,13 +57,12 @@ Result<bool> isWithoutSnapshots(const SqliteConnection& connection)
 
 Result<Ok> checkTables(const SqliteConnection& connection, int version)
 {
-    QSqlQuery query(connection.database());
-    query.setForwardOnly(true);
-    if (!query.exec(QStringLiteral("SELECT sql FROM sqlite_schema ORDER BY rowid")))
-        return connection.errorOf(query);
+    Statement query(connection, "SELECT sql FROM sqlite_schema ORDER BY rowid");
     QStringList found;
     while (query.next())
-        found += query.value(0).toString();
+        found += QString::fromStdString(query.text(0));
+    if (query.failure())
+        return *query.failure();
     if (found != schema::statements(version))
         return message::damaged(
             connection.path(),
@@ -99,15 +88,12 @@ Result<Ok> checkIdentity(const QString& path, const schema::Meta& meta, const Id
 
 Result<schema::Meta> readMeta(const SqliteConnection& connection)
 {
-    QSqlQuery query(connection.database());
-    query.setForwardOnly(true);
-    if (!query.exec(QStringLiteral("SELECT key, CAST(value AS BLOB) FROM meta")))
-        return connection.errorOf(query);
+    Statement query(connection, "SELECT key, CAST(value AS BLOB) FROM meta");
     schema::Meta meta;
     std::uint64_t sum = std::uint64_t{1} << 32; // no checksum has this value
     while (query.next()) {
-        const QString key = query.value(0).toString();
-        const QByteArray value = query.value(1).toByteArray();
+        const QString key = QString::fromStdString(query.text(0));
+        const QByteArray value = QByteArray::fromStdString(query.text(1));
         if (key == QLatin1String("node"))
             meta.node = value.toStdString();
         else if (key == QLatin1String("cluster"))
@@ -121,8 +107,8 @@ Result<schema::Meta> readMeta(const SqliteConnection& connection)
         else if (key == QLatin1String("sum"))
             sum = value.toULongLong();
     }
-    if (query.lastError().isValid())
-        return connection.errorOf(query);
+    if (query.failure())
+        return *query.failure();
     if (sum != schema::checksum(meta))
         return message::damaged(
             connection.path(),
@@ -135,36 +121,32 @@ Result<schema::State> readState(const SqliteConnection& connection)
     const auto isOld = isWithoutSnapshots(connection);
     if (!isOld)
         return isOld.error();
-    QSqlQuery query(connection.database());
-    query.setForwardOnly(true);
-    if (!query.exec(
-            QStringLiteral("SELECT currentTerm, CAST(votedFor AS BLOB), commitIndex, token, lastIndex, "
-                           "lastTerm, writes, %1, sum FROM state")
-                .arg(*isOld ? QStringLiteral("0, 1, 0") : QStringLiteral("snapshotIndex, firstIndex, baseTerm"))))
-        return connection.errorOf(query);
+    Statement query(connection, QStringLiteral("SELECT currentTerm, CAST(votedFor AS BLOB), commitIndex, token, lastIndex, "
+                                               "lastTerm, writes, %1, sum FROM state")
+                                    .arg(*isOld ? QStringLiteral("0, 1, 0") : QStringLiteral("snapshotIndex, firstIndex, baseTerm")).toStdString());
     const auto damaged = [&connection] {
         return message::damaged(
             connection.path(),
             QCoreApplication::translate("raft::storage", "the checksum of its table “state” is wrong"));
     };
     if (!query.next())
-        return query.lastError().isValid() ? connection.errorOf(query) : damaged();
+        return query.failure() ? *query.failure() : damaged();
     schema::State state;
-    state.currentTerm = Term(number(query, 0));
+    state.currentTerm = Term(query.number(0));
     if (!query.isNull(1)) {
-        state.votedFor = NodeId::parse(text(query, 1));
+        state.votedFor = NodeId::parse(query.text(1));
         if (!state.votedFor)
             return damaged();
     }
-    state.commitIndex = Index(number(query, 2));
-    state.token = WriteToken(number(query, 3));
-    state.lastIndex = Index(number(query, 4));
-    state.lastTerm = Term(number(query, 5));
-    state.writes = number(query, 6);
-    state.snapshotIndex = Index(number(query, 7));
-    state.firstIndex = Index(number(query, 8));
-    state.baseTerm = Term(number(query, 9));
-    if (number(query, 10) != schema::checksum(state) || query.next())
+    state.commitIndex = Index(query.number(2));
+    state.token = WriteToken(query.number(3));
+    state.lastIndex = Index(query.number(4));
+    state.lastTerm = Term(query.number(5));
+    state.writes = query.number(6);
+    state.snapshotIndex = Index(query.number(7));
+    state.firstIndex = Index(query.number(8));
+    state.baseTerm = Term(query.number(9));
+    if (query.number(10) != schema::checksum(state) || query.next())
         return damaged();
     return state;
 }
@@ -174,15 +156,10 @@ namespace {
 // The rows of `snapshotData`, one behind the other.
 Result<Ok> readSnapshotData(const SqliteConnection& connection, std::string& data)
 {
-    QSqlQuery query(connection.database());
-    query.setForwardOnly(true);
-    if (!query.exec(QStringLiteral("SELECT data FROM snapshotData ORDER BY part")))
-        return connection.errorOf(query);
-    while (query.next()) {
-        const QByteArray part = query.value(0).toByteArray();
-        data.append(part.constData(), static_cast<std::size_t>(part.size()));
-    }
-    return query.lastError().isValid() ? Result<Ok>(connection.errorOf(query)) : Result<Ok>(Ok{});
+    Statement query(connection, "SELECT data FROM snapshotData ORDER BY part");
+    while (query.next())
+        data += query.text(0);
+    return query.failure() ? Result<Ok>(*query.failure()) : Result<Ok>(Ok{});
 }
 
 } // namespace
@@ -195,27 +172,24 @@ Result<SnapshotPtr> readSnapshot(const SqliteConnection& connection, const schem
         return isOld.error();
     if (*isOld)
         return SnapshotPtr();
-    QSqlQuery query(connection.database());
-    query.setForwardOnly(true);
-    if (!query.exec(QStringLiteral("SELECT idx, term, CAST(configuration AS BLOB), configurationIndex, hash, bytes, "
-                                   "crc, sum FROM snapshot")))
-        return connection.errorOf(query);
+    Statement query(connection, "SELECT idx, term, CAST(configuration AS BLOB), configurationIndex, hash, bytes, "
+                                "crc, sum FROM snapshot");
     if (!query.next()) {
-        if (query.lastError().isValid())
-            return connection.errorOf(query);
+        if (query.failure())
+            return *query.failure();
         if (!state.snapshotIndex.isZero())
             return damaged(QCoreApplication::translate("raft::storage", "its snapshot is missing"));
         return SnapshotPtr();
     }
     auto snapshot = std::make_shared<Snapshot>();
-    snapshot->index = Index(number(query, 0));
-    snapshot->term = Term(number(query, 1));
-    auto configuration = decodeConfiguration(text(query, 2));
-    snapshot->configurationIndex = Index(number(query, 3));
-    snapshot->stateHash = number(query, 4);
-    const std::uint64_t bytes = number(query, 5);
-    snapshot->crc = static_cast<std::uint32_t>(number(query, 6));
-    const std::uint64_t sum = number(query, 7);
+    snapshot->index = Index(query.number(0));
+    snapshot->term = Term(query.number(1));
+    auto configuration = decodeConfiguration(query.text(2));
+    snapshot->configurationIndex = Index(query.number(3));
+    snapshot->stateHash = query.number(4);
+    const std::uint64_t bytes = query.number(5);
+    snapshot->crc = static_cast<std::uint32_t>(query.number(6));
+    const std::uint64_t sum = query.number(7);
     if (query.next() || !configuration || snapshot->index != state.snapshotIndex || snapshot->index > state.lastIndex)
         return damaged(QCoreApplication::translate("raft::storage", "its snapshot does not match its state"));
     snapshot->configuration = std::move(*configuration);
@@ -232,34 +206,30 @@ Result<Ok> readLog(const SqliteConnection& connection, const schema::State& stat
     const auto isOld = isWithoutSnapshots(connection);
     if (!isOld)
         return isOld.error();
-    QSqlQuery query(connection.database());
-    query.setForwardOnly(true);
-    if (!query.exec(
-            QStringLiteral("SELECT idx, term, CAST(type AS BLOB), CAST(client AS BLOB), serial, more, %1, "
-                           "CAST(data AS BLOB), sum FROM log ORDER BY idx")
-                .arg(*isOld ? QStringLiteral("0, 0") : QStringLiteral("session, acknowledged"))))
-        return connection.errorOf(query);
+    Statement query(connection, QStringLiteral("SELECT idx, term, CAST(type AS BLOB), CAST(client AS BLOB), serial, more, %1, "
+                                               "CAST(data AS BLOB), sum FROM log ORDER BY idx")
+                                    .arg(*isOld ? QStringLiteral("0, 0") : QStringLiteral("session, acknowledged")).toStdString());
     const auto damaged = [&connection](const QString& what, Index index) {
         return message::damaged(connection.path(), what.arg(index.value()));
     };
     Index last = state.firstIndex.previous();
     Term lastTerm = state.baseTerm;
     while (query.next()) {
-        const Index index(number(query, 0));
+        const Index index(query.number(0));
         if (index != last.next())
             return damaged(QCoreApplication::translate("raft::storage", "entry %1 of its log is missing"),
                            last.next());
         auto entry = std::make_shared<Entry>();
-        entry->term = Term(number(query, 1));
-        const auto type = entryTypeFromString(text(query, 2));
+        entry->term = Term(query.number(1));
+        const auto type = entryTypeFromString(query.text(2));
         entry->type = type.value_or(EntryType::Command);
-        entry->client = text(query, 3);
-        entry->serial = number(query, 4);
-        entry->more = static_cast<std::uint32_t>(number(query, 5));
-        entry->session = Index(number(query, 6));
-        entry->acknowledged = number(query, 7);
-        entry->data = text(query, 8);
-        if (!type || number(query, 9) != schema::checksum(index, *entry))
+        entry->client = query.text(3);
+        entry->serial = query.number(4);
+        entry->more = static_cast<std::uint32_t>(query.number(5));
+        entry->session = Index(query.number(6));
+        entry->acknowledged = query.number(7);
+        entry->data = query.text(8);
+        if (!type || query.number(9) != schema::checksum(index, *entry))
             return damaged(
                 QCoreApplication::translate("raft::storage", "the checksum of entry %1 of its log is wrong"),
                 index);
@@ -268,8 +238,8 @@ Result<Ok> readLog(const SqliteConnection& connection, const schema::State& stat
         if (const auto taken = take(index, std::move(entry)); !taken)
             return taken.error();
     }
-    if (query.lastError().isValid())
-        return connection.errorOf(query);
+    if (query.failure())
+        return *query.failure();
     if (last != state.lastIndex || lastTerm != state.lastTerm)
         return damaged(QCoreApplication::translate("raft::storage", "its log should end with entry %1"),
                        state.lastIndex);

@@ -2,9 +2,7 @@
 #pragma once
 
 #include "raftcore/storage/schema.h"
-#include "raftcore/storage/sqliteconnection.h"
-
-#include <QSqlQuery>
+#include "raftcore/storage/statement.h"
 
 #include <span>
 
@@ -15,11 +13,9 @@ class DatabaseWriter {
 public:
     explicit DatabaseWriter(const SqliteConnection& connection);
 
-    Result<Ok> prepare();
     Result<Ok> begin();
     Result<Ok> commit();
     void rollBack();
-    void finishStatements(); // so that tables may be dropped; then prepare() again
     Result<Ok> truncateFrom(Index from);
     Result<Ok> dropBefore(Index first);
     Result<Ok> insert(Index index, const Entry& entry);
@@ -29,11 +25,8 @@ public:
     Result<Ok> makeTables(); // of a log, a state and a snapshot: empty ones, in place of those of an older format
 
 private:
-    Result<Ok> run(QSqlQuery& query);
-
     const SqliteConnection& m_connection;
-    QSqlQuery m_begin, m_commit, m_rollBack, m_truncate, m_drop, m_insertText, m_insertBytes, m_setState;
-    QVariant m_typeNames[4];
+    Statement m_begin, m_commit, m_truncate, m_drop, m_insert, m_setState;
 };
 
 // Makes a node's file, with tables and identity, at `path`: all of it or nothing, even if power fails meanwhile.

@@ -2,20 +2,14 @@
 #include "raftcore/storage/sqliteconnection.h"
 
 #include "raftcore/storage/messages.h"
+#include "raftcore/storage/statement.h"
 
 #include <QCoreApplication>
-#include <QSqlError>
-#include <QUuid>
 
 #include <cerrno>
+#include <sqlite3.h>
 
 namespace raft::storage {
-namespace {
-
-// SQLite's primary result codes; they are part of its file format's documentation and never change.
-enum SqliteCode { Busy = 5, Locked = 6, ReadOnly = 8, InputOutput = 10, Corrupt = 11, Full = 13, CannotOpen = 14, NotADatabase = 26 };
-
-} // namespace
 
 SqliteConnection::SqliteConnection(QString path) : m_path(std::move(path)) { }
 
@@ -27,76 +21,55 @@ SqliteConnection::~SqliteConnection()
 Result<Ok> SqliteConnection::open(Access access)
 {
     close();
-    m_name = QStringLiteral("raft-disk-") + QUuid::createUuid().toString(QUuid::WithoutBraces);
-    QSqlDatabase db = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), m_name);
-    db.setDatabaseName(m_path);
-    db.setConnectOptions(access == Access::ReadOnly
-                             ? QStringLiteral("QSQLITE_OPEN_READONLY;QSQLITE_BUSY_TIMEOUT=2000")
-                             : QStringLiteral("QSQLITE_BUSY_TIMEOUT=2000"));
-    if (!db.open()) {
-        const Error error = explain(db.lastError());
-        db = QSqlDatabase();
+    const int mode = access == Access::ReadOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
+    const int code = sqlite3_open_v2(m_path.toUtf8().constData(), &m_handle, mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_PRIVATECACHE, nullptr);
+    if (code != SQLITE_OK) {
+        const Error error = explain(code);
         close();
         return error;
     }
+    sqlite3_busy_timeout(m_handle, 2'000);
     return Ok{};
 }
 
 void SqliteConnection::close()
 {
-    if (m_name.isEmpty())
-        return;
-    QSqlDatabase::database(m_name, false).close();
-    QSqlDatabase::removeDatabase(m_name);
-    m_name.clear();
+    sqlite3_close_v2(std::exchange(m_handle, nullptr));
 }
 
 Result<Ok> SqliteConnection::execute(const QString& sql) const
 {
-    QSqlQuery query(database());
-    query.setForwardOnly(true);
-    if (!query.exec(sql))
-        return errorOf(query);
-    return Ok{};
+    return Statement(*this, sql.toStdString()).run();
 }
 
 Result<QVariant> SqliteConnection::value(const QString& sql) const
 {
-    QSqlQuery query(database());
-    query.setForwardOnly(true);
-    if (!query.exec(sql))
-        return errorOf(query);
+    Statement query(*this, sql.toStdString());
     if (!query.next())
-        return query.lastError().isValid() ? errorOf(query) : message::damaged(m_path, sql);
-    return query.value(0);
+        return query.failure().value_or(message::damaged(m_path, sql));
+    return QVariant(QString::fromStdString(query.text(0)));
 }
 
-Error SqliteConnection::errorOf(const QSqlQuery& query) const
+Error SqliteConnection::explain(int code) const
 {
-    return explain(query.lastError());
-}
-
-Error SqliteConnection::explain(const QSqlError& error) const
-{
-    const QString detail = error.databaseText().isEmpty() ? error.driverText() : error.databaseText();
-    switch (error.nativeErrorCode().toInt() & 0xff) { // the low byte of an extended code is the primary one
-    case Busy:
-    case Locked:
+    switch (code) {
+    case SQLITE_BUSY:
+    case SQLITE_LOCKED:
         return message::busy(m_path);
-    case ReadOnly:
+    case SQLITE_READONLY:
         return message::readOnlyFile(m_path);
-    case Corrupt:
+    case SQLITE_CORRUPT:
         return message::damaged(m_path, QCoreApplication::translate("raft::storage", "SQLite reports that it is malformed"));
-    case Full:
+    case SQLITE_FULL:
         return message::full(m_path, QCoreApplication::translate("raft::storage", "the database or the disk is full"));
-    case NotADatabase:
+    case SQLITE_NOTADB:
         return message::notADisk(m_path, QCoreApplication::translate("raft::storage", "the file is not a database"));
-    case InputOutput:
+    case SQLITE_IOERR:
         return message::cannotUse(m_path, message::systemReason(EIO));
-    case CannotOpen:
+    case SQLITE_CANTOPEN:
         return message::cannotUse(m_path, QCoreApplication::translate("raft::storage", "SQLite cannot open it"));
     default:
-        return message::cannotUse(m_path, detail);
+        return message::cannotUse(m_path, QString::fromUtf8(sqlite3_errmsg(m_handle)));
     }
 }
 

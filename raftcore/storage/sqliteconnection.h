@@ -3,15 +3,15 @@
 
 #include "raftcore/consensus/result.h"
 
-#include <QSqlDatabase>
-#include <QSqlQuery>
 #include <QString>
 #include <QVariant>
 
+struct sqlite3;
+
 namespace raft::storage {
 
-// One connection to one SQLite file, under a name of its own, with SQLite's errors in words. It lives and dies
-// on one thread; every QSqlQuery made from it must be gone before it.
+// One connection to one SQLite file, with SQLite's errors in words. It lives and dies
+// on one thread; every Statement made from it must be gone before it.
 class SqliteConnection {
 public:
     enum class Access { ReadOnly, ReadWrite };
@@ -21,19 +21,18 @@ public:
     Q_DISABLE_COPY_MOVE(SqliteConnection)
 
     Result<Ok> open(Access access);
-    bool isOpen() const { return !m_name.isEmpty(); }
+    bool isOpen() const { return m_handle != nullptr; }
     void close();
 
     const QString& path() const { return m_path; }
-    QSqlDatabase database() const { return QSqlDatabase::database(m_name, false); }
+    sqlite3* handle() const { return m_handle; }
     Result<Ok> execute(const QString& sql) const;
     Result<QVariant> value(const QString& sql) const; // of the first column of the first row
-    Error errorOf(const QSqlQuery& query) const;
-    Error explain(const QSqlError& error) const;
+    Error explain(int code) const;
 
 private:
     QString m_path;
-    QString m_name;
+    sqlite3* m_handle = nullptr;
 };
 
 } // namespace raft::storage

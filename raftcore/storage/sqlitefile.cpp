@@ -156,12 +156,11 @@ Result<Ok> SqliteFile::compareWithWitness(const Inspected& found, std::vector<st
 // Copies the write-ahead log into the database without waiting for readers. False if one of them held part of it back.
 Result<bool> SqliteFile::checkpoint()
 {
-    QSqlQuery query(m_connection->database());
-    query.setForwardOnly(true);
-    if (!query.exec(QStringLiteral("PRAGMA wal_checkpoint(PASSIVE)")) || !query.next())
-        return m_connection->errorOf(query);
+    Statement query(*m_connection, "PRAGMA wal_checkpoint(PASSIVE)");
+    if (!query.next())
+        return query.failure() ? Result<bool>(*query.failure()) : false;
     enum Column { IsBusy, PagesInLog, PagesCopied };
-    return !query.value(IsBusy).toBool() && query.value(PagesInLog) == query.value(PagesCopied);
+    return query.number(IsBusy) == 0 && query.number(PagesInLog) == query.number(PagesCopied);
 }
 
 // What was read may exist only in the kernel's cache: a process was killed before its fsync, or an fsync failed.
@@ -206,7 +205,7 @@ Result<Ok> SqliteFile::openForWriting()
         return durable.error();
     m_pagesSinceCheckpoint = 0;
     m_writer = std::make_unique<DatabaseWriter>(*m_connection);
-    return m_writer->prepare();
+    return Ok{};
 }
 
 // A file of an older format is carried over in the same transaction: it is the old one or the new one, never a mixture.
@@ -232,11 +231,8 @@ Result<Ok> SqliteFile::countIncarnation(Inspected& found)
 
 Result<Ok> SqliteFile::carryOver(const Inspected& found)
 {
-    m_writer->finishStatements();
     if (const auto made = m_writer->makeTables(); !made)
         return made.error();
-    if (const auto prepared = m_writer->prepare(); !prepared)
-        return prepared.error();
     for (Index index = found.log.firstIndex(); index <= found.log.lastIndex(); index = index.next()) {
         if (const auto done = m_writer->insert(index, *found.log.at(index)); !done)
             return done.error();

@@ -22,14 +22,13 @@ set(CPACK_DEBIAN_RAFTARIUM_DESCRIPTION "The window draws the terms, votes, logs 
 It comes with a course, exercises, fault injection and explanations.")
 
 set(CPACK_DEBIAN_RAFTARIUM-CLI_PACKAGE_NAME raftarium-cli)
-set(CPACK_DEBIAN_RAFTARIUM-CLI_PACKAGE_DEPENDS libqt6sql6-sqlite)
 set(CPACK_DEBIAN_RAFTARIUM-CLI_PACKAGE_SUGGESTS "golang-go, etcd-server, python3")
 set(CPACK_DEBIAN_RAFTARIUM-CLI_DESCRIPTION "The command line runs clusters, checks and exports recordings, and grades
 homework. It needs no display. This package also contains the manual.")
 
 set(CPACK_DEBIAN_LIBRAFTARIUM-DEV_PACKAGE_NAME libraftarium-dev)
 set(CPACK_DEBIAN_LIBRAFTARIUM-DEV_PACKAGE_SECTION libdevel)
-set(CPACK_DEBIAN_LIBRAFTARIUM-DEV_PACKAGE_DEPENDS "qt6-base-dev, libqt6sql6-sqlite, zlib1g-dev, libb2-dev")
+set(CPACK_DEBIAN_LIBRAFTARIUM-DEV_PACKAGE_DEPENDS "qt6-base-dev, libsqlite3-dev, zlib1g-dev, libb2-dev")
 set(CPACK_DEBIAN_LIBRAFTARIUM-DEV_DESCRIPTION "The static libraries, headers and CMake files let a C++ program embed a
 Raft node, or use the consensus core by itself.")
 include(CPack)

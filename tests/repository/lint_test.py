@@ -21,6 +21,8 @@ class LintTest(unittest.TestCase):
         self.top = Path(folder.name)
         for name in (".clang-tidy", ".clang-format"):
             shutil.copy(TOP / name, self.top)
+        for name in ("resources/page/.eslintrc.json", "resources/page/tsconfig.json"):
+            self.write(name, (TOP / name).read_text())
         unity = self.write("build/Unity/unity.cxx", f'#include "{self.top}/ui/new.cpp"\n')
         self.write("build/compile_commands.json",
                    json.dumps([{"file": str(unity), "command": f"c++ -I{self.top} -std=c++20 -c {unity}"}]))
@@ -51,6 +53,9 @@ class LintTest(unittest.TestCase):
                 ("tests/new.cpp", "int   spaced;\n", "clang-format"),
                 ("tests/new.py", "import os\n", "F401"),
                 ("app/new.py", UNTYPED, "no-untyped-def"),
+                ("resources/page/new.js", "debugger;\n", "no-debugger"),
+                ("resources/page/new.js", "function same(value) { return value; }\nsame(1);\n", "TS7006"),
+                ("tests/new.go", "package   main\n", "+package main"),
                 ("script", "#!/bin/sh\nls $1\n", "SC2086")):
             with self.subTest(name):
                 path = self.write(name, text)
