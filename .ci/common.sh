@@ -23,10 +23,11 @@ listed_packages() { sed 's/#.*//' "${package_lists[@]}" | tr -s '[:space:]' '\n'
 # Here-strings and no <(…): those need /dev/fd, which a bare chroot does not have.
 missing_packages() {
     local -A installed=()
-    local name state
-    while read -r name state; do
-        [[ $state == ii ]] && installed[$name]=yes
-    done <<<"$(listed_packages | xargs dpkg-query -W -f '${Package} ${db:Status-Abbrev}\n' 2>/dev/null)"
+    local name state provides
+    while read -r name state provides; do # newer releases have merged some packages into others
+        [[ $state == ii ]] || continue
+        for name in $name ${provides//,/}; do installed[$name]=yes; done
+    done <<<"$(dpkg-query -W -f '${Package} ${db:Status-Abbrev} ${Provides}\n' 2>/dev/null)"
     for name in $(listed_packages); do
         [[ -v installed[$name] ]] || printf '%s\n' "$name"
     done

@@ -108,7 +108,7 @@ def main(build: Path, named: list[str]) -> int:
         (["mypy", "--strict", "--follow-imports=silent", f"--cache-dir={build}/mypy"],
          [file for file in python if file.parts[0] != "tests"]),
         (["shellcheck", "--external-sources"], shell),
-        (["eslint", "--max-warnings=0"], scripts),
+        (["eslint", "--format=unix", "--max-warnings=0"], scripts),
         *((["tsc", "--project"], [folder]) for folder in {file.parent for file in scripts if file.parts[0] != "tests"}),
         (["gofmt", "-d"], go),  # the tap's test runs go vet, because the shim compiles only inside a lab
     ]

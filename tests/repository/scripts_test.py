@@ -51,6 +51,10 @@ class ScriptsTest(unittest.TestCase):
         done = self.install()
         self.assertEqual((done.returncode, done.stdout, done.stderr, self.calls()), (0, "", "done\n", ""))
 
+    def test_a_package_that_another_provides_is_not_missing(self):
+        self.play("dpkg-query", "echo 'cmake ii  ninja-build (= 1), zlib1g-dev'")
+        self.assertEqual((self.install().returncode, self.calls()), (0, ""))
+
     def test_root_installs_what_is_missing_and_no_more(self):
         self.installed("cmake")
         self.play("id", "echo 0")
