@@ -195,7 +195,7 @@ void Presenter::giveRoom()
         else
             m_window.resizeDocks({dock}, {std::min(dock->widget()->sizeHint().height(), m_window.height() / 5)}, Qt::Vertical);
     }
-    m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.width() * 45 / 100), Qt::Horizontal);
+    m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.width() / 2), Qt::Horizontal);
     m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.height() / 2), Qt::Vertical);
 }
 

@@ -27,7 +27,7 @@ QLabel* lessonLabel(QWidget* parent)
 void paintLessonGround(QWidget& widget, const Theme& theme)
 {
     QPainter painter(&widget);
-    painter.fillRect(widget.rect(), theme.color(ColorRole::Raised));
+    painter.fillRect(widget.rect(), theme.color(ColorRole::Surface));
     painter.fillRect(QRect(0, 0, widget.width(), 1), theme.color(ColorRole::Border));
     painter.fillRect(QRect(0, 0, 4, widget.height()), theme.color(ColorRole::Accent));
 }

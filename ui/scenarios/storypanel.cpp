@@ -28,7 +28,7 @@ namespace ui::scenarios {
 
 namespace {
 
-constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 24;
+constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 34;
 constexpr double captionScale = 1.25; // of the heading: it is read from the last row
 
 // As many lines as fit beside the buttons; the last one ends in dots where there is no room for all.
@@ -350,7 +350,7 @@ void StoryPanel::showQuestion(const Caption* caption)
             choice->setAccessibleName(question.answers[i]);
             choice->setFocusPolicy(Qt::TabFocus);
             choice->setCheckable(true);
-            setKind(choice, "chip");
+            setKind(choice, "pill");
             connect(choice, &QPushButton::clicked, this, [this, i] { answer(i); });
             m_answers->layout()->addWidget(choice);
             choice->show(); // at once: it counts for the height
@@ -430,7 +430,9 @@ void StoryPanel::fit()
     const bool isTight = room < 3 * QFontMetrics(m_large).lineSpacing(); // smaller, then, rather than line by line
     m_caption->setFont(isTight ? m_themes.theme().font(FontRole::BodyStrong) : m_large);
     const int line = QFontMetrics(m_caption->font()).lineSpacing();
-    m_scroll->setHeights(line, std::clamp(m_body->layout()->heightForWidth(wide), line, std::max(line, room)));
+    // In a guided lesson, most captions get the same height, so that Next stays under the pointer and the nodes stay in place.
+    const int steady = m_story.isGuided && !m_isPresenting ? 6 * line - (m_task->isHidden() ? 0 : m_task->sizeHint().height() + gap) : 0;
+    m_scroll->setHeights(line, std::clamp(std::max(steady, m_body->layout()->heightForWidth(wide)), line, std::max(line, room)));
 }
 
 void StoryPanel::dress()

@@ -240,7 +240,7 @@ void ExercisePlayer::showStatus()
     m_panel->setTitle(title,
                       exercise.moves == 0 ? tr("Moves: %1").arg(m_status.moves)
                                           : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves));
-    m_undo->setEnabled(!m_context.actions.reason(QStringLiteral("edit.undo")));
+    m_undo->setEnabled(m_status.moves > 0);
     m_edit->setVisible(m_purpose == Purpose::Preview);
     m_handIn->setVisible(m_purpose != Purpose::Preview);
     m_next->setVisible(isSolved && m_purpose != Purpose::Preview && m_purpose != Purpose::Submission);

@@ -102,6 +102,7 @@ void LessonController::editNew()
         return BackgroundWork::Finish([this] {
             raft::cluster::LabOptions options;
             options.rules = raft::rulesOf(raft::RuleSet::Figure2);
+            options.seed = 4; // S1 becomes the first leader.
             m_context.keeper.show(std::make_unique<raft::cluster::Lab>(options, monitors()),
                                   {.paused = true});
             m_editor->begin({});

@@ -12,8 +12,10 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/events/headline.h"
+#include "ui/logs/logsview.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
 #include "ui/timeline/transportbar.h"
 
 #include <QDockWidget>
@@ -78,8 +80,12 @@ void LessonController::makePresenter()
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
     connect(m_presenter, &Presenter::changed, this, [this] {
         m_lesson->panel().setPresenting(isPresenting());
-        if (isPresenting())
+        auto* logs = m_context.window.findChild<ui::LogsView*>();
+        if (isPresenting()) {
             m_context.picture.setFocus();
+            m_logsZoom = logs->zoom();
+        }
+        logs->setZoom(isPresenting() ? -1 : m_logsZoom); // Narrow cells fit all of Figure 7 on half a screen.
         m_context.panels.tabs().settleSoon();
         m_context.actions.refresh();
         Q_EMIT changed();
@@ -248,10 +254,14 @@ void LessonController::arrangePanels()
     if (isPresenting())
         return;
     if (m_lesson->teller().story().isGuided) {
-        for (const Panels::Panel& panel : m_context.panels.all()) {
-            if (!panel.dock->isHidden() && std::ranges::count(wanted, panel.dock) == 0) {
-                m_hiddenPanels.push_back(panel.dock);
-                panel.dock->hide();
+        // A beginner has not met the words in the top bar either.
+        std::vector<QWidget*> all{m_context.window.findChild<QWidget*>(QStringLiteral("topToolBar"))};
+        for (const Panels::Panel& panel : m_context.panels.all())
+            all.push_back(panel.dock);
+        for (QWidget* widget : all) {
+            if (!widget->isHidden() && std::count(wanted.begin(), wanted.end(), widget) == 0) {
+                m_hiddenPanels.push_back(widget);
+                widget->hide();
             }
         }
     } else {
@@ -260,12 +270,36 @@ void LessonController::arrangePanels()
     if (playing()) // Of panels that share a place, the first ends up in front.
         std::for_each(wanted.rbegin(), wanted.rend(),
                       [this](const QDockWidget* dock) { m_context.panels.show(dock->objectName()); });
+    QTimer::singleShot(0, this, &LessonController::sizePanels); // after Qt has laid them out
+}
+
+// The logs must be high enough to show their terms, and in a low window the timeline gives way to the lesson.
+void LessonController::sizePanels()
+{
+    if (!isOn() || isPresenting())
+        return;
+    const ui::Theme& theme = m_context.themes.theme();
+    QMainWindow& window = m_context.window;
+    QDockWidget* logs = m_context.panels.dock(QStringLiteral("logs"));
+    QDockWidget* timeline = m_context.panels.dock(QStringLiteral("time"));
+    if (window.height() < theme.scaled(850))
+        window.resizeDocks({timeline}, {timeline->minimumSizeHint().height()}, Qt::Vertical);
+    const auto rows = static_cast<double>(std::min<std::size_t>(m_context.session.state().nodes.size(), 9));
+    const int lacking = static_cast<int>(theme.scaled(90 + 28 * rows)) - logs->height();
+    for (const Panels::Panel& panel : m_context.panels.all()) {
+        QDockWidget* below = panel.dock;
+        if (lacking > 0 && logs->isVisible() && below->isVisible() && below->x() == logs->x()
+            && below->y() > logs->y())
+            window.resizeDocks({logs, below},
+                               {logs->height() + lacking, std::max(1, below->height() - lacking)},
+                               Qt::Vertical);
+    }
 }
 
 void LessonController::restorePanels()
 {
-    for (QDockWidget* dock : std::exchange(m_hiddenPanels, {}))
-        dock->show();
+    for (QWidget* widget : std::exchange(m_hiddenPanels, {}))
+        widget->show();
 }
 
 void LessonController::retranslate()

@@ -12,8 +12,6 @@
 #include <memory>
 #include <optional>
 
-class QDockWidget;
-
 namespace raft::scenario {
 struct Scenario;
 } // namespace raft::scenario
@@ -65,6 +63,7 @@ private:
     const Scenario* playing() const;
     void arrange();
     void arrangePanels();
+    void sizePanels();
     void labelNeighbors();
     void close();
 
@@ -95,7 +94,8 @@ private:
     Presenter* m_presenter = nullptr;
     ScenarioPictures* m_pictures = nullptr; // once the gallery was opened
     BackgroundWork m_exporting;
-    std::vector<QDockWidget*> m_hiddenPanels;
+    std::vector<QWidget*> m_hiddenPanels;
+    int m_logsZoom = 0;         // outside presenter mode
     bool m_isSwitching = false; // from one lesson to another
 };
 

@@ -21,6 +21,8 @@
 #include <QMessageBox>
 #include <QPushButton>
 
+#include <algorithm>
+
 namespace app {
 
 LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
@@ -213,7 +215,13 @@ std::optional<RunPlace> LessonEditor::pauseAtPlayhead()
         return std::nullopt;
     }
     m_context.session.pause();
-    return RunPlace(*m_lab->trace(), m_context.session.state().n, m_context.session.playhead());
+    const RunPlace place(*m_lab->trace(), m_context.session.state().n, m_context.session.playhead());
+    // The playhead stops a microsecond short of a selected caption, but a new one belongs after it.
+    const auto isHere = [&place](const LessonDraft::Note& note) {
+        return note.place.event.n == place.event.n && note.place.at == place.at + raft::Duration(1);
+    };
+    const auto selected = std::ranges::find_if(m_draft.notes, isHere);
+    return selected != m_draft.notes.end() ? selected->place : place;
 }
 
 void LessonEditor::addNote(bool withQuestion)
@@ -227,7 +235,15 @@ void LessonEditor::addNote(bool withQuestion)
                        "under Goal."));
     if (!LessonForms::editNote(m_context, note.step, withQuestion))
         return;
-    m_draft.add(std::move(note));
+    // A question appears under the caption at its place, if there is one.
+    const auto caption =
+        std::find_if(m_draft.notes.rbegin(), m_draft.notes.rend(), [&place](const LessonDraft::Note& each) {
+            return each.place.event.n == place->event.n && !each.step.ask;
+        });
+    if (withQuestion && !m_draft.start && caption != m_draft.notes.rend())
+        caption->step.ask = note.step.ask;
+    else
+        m_draft.add(std::move(note));
     refresh();
 }
 

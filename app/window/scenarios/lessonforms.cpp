@@ -136,8 +136,6 @@ public:
         m_why = form.add(
             LessonForms::tr("Explanation"),
             LessonForm::line(m_question.why, LessonForms::tr("Shown with the correct answer (optional)")));
-        if (isNew)
-            m_text->setFocus();
     }
 
     // None if all fields are empty. Without a correct answer, `right` is past the last one.
@@ -182,7 +180,7 @@ public:
                 return row.text->placeholderText() == meaning;
             }))
             return;
-        const Row row{part.that, new QCheckBox(this), LessonForm::line(part.say, meaning), new QComboBox};
+        const Row row{part, new QCheckBox(this), LessonForm::line(part.say, meaning), new QComboBox};
         row.isChosen->setChecked(isChosen);
         row.isChosen->setAccessibleName(wordsOf({part.that, {}, part.say}));
         row.text->setToolTip(meaning);
@@ -201,16 +199,18 @@ public:
     {
         std::vector<raft::scenario::GoalPart> parts;
         for (const Row& row : m_rows) {
-            if (row.isChosen->isChecked())
-                parts.push_back({row.that, typedIn(row.text),
-                                 static_cast<raft::scenario::When>(row.when->currentIndex())});
+            if (!row.isChosen->isChecked())
+                continue;
+            parts.push_back(row.part);
+            parts.back().say = typedIn(row.text);
+            parts.back().when = static_cast<raft::scenario::When>(row.when->currentIndex());
         }
         return parts;
     }
 
 private:
     struct Row {
-        raft::scenario::Condition that;
+        raft::scenario::GoalPart part;
         QCheckBox* isChosen;
         QLineEdit* text;
         QComboBox* when;
@@ -224,20 +224,23 @@ private:
 
 bool LessonForms::editNote(const WindowContext& context, raft::scenario::Step& step, bool withQuestion)
 {
-    LessonForm form(context, withQuestion ? tr("Caption and question") : tr("Caption"));
+    const bool isOnlyQuestion = withQuestion && step.caption.empty() && step.why.empty();
+    LessonForm form(context, isOnlyQuestion ? tr("Question") : tr("Caption"));
     const QLineEdit* caption =
         form.add(tr("Caption"), LessonForm::line(step.caption, tr("What is on the screen at this point")));
     const QLineEdit* why =
         form.add(tr("Reason"), LessonForm::line(step.why, tr("Shown in smaller type (optional)")));
+    for (const int row : {0, 1})
+        form.rows().setRowVisible(row, !isOnlyQuestion);
     std::optional<QuestionFields> fields;
     if (withQuestion)
         fields.emplace(form, step.ask.value_or(raft::scenario::Question()));
     std::optional<raft::scenario::Question> question;
     const bool isAccepted = form.ask([&] {
         question = fields ? fields->question() : std::nullopt;
-        if (!question)
+        if (!question && !isOnlyQuestion)
             return typedIn(caption).empty() ? tr("Enter a caption.") : QString();
-        if (question->text.empty() || question->answers.size() < 2)
+        if (!question || question->text.empty() || question->answers.size() < 2)
             return tr("Enter the question and at least two answers.");
         return question->right < question->answers.size() ? QString() : tr("Mark the correct answer.");
     });

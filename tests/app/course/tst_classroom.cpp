@@ -57,6 +57,10 @@ Answers::Answer fill(const QMap<QString, QString>& fields)
 Answers::Answer enter(const QString& text)
 {
     return [text](QWidget& dialog) {
+        if (auto* box = qobject_cast<QMessageBox*>(&dialog)) {
+            box->reject();
+            QFAIL(qPrintable(box->text()));
+        }
         dialog
             .findChild<QLineEdit*>(qobject_cast<QFileDialog*>(&dialog) ? QString("fileNameEdit") : QString())
             ->setText(text);
@@ -231,6 +235,9 @@ private Q_SLOTS:
         room.session.submit(command::KillLeader{});
         QVERIFY(room.runFor(0s) && room.click("Add caption…", {fill({{"Caption", "Just after"}})}));
         QVERIFY(room.runFor(1s) && room.click("Add caption…", {fill({{"Caption", "Later"}})}));
+        QVERIFY(room.click(
+            "Add question…",
+            {fill({{"Question", "Who leads?"}, {"Answer 1", "S1"}, {"Answer 2", "Another node"}})}));
         QVERIFY(room.click("Preview", {fill({{"Title", "Crash"}})}));
         EVENTUALLY(room.teller.isOn());
         for (const QString text : {"Before <b>", "Just after", "Later"}) {
@@ -238,6 +245,7 @@ private Q_SLOTS:
             EVENTUALLY(room.shows(text));
             QCOMPARE(room.session.state().leader() == nullptr, text == "Just after");
         }
+        QVERIFY(room.shows("Who leads?") && room.click("Another node") && room.shows("Correct"));
         QVERIFY(room.click("Back to the editor"));
         EVENTUALLY(room.shows("Lesson editor"));
         QVERIFY(room.choose("scenario.end", {press(QMessageBox::Cancel)}) && room.shows("Lesson editor"));
