@@ -1,7 +1,4 @@
 # SPDX-License-Identifier: MIT
-if(NOT TARGET raftcore_outside)
-  return()
-endif()
 find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_reader.hpp REQUIRED)
 target_include_directories(raftcore_outside SYSTEM PRIVATE ${PROTOZERO_INCLUDE_DIR})
 target_sources(raftcore_outside PRIVATE etcdadapter.cpp peerproxy.cpp raftpb.cpp)

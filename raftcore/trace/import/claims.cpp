@@ -17,7 +17,7 @@ bool givesRole(const Line& line)
 
 void forget(Line& line)
 {
-    line.term = Term();
+    line.term = line.mentionedTerm = Term();
     line.meaning = Meaning::None;
 }
 
@@ -29,6 +29,8 @@ void keepBestEvidence(Run& run, Evidence best)
         if (line.isElection() && !line.isHearsay)
             leaders.emplace(line.node, line.term);
     }
+    if (leaders.empty())
+        best = std::min(best, Evidence::Status);
     for (Line& line : run.lines) {
         if (line.isHearsay && leaders.contains({line.node, line.term})) {
             std::swap(line.node, line.peer);
@@ -36,8 +38,9 @@ void keepBestEvidence(Run& run, Evidence best)
         }
         if (givesRole(line) && line.evidence < best)
             line.meaning = Meaning::None;
-        if (best == Evidence::Behavior && line.meaning == Meaning::Send && !line.isExported
-            && std::holds_alternative<AppendEntries>(messageOf(line))
+        const bool replicates = best == Evidence::Behavior && line.meaning == Meaning::Send
+            && !line.isExported && std::holds_alternative<AppendEntries>(messageOf(line));
+        if ((replicates || (best <= Evidence::Status && line.showsLeader))
             && leaders.emplace(line.node, line.term).second) {
             line.meaning = Meaning::Leader;
             line.evidence = best;
@@ -100,13 +103,33 @@ Term nextTermOf(const Lines& lines, std::size_t election)
     return {};
 }
 
+// The nearest new term in a line that involves the winner, such as a request for its votes.
+Term termAround(const Lines& lines, std::size_t election, Term newest)
+{
+    const Line& won = lines[election];
+    for (const int direction : {-1, 1}) {
+        auto i = static_cast<std::ptrdiff_t>(election) + direction;
+        for (int left = 50; left > 0 && i >= 0 && i < std::ssize(lines); --left, i += direction) {
+            const Line& line = lines[static_cast<std::size_t>(i)];
+            const bool isOwn = line.node == won.node;
+            if (line.isElection() || (line.meaning == Meaning::Candidate && (isOwn || direction > 0)))
+                break;
+            const bool isInvolved = won.isElection() ? isOwn || line.mentionedNode == won.node
+                                                     : isOwn && line.meaning == Meaning::Leader;
+            if (isInvolved && line.mentionedTerm > newest)
+                return line.mentionedTerm;
+        }
+    }
+    return {};
+}
+
 // Gives elections and votes the terms that their lines leave out, and drops repeated or late claims.
 void inferTerms(Run& run)
 {
     struct Node {
         Term term;
         bool isCurrent = false; // it has not campaigned since it named `term`
-        bool leads = false;
+        bool leads = false, announcesCampaigns = false;
         Term changed, supported; // of its last change of role, and its last vote for another node
     };
     std::map<NodeId, Node> nodes;
@@ -144,13 +167,16 @@ void inferTerms(Run& run)
                 const Term next = nextTermOf(run.lines, i);
                 line.term =
                     node.isCurrent && node.term > newestTerm && next != node.term.next() ? node.term : next;
+                if (line.term.isZero())
+                    line.term = termAround(run.lines, i, newestTerm);
             }
             const bool isTaken =
                 !line.term.isZero() && leaders.emplace(line.term, line.node).first->second != line.node;
             if (!isStated && (isTaken || line.term < node.term))
                 line.term = Term();
             const bool isRepeated = node.leads
-                && (line.term.isZero() ? newest == line.node || !line.isElection() : line.term == node.term);
+                && (line.term.isZero() ? newest == line.node || node.announcesCampaigns || !line.isElection()
+                                       : line.term == node.term);
             if ((isStated && line.term < node.term) || (isTaken && !line.isElection())) {
                 line.meaning = Meaning::None;
             } else if (isRepeated) {
@@ -166,6 +192,7 @@ void inferTerms(Run& run)
             node.leads = line.meaning == Meaning::Leader;
         if (line.meaning == Meaning::Candidate || line.term >= std::max(node.term, Term(1)))
             node.isCurrent = !line.term.isZero();
+        node.announcesCampaigns = node.announcesCampaigns || line.meaning == Meaning::Candidate;
         const bool namesCampaign = line.meaning == Meaning::Candidate && node.isCurrent;
         node.term = namesCampaign ? line.term : std::max(node.term, line.term);
     }

@@ -18,7 +18,7 @@ QRegularExpression rule(const char* source)
          "(?:s|n|p|r|node|server?|sever|srv|svr|peers?|raft|rf|me|id|machine|replica|instance|inst|member|"
          "host|"
          "self|nodeid|serverid|peerid|raftid|process|worker|localhost)"},
-        {"ROLE", "(?:leader|master|pre ?candidate|c[ao]n?d[a-z]{2,4}te[sr]?|foll?owers?)"},
+        {"ROLE", "(?:leader|pre ?candidate|c[ao]n?d[a-z]{2,4}te[sr]?|foll?owers?|follow(?= $))"},
         {"FILLER", "(?:(?:an?|the|new|now|as|to|be|state|role|raft|real|cluster) )*"},
         {"TERM", "(?:t|terms?|(?:cur|curr|current|my|new|c)term|ct|epoch)"},
         {"RPC",
@@ -45,15 +45,23 @@ public:
     Sentence parse()
     {
         static const auto group = rule(" @?(?:g|gid|grp|group|region|cluster|shard) (?:id )?(#) ");
+        static const auto leading =
+            rule("^[^#]*# (?:(?:TERM #|current|in|is|,|state|role|status) )*leader (?!#|id |is |false )");
         static const auto preVote = rule(" @?pre ?(?:vot|elect)");
         if (const Match found = group.match(m_text); found.hasMatch())
             m_result.group = slotAt(found.capturedStart(1));
         if (std::any_of(m_whole.cbegin(), m_whole.cend(), [](QChar c) { return c.isLetter(); }))
             findNode();
+        static const auto state = rule(" (?:state|role|status|identity) (?:is )?(#) ");
+        m_result.state = slotAt(state.match(m_text).capturedStart(1));
         if (m_text.contains(preVote))
             return m_result; // its term has not begun
         if (!findChange() && !findVote() && !findMessage())
             findStatus();
+        m_result.showsLeader = m_result.peer != Sentence::none && m_text.contains(leading);
+        if (m_result.node == Sentence::none && m_result.meaning != Meaning::None
+            && m_result.evidence >= Evidence::Change)
+            guessNode();
         findTerms();
         if (m_result.meaning == Meaning::Leader)
             findContext();
@@ -77,14 +85,16 @@ private:
     {
         static const auto self = rule(" (?:me|self|my id) (#) ");
         static const auto named = rule(" NODE (?:is |no |index )?$");
-        static const auto bare = rule("(?:^ (?:(?:@\\S+|#|,|info|debug|warn|TERM #) )*| (?:ROLE|[cfl]|am|new "
-                                      "leader is|leader elected|@\\S+) )$");
+        static const auto bare =
+            rule("(?:^ (?:(?:@\\S+|#|,|info|debug|warn|counter #|TERM #) )*| (?:ROLE|[cfl]|am|i m|i|new "
+                 "leader is|leader elected|@\\S+) )$");
         static const auto beforeVerb =
             rule("^# (?:bec[oa]m|is |has |start|begin|send|rec[ei]|vote[sd]? (?:for|to)|grant|conver|"
                  "turn|change|win|won|g[eo]t|node |-> )");
-        static const auto object = rule(" (?:from|form|to|for|by|with|->|<-|grants?|votedfor|target|args|log|"
-                                        "TERM|index|len) (?:(?:NODE|[cfl]) )*$|"
-                                        " (?:from|form|for|by|args|(?:RPC|send) to) ROLE (?:id )?$");
+        static const auto object =
+            rule(" (?:from|form|to|for|by|with|->|<-|grants?|votedfor|target|counter|args|log|"
+                 "TERM|index|len) (?:(?:NODE|[cfl]) )*$|"
+                 " (?:from|form|for|by|args|(?:RPC|send) to) ROLE (?:id )?$");
         static const auto afterCounter = rule("^ (?:@\\S+ )*# NODE $");
         qsizetype at = m_text.indexOf(u'#');
         for (int slot = 0; at >= 0 && slot < 6; ++slot, at = m_text.indexOf(u'#', at + 1)) {
@@ -106,14 +116,31 @@ private:
         m_result.node = slotAt(m_nodeAt);
     }
 
+    // Somebody acts, so a number that is nothing else is probably the node.
+    void guessNode()
+    {
+        static const auto loose = rule(" (?!(?:TERM|from|to|for|by|with|got|has|votes?|count|counter|index|"
+                                       "idx|len|log|state|status|role|is|at|in|of|#|,) )"
+                                       "\\S+ (#) (?!votes? |ms |term $|# )");
+        if (m_result.peer != Sentence::none)
+            return;
+        static const auto starter =
+            rule(" (?:election|leader) (?:from|for|by|in|on|at) (?:NODE )?(#) (?!term $|ms )");
+        const bool namesStarter = m_result.meaning == Meaning::Candidate && m_text.contains(starter);
+        m_nodeAt = (namesStarter ? starter : loose).match(m_text).capturedStart(1);
+        m_result.node = slotAt(m_nodeAt);
+        m_result.evidence = Evidence::Change;
+    }
+
     bool isDenied(const Match& phrase) const
     {
-        static const auto before = rule(" (?:not|cannot|cant|didnt|wont|never|unable|fail[a-z]*|no "
-                                        "longer|nobody|no one|if|whether|unless|until|when|before|"
-                                        "wait(?:s|ing)?|needs?|would|could|may|might|lost|abort[a-z]*|ignor["
-                                        "a-z]+|skip[a-z]*|refus[a-z]+|reject[a-z]*|"
-                                        "den[yi][a-z]*|without|stop|give up|check[a-z]*|already) (?:(?!and "
-                                        "|so |then )\\S+ ){0,4}$| no $");
+        static const auto before =
+            rule(" (?:not|cannot|cant|didnt|wont|never|unable|fail[a-z]*|no "
+                 "longer|nobody|no one|if|whether|unless|until|when|before|"
+                 "wait(?:s|ing)?|needs?|would|could|may|might|lost|abort[a-z]*|ignor["
+                 "a-z]+|skip[a-z]*|refus[a-z]+|reject[a-z]*|"
+                 "den[yi][a-z]*|without|stop|give up|check[a-z]*|already|lock) (?:(?!and "
+                 "|so |then )\\S+ ){0,4}$| no $");
         static const auto after =
             rule("^(?:(?:in |at |for |of )?TERM # )?(?:, )?(?:is |was )?"
                  "(?:fail[a-z]*|false|aborted|denied|rejected|cancell?ed|\\?(?! true)) ");
@@ -163,15 +190,15 @@ private:
         static const auto transition =
             rule(" (?:ROLE (?:TERM # )?(?:state )?(?:->|to|into)|(?:state|role|status) ->) "
                  "FILLER(?<role>ROLE) (?!(?:NODE )?# (?!votes))");
-        static const auto change =
-            rule(" (?:bec[oa]m[a-z]*|(?:is|am|m) now|now (?:is|an?|the|i am|i m)|(?:is|am) (?:the |a )?new|"
-                 "(?:is |was |been )?(?:s?elected|chosen)|turns?|enter[a-z]*|"
-                 "(?:con?ver|chang|switch|turn|trans(?!fer[a-z]* "
-                 "leadership|mit)|promot|upgrad|demot|degrad|downgrad|revert|back|down|fall|mov|come|"
-                 "(?:set|updat)[a-z]* (?:state|role|status))[a-z]* "
-                 "(?:(?:its|my|the|itself|self|state|role|status|identity|from|ROLE|#|back) "
-                 ")*(?:to|into|->)) FILLER(?<role>ROLE) "
-                 "(?!id # ->|commit|loop|election)");
+        static const auto change = rule(
+            " (?:bec[oa]m[a-z]*|(?:is|am|m) now|now (?:is|in|an?|the|i am|i m)|(?:is|am) (?:the |a )?new|"
+            "(?:is |was |been )?(?:s?elected|chosen)|turns?|enter[a-z]*|"
+            "(?:con?ver|chang|switch|turn|trans(?!fer[a-z]* "
+            "leadership|mit)|promot|upgrad|demot|degrad|downgrad|revert|back|down|fall|mov|c[oa]me|"
+            "(?:set|updat)[a-z]* (?:state|role|status))[a-z]* "
+            "(?:(?:its|my|the|itself|self|state|role|status|identity|from|ROLE|#|back) "
+            ")*(?:to|into|->)) FILLER(?<role>ROLE) "
+            "(?!id # ->|commit|loop|election)");
         static const auto loose =
             rule("(?: be| wins? for|(?<=#|,) (?:to|->)) FILLER(?<role>ROLE) (?!(?:NODE )?# )");
         static const auto victory =
@@ -184,7 +211,8 @@ private:
             rule(" (?:is|am|m) (?:the |a )?leader (?=now |(?:, |in |of |for |at |with )?TERM (?:is )?# )");
         static const auto campaign = rule(
             " (?:(?:re)?start|begin|began|kick|launch|initiat|call|attempt|trigger|issu|rais|hold|run)[a-z]* "
-            "(?:(?:an?|the|new|to|off|for|join|leader|its|next) )*(?:elect(?:ion)?|campaign|vote) "
+            "(?:(?:an?|the|new|to|off|for|join|leader|its|next) "
+            ")*(?:elect(?:ion)?|campaign|vote|voting|poll) "
             "(?!time|tick|loop|lock|daemon|for (?!TERM))|"
             " tr(?:y|ies|ying) to (?:be|become) FILLERleader ");
         static const auto stepDown = rule(
@@ -270,7 +298,7 @@ private:
     void findTerms()
     {
         static const auto term =
-            rule("(?| TERM (?:(?:is|now|from|to|of|id|num|higher|updated?|changed?|increased?|become) "
+            rule("(?| TERM (?:(?:is|->|now|from|to|of|id|num|higher|updated?|changed?|increased?|become) "
                  ")*(#)(?: (?:->|to) (#))?|"
                  " (?:at|in|for) (#) term(?! #))(?= )");
         static const auto ofEntry =
@@ -286,9 +314,11 @@ private:
                 && m_result.evidence >= Evidence::Change);
         for (const Match& found : term.globalMatch(m_text)) {
             const QString before = m_text.left(found.capturedStart());
-            if (before.contains(ofEntry)
-                || (before.contains(ofOther) && meaning != Meaning::Follower && meaning != Meaning::Vote
-                    && meaning != Meaning::Send))
+            if (before.contains(ofEntry))
+                continue;
+            m_result.allTerms.push_back(slotAt(found.capturedStart(1)));
+            if (before.contains(ofOther) && meaning != Meaning::Follower && meaning != Meaning::Vote
+                && meaning != Meaning::Send)
                 continue;
             const bool followsPeer = meaning != Meaning::Send
                 && m_text.left(found.capturedStart() + 1).mid(m_nodeAt + 1).contains(otherNode);

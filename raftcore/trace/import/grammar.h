@@ -11,12 +11,15 @@ struct Sentence {
 
     Meaning meaning = Meaning::None;
     Evidence evidence = Evidence::Change;
+    bool showsLeader = false; // besides its meaning: "S1 role=leader sends …"
     int node = none;
     bool isNodeNamed = false; // "node 7" is certainly a node; a bare 7 may be anything
     int subject = none;       // the node that the verb is about; the meaning holds only if that is `node`
     int peer = none;
     int group = none;
-    std::vector<int> terms; // the highest one is the node's
+    int state = none;          // a role given as a number
+    std::vector<int> terms;    // the highest one is the node's
+    std::vector<int> allTerms; // also those of messages and other nodes
 
     // Of an election: the words and numbers that might tell one cluster from another.
     std::string otherWords;

@@ -199,12 +199,16 @@ private:
         }
         // A few facts are enough if most lines at least name their node, and so is a format that the user chose.
         const bool fitsFormat = ofNodes * 2 > m_log.lines && (facts > 0 || !m_options.format.empty());
-        bool isEnough = fitsFormat || (facts > 0 && (facts * 20 >= m_log.lines || facts >= 10));
+        bool isEnough = fitsFormat || (facts > 0 && (facts * 20 >= m_log.lines || facts >= 5));
         if (m_log.format == "shiviz") {
             m_log.understood = m_log.lines - m_log.skipped;
             isEnough = ofNodes > 0 && m_log.understood * 20 >= m_log.lines;
         }
-        if (!isEnough) {
+        if (ofNodes == 0 && m_log.understood * 2 > m_log.lines) {
+            m_log.problem = Error{
+                files::ErrorText::tr("%1: the log has only test results. Turn on your nodes' debug output.")
+                    .arg(path)};
+        } else if (!isEnough) {
             m_log.problem =
                 Error{files::ErrorText::tr(
                           "%1: too few lines were understood (%2 of %3). A line should name a node and what "
@@ -277,11 +281,11 @@ Meaning roleNamed(const QString& word)
     const auto begins = [&word](const char* start) {
         return word.startsWith(QLatin1String(start), Qt::CaseInsensitive);
     };
-    return begins("lead") || begins("master") ? Meaning::Leader
-        : begins("pre")                       ? Meaning::PreCandidate
-        : begins("c")                         ? Meaning::Candidate
-        : begins("f") || begins("learner")    ? Meaning::Follower
-                                              : Meaning::None;
+    return begins("lead")                  ? Meaning::Leader
+        : begins("pre")                    ? Meaning::PreCandidate
+        : begins("c")                      ? Meaning::Candidate
+        : begins("f") || begins("learner") ? Meaning::Follower
+                                           : Meaning::None;
 }
 
 Error tooManyNodes(const std::string& path)

@@ -45,10 +45,13 @@ struct Line {
     SourceLine source;
     std::optional<Time> time;
     NodeId node, peer;
-    Term term; // the node's; 0 = unknown
+    Term term;            // the node's; 0 = unknown
+    Term mentionedTerm;   // the highest one, whoever has it
+    NodeId mentionedNode; // the next one after `node`
     Meaning meaning = Meaning::None;
     Evidence evidence = Evidence::Change;
     bool isInterpreted = false; // later readers leave it alone
+    bool showsLeader = false;   // besides its meaning, the line gives its writer as the leader
     bool isExported = false;    // worded as in our own exports
     bool isHearsay = false;     // written by another node than `node`
     bool isDisputed = false;    // another node leads the same term, but the log proves no violation

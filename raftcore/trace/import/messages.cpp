@@ -86,8 +86,8 @@ private:
             if (!end(i, kindOfLine(line, line.isExported)) && line.isExported)
                 end(i, kindOfLine(line, false));
         } else if ((line.meaning == Meaning::Vote || line.meaning == Meaning::Denial) && !line.isExported) {
-            end(i, "vote request");
-            send(i, "vote");
+            if (end(i, "vote request") || m_asked.erase({line.peer, line.node}) > 0)
+                send(i, "vote");
         }
     }
 
@@ -108,6 +108,8 @@ private:
         if (waiting == m_waiting.end())
             return false;
         m_messages[waiting->second.front()].ended = i;
+        if (kind == "vote request" && line.meaning == Meaning::Receive)
+            m_asked.emplace(line.peer, line.node);
         waiting->second.pop_front();
         if (waiting->second.empty())
             m_waiting.erase(waiting);
@@ -115,6 +117,7 @@ private:
     }
 
     Run& m_run;
+    std::set<std::pair<NodeId, NodeId>> m_asked; // candidate and voter, until the voter decides
     std::vector<Transmission> m_messages;
     std::map<Route, std::deque<std::size_t>> m_waiting;
 };

@@ -36,6 +36,7 @@ std::vector<Run> splitByTests(Lines lines)
 {
     std::vector<Run> runs(1);
     bool hasNodes = false, hasElection = false;
+    bool isCrashing = false; // other threads still print
     const auto begin = [&] {
         runs.emplace_back();
         hasNodes = hasElection = false;
@@ -55,12 +56,13 @@ std::vector<Run> splitByTests(Lines lines)
                 moveLines(runs.back().lines.begin(), runs.back().lines.end(), runs[runs.size() - 2].lines);
                 runs.pop_back();
             }
+            isCrashing = line.text.starts_with("panic") || line.text.starts_with("Fatal");
             Run& run = runs.back();
             if (run.result == TestResult::Unknown || !line.words.empty())
                 run.result = line.meaning == Meaning::Passed ? TestResult::Passed : TestResult::Failed;
             if (run.name.empty())
                 run.name = line.words;
-        } else if (isOver && !line.node.isEmpty() && !line.text.starts_with("  ")) {
+        } else if (isOver && !isCrashing && !line.node.isEmpty() && !line.text.starts_with("  ")) {
             begin();
         }
         hasNodes = hasNodes || !line.node.isEmpty();

@@ -33,7 +33,7 @@ struct Form {
 // The topic of a dslogs line is a tag, not a word of the sentence.
 std::string withTaggedTopic(const std::string& words)
 {
-    static const auto topic = expression(R"(^(?:T\d+ )?\K(?!NODE|PEER|RAFT)[A-Z]{3}[A-Z\d](?= ))");
+    static const auto topic = expression(R"(^(?:T?\d+ )?\K(?!NODE|PEER|RAFT)[A-Z]{3}[A-Z\d](?= ))");
     const auto found = topic.match(searchedPart(std::string_view(words).substr(0, 20)));
     if (!found.hasMatch())
         return words;
@@ -78,7 +78,10 @@ public:
                 return;
             form.sentence = parseSentence(form.shape.toStdString());
         }
+        skipCounters();
         findNodes();
+        dropConstantTerms();
+        findLeaderState();
         for (const Occurrence& each : m_lines)
             interpret(each);
     }
@@ -121,7 +124,7 @@ private:
         const std::size_t tolerated = lines.size() / 20;
         const char* labels = nodeFirst <= std::min(termFirst, tolerated) ? R"(\1node # \2term # )"
             : termFirst <= tolerated                                     ? R"(\1term # \2node # )"
-            : large * 2 > lines.size()                                   ? R"(\1index # \2node # )"
+            : large * 2 > lines.size()                                   ? R"(\1counter # \2node # )"
                                                                          : nullptr;
         if (!labels)
             return;
@@ -148,6 +151,20 @@ private:
         for (std::size_t i = 0; i < m_forms.size(); ++i) {
             if (counts[labels.at(static_cast<qsizetype>(i))] * 2 > m_lines.size())
                 m_forms[i].shape.replace(start, QStringLiteral("node"));
+        }
+    }
+
+    // A large unlabeled number is a clock or a thread, and the node comes after it.
+    void skipCounters()
+    {
+        std::vector<int> balance(m_forms.size());
+        for (const Occurrence& each : m_lines)
+            balance[each.form] += each.at(m_forms[each.form].sentence.node) > largestBareNode ? 1 : -1;
+        for (std::size_t i = 0; i < m_forms.size(); ++i) {
+            Form& form = m_forms[i];
+            if (balance[i] > 0 && form.sentence.node == 0 && !form.sentence.isNodeNamed)
+                form.sentence =
+                    parseSentence(form.shape.insert(form.shape.indexOf(u'#'), u"counter ").toStdString());
         }
     }
 
@@ -192,6 +209,49 @@ private:
         return term;
     }
 
+    // A print statement that was copied from a tutorial may have its term written into it.
+    void dropConstantTerms()
+    {
+        std::map<std::int64_t, std::int64_t> campaigns;
+        std::map<std::size_t, std::set<std::int64_t>> stated;
+        std::set<std::size_t> contradicted;
+        for (const Occurrence& each : m_lines) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            if (sentence.meaning == Meaning::Candidate)
+                campaigns[each.at(sentence.node)] = termOf(each);
+            if (sentence.meaning != Meaning::Leader || sentence.evidence < Evidence::Change)
+                continue;
+            stated[each.form].insert(termOf(each));
+            if (campaigns[each.at(sentence.node)] > termOf(each))
+                contradicted.insert(each.form);
+        }
+        for (const std::size_t form : contradicted) {
+            if (stated[form].size() == 1)
+                m_forms[form].sentence.terms.clear();
+        }
+    }
+
+    // Nodes begin as followers. Within a term, the only change between the other two roles makes a leader.
+    void findLeaderState()
+    {
+        std::map<std::int64_t, std::pair<std::int64_t, std::int64_t>> latest; // node → term and state
+        std::optional<std::int64_t> follower;
+        for (const Occurrence& each : m_lines) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            const std::int64_t node = each.at(sentence.node), term = termOf(each),
+                               state = each.at(sentence.state);
+            if (node < 0 || term < 0 || state < 0)
+                continue;
+            follower = follower.value_or(state);
+            const auto [oldTerm, oldState] = std::exchange(latest[node], {term, state});
+            if (term > 0 && term == oldTerm && state != oldState && state != follower
+                && oldState != follower) {
+                m_leaderState = state;
+                return;
+            }
+        }
+    }
+
     bool isAboutOtherHost(const Line& line) const
     {
         const auto first = NodeId::parse(std::string_view(line.words).substr(0, line.words.find(' ')));
@@ -206,6 +266,15 @@ private:
         const NodeId named = nodeNumbered(each.at(sentence.node));
         if (line.node.isEmpty())
             line.node = named;
+        for (const int slot : sentence.allTerms)
+            line.mentionedTerm =
+                std::max(line.mentionedTerm,
+                         Term(static_cast<std::uint64_t>(std::max<std::int64_t>(each.at(slot), 0))));
+        int next = sentence.node + 1;
+        while (std::count(sentence.allTerms.begin(), sentence.allTerms.end(), next) > 0)
+            ++next;
+        if (next < std::ssize(each.numbers))
+            line.mentionedNode = nodeNumbered(each.at(next));
         if (each.at(sentence.group) >= 0 && (sentence.group < 2 || sentence.meaning != Meaning::None))
             line.group = static_cast<std::uint64_t>(each.at(sentence.group));
         const NodeId subject =
@@ -224,6 +293,7 @@ private:
             && (line.peer.isEmpty() || (line.peer == line.node && sentence.meaning != Meaning::Vote)))
             return;
         line.meaning = sentence.meaning;
+        line.showsLeader = sentence.showsLeader || (term > 0 && each.at(sentence.state) == m_leaderState);
         const bool isCertain = term > 0 && !m_hasGuessedLabels
             && std::all_of(sentence.terms.begin(), sentence.terms.end(),
                            [&](int slot) { return each.at(slot) == term; });
@@ -238,6 +308,7 @@ private:
     std::vector<Occurrence> m_lines;
     std::set<NodeId> m_hosts; // known before the sentences are read
     std::map<std::int64_t, NodeId> m_numbered;
+    std::optional<std::int64_t> m_leaderState;
     bool m_hasGuessedLabels = false;
 };
 

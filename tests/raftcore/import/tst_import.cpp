@@ -140,6 +140,18 @@ private Q_SLOTS:
             "S1:leader@4");
         row("term of the candidate", "S1 starts an election, term 0\nS1 becomes leader",
             "S1:candidate@1 S1:leader@1");
+        row("term of a request", "peer 2 hears from 1, his term 4, my term 0\npeer 1 becomes leader",
+            "S1:leader@4");
+        row("two clocks", "2024/08/08 16:33:57 6038 LEAD S6 has 4 votes, converts to LEADER at T2",
+            "S6:leader@2");
+        row("role beside a message", "server 1 term 2 state Leader got a reply from 0", "S1:leader@2");
+        row("remarks like a title", "Test (3A): a ...\n" + first + "Test (3A): round 2\n" + second,
+            "S1:leader@1 S2:leader@2");
+        row("constant term", first + "000150 VOTE S2 starts an election for T2\n" + rival,
+            "S1:leader@1 S2:candidate@2 S2:leader@2");
+        row("numbered roles", "id 1 term 0 state 2\nid 1 term 1 state 1\nid 1 term 1 state 0", "S1:leader@1");
+        row("only results", "Test (3A): a ...\nPASS",
+            "n0.log: the log has only test results. Turn on your nodes' debug output.");
         row("no terms", "S1 becomes leader\nS2 becomes leader", "S1:leader@0 S1:follower@0 S2:leader@0");
         row("replies",
             first
@@ -254,9 +266,8 @@ private Q_SLOTS:
 
     void almostNothingIsAnError()
     {
-        for (const QByteArray& text :
-             QByteArrayList{"", "000100 INFO hello", "Test (3A): a ...\nPASS",
-                            QByteArray("noise\n").repeated(200) + "S1 becomes leader T1"})
+        for (const QByteArray& text : QByteArrayList{
+                 "", "000100 INFO hello", QByteArray("noise\n").repeated(200) + "S1 becomes leader T1"})
             QVERIFY2(story(text).contains("too few lines"), qPrintable(story(text)));
     }
 
