@@ -188,7 +188,7 @@ private:
     bool findChange()
     {
         static const auto transition =
-            rule(" (?:ROLE (?:TERM # )?(?:state )?(?:->|to|into)|(?:state|role|status) ->) "
+            rule(" (?:ROLE (?:TERM # )?(?:state )?(?:->|to|into)) "
                  "FILLER(?<role>ROLE) (?!(?:NODE )?# (?!votes))");
         static const auto change = rule(
             " (?:bec[oa]m[a-z]*|(?:is|am|m) now|now (?:is|in|an?|the|i am|i m)|(?:is|am) (?:the |a )?new|"
@@ -228,7 +228,7 @@ private:
     void findStatus()
     {
         static const auto status = rule(
-            " (?:is|am|m|as|state|role|status|identity) (?:an? |the )?(?<role>ROLE) (?!is |id |commit )");
+            " (?:is|am|m|as|state|role|status|identity) (?:an? |the |-> )?(?<role>ROLE) (?!is |id |commit )");
         static const auto function = rule(" @?[a-z_.]*(?:become|be|to)_?(?<role>leader) ");
         static const auto announcement = rule(" (?:new leader|leader elected|init leader) ");
         static const auto majority = rule(" (?:g[eo]ts?|receive[sd]?|achieved|has|wins?|won) (?:an? |the "
