@@ -9,6 +9,7 @@ raftarium_library(app_support
     console.h
     keyfile.cpp
     keyfile.h
+    outsideoptions.cpp
     progress.cpp
     recorder.cpp
     recorder.h
@@ -19,5 +20,6 @@ raftarium_library(app_support
     units.cpp
     units.h
     usage.cpp
+    windowusage.cpp
     tr.h
-  LINK raftcore_cluster raftcore_trace raftcore_check Qt6::Core)
+  LINK raftcore_outside raftcore_cluster raftcore_trace raftcore_check Qt6::Core)

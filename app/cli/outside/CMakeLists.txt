@@ -1,1 +1,2 @@
 # SPDX-License-Identifier: MIT
+target_sources(app_cli PRIVATE outsidecommand.cpp outsiderun.cpp)

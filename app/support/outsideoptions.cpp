@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: MIT
+#include "app/support/outsideoptions.h"
+
+#include "app/support/commandline.h"
+#include "app/support/tr.h"
+#include "raftcore/outside/dialect.h"
+
+namespace app {
+
+namespace {
+
+QString readBounded(const QCommandLineParser& parser, const QString& name, std::pair<int, int> range,
+                    std::uint64_t& out)
+{
+    if (!parser.optionNames().contains(name))
+        return {};
+    bool isNumber = false;
+    const int number = parser.value(name).toInt(&isNumber);
+    if (!isNumber || number < range.first || number > range.second)
+        return Tr::tr("--%1: expected a number from %2 to %3").arg(name).arg(range.first).arg(range.second);
+    out = static_cast<std::uint64_t>(number);
+    return {};
+}
+
+QString readFieldNames(const QCommandLineParser& parser, std::map<QString, QString>& fields)
+{
+    if (!parser.optionNames().contains(u"field"))
+        return {};
+    const QStringList names = raft::outside::Dialect::standardNames();
+    for (const QString& pair : parser.values(QStringLiteral("field")).join(u',').split(u',')) {
+        const QString theirs = pair.section(u'=', 0, 0).trimmed(),
+                      standard = pair.section(u'=', 1).trimmed().remove(u'_');
+        if (theirs.isEmpty() || !names.contains(standard, Qt::CaseInsensitive))
+            return withSuggestion(
+                Tr::tr("--field %1: expected your name, “=”, and one of %2.").arg(pair, names.join(u", ")),
+                standard, names);
+        fields[theirs] = standard;
+    }
+    return {};
+}
+
+QString misplacedOption(const QCommandLineParser& parser, raft::outside::Kind kind)
+{
+    const std::vector<Option> allowed = optionsOf({{}, {}, {}, {}, {outsideOptions(kind)}});
+    for (const Option& option : optionsOf({{}, {}, {}, {}, {outsideOptions()}})) {
+        if (parser.optionNames().contains(option.name)
+            && std::ranges::find(allowed, option.name, &Option::name) == allowed.end())
+            return Tr::tr("--%1 does not apply to this kind of cluster").arg(option.name);
+    }
+    return {};
+}
+
+} // namespace
+
+OptionGroup outsideOptions(std::optional<raft::outside::Kind> only)
+{
+    using enum raft::outside::Kind;
+    OptionGroup group{Tr::tr("Your Raft"), {}};
+    if (only.value_or(Tap) == Tap) {
+        group.common.push_back(
+            {QStringLiteral("play"), {}, Tr::tr("Run the lab's Raft without tests, for your faults.")});
+        group.common.push_back(
+            {QStringLiteral("until-failure"), {}, Tr::tr("Repeat the tests, and keep the run that fails.")});
+        group.more.push_back({QStringLiteral("max-runs"), QStringLiteral("N"),
+                              Tr::tr("The limit for --until-failure."), QStringLiteral("100")});
+    }
+    if (only.value_or(Exec) == Exec) {
+        group.common.push_back({QStringLiteral("disks"),
+                                {},
+                                Tr::tr("The nodes persist their state: allow kills. Each node finds a "
+                                       "directory of its own in $RAFTARIUM_DATA.")});
+        group.more.push_back({QStringLiteral("requests"), QStringLiteral("N"),
+                              Tr::tr("Random client requests per second, or 0 for none."),
+                              QStringLiteral("5")});
+    }
+    if (only != Etcd)
+        group.more.push_back({QStringLiteral("field"), QStringLiteral("YOURS=NAME"),
+                              Tr::tr("Give the Figure 2 name of a field or message. Example: --field "
+                                     "Epoch=term. May be repeated.")});
+    return group;
+}
+
+raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft::outside::Options& options)
+{
+    constexpr std::uint64_t usualRuns = 100;
+    const QStringList given = parser.optionNames();
+    options.play = given.contains(u"play");
+    options.hasDisks = given.contains(u"disks");
+    options.untilFailure = given.contains(u"until-failure") || given.contains(u"max-runs");
+    options.attempts = options.untilFailure ? usualRuns : 1;
+    for (const QString& problem :
+         {misplacedOption(parser, options.kind), readFieldNames(parser, options.fields),
+          readBounded(parser, QStringLiteral("max-runs"), {1, 1'000'000}, options.attempts),
+          readBounded(parser, QStringLiteral("requests"), {0, 1'000}, options.requestsPerSecond)}) {
+        if (!problem.isEmpty())
+            return raft::Error{problem.toStdString()};
+    }
+    if (options.play && options.untilFailure)
+        return raft::Error{Tr::tr("--play and --until-failure cannot be used together").toStdString()};
+    return raft::Ok{};
+}
+
+} // namespace app

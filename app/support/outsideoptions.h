@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/support/usage.h"
+#include "raftcore/outside/options.h"
+
+class QCommandLineParser;
+
+// The options for other programs' clusters that the window and the command line share.
+namespace app {
+
+OptionGroup outsideOptions(std::optional<raft::outside::Kind> only = {});
+// `options.kind` must be set. An option of another kind is an error.
+raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft::outside::Options& options);
+
+} // namespace app

@@ -1,0 +1,5 @@
+// SPDX-License-Identifier: MIT
+
+module lab
+
+go 1.13
