@@ -41,7 +41,7 @@ std::optional<QString> missingSupport(const Session& session, const raft::cluste
         return reason;
     if (QString reason = session.unsupported(given); !reason.isEmpty())
         return reason;
-    if (!session.isLab() && needsSimulatedDisk(given))
+    if (session.header().mode != raft::trace::Mode::Lab && needsSimulatedDisk(given))
         return ObstacleTr::tr("This fault needs a simulated disk. Fork the run to continue in the Lab.");
     return std::nullopt;
 }

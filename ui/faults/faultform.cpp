@@ -6,10 +6,11 @@
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
+#include <QAbstractItemView>
 #include <QComboBox>
 #include <QDoubleSpinBox>
 #include <QEvent>
-#include <QFormLayout>
+#include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -57,6 +58,12 @@ private:
     }
 };
 
+// The open list shows its entries in full, however narrow the box is.
+void widenList(const QComboBox& box)
+{
+    box.view()->setMinimumWidth(box.view()->sizeHintForColumn(0) + 2 * box.fontMetrics().height());
+}
+
 } // namespace
 
 FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
@@ -65,9 +72,7 @@ FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
 {
     m_obstacle->setTextFormat(Qt::PlainText);
     m_obstacle->setWordWrap(true);
-    m_obstacle->setFont(m_themes.theme().font(FontRole::Caption));
     m_meaning->setWordWrap(true);
-    m_meaning->setFont(m_themes.theme().font(FontRole::Caption));
     m_kind->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the panel is narrow, whatever the names are
     m_questions = new QWidget(this);
     auto* layout = new QVBoxLayout(this);
@@ -81,6 +86,7 @@ FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
     connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultForm::showKind);
     connect(m_add, &QPushButton::clicked, this, [this] { m_session.submit(currentCommand()); });
     connect(&m_session, &Session::policyChanged, this, &FaultForm::showObstacle);
+    connect(&m_themes, &ThemeManager::changed, this, &FaultForm::showKindAnew);
     retranslate();
 }
 
@@ -113,8 +119,10 @@ void FaultForm::linkTiming()
     auto* every = qobject_cast<QDoubleSpinBox*>(m_every.editor);
     for (QDoubleSpinBox* box : {lasts, every})
         box->setSingleStep(100);
-    m_times.editor->setEnabled(false);
-    connect(every, &QDoubleSpinBox::valueChanged, m_times.editor, [times = m_times.editor](double interval) { times->setEnabled(interval > 0); });
+    for (QWidget* part : {m_times.editor, static_cast<QWidget*>(m_times.label)}) {
+        part->hide();
+        connect(every, &QDoubleSpinBox::valueChanged, part, [part](double interval) { part->setVisible(interval > 0); });
+    }
     connect(every, &QDoubleSpinBox::editingFinished, lasts, [lasts, every] {
         if (lasts->value() <= 0)
             lasts->setValue(every->value() / 2);
@@ -205,40 +213,55 @@ void FaultForm::showKind()
         return;
     const faults::FaultKind& kind = m_kinds[static_cast<std::size_t>(at)];
     m_meaning->setText(kind.meaning);
+    for (QLabel* label : {m_meaning, m_obstacle})
+        label->setFont(m_themes.theme().font(FontRole::Caption));
     auto* fresh = new QWidget(this);
     delete layout()->replaceWidget(m_questions, fresh); // the place, not the widget
     m_questions->hide();
     m_questions->deleteLater(); // one of its boxes may be what we were called by
     m_questions = fresh;
     m_rows.clear();
-    auto* form = new QFormLayout(m_questions);
-    form->setContentsMargins(0, 0, 0, 0);
-    form->setVerticalSpacing(4);
-    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
-    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    // The panel is narrow, so labels go above their fields. A list takes a whole line, and two numbers share one.
+    auto* grid = new QGridLayout(m_questions);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setVerticalSpacing(3);
+    grid->setHorizontalSpacing(6);
+    for (const int column : {0, 1})
+        grid->setColumnStretch(column, 1);
+    int cell = 0;
     QWidget* before = m_kind;
-    const auto add = [&](const Field& field) {
+    const auto add = [&](const Field& field, bool isWide) {
         Row row = makeRow(field);
         row.editor->setAccessibleName(field.label);
-        if (auto* box = qobject_cast<QComboBox*>(row.editor)) { // a long choice must not widen the panel
-            box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-            box->setMinimumContentsLength(8);
+        row.editor->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        if (auto* spin = qobject_cast<QAbstractSpinBox*>(row.editor)) {
+            spin->setButtonSymbols(QAbstractSpinBox::NoButtons);
+            if (auto* amount = qobject_cast<QDoubleSpinBox*>(spin))
+                connect(amount, &QDoubleSpinBox::valueChanged, this, &FaultForm::showObstacle);
+        } else if (auto* box = qobject_cast<QComboBox*>(row.editor)) {
+            isWide = true;
+            widenList(*box);
             connect(box, &QComboBox::currentIndexChanged, this, &FaultForm::showObstacle);
-        } else if (auto* spin = qobject_cast<QDoubleSpinBox*>(row.editor)) {
-            connect(spin, &QDoubleSpinBox::valueChanged, this, &FaultForm::showObstacle);
         }
-        auto* label = new QLabel(field.label, m_questions);
-        label->setBuddy(row.editor);
-        form->addRow(label, row.editor);
+        row.label = new QLabel(field.label, m_questions);
+        row.label->setBuddy(row.editor);
+        row.label->setFont(m_themes.theme().font(FontRole::Caption));
+        row.label->setWordWrap(true);
+        row.label->setAlignment(Qt::AlignBottom);
+        const int span = isWide ? 2 : 1;
+        cell += cell % span;
+        grid->addWidget(row.label, cell / 2 * 2, cell % 2, 1, span);
+        grid->addWidget(row.editor, cell / 2 * 2 + 1, cell % 2, 1, span);
+        cell += span;
         setTabOrder(before, row.editor);
         before = row.editor;
         return row;
     };
     for (const Field& field : kind.fields)
-        m_rows.push_back(add(field));
-    m_lasts = add({tr("Ends after"), Field::Kind::Time, 0, 0, hour, tr("never")});
-    m_every = add({tr("Repeats every"), Field::Kind::Time, 0, 0, hour, tr("no repeat")});
-    m_times = add({tr("Rounds"), Field::Kind::Count, 0, 0, 1'000'000, tr("until healed")});
+        m_rows.push_back(add(field, &field == &kind.fields.back() && cell % 2 == 0));
+    m_lasts = add({tr("Ends after"), Field::Kind::Time, 0, 0, hour, tr("never")}, false);
+    m_every = add({tr("Repeats every"), Field::Kind::Time, 0, 0, hour, tr("never")}, false);
+    m_times = add({tr("Rounds"), Field::Kind::Count, 0, 0, 1'000'000, tr("until healed")}, true);
     linkTiming();
     setTabOrder(before, m_add);
     showObstacle();
@@ -298,6 +321,7 @@ void FaultForm::retranslate()
             m_kind->addItem(kind.title, kind.id);
         m_kind->setCurrentIndex(chosen);
     }
+    widenList(*m_kind);
     m_kind->setAccessibleName(tr("Kind of fault"));
     m_add->setText(tr("Inject"));
     showKindAnew();

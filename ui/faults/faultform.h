@@ -11,7 +11,6 @@
 #include <vector>
 
 class QComboBox;
-class QFormLayout;
 class QLabel;
 class QPushButton;
 
@@ -41,6 +40,7 @@ private:
     struct Row {
         QWidget* editor = nullptr;
         std::function<faults::Answer()> answer;
+        QLabel* label = nullptr;
     };
 
     void showKind();

@@ -235,6 +235,7 @@ void FaultsPanel::refresh()
     refreshHint();
     m_form->refresh();
     const raft::trace::PacketCounts& sums = m_session.state().packets;
+    m_sums->setVisible(m_session.header().knows(raft::trace::Known::Messages));
     m_sums->setText(tr("Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight")
                         .arg(text::of(sums.sent), text::of(sums.copies), text::of(sums.delivered), text::of(sums.lostTotal()), text::of(sums.inFlight())));
 }
@@ -354,8 +355,10 @@ void FaultsPanel::resizeEvent(QResizeEvent* event)
 
 void FaultsPanel::refreshHint()
 {
-    const QString words = m_session.isOpen() ? hintFor(m_session.state(), m_session.hasCluster())
-                                             : tr("Press Ctrl+E to open a lesson.");
+    const bool isLimited = m_session.hasCluster() && !(canTryAnything(m_session) && m_session.header().knows(raft::trace::Known::Timers));
+    const QString words = !m_session.isOpen() ? tr("Press Ctrl+E to open a lesson.")
+        : isLimited                           ? tr("Not every command is available in this run. Press Ctrl+K to see which are.")
+                                              : hintFor(m_session.state(), m_session.hasCluster());
     if (m_hint->text() != words)
         m_hint->setText(words);
 }

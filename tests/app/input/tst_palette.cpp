@@ -2,6 +2,7 @@
 #include <QtTest> // first: moc of Qt 6.4 needs it to read the standard headers
 
 #include "app/window/actions/palette.h"
+#include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/input/labwindow.h"
 #include "ui/actions/commandpalette.h"
@@ -160,6 +161,22 @@ private Q_SLOTS:
             QVERIFY(enter(off));
             QTRY_VERIFY(m_lab->state().repeating.empty() && m_lab->state().faults.empty());
         }
+    }
+
+    void forbiddenCommandsAreDisabledWithTheReason()
+    {
+        const QString reason = QStringLiteral("Only kills are allowed.");
+        m_lab->window.session().setCommandPolicy({[reason](const raft::cluster::Command& given) {
+            return verbOf(given).name == "kill" ? QString() : reason;
+        }});
+        for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
+            if (m_lab->window.actions().spec(verb.action.id) && !verb.name.starts_with("kill"))
+                QVERIFY2(m_lab->window.actions().reason(verb.action.id, "S1") == reason, verb.action.id);
+        }
+        for (const char* query : {"cut link", "cut s1 s2", "loss 5%", "stall disk", "partition s1 s2",
+                                  "disable prevote", "pause s1 for 1s"})
+            QVERIFY2(first(query).reason == reason && !enter(query), query);
+        QVERIFY(enter("kill s2 for 1s") && becomesActive(fault::Down{NodeId("S2")}));
     }
 
     void returnAsksForMissingArguments()

@@ -189,7 +189,9 @@ private Q_SLOTS:
 
     void theFormRepeatsEveryKindOfFault()
     {
-        Stage stage(raft::test::syntheticElection());
+        Header lab = raft::test::syntheticElection()->header();
+        lab.mode = Mode::Lab;
+        Stage stage(std::make_shared<TraceStore>(lab));
         ui::FaultForm form(stage.session, stage.themes);
         std::set<std::size_t> kinds;
         for (const FaultKind& kind : allFaultKinds()) {
@@ -209,6 +211,45 @@ private Q_SLOTS:
         form.findChild<QPushButton*>()->click();
         QVERIFY(stage.fake->last<command::KillNode>());
         QCOMPARE(stage.fake->last<command::KillNode>()->node, NodeId("leader"));
+    }
+
+    void theFormSaysWhyItCannotInject()
+    {
+        Header live = raft::test::syntheticElection()->header();
+        live.mode = Mode::Live;
+        Stage stage(std::make_shared<TraceStore>(live));
+        ui::FaultForm form(stage.session, stage.themes);
+        const auto refusesWith = [&form](const char* reason) {
+            const auto labels = form.findChildren<QLabel*>();
+            return !form.findChild<QPushButton*>()->isEnabled()
+                && std::any_of(labels.begin(), labels.end(), [&](const QLabel* each) { return each->isVisibleTo(&form) && each->text().contains(reason); });
+        };
+        form.choose("rot");
+        QVERIFY(refusesWith("simulated disk"));
+        form.choose("loss");
+        QVERIFY(form.findChild<QPushButton*>()->isEnabled());
+        stage.session.setCommandPolicy({[](const cluster::Command&) { return QString("not in this exercise"); }});
+        QVERIFY(refusesWith("not in this exercise"));
+        stage.fake->isOutside = true;
+        form.refresh();
+        QVERIFY(refusesWith("unsupported"));
+    }
+
+    void theFormFillsInRolesAndSuggestions()
+    {
+        Stage stage(raft::test::syntheticElection());
+        ui::FaultForm form(stage.session, stage.themes);
+        const NodeId leader("leader"), follower("follower-1"), others("others");
+        const std::pair<const char*, Fault> cases[] = {{"cut", fault::Cut{{leader}, {follower}}},
+                                                       {"cut-both", fault::Cut{{leader, follower}, {leader, follower}}},
+                                                       {"partition", fault::Partition{"free", {{leader, follower}, {others}}}},
+                                                       {"isolate", fault::Partition{"isolate", {{leader}, {others}}}},
+                                                       {"reorder", fault::Reorder{{}, {}, 200'000, 1, Duration(200'000)}},
+                                                       {"drift", fault::Drift{leader, 1'500'000}}};
+        for (const auto& [id, wanted] : cases) {
+            form.choose(id);
+            QVERIFY2(form.fault() == wanted, id);
+        }
     }
 
     void aRepeatingFaultIsListedOnceAndCanBeStoppedInEitherPhase()
