@@ -9,7 +9,9 @@ raftarium_library(app_cli
     exportcommand.h
     experimentcommand.cpp
     experimentcommand.h
-    help.cpp help.h
+    help/completion.cpp help/helpcommand.cpp help/manpage.cpp help/topics.cpp
+    mergecommand.cpp
+    subcommands.cpp
     interrupt.cpp interrupt.h
     labcommand.cpp
     labcommand.h

@@ -131,7 +131,9 @@ private:
         const qsizetype at = text.lastIndexOf(u'@');
         require(at >= 0 || m_syntax.mayOmitTime(),
                 Tr::tr("“%1” does not say when: expected something like %2").arg(text, m_syntax.example));
-        const bool headKeepsCommas = at >= 0 && (!m_syntax.mayOmitTime() || m_syntax.startsWith(Kind::Text));
+        // Lists of nodes and free text contain commas of their own.
+        const bool headKeepsCommas = at >= 0 && !m_syntax.startsWith(Kind::Node)
+            && (!m_syntax.mayOmitTime() || m_syntax.startsWith(Kind::Text));
         QStringList settings = headKeepsCommas ? QStringList{text.left(at)} : text.left(at).split(u',');
         m_value.head = settings.takeFirst().trimmed();
         if (at < 0)

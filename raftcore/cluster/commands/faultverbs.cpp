@@ -36,7 +36,7 @@ Verb::Table Verb::linkFaults()
     static constexpr Verb rows[] = {
         {.name = "cut", .group = Connectivity,
          .texts = {QT_TR_NOOP("Cut link"), nullptr,
-                   QT_TR_NOOP("Drops all packets between two nodes. “S1 -> S2” cuts one direction only.")},
+                   QT_TR_NOOP("Drops every packet. A cut from S1 to S2 leaves the way back open.")},
          .option = {"cut", "S1->S2", "is not a link"}, .action = {"network.cut", LinkPalette},
          .parameters = {sender, receiver},
          .synonyms = "cut, break|disconnect|kill|fail|drop|remove|down link, disconnect node, "

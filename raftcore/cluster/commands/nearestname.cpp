@@ -57,8 +57,10 @@ std::string nearestName(std::string_view typed, const std::vector<std::string>& 
         const std::size_t distance = isRotated ? 1 : editDistance(word, known);
         const bool isPart = (word.size() >= 3 && known.find(word) != std::string::npos)
             || (known.size() >= 4 && word.starts_with(known));
-        if ((isPart || distance <= word.size() / 3) && distance < best) {
-            best = distance;
+        // Swapped letters win a tie: "form" means "from" rather than "for".
+        const std::size_t cost = 2 * distance + (word.size() == known.size() ? 0U : 1U);
+        if ((isPart || distance <= word.size() / 3) && cost < best) {
+            best = cost;
             nearest = name;
         }
     }

@@ -2,3 +2,5 @@
 raftarium_test(app_cli_options SOURCES tst_options.cpp LINK app_cli)
 raftarium_test(app_cli_runs SOURCES tst_runs.cpp LINK raftcore_trace)
 add_dependencies(app_cli_runs raftarium-cli)
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+add_test(NAME app_cli_help COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/help_test.py $<TARGET_FILE:raftarium-cli>)

@@ -3,6 +3,9 @@
 
 #include "app/cli/limits.h"
 #include "app/cli/liveoptions.h"
+#include "app/cli/verboption.h"
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/cluster/commands/commandfields.h"
 
 namespace command = raft::cluster::command;
 namespace fault = raft::trace::fault;
@@ -28,6 +31,58 @@ private Q_SLOTS:
             QVERIFY2(limit.set(named, QLatin1String(limit.byDefault)), limit.name);
             QVERIFY2(named == raft::RaftTuning(), limit.name);
         }
+    }
+
+    void everyFaultAndCommandHasOneVerb()
+    {
+        using namespace raft::cluster;
+        QSet<const Verb*> used;
+        for (const Command& each : blankCommands())
+            used << &verbOf(each);
+        for (const Fault& each : blankFaults())
+            used << &verbOf(command::Inflict{each});
+        QCOMPARE(std::size_t(used.size()), verbs().size());
+        for (const Verb& verb : verbsAndVariants()) {
+            Command blank = verb.blank();
+            QStringList fields{"*"};
+            for (const CommandField& field : fieldsOf(blank))
+                fields << QString::fromUtf8(field.name);
+            for (const Parameter& parameter : verb.parameters)
+                QVERIFY2(fields.contains(parameter.field), verb.texts.title);
+        }
+    }
+
+    void everyExampleIsValidAndWhateverIsAcceptedCanBeRecorded()
+    {
+        QRandomGenerator random(1);
+        const QString letters = ",@=:+|->% 019sS";
+        for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
+            for (int round = 0; verb.option.name && round < 200; ++round) {
+                QString text = verb.option.example;
+                for (int edit = 0; edit < round % 4; ++edit)
+                    text.replace(random.bounded(text.size() + 1), random.bounded(3), letters[random.bounded(letters.size())]);
+                const auto parsed = cli::parseVerbValue(verb, text);
+                QVERIFY2(parsed || round > 0, verb.option.name);
+                if (!parsed)
+                    continue;
+                const auto again = raft::cluster::commandFromTrace(toJson(parsed->command));
+                QVERIFY2(again && toJson(*again) == toJson(parsed->command), qPrintable(text));
+            }
+        }
+    }
+
+    void aFaultIsAlsoAVerbOfSchedules()
+    {
+        const auto read = [](const char* json) {
+            const auto given = raft::cluster::commandFromTrace(json);
+            return QString::fromStdString(given ? toJson(*given) : given.error().message);
+        };
+        const auto asOption = [this](const QStringList& arguments) { return QString::fromStdString(raft::cluster::toJson(only<command::Inflict>(arguments))); };
+        QCOMPARE(read(R"({"do":"stall-disk","node":"S2","for":"1s"})"), asOption({"--disk-stall", "S2,for=1s@0s"}));
+        QCOMPARE(read(R"({"do":"isolate","node":"leader"})"), asOption({"--isolate", "leader@0s"}));
+        QCOMPARE(read(R"({"do":"burst","enterPpm":20000,"to":["S1"]})"), asOption({"--burst", "2%,to=S1"}));
+        QVERIFY(read(R"({"do":"slow-disk","node":"S2"})").contains("“latencyUs” is missing"));
+        QVERIFY(read(R"({"do":"disk-stall","node":"S2"})").contains("Did you mean “stall-disk”?"));
     }
 
     void membersAreVotersAndBehindAPlusTheLearners()
@@ -270,6 +325,8 @@ private Q_SLOTS:
         row("--cut", "S1->S2,for=1s,every=0s@1s", "between 1 ms");
         row("--kill", "S1,for=1s,times=2@1s", "needs a repeat interval");
         row("--kill", "S1,for=1s@1s,for=2s", "set twice");
+        row("--kill", "S1,for=0s@1s", "greater than 0");
+        row("--drift", "S1=nan@1s", "not a clock rate");
         row("--snapshot", "S1,for=1s@1s", "only to faults");
         row("--rule", "preVote=off,node=@1s", "not a node name");
         row("--rules", "strict", "not a rule set");

@@ -78,13 +78,15 @@ private Q_SLOTS:
 
     void helpListsEveryOptionAndEndsWell()
     {
-        const Run help = run({QStringLiteral("live"), QStringLiteral("--help")});
+        const Run help = run({QStringLiteral("live"), QStringLiteral("--help-all")});
         QCOMPARE(help.code, 0);
         for (const char* option : {"--add", "--members ", "--members-single", "--abort-change-at", "--transfer", "--abort-transfer-at",
                                    "--snapshot ", "--forget-leader", "--tune", "--client", "--read", "--write", "--retry", "--rule ",
                                    "--rule-off", "--snapshot-entries", "--kept-entries", "--max-inflight ", "--max-reads"})
             QVERIFY2(help.output.contains(QLatin1String(option)), option);
-        QVERIFY(run({QStringLiteral("trace"), QStringLiteral("--help")}).output.contains(QLatin1String("check|stats|export|import|replay")));
+        const QString trace = run({"trace", "--help"}).output;
+        for (const char* command : {"trace check", "trace stats", "trace export", "trace import", "trace replay"})
+            QVERIFY2(trace.contains(QLatin1String(command)), command);
     }
 
     void wrongArgumentsEndWithTwoAndARefusedCommandIsToldWithoutEndingTheRun()
