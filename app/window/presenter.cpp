@@ -196,7 +196,10 @@ void Presenter::giveRoom()
             m_window.resizeDocks({dock}, {std::min(dock->widget()->sizeHint().height(), m_window.height() / 5)}, Qt::Vertical);
     }
     m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.width() / 2), Qt::Horizontal);
-    m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.height() / 2), Qt::Vertical);
+    QList<int> heights;
+    for (const QDockWidget* dock : beside) // The first is the most important.
+        heights << m_window.height() / (dock == beside.first() ? 2 : 3);
+    m_window.resizeDocks(beside, heights, Qt::Vertical);
 }
 
 void Presenter::place()

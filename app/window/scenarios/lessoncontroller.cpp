@@ -253,6 +253,7 @@ void LessonController::arrangePanels()
     m_context.panels.tabs().settleSoon();
     if (isPresenting())
         return;
+    restorePanels();
     if (m_lesson->teller().story().isGuided) {
         // A beginner has not met the words in the top bar either.
         std::vector<QWidget*> all{m_context.window.findChild<QWidget*>(QStringLiteral("topToolBar"))};
@@ -264,12 +265,13 @@ void LessonController::arrangePanels()
                 widget->hide();
             }
         }
-    } else {
-        restorePanels();
     }
-    if (playing()) // Of panels that share a place, the first ends up in front.
-        std::for_each(wanted.rbegin(), wanted.rend(),
-                      [this](const QDockWidget* dock) { m_context.panels.show(dock->objectName()); });
+    // Of panels that share a place, the first ends up in front.
+    for (auto dock = wanted.rbegin(); playing() && dock != wanted.rend(); ++dock) {
+        if ((*dock)->isHidden())
+            m_openedPanels.push_back(*dock);
+        m_context.panels.show((*dock)->objectName());
+    }
     QTimer::singleShot(0, this, &LessonController::sizePanels); // after Qt has laid them out
 }
 
@@ -298,6 +300,8 @@ void LessonController::sizePanels()
 
 void LessonController::restorePanels()
 {
+    for (QWidget* widget : std::exchange(m_openedPanels, {}))
+        widget->hide();
     for (QWidget* widget : std::exchange(m_hiddenPanels, {}))
         widget->show();
 }

@@ -45,7 +45,7 @@ public:
     bool dropsPlanOnFork() const;
     bool returnTo(ui::branches::BranchId branch); // false unless it is the lesson's branch
     std::optional<QString> noViolation() const;   // why the lesson has no violation to go to
-    void restorePanels();                         // those that a guided lesson has hidden
+    void restorePanels();                         // as they were before the lesson
     void retranslate();
     bool mayClose(); // asks about unsaved work, and leaves presenter mode
 
@@ -94,9 +94,9 @@ private:
     Presenter* m_presenter = nullptr;
     ScenarioPictures* m_pictures = nullptr; // once the gallery was opened
     BackgroundWork m_exporting;
-    std::vector<QWidget*> m_hiddenPanels;
-    int m_logsZoom = 0;         // outside presenter mode
-    bool m_isSwitching = false; // from one lesson to another
+    std::vector<QWidget*> m_hiddenPanels, m_openedPanels; // by the lesson
+    int m_logsZoom = 0;                                   // outside presenter mode
+    bool m_isSwitching = false;                           // from one lesson to another
 };
 
 } // namespace app

@@ -223,6 +223,7 @@ private Q_SLOTS:
         QVERIFY(questions > 0);
         QTest::keyClick(&room.window, Qt::Key_Escape);
         EVENTUALLY(room.hasPanel("time") && room.shows("Takeaway"));
+        QVERIFY(room.choose("scenario.end") && !room.hasPanel("logs"));
     }
 
     void aLessonIsWrittenPreviewedAndReopened()
