@@ -86,6 +86,10 @@ public:
         if (isKilled || !setup.onEnd)
             return;
         const QString& name = setup.command.first();
+        if (code == cannotExecute)
+            return setup.onEnd(
+                code,
+                OutsideText::tr("“%1” could not start. If it is a script, check its #! line.").arg(name));
         const char* signalName = code > afterSignal ? ::sigabbrev_np(code - afterSignal) : nullptr;
         setup.onEnd(code,
                     signalName != nullptr
@@ -115,12 +119,9 @@ Result<std::unique_ptr<Child>> Child::start(Setup setup)
     process.setProcessEnvironment(impl->setup.environment);
     if (impl->setup.mergesOutput)
         process.setProcessChannelMode(QProcess::MergedChannels);
-    supervise(process);
-    process.start(*path, impl->setup.command.mid(1));
-    if (!process.waitForStarted())
-        return Error{OutsideText::tr("“%1” could not start (%2). If it is a script, check its #! line.")
-                         .arg(name, process.errorString())
-                         .toStdString()};
+    if (!startSupervised(process, QStringList{*path} + impl->setup.command.mid(1)))
+        return Error{
+            OutsideText::tr("“%1” could not start: %2").arg(name, process.errorString()).toStdString()};
     QObject::connect(&process, &QProcess::readyReadStandardOutput, &process, [impl] { impl->read(false); });
     QObject::connect(&process, &QProcess::readyReadStandardError, &process,
                      [impl] { impl->keep(impl->process.readAllStandardError()); });

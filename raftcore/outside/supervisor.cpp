@@ -4,7 +4,7 @@
 #include <QDir>
 
 #include <array>
-#include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <fcntl.h>
 #include <sys/prctl.h>
@@ -13,8 +13,9 @@
 
 namespace raft::outside {
 
-// These functions run after fork() in a program with threads, so they must not allocate or lock.
 namespace {
+
+constexpr const char* guardOption = "--raft-guard";
 
 bool killAdopted()
 {
@@ -49,34 +50,39 @@ void awaitEnd(pid_t program, const sigset_t& awaited)
     }
 }
 
-// Returns in the process that goes on to execute the program.
-void becomeSupervisor(pid_t parent, int descriptors)
+[[noreturn]] void executeProgram(char** command)
 {
-    constexpr int cannotRun = 126, afterSignal = 128;
+    ::execv(*command, command);
+    ::dprintf(STDERR_FILENO, "%s: %m\n", *command);
+    ::_exit(cannotExecute);
+}
+
+// A supervisor is our own executable, started as "exe --raft-guard PARENT PROGRAM…", and never reaches main().
+// QProcess::setChildProcessModifier cannot do this, because Qt 6.4 calls it after vfork().
+// With 0 for PARENT, the program only gets a session of its own.
+[[gnu::constructor(101)]] void superviseIfAsked(int count, char** arguments)
+{
+    constexpr int afterSignal = 128;
+    if (count < 4 || std::strcmp(arguments[1], guardOption) != 0)
+        return;
+    ::setsid();
+    const long parent = std::strtol(arguments[2], nullptr, 10);
+    if (parent == 0)
+        executeProgram(arguments + 3);
     sigset_t all, before;
     ::sigfillset(&all);
     ::pthread_sigmask(SIG_SETMASK, &all, &before);
-    ::setsid();
+    ::prctl(PR_SET_NAME, "raft-guard");
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
     ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-    const pid_t program = ::getppid() == parent ? ::_Fork() : -1;
+    const pid_t program = ::getppid() == parent ? ::fork() : -1;
     if (program < 0)
-        ::_exit(cannotRun);
+        ::_exit(cannotExecute);
     ::setpgid(program, 0);
     if (program == 0) {
         ::prctl(PR_SET_PDEATHSIG, SIGKILL);
         ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
-        return;
-    }
-    // Killing Raftarium by name must not kill the process that cleans up after it.
-    constexpr const char* name = "raft-guard";
-    ::prctl(PR_SET_NAME, name);
-    std::string_view rest = name;
-    for (char* c = program_invocation_name; *c != 0; ++c, rest.remove_prefix(rest.empty() ? 0 : 1))
-        *c = rest.empty() ? ' ' : rest.front();
-    if (::close_range(0, ~0U, 0) != 0) {
-        for (int file = 0; file < descriptors; ++file)
-            ::close(file);
+        executeProgram(arguments + 3);
     }
     awaitEnd(program, all);
     ::kill(-program, SIGKILL);
@@ -87,13 +93,18 @@ void becomeSupervisor(pid_t parent, int descriptors)
     ::_exit(WIFSIGNALED(status) ? afterSignal + WTERMSIG(status) : WEXITSTATUS(status));
 }
 
+bool startGuard(QProcess& process, pid_t parent, const QStringList& command)
+{
+    process.start(QStringLiteral("/proc/self/exe"),
+                  QStringList{QLatin1String(guardOption), QString::number(parent)} + command);
+    return process.waitForStarted();
+}
+
 } // namespace
 
-void supervise(QProcess& process)
+bool startSupervised(QProcess& process, const QStringList& command)
 {
-    const int descriptors = std::min(::getdtablesize(), 1 << 16);
-    process.setChildProcessModifier(
-        [parent = ::getpid(), descriptors] { becomeSupervisor(parent, descriptors); });
+    return startGuard(process, ::getpid(), command);
 }
 
 Scratch::Scratch() : m_directory(QDir::temp().absoluteFilePath(QStringLiteral("raftarium-outside-XXXXXX")))
@@ -103,12 +114,12 @@ Scratch::Scratch() : m_directory(QDir::temp().absoluteFilePath(QStringLiteral("r
     // The second attempt removes what the children wrote while they were being killed.
     const QString script =
         QStringLiteral(R"(read -r _; rm -rf -- "$SCRATCH"; sleep 1; rm -rf -- "$SCRATCH")");
-    m_janitor.setEnvironment(
-        {QStringLiteral("SCRATCH=") + m_directory.path(), QStringLiteral("PATH=/usr/bin:/bin")});
-    m_janitor.setChildProcessModifier([] { ::setsid(); });
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("SCRATCH"), m_directory.path());
+    environment.remove(QStringLiteral("PATH")); // the shell's default finds rm
+    m_janitor.setProcessEnvironment(environment);
     m_janitor.setStandardErrorFile(QProcess::nullDevice());
-    m_janitor.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), script});
-    m_janitor.waitForStarted();
+    startGuard(m_janitor, 0, {QStringLiteral("/bin/sh"), QStringLiteral("-c"), script});
 }
 
 Scratch::~Scratch()

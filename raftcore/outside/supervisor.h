@@ -12,7 +12,8 @@ namespace raft::outside {
 // Puts a supervisor between us and the program that `process` starts. The supervisor adopts orphaned descendants, and
 // kills them all when the program ends, when it gets SIGTERM, or when the calling thread ends. It exits with the
 // program's code, or with 128 + N after signal N. SIGRTMIN makes it send the queued value to the program as a signal.
-void supervise(QProcess& process);
+bool startSupervised(QProcess& process, const QStringList& command);
+constexpr int cannotExecute = 126; // an exit code, as in a shell
 
 // A private temporary directory.
 class Scratch {
