@@ -58,7 +58,7 @@ Result<Ok> hookNetwork(const QString& path, QString& source)
     }
     if (!hook(QStringLiteral(R"((go \w+\.)[pP]rocessReq\()"), QStringLiteral(R"(\1tapRequest()")))
         missing = QStringLiteral("go processReq");
-    if (!hook(QStringLiteral(R"(\bserver\.dispatch\((?:\w+, )?(\w+)\))").prepend(u'(').append(u')'),
+    if (!hook(QStringLiteral(R"((\bserver\.dispatch\((?:\w+, )?(\w+)\)))"),
               QStringLiteral(R"(tapDispatch(server, \2, func() replyMsg { return \1 }))")))
         missing = QStringLiteral("server.dispatch");
     if (missing.isEmpty())
@@ -175,11 +175,9 @@ Result<Child::Setup> overlayLab(const Options& options, const QString& scratch)
     if (const Result<Ok> written = writeOverlay(overlay, file); !written)
         return written.error();
     // GOFLAGS also reaches Go through make or a script. Cached tests would not run, and vet cannot read overlays.
-    const QString flags = QStringLiteral("GOFLAGS"),
-                  quote = file.contains(u' ') ? QStringLiteral("\"") : QString();
-    setup.environment.insert(flags,
-                             setup.environment.value(flags)
-                                 + QStringLiteral(" %1-overlay=%2%1 -count=1 -vet=off").arg(quote, file));
+    const QString flags = QStringLiteral("GOFLAGS");
+    setup.environment.insert(
+        flags, setup.environment.value(flags) + QStringLiteral(" -overlay=%1 -count=1 -vet=off").arg(file));
     setup.environment.insert(QStringLiteral("GOTMPDIR"), scratch);
     setup.environment.insert(QStringLiteral("PWD"), directory.path()); // Go prefers it to the real path
     if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()

@@ -93,6 +93,12 @@ void awaitEnd(pid_t program, const sigset_t& awaited)
     ::_exit(WIFSIGNALED(status) ? afterSignal + WTERMSIG(status) : WEXITSTATUS(status));
 }
 
+// GOFLAGS cannot name a path with a space before Go 1.21.
+QDir scratchParent()
+{
+    return QDir::temp().absolutePath().contains(u' ') ? QDir(QStringLiteral("/tmp")) : QDir::temp();
+}
+
 bool startGuard(QProcess& process, pid_t parent, const QStringList& command)
 {
     process.start(QStringLiteral("/proc/self/exe"),
@@ -107,7 +113,7 @@ bool startSupervised(QProcess& process, const QStringList& command)
     return startGuard(process, ::getpid(), command);
 }
 
-Scratch::Scratch() : m_directory(QDir::temp().absoluteFilePath(QStringLiteral("raftarium-outside-XXXXXX")))
+Scratch::Scratch() : m_directory(scratchParent().absoluteFilePath(QStringLiteral("raftarium-outside-XXXXXX")))
 {
     if (!m_directory.isValid())
         return;

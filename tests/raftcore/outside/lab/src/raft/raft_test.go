@@ -45,6 +45,7 @@ func led(t *testing.T, bug string) ([]*Raft, *labrpc.Network) {
 
 func TestBugTwoVotes(t *testing.T) {
 	s, _ := led(t, "forget vote")
+	s[0].log = s[0].log[:1]
 	s[4].campaign(2, 0)
 	s[0].replicate(1)
 	s[4].replicate(3)
