@@ -83,8 +83,8 @@ void LineReader::fill()
 LineReader::Next LineReader::nextOrBlank(std::string_view& line)
 {
     // Most lines need no cleaning, and so no copy.
-    if (const std::size_t size = m_unread.find('\n'); !m_hasEscapes && size != std::string_view::npos && size > 0
-        && size <= m_maxLineBytes && m_unread.front() != '\xEF' && m_unread[size - 1] > ' ') {
+    if (const std::size_t size = m_unread.find('\n'); !m_hasEscapes && size != std::string_view::npos
+        && size > 0 && size <= m_maxLineBytes && m_unread.front() != '\xEF' && m_unread[size - 1] > ' ') {
         line = m_unread.substr(0, size + 1);
         m_unread.remove_prefix(size + 1);
         ++m_number;

@@ -33,6 +33,9 @@ public:
     std::uint64_t bytes() const { return m_bytes; }       // of the events so far
     std::uint64_t lastLine() const { return m_lastLine; } // that held a valid event
     bool isPipe() const { return m_lines->fileBytes() == 0; }
+    // Hashing is a third of the work. These leave the rest of it to a second pass, after the last event.
+    void deferHash();
+    void finishHash(const std::atomic<bool>& isCanceled);
 
 private:
     Error at(const std::string& what) const
@@ -43,7 +46,9 @@ private:
 
     std::string m_path;
     std::unique_ptr<LineReader> m_lines;
+    std::unique_ptr<LineReader> m_secondPass;
     Blake2b64 m_hash;
+    std::uint64_t m_hashedLine = 0; // the last one before deferHash()
     Event m_event;
     std::uint64_t m_bytes = 0;
     std::uint64_t m_lastLine = 1;
@@ -51,7 +56,7 @@ private:
     Time m_t{};
     bool m_ended = false;
     bool m_torn = false;
-    bool m_hashDiffers = false;
+    std::uint64_t m_statedHash = 0;
     std::uint64_t m_unknown = 0;
 };
 
@@ -129,13 +134,31 @@ Result<const Event*> Reading::take(std::string_view line)
     m_t = event.t;
     if (const auto* end = std::get_if<Ended>(&event.body)) {
         m_ended = true;
-        m_hashDiffers = end->hash != m_hash.value();
-    } else {
+        m_statedHash = end->hash;
+    } else if (!m_secondPass) {
         m_hash.add(line);
     }
     m_bytes += line.size();
     m_lastLine = m_lines->number();
     return &event;
+}
+
+void Reading::deferHash()
+{
+    if (auto lines = LineReader::open(m_path))
+        m_secondPass = std::move(*lines);
+    m_hashedLine = m_lastLine;
+}
+
+void Reading::finishHash(const std::atomic<bool>& isCanceled)
+{
+    if (!m_secondPass || !m_ended)
+        return;
+    std::string_view line;
+    while (!isCanceled && m_secondPass->next(line) == LineReader::Next::Line && m_secondPass->number() < m_lastLine) {
+        if (m_secondPass->number() > m_hashedLine)
+            m_hash.add(line);
+    }
 }
 
 std::string Reading::remark() const
@@ -146,7 +169,7 @@ std::string Reading::remark() const
         add(files::ErrorText::tr("The file ends in the middle of a line; it was read up to line %1 (event %2).").arg(m_lastLine, m_n));
     else if (!m_ended)
         add(files::ErrorText::tr("The file has no end line, so it may be incomplete. Its last event is %1.").arg(m_n));
-    if (m_hashDiffers)
+    if (m_ended && m_statedHash != m_hash.value())
         add(files::ErrorText::tr("The file was changed after it was recorded: the hash in its last line does not match its events."));
     if (m_unknown > 0)
         add(files::ErrorText::tr("Events skipped because they are unknown to this version: %1.").arg(m_unknown));
@@ -187,8 +210,10 @@ public:
                 return finish(files::ErrorText::tr("The recording is damaged, so it was read up to line %1. %2")
                                   .arg(reading->lastLine(), damage->message));
             }
-            if (!*event)
+            if (!*event) {
+                reading->finishHash(m_isDropped);
                 return finish(reading->remark());
+            }
             store.append(**event);
         }
         report();
@@ -198,6 +223,8 @@ public:
     void readInBackground(std::optional<Time> end)
     {
         m_end = end;
+        if (end) // an uncompressed file, which is cheap to read twice
+            reading->deferHash();
         report();
         m_thread = std::thread([this] {
             while (!m_isDropped && readPortion()) { }

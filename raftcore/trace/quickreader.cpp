@@ -48,9 +48,12 @@ private:
 
     [[gnu::always_inline]] bool key(std::string_view name)
     {
-        const char* at = m_at;
-        if (left() < name.size() + 4 || (at[-1] != '{' && *at++ != ',') || *at++ != '"'
-            || std::memcmp(at, name.data(), name.size()) != 0 || std::memcmp(at + name.size(), "\":", 2) != 0)
+        if (left() < name.size() + 4)
+            return false;
+        const bool isFirst = m_at[-1] == '{';
+        const char* const at = m_at + (isFirst ? 1 : 2);
+        if ((!isFirst && *m_at != ',') || at[-1] != '"' || std::memcmp(at, name.data(), name.size()) != 0
+            || std::memcmp(at + name.size(), "\":", 2) != 0)
             return false;
         m_at = at + name.size() + 2;
         return true;

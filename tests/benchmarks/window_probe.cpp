@@ -75,7 +75,7 @@ public:
         while (isReading(m_session))
             runFor(10);
         double done = sinceStart();
-        while (coreShareOver(300, CLOCK_THREAD_CPUTIME_ID) > 0.2) // views may still be scanning
+        while (coreShareOver(300, CLOCK_THREAD_CPUTIME_ID) > 0.1) // views may still be scanning
             done = sinceStart();
         report("read and indexed, s", done);
         m_session.follow();

@@ -37,13 +37,15 @@ void IndexedHistory::read(History history)
 {
     const raft::trace::TraceStore& trace = history.store();
     history.walkTo(m_indexer.index().size());
-    while (!m_isDropped) {
+    bool hasEnded = false; // the file's hash may still be being checked
+    while (!m_isDropped && !hasEnded) {
         const bool isLoaded = trace.loading().isDone;
         const std::uint64_t n = m_indexer.index().size();
         const std::uint64_t count =
             trace.forEach(n + 1, n + readPortion, [&](const raft::trace::Event& event) {
                 history.apply(event);
                 m_indexer.add(event);
+                hasEnded = std::holds_alternative<raft::trace::Ended>(event.body);
                 return true;
             });
         {

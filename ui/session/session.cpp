@@ -55,7 +55,7 @@ void Session::open(std::shared_ptr<cluster::Cluster> source, std::shared_ptr<con
         m_history.reset(static_cast<IndexedHistory*>(history.release()));
     else
         m_history = std::make_unique<IndexedHistory>(history ? std::move(*history) : raft::trace::History(m_trace));
-    if (isReading())
+    if (isReading() || !m_trace->loading().isDone)
         m_readTimer.start();
     m_foldedTo = m_history->current().n;
     m_bookmarks.open(m_trace);
@@ -229,11 +229,12 @@ void Session::onRead()
 {
     m_history->takeProgress();
     m_foldedTo = index().size();
-    const bool isDone = !isReading();
+    const raft::trace::Loading loading = m_trace->loading();
+    const bool isDone = !isReading() && loading.isDone;
     if (isDone)
         m_readTimer.stop();
     if (const std::optional<Time> awaited = m_awaited) {
-        if (isDone || *awaited <= liveEdge())
+        if (!isReading() || *awaited <= liveEdge())
             m_awaited.reset();
         moveTo(std::min(*awaited, liveEdge()));
     }
@@ -241,7 +242,7 @@ void Session::onRead()
     if (!isDone)
         return;
     Q_EMIT transportChanged();
-    Q_EMIT readingFinished(QString::fromStdString(m_trace->loading().remark));
+    Q_EMIT readingFinished(QString::fromStdString(loading.remark));
 }
 
 void Session::onRefresh()

@@ -75,6 +75,10 @@ private Q_SLOTS:
             QCOMPARE(bytesOf(path("copy.raftlog")), bytesOf(path("growing.raftlog")));
             QCOMPARE(store->loading().remark, std::string());
         }
+        const QByteArray edited = bytesOf(path("growing.raftlog")).replace("{\"n\":5000,", "{\"n\":5000, ");
+        const auto store = openFile(write("edited.raftlog", edited), {}, 0)->store;
+        QVERIFY(store->waitUntilLoaded());
+        QVERIFY(contains(store->loading().remark, "was changed"));
     }
 
     void aDamagedTailIsReadUpToItsLine()
