@@ -17,11 +17,6 @@ app::Usage scenarioCheckUsage();
 int runScenarioList(const QStringList& arguments);
 int runScenarioRun(const QStringList& arguments);
 int runScenarioCheck(const QStringList& arguments);
-inline int runScenario(const QStringList& arguments)
-{
-    const QString what = arguments.value(1);
-    return what == u"list" ? runScenarioList(arguments) : what == u"check" ? runScenarioCheck(arguments) : runScenarioRun(arguments);
-}
 
 void addScenarioInput(CommandFiles& files, const raft::scenario::Scenario& scenario); // with its translations
 

@@ -208,7 +208,8 @@ private:
     void narrate(const raft::trace::Event& event)
     {
         const bool isAlarm = std::holds_alternative<raft::trace::Violated>(event.body);
-        const bool isPacket = std::holds_alternative<raft::trace::PacketSent>(event.body)
+        const bool isPacket = std::holds_alternative<raft::trace::PacketDelivered>(event.body)
+            || std::holds_alternative<raft::trace::PacketSent>(event.body)
             || std::holds_alternative<raft::trace::PacketLost>(event.body);
         if (isPacket || m_narrator.weightOf(event) == ui::Weight::Detail)
             return;
@@ -219,7 +220,7 @@ private:
 
     QString valuesOf(const NodeState& node) const
     {
-        constexpr qsizetype mostValues = 3;
+        constexpr qsizetype mostValues = 2;
         constexpr qsizetype longestValue = 12;
         QStringList values;
         if (!node.up || !m_header.knows(Known::StateMachine))
@@ -279,8 +280,9 @@ private:
              index = index.next()) {
             const raft::EntryPtr& entry = log.at(index);
             if (std::exchange(tracks.shown[index], entry) != entry)
-                tracks.entries.append(QJsonArray{frame(), whole(index.value()), whole(entry->term.value()),
-                                                 entry->term == raft::Term() ? 0 : textOf(ui::Narrator::entry(*entry))});
+                tracks.entries.append(
+                    QJsonArray{frame(), whole(index.value()), whole(entry->term.value()),
+                               entry->term == raft::Term() ? 0 : textOf(ui::Narrator::entry(*entry))});
         }
         tracks.changedFrom = log.lastIndex().next();
     }

@@ -142,6 +142,10 @@ public:
                            {u"title"_s, told(m_lesson.title)},
                            {u"about"_s, told(m_lesson.about)},
                            {u"moral"_s, told(m_lesson.moral)}};
+        for (const std::string& panel : m_lesson.panels.value_or(std::vector<std::string>())) {
+            if (panel == "state" || panel == "clients")
+                lesson.insert(u"showsValues"_s, true);
+        }
         std::vector<raft::scenario::Variant> variants = m_lesson.variants;
         variants.insert(
             variants.begin(),

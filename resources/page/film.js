@@ -38,7 +38,7 @@
  * @typedef {{id: string, title: string, about?: string, film: string}} Variant
  * @typedef {{goal: string[], hints: string[], moves: number, file: string}} Exercise
  * @typedef {{id: string, title: string, about?: string, moral?: string, variants: Variant[],
- *            exercise?: Exercise}} Lesson
+ *            showsValues?: boolean, exercise?: Exercise}} Lesson
  * @typedef {{title: string, about: string, labels: Record<string, string>,
  *            chapters: {title: string, about?: string, lessons: Lesson[]}[]}} Course
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], shows: (part: string) => boolean}} View

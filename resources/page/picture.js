@@ -47,7 +47,7 @@ function arrange(count, aspect) {
   const angles = Array.from({length: count}, (_, i) => 2 * Math.PI * i / count - (count === 2 ? Math.PI / 2 : 0));
   const lowest = Math.max(...angles.map(angle => -Math.cos(angle)));
   const across = Math.min(width / 2 - (isNarrow ? 70 : 165), height * 0.62);
-  const down = (height - 76 - (isNarrow ? 100 : 56)) / (1 + lowest);
+  const down = (height - 76 - (isNarrow ? 116 : 56)) / (1 + lowest);
   const places = angles.map(angle => ({
     x: across * Math.sin(angle),
     y: count < 3 ? height / 2 : 76 + down * (1 - Math.cos(angle)),
@@ -127,13 +127,32 @@ function drawPackets({film, frame, time, shows}, places) {
 }
 
 /**
+ * The classes of the last few entries of a log.
+ * @param {FilmNode} node
+ * @param {number} frame
+ */
+function lastCells(node, frame) {
+  const [first, last, committed] = rowAt(node.log, frame);
+  const cells = [];
+  for (let index = Math.max(first, last - 7); index <= last; ++index) {
+    const [, term] = rowAt(node.cells.get(index) || [], frame);
+    cells.push(`cell ${termClass(term)} ${index <= committed ? "committed" : ""}`);
+  }
+  return cells;
+}
+
+/**
  * @param {string[][]} lines each a class and a text
+ * @param {string[]} cells
  * @param {string} side
  */
-function drawLabel(lines, side) {
+function drawLabel(lines, cells, side) {
   const x = side === "below" ? 0 : side === "left" ? -54 : 54;
   const top = side === "below" ? 54 : 9 - 9 * lines.length;
+  const left = x - cells.length * (side === "below" ? 6 : side === "left" ? 12 : 0) + 1;
+  const y = top + 18 * lines.length - 6;
   return svg("g", {class: `label ${side}`},
+    ...cells.map((name, i) => svg("rect", {class: name, x: left + 12 * i, y, width: 9, height: 9, rx: 2})),
     ...lines.map(([name, text], i) => svg("text", {class: name, x, y: top + 18 * i}, text)));
 }
 
@@ -168,7 +187,7 @@ function drawNode({film, frame, time, highlight, shows}, node, place, side) {
   const lines = [["name", node.name]];
   if (hasRole) lines.push(["role", film.texts[role]]);
   if (shows("values") && values) lines.push(["values", film.texts[values]]);
-  group.append(drawLabel(lines, side));
+  group.append(drawLabel(lines, shows("logs") ? lastCells(node, frame) : [], side));
   if (shows("terms")) group.append(svg("text", {class: "term"}, term < 0 ? "?" : String(term)));
   return group;
 }

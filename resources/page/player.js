@@ -200,7 +200,7 @@ class Player {
     const {show} = (!caption || time > caption.time) && film.captions[step + 1] || caption || {show: undefined};
     /** @type {View} */
     const view = {film, frame, time, highlight: caption ? caption.highlight : [],
-      shows: part => !show || show.includes(part)};
+      shows: part => show ? show.includes(part) : part !== "values" || Boolean(this.lesson.showsValues)};
     if (step !== this.drawn.step) this.drawStory();
     if (!this.animation || step !== this.drawn.step || frame !== this.drawn.frame) drawPanels(view);
     this.drawn = {frame, step};
@@ -366,7 +366,7 @@ function startPage() {
   for (const element of document.querySelectorAll("[data-label]"))
     setLabel(byId(element.id), labels[element.getAttribute("data-label") || ""]);
   byId("cluster").setAttribute("aria-label", labels.cluster);
-  byId("legend-panel").toggleAttribute("open", innerWidth > 720 && innerHeight > 700);
+  byId("legend-panel").toggleAttribute("open", innerWidth > 720 && innerHeight > 800);
   speedBox.append(...SPEEDS.map(speed => new Option(speed < 1 ? `1/${1 / speed}×` : `${speed}×`, String(speed))));
   drawLegend();
   drawContents();
