@@ -8,6 +8,7 @@
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/exporter.h"
 #include "app/window/runs/fileopener.h"
+#include "app/window/runs/outsidecontroller.h"
 #include "app/window/runs/runcontroller.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/startoptions.h"
@@ -81,6 +82,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     makePanels();
     m_lessons = std::make_unique<LessonController>(m_context);
     m_branches->setLessons(m_lessons.get());
+    m_outside = std::make_unique<OutsideController>(m_context);
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     declareQuitAction(m_context);
     declareHelpActions(m_context, deeds);
@@ -135,6 +137,8 @@ void MainWindow::start(const StartOptions& options)
         openScenario(options.scenario, options.variant);
     else if (!options.recording.isEmpty())
         open(QStringList(options.recording) + options.moreFiles);
+    else if (options.outside)
+        m_outside->start(*options.outside);
     else
         m_runs->start(options, m_tour->bar());
 }
@@ -264,6 +268,7 @@ void MainWindow::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
         m_lessons->retranslate();
+        m_outside->refresh();
         m_status->retranslate();
         refreshStatus();
     }

@@ -91,6 +91,7 @@ private:
     std::unique_ptr<BranchController> m_branches;
     std::unique_ptr<BookmarkController> m_bookmarks;
     std::unique_ptr<LessonController> m_lessons;
+    std::unique_ptr<OutsideController> m_outside;
     std::unique_ptr<FileOpener> m_opener;
     std::unique_ptr<TourController> m_tour;
     std::unique_ptr<Workspaces> m_workspaces;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/startoptions.h"
 
+#include "app/support/commandline.h"
 #include "app/support/console.h"
 #include "app/support/keyfile.h"
+#include "app/support/outsideoptions.h"
+#include "app/support/windowusage.h"
 #include "app/window/languages.h"
 
-#include <QCommandLineParser>
 #include <QCoreApplication>
 
 namespace app {
@@ -37,6 +39,44 @@ std::optional<ui::ThemePreference> themeFrom(const QString& name)
     return std::nullopt;
 }
 
+Result<raft::Ok> readOutside(const CommandLine& line, StartOptions& start)
+{
+    using raft::outside::Kind;
+    QString chosen;
+    raft::outside::Options options;
+    for (const auto& [name, kind] : {std::pair("tap", Kind::Tap), {"exec", Kind::Exec}, {"etcd", Kind::Etcd}}) {
+        if (line.isSet(QString::fromLatin1(name))) {
+            chosen = QString::fromLatin1(name);
+            options.kind = kind;
+        }
+    }
+    if (chosen.isEmpty()) {
+        for (const Option& option : optionsOf({{}, {}, {}, {}, {outsideOptions()}})) {
+            if (line.isSet(option.name))
+                return error(StartTr::tr("--%1: needs --tap, --exec or --etcd").arg(option.name));
+        }
+        return raft::Ok{};
+    }
+    for (const QString& name : QStringLiteral("tap exec lab rules rate paused data listen key-file scenario variant").split(u' ')) {
+        if (name != chosen && line.isSet(name))
+            return error(StartTr::tr("--%1: cannot be used with --%2").arg(name, chosen));
+    }
+    options.command = line.positionalArguments();
+    if (options.kind == Kind::Exec)
+        options.command.prepend(line.value(chosen));
+    options.seed = start.cluster.seed;
+    if (start.choosesNodes)
+        options.nodes = start.cluster.nodes;
+    if (const auto read = readOutsideOptions(line, options); !read)
+        return read.error();
+    if (options.kind != Kind::Tap || options.play)
+        options.delay = std::chrono::milliseconds(5); // This makes packets visible, but would change a test's timing.
+    else if (start.choosesNodes)
+        return error(StartTr::tr("--nodes: a lab's tests choose their own number of nodes; add --play"));
+    start.outside = std::move(options);
+    return raft::Ok{};
+}
+
 } // namespace
 
 void complain(const QString& text)
@@ -46,31 +86,11 @@ void complain(const QString& text)
 
 Result<StartOptions> parseStartOptions(const QStringList& arguments)
 {
-    QCommandLineParser parser;
-    parser.setApplicationDescription(StartTr::tr("A real Raft cluster in a window: watch it, break it, understand it."));
-    parser.addHelpOption();
-    parser.addVersionOption();
-    parser.addPositionalArgument(QStringLiteral("recording"), StartTr::tr("A .raftlog file to open instead of a live cluster."), QStringLiteral("[recording]"));
-    parser.addOptions({
-        {QStringLiteral("lab"), StartTr::tr("Run in the Lab, with virtual time and simulated disks. The same seed gives the same run.")},
-        {QStringLiteral("nodes"), StartTr::tr("Number of nodes, 1 to 50."), QStringLiteral("n"), QStringLiteral("5")},
-        {QStringLiteral("data"), StartTr::tr("Store the nodes' disks in this directory. If it contains a cluster, reopen that cluster."), QStringLiteral("dir")},
-        {QStringLiteral("rate"), StartTr::tr("Speed relative to real time, 0.001 to 10. The Lab also accepts higher speeds, or max."), QStringLiteral("r"), QStringLiteral("0.04")},
-        {QStringLiteral("seed"), StartTr::tr("Random seed for timeouts and the network. The default is random, or 1 in the Lab."), QStringLiteral("n"), QStringLiteral("0")},
-        {QStringLiteral("rules"), StartTr::tr("Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed."), QStringLiteral("set")},
-        {QStringLiteral("paused"), StartTr::tr("Start paused.")},
-        {QStringLiteral("listen"), StartTr::tr("Bind to this address instead of loopback; needs --key-file."), QStringLiteral("address")},
-        {QStringLiteral("key-file"), StartTr::tr("File with the key that authenticates every packet (at least 16 bytes)."), QStringLiteral("file")},
-        {QStringLiteral("scenario"), StartTr::tr("Play a scenario in the Lab: a file, or the name or number of a lesson."), QStringLiteral("file")},
-        {QStringLiteral("variant"), StartTr::tr("The variant of the scenario, such as one with a rule off."), QStringLiteral("name")},
-        {QStringLiteral("theme"), StartTr::tr("Color theme: dark, light, high-contrast or system."), QStringLiteral("name")},
-        {QStringLiteral("font-scale"), StartTr::tr("Text size, 0.8 to 2.0."), QStringLiteral("factor")},
-        {QStringLiteral("language"), StartTr::tr("Language: en, de or zh_CN."), QStringLiteral("code")},
-        {QStringLiteral("size"), StartTr::tr("Size of the window, such as 1440x900."), QStringLiteral("WxH")},
-    });
-    if (!parser.parse(arguments))
-        return error(parser.errorText()); // process() would end with 1, unlike all other wrong arguments
-    parser.process(arguments);
+    CommandLine parser(windowUsage());
+    if (const auto read = parser.read(arguments); !read)
+        return read.error();
+    if (parser.isSet(QStringLiteral("version")))
+        parser.showVersion();
 
     StartOptions options;
     bool ok = false;
@@ -86,7 +106,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     if (!isUnbounded && (!ok || !(options.cluster.rate >= 0.001 && options.cluster.rate <= fastest)))
         return error(options.isLab ? StartTr::tr("--rate: expected a number from 0.001 to 100000, or max") : StartTr::tr("--rate: expected a number from 0.001 to 10"));
     options.cluster.seed = parser.value(QStringLiteral("seed")).toULongLong(&ok);
-    if (!ok || options.cluster.seed >= raft::Term::limit) // recordings hold it, and integers in them are below 2^53
+    if ((!ok && parser.isSet(QStringLiteral("seed"))) || options.cluster.seed >= raft::Term::limit) // recordings hold it, and integers in them are below 2^53
         return error(StartTr::tr("--seed: expected a whole number up to 9007199254740991"));
     options.choosesSeed = parser.isSet(QStringLiteral("seed"));
     options.mayWaitForUser = true;
@@ -141,6 +161,10 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
         if (!codes.contains(options.language))
             return error(StartTr::tr("--language: expected one of %1").arg(codes.join(QStringLiteral(", "))));
     }
+    if (const auto read = readOutside(parser, options); !read)
+        return read.error();
+    if (options.outside)
+        return options;
     const QStringList files = parser.positionalArguments();
     const bool isStory = parser.isSet(QStringLiteral("scenario"));
     if (isStory && !files.isEmpty())
@@ -151,10 +175,8 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     }
     if (options.isLab && parser.isSet(QStringLiteral("listen")))
         return error(StartTr::tr("--listen: cannot be used with --lab, whose network is simulated"));
-    if (files.size() > 1)
-        return error(StartTr::tr("Only one recording can be opened at a time."));
-    if (!files.isEmpty())
-        options.recording = files.constFirst();
+    options.recording = files.value(0);
+    options.moreFiles = files.mid(1);
     options.scenario = parser.value(QStringLiteral("scenario"));
     options.variant = parser.value(QStringLiteral("variant"));
     if (parser.isSet(QStringLiteral("scenario")) && options.scenario.isEmpty())

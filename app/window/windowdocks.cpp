@@ -147,6 +147,9 @@ void MainWindow::connectPanels()
     connect(m_logs, &ui::LogsView::whyWanted, this, askAbout);
     connect(inspector, &ui::InspectorView::whyWanted, this, askAbout);
     connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::whyWanted, this, askAbout);
+    const auto openSource = [this](raft::trace::SourceLine line) { showSource(this, m_session.header(), line); };
+    connect(inspector, &ui::InspectorView::sourceRequested, this, openSource);
+    connect(findChild<ui::EventsView*>(), &ui::EventsView::sourceRequested, this, openSource);
     connect(why, &ui::WhyView::ruleWanted, this, showRule);
     connect(findChild<ui::PageView*>(), &ui::PageView::ruleWanted, this, showRule);
     connect(rules, &ui::RulesPanel::lessonAsked, this, [this](raft::Rule rule, bool without) { m_lessons->openLesson(rule, without); });

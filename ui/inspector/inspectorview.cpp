@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/inspectorview.h"
 
+#include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 
@@ -19,17 +20,27 @@ InspectorView::InspectorView(Session& session, ThemeManager& themes, QWidget* pa
     setAccessibleName(tr("Inspector"));
     connect(&m_session, &Session::refreshed, this, [this] { refresh(false); });
     connect(&m_session, &Session::selectionChanged, this, [this] { refresh(true); });
-    connect(&m_session, &Session::opened, this, [this] { m_tally = {}; });
+    connect(&m_session, &Session::opened, this, [this] {
+        m_tally = {};
+        m_shown = {};
+        m_proved.clear();
+    });
 }
 
 void InspectorView::refresh(bool anew)
 {
     if (!isVisible())
         return;
-    // With nothing selected, the leader is what people want to see.
+    // With nothing selected, it shows the first mistake of another program, or else the leader.
     Subject subject = m_session.selected();
+    const auto& found = m_session.judgement().violations.empty() ? m_session.state().violations : m_session.judgement().violations;
+    if (found.size() > m_proved.size())
+        m_proved = found;
     if (std::holds_alternative<std::monostate>(subject)) {
-        if (const raft::trace::NodeState* leader = m_session.state().leader())
+        const std::uint64_t proof = m_proved.empty() || m_proved.front().events.empty() ? 0 : m_proved.front().events.back();
+        if (proof != 0 && proof <= m_session.state().n && !m_session.header().knows(raft::trace::Known::Reasons))
+            subject = EventRef{proof};
+        else if (const raft::trace::NodeState* leader = m_session.state().leader())
             subject = NodeRef{leader->id};
         else if (!m_session.state().nodes.empty())
             subject = NodeRef{m_session.state().nodes.front().id};
@@ -74,16 +85,19 @@ void InspectorView::addOutsideFacts(const Subject& subject, inspector::Facts& fa
     raft::trace::Event happened;
     if (!selected || !m_session.isOpen() || !m_session.trace()->read(selected->n, happened))
         return;
-    for (const raft::trace::Violated& violated : m_session.judgement().violations) {
-        if (!violated.events.empty() && violated.events.back() == selected->n)
-            facts.sections.insert(facts.sections.begin() + 1, inspector::proofOf(violated, *m_session.trace()));
+    for (auto violated = m_proved.rbegin(); violated != m_proved.rend(); ++violated) {
+        if (violated->events.empty() || violated->events.back() != selected->n)
+            continue;
+        const Story story = Narrator({}, [this] { return m_session.trace().get(); }).tell({happened.n, happened.t, {}, *violated});
+        const Section what{tr("VIOLATION"), {{story.subject + u' ' + story.sentence, {}, true}}};
+        facts.sections.insert(facts.sections.begin(), {what, inspector::proofOf(*violated, *m_session.trace())});
     }
     const std::vector<std::string>& files = m_session.header().sources;
     if (happened.source.line == 0 || happened.source.file >= files.size())
         return;
     const QString place = tr("%1, line %2").arg(text::plain(files[happened.source.file]), QString::number(happened.source.line));
     Section source{tr("SOURCE"), {{place, {}, true, 0, happened.source}}};
-    facts.sections.insert(facts.sections.begin() + 1, std::move(source));
+    facts.sections.insert(facts.sections.end() - 1, std::move(source));
 }
 
 void InspectorView::lay()
@@ -114,7 +128,10 @@ void InspectorView::activate(int item)
             chosen = section.facts[static_cast<std::size_t>(item)];
         item -= static_cast<int>(section.facts.size());
     }
-    m_session.seekEvent(chosen.event); // The selection stays, so that the rest of a proof remains in view.
+    if (chosen.event != 0) {
+        m_session.select(m_shown); // The rest of the proof stays in view.
+        m_session.seekEvent(chosen.event);
+    }
     if (chosen.source.line != 0)
         Q_EMIT sourceRequested(chosen.source);
 }

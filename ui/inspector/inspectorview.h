@@ -40,6 +40,7 @@ private:
     Session& m_session;
     inspector::Facts m_facts;
     inspector::FaultTally m_tally;
+    std::vector<raft::trace::Violated> m_proved; // They stay known when the playhead moves back.
     Subject m_shown;
     std::uint64_t m_toldAt = 0; // n of the state when it was told
 };

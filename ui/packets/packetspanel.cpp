@@ -174,6 +174,7 @@ void PacketsPanel::makeRows()
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents); // a number that is cut says nothing …
     m_list->header()->setSectionResizeMode(PacketsModel::Type, QHeaderView::Stretch); // … and the name of a message gives way
     m_list->header()->setStretchLastSection(false);
+    m_list->header()->setResizeContentsPrecision(0); // measures only the visible rows
     m_list->installEventFilter(this);
     setFocusProxy(m_list); // whoever comes here wants the packets, and Space still stops the time
     setFocusPolicy(Qt::StrongFocus);

@@ -48,6 +48,7 @@ FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, 
     , m_lessons(lessons)
     , m_branches(branches)
     , m_recordings(&context.window)
+    , m_logs(&context.window)
 {
     context.window.setAcceptDrops(true);
     context.window.installEventFilter(this);
@@ -90,6 +91,7 @@ void FileOpener::chooseAnotherRun()
 void FileOpener::giveUp()
 {
     m_recordings.giveUp();
+    m_logs.giveUp();
 }
 
 void FileOpener::refuse(const QString& reason)
@@ -134,7 +136,12 @@ void FileOpener::open(const QStringList& paths)
 void FileOpener::openLogs(const QStringList& paths)
 {
     m_context.giveUpWork();
-    openRecording(paths.front());
+    m_logs.open(paths, [this](Recording recording, const QString& title) {
+        const auto show = [this, title, read = std::make_shared<Recording>(std::move(recording))] {
+            m_context.keeper.show(std::move(*read), title);
+        };
+        m_context.leaveCluster(show, false);
+    });
 }
 
 void FileOpener::openRecordings(const QStringList& paths)

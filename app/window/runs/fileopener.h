@@ -40,6 +40,7 @@ private:
     BranchController& m_branches;
     std::shared_ptr<QTemporaryDir> m_merged; // holds the merged recording while it is read
     RecordingOpener m_recordings;
+    LogOpener m_logs;
 };
 
 } // namespace app

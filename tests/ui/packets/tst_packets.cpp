@@ -57,6 +57,7 @@ struct Stage {
     {
         cluster->reading = {Time(4'000), 1, true, false};
         session.open(cluster, cluster->trace());
+        panel.show();
     }
     QPushButton* button(const QString& text) const
     {

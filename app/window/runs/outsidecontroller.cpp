@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/runs/outsidecontroller.h"
+
+#include "app/window/panels.h"
+#include "app/window/runs/clusterkeeper.h"
+#include "app/window/statusline.h"
+#include "ui/narration/text.h"
+#include "ui/session/session.h"
+#include "ui/theme/kind.h"
+#include "ui/theme/thememanager.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QDir>
+#include <QMainWindow>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QStandardPaths>
+
+#include <algorithm>
+
+namespace app {
+
+using raft::outside::Program;
+using RunState = raft::outside::OutsideCluster::State;
+
+constexpr int keptOutputLines = 2'000;
+
+// A test can pass although its messages break a rule, so each run is judged when it ends.
+struct OutsideController::JudgedRun {
+    std::shared_ptr<raft::outside::OutsideCluster> cluster;
+    RecordingJudge judge;
+
+    bool isJudged() const
+    {
+        return judge.isAbout(cluster->trace().get())
+            && judge.judgement().scope != ui::Judgement::Scope::Pending;
+    }
+    bool isBad() const
+    {
+        return cluster->state() == RunState::Failed || !judge.judgement().violations.empty();
+    }
+
+    QString label() const
+    {
+        const QString title = ui::text::plain(cluster->title().toStdString());
+        if (!judge.judgement().violations.empty())
+            return OutsideController::tr("Violation: %1", "a test or program").arg(title);
+        switch (cluster->state()) {
+        case RunState::Running:
+            return OutsideController::tr("Running: %1", "a test or program").arg(title);
+        case RunState::Passed:
+            return OutsideController::tr("Passed: %1", "a test").arg(title);
+        case RunState::Failed:
+            return OutsideController::tr("Failed: %1", "a test").arg(title);
+        case RunState::Ended:
+            break;
+        }
+        return OutsideController::tr("Ended: %1", "a test or program").arg(title);
+    }
+};
+
+OutsideController::OutsideController(const WindowContext& context)
+    : m_context(context)
+    , m_saving(&context.window)
+    , m_bar(new QWidget)
+    , m_choice(new QComboBox)
+    , m_news(new ElidedLabel)
+    , m_showOutput(new QPushButton)
+    , m_stop(new QPushButton)
+    , m_output(new QPlainTextEdit)
+{
+    m_bar->setObjectName(QStringLiteral("programBar"));
+    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_showOutput->setCheckable(true);
+    m_news->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_output->setReadOnly(true);
+    m_output->setMaximumBlockCount(keptOutputLines);
+    m_output->hide();
+    auto* grid = new QGridLayout(m_bar);
+    grid->addWidget(m_choice, 0, 0);
+    grid->addWidget(m_showOutput, 0, 1);
+    grid->addWidget(m_stop, 0, 2);
+    grid->addWidget(m_news, 1, 0, 1, 3);
+    grid->addWidget(m_output, 2, 0, 1, 3);
+    grid->setColumnStretch(0, 1);
+    m_bar->hide();
+    context.belowPicture.addWidget(m_bar);
+
+    connect(m_showOutput, &QPushButton::toggled, m_output, &QWidget::setVisible);
+    connect(m_choice, &QComboBox::activated, this, [this](int row) {
+        show(m_runs[static_cast<std::size_t>(row)]);
+        review();
+    });
+    connect(m_stop, &QPushButton::clicked, this, [this] {
+        if (m_isRunning)
+            finish(Program::Outcome::Done, tr("The program was stopped."));
+        else
+            launch();
+    });
+    connect(&context.session, &ui::Session::violated, this, [this] {
+        const QString inspector = QStringLiteral("inspector"); // It shows the proof.
+        if (m_context.keeper.hasOutside() && m_context.panels.dock(inspector)->isHidden())
+            m_context.panels.show(inspector);
+    });
+    connect(&context.themes, &ui::ThemeManager::changed, this, &OutsideController::refresh);
+    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, [this] {
+        if (m_context.keeper.hasOutside())
+            return;
+        m_program.reset();
+        m_runs.clear();
+        m_shown.reset();
+        m_bar->hide();
+    });
+    refresh();
+}
+
+void OutsideController::start(const raft::outside::Options& options)
+{
+    m_options = options;
+    launch();
+}
+
+void OutsideController::launch()
+{
+    m_program = std::make_unique<Program>(m_options, &monitors);
+    m_isRunning = true;
+    m_isReviewed = false;
+    m_runs.clear();
+    m_shown.reset();
+    connect(m_program.get(), &Program::clusterBegan, this, &OutsideController::takeRuns);
+    connect(m_program.get(), &Program::printed, this, &OutsideController::print);
+    connect(m_program.get(), &Program::noticed, this, &OutsideController::report);
+    connect(m_program.get(), &Program::finished, this, &OutsideController::finish);
+    m_output->clear();
+    ui::setKind(m_news, "muted");
+    m_news->setWords(tr("The program runs in real time. Pausing and slowing down affect only the picture."));
+    m_bar->show();
+    refresh();
+}
+
+void OutsideController::takeRuns()
+{
+    const std::size_t mostRuns = m_options.untilFailure ? 10 : 100;
+    while (auto cluster = m_program->takeCluster()) {
+        const Run run = std::make_shared<JudgedRun>();
+        run->cluster = std::move(cluster);
+        const auto fail = [this, weak = std::weak_ptr(run)](const QString& problem) {
+            report(problem);
+            if (const Run failed = weak.lock())
+                keep(failed);
+        };
+        connect(run->cluster.get(), &raft::cluster::Cluster::clockChanged, this, &OutsideController::review);
+        connect(&run->judge, &RecordingJudge::judged, this, &OutsideController::review);
+        connect(run->cluster.get(), &raft::cluster::Cluster::failed, this, fail);
+        for (const QString& problem : run->cluster->failures())
+            fail(problem);
+        // The window moves on unless the user is studying an earlier run or time.
+        const bool movesOn = !m_shown || (m_shown == m_runs.back() && m_context.session.isFollowing());
+        const auto dull = std::find_if(m_runs.begin(), m_runs.end(), [this](const Run& each) {
+            return each != m_shown && each->isJudged() && !each->isBad();
+        });
+        if (m_runs.size() >= mostRuns && dull != m_runs.end())
+            m_runs.erase(dull);
+        m_runs.push_back(run);
+        if (movesOn)
+            show(run);
+    }
+    review();
+}
+
+void OutsideController::show(const Run& run)
+{
+    if (std::exchange(m_shown, run) != run)
+        m_context.keeper.showOutside(run->cluster, run->cluster->title());
+}
+
+void OutsideController::print(const QString& text)
+{
+    constexpr int batchMs = 100, longestLine = 1'000;
+    if (m_unprinted.isEmpty())
+        QTimer::singleShot(batchMs, this,
+                           [this] { m_output->appendPlainText(std::exchange(m_unprinted, {}).join(u'\n')); });
+    for (QString& line : text.split(u'\n')) {
+        m_unprinted << ui::text::plain(line.replace(u'\t', u' ').toStdString(), longestLine);
+        if (m_unprinted.size() > keptOutputLines)
+            m_unprinted.removeFirst();
+    }
+}
+
+void OutsideController::report(const QString& problem)
+{
+    print(problem);
+    ui::setKind(m_news, "fault");
+    m_news->setWords(problem.section(u'\n', 0, 0));
+    m_showOutput->setChecked(true);
+}
+
+void OutsideController::finish(Program::Outcome outcome, const QString& text)
+{
+    m_isRunning = false;
+    m_program->stop();
+    m_hasFailed = outcome != Program::Outcome::Done;
+    if (m_hasFailed) {
+        report(text);
+    } else {
+        ui::setKind(m_news, "muted");
+        m_news->setWords(text);
+    }
+    takeRuns();
+}
+
+// Judges the runs that have ended. After the last one, it shows and saves the first that went wrong.
+void OutsideController::review()
+{
+    for (const Run& run : m_runs) {
+        if (run->cluster->state() != RunState::Running && !run->judge.isAbout(run->cluster->trace().get()))
+            run->judge.judge(run->cluster->trace());
+    }
+    const bool isOver = !m_isRunning && !m_runs.empty()
+        && std::all_of(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isJudged));
+    if (isOver && !std::exchange(m_isReviewed, true)) {
+        const auto bad = std::find_if(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isBad));
+        if (bad != m_runs.end() && m_shown == m_runs.back() && m_context.session.isFollowing())
+            show(*bad);
+        if (bad != m_runs.end() || m_hasFailed)
+            keep(bad != m_runs.end() ? *bad : m_runs.back());
+    }
+    if (m_shown && m_shown->isJudged() && m_context.session.cluster() == m_shown->cluster.get())
+        m_context.session.setJudgement(m_shown->judge.judgement());
+    refresh();
+}
+
+// A rare failure must outlive the window, but nothing is written into the user's project.
+void OutsideController::keep(const Run& run)
+{
+    const QDir folder(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation));
+    folder.mkpath(QStringLiteral("."));
+    const QString path = folder.filePath(QStringLiteral("last-failure.raftlog"));
+    const auto save = [this, path, trace = run->cluster->trace()](const BackgroundWork::Progress& progress) {
+        return [this, path, saved = raft::trace::saveFile(path.toStdString(), *trace, progress)] {
+            print(saved ? tr("Recorded to %1.").arg(path) : QString::fromStdString(saved.error().message));
+        };
+    };
+    m_saving.begin(tr("Record to a file"), tr("Saving the failed run…"), save);
+}
+
+void OutsideController::refresh()
+{
+    m_choice->setMaxCount(static_cast<int>(m_runs.size()));
+    for (int row = 0; const Run& run : m_runs) { // in place, so that the list can stay open
+        if (row == m_choice->count())
+            m_choice->addItem({});
+        m_choice->setItemText(row, run->label());
+        if (run == m_shown)
+            m_choice->setCurrentIndex(row);
+        ++row;
+    }
+    m_choice->setPlaceholderText(m_isRunning ? tr("Starting the program…") : tr("No run"));
+    m_choice->setAccessibleName(tr("Run to show"));
+    m_showOutput->setText(tr("Output"));
+    m_output->setAccessibleName(tr("Output"));
+    m_output->setFont(m_context.themes.theme().font(ui::FontRole::MonoSmall));
+    m_output->setMaximumHeight(9 * m_output->fontMetrics().lineSpacing());
+    m_stop->setText(m_isRunning ? tr("Stop") : tr("Run again"));
+}
+
+} // namespace app
+
+#include "moc_outsidecontroller.cpp" // NOLINT(bugprone-suspicious-include)
