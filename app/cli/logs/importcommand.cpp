@@ -154,7 +154,7 @@ private:
         for (const logs::Run& each : log.runs) {
             const QString result = text(logs::resultText(each));
             print(QStringLiteral("%1%2  %3%4\n")
-                      .arg(&each == &chosen ? u'*' : u' ')
+                      .arg(QChar(&each == &chosen ? u'*' : u' '))
                       .arg(each.number, 3)
                       .arg(text(logs::titleText(each)),
                            result.isEmpty() ? result : QStringLiteral(" [%1]").arg(result)));

@@ -71,6 +71,7 @@ private:
     {
         const PacketId id = m_packets.at(message);
         if (line.meaning != Meaning::Loss) {
+            add(line.node, PacketDue{id, m_event.t, PacketPlace::Link});
             add(line.node, PacketDelivered{id, m_run.lines[m_run.messages[message].sent].node});
             return;
         }

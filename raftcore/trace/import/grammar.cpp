@@ -187,9 +187,8 @@ private:
 
     bool findChange()
     {
-        static const auto transition =
-            rule(" (?:ROLE (?:TERM # )?(?:state )?(?:->|to|into)) "
-                 "FILLER(?<role>ROLE) (?!(?:NODE )?# (?!votes))");
+        static const auto transition = rule(" ROLE (?:TERM # )?(?:state )?(?:->|to|into) "
+                                            "FILLER(?<role>ROLE) (?!(?:NODE )?# (?!votes))");
         static const auto change = rule(
             " (?:bec[oa]m[a-z]*|(?:is|am|m) now|now (?:is|in|an?|the|i am|i m)|(?:is|am) (?:the |a )?new|"
             "(?:is |was |been )?(?:s?elected|chosen)|turns?|enter[a-z]*|"

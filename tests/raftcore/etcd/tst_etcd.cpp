@@ -194,7 +194,9 @@ private Q_SLOTS:
         running.submit(command::AppendStream{{}, "stream", 10});
         running.submit(command::Inflict{trace::fault::Delay{{}, {}, Duration(20'000), Duration(15'000)}});
         running.submit(command::Inflict{trace::fault::Loss{{}, {}, 30'000}});
-        running.submit(command::Inflict{trace::fault::Partition{"isolate", {{first}}}});
+        std::vector<NodeId> others = running.trace()->header().nodes;
+        std::erase(others, first);
+        running.submit(command::Inflict{trace::fault::Partition{"isolate", {{first}, others}}});
         QVERIFY(members.ask(first, "set y 1") != "ok");
         QVERIFY(!members.agreedLeader(first).isEmpty());
         running.submit(command::HealAll{});

@@ -147,8 +147,10 @@ private Q_SLOTS:
         row("role beside a message", "server 1 term 2 state Leader got a reply from 0", "S1:leader@2");
         row("remarks like a title", "Test (3A): a ...\n" + first + "Test (3A): round 2\n" + second,
             "S1:leader@1 S2:leader@2");
-        row("constant term", first + "000150 VOTE S2 starts an election for T2\n" + rival,
-            "S1:leader@1 S2:candidate@2 S2:leader@2");
+        row("constant term",
+            "000050 VOTE S1 starts an election for T1\n" + first
+                + "000150 VOTE S2 starts an election for T2\n" + rival,
+            "S1:candidate@1 S1:leader@1 S2:candidate@2 S2:leader@2");
         row("numbered roles", "id 1 term 0 state 2\nid 1 term 1 state 1\nid 1 term 1 state 0", "S1:leader@1");
         row("only results", "Test (3A): a ...\nPASS",
             "n0.log: the log has only test results. Turn on your nodes' debug output.");
