@@ -98,7 +98,7 @@ class HelpTest(unittest.TestCase):
                 ("lab --loss 5%,form=S1", "from"), ("lab --kill S1@1s,evry=2s", "every"),
                 ("lab --kill S1,fro=2s@1s", "for"), ("lab --tune hartbeat=1ms@1s", "heartbeat"),
                 ("lab --crash-at S1:mid-apend@1s", "mid-append"), ("experiment latancy", "latency"),
-                ("lab --rule-packet drop,types=AppendEntries", "append_entries"), ("scenario run figure8", "figure-8"),
+                ("lab --rule-packet drop,types=apend_entries", "append_entries"), ("scenario run figure8", "figure-8"),
                 ("trace export --format mermad x", "mermaid"), ("search 'a spilt vote'", "a split vote")]:
             with self.subTest(arguments):
                 run = cli(arguments)

@@ -3,7 +3,6 @@
 
 #include "app/cli/limits.h"
 #include "app/cli/liveoptions.h"
-#include "app/cli/verboption.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/commands/commandfields.h"
 
@@ -61,12 +60,13 @@ private Q_SLOTS:
                 QString text = verb.option.example;
                 for (int edit = 0; edit < round % 4; ++edit)
                     text.replace(random.bounded(text.size() + 1), random.bounded(3), letters[random.bounded(letters.size())]);
-                const auto parsed = cli::parseVerbValue(verb, text);
+                const auto parsed = cli::parseScheduled(verb, text, false);
                 QVERIFY2(parsed || round > 0, verb.option.name);
                 if (!parsed)
                     continue;
-                const auto again = raft::cluster::commandFromTrace(toJson(parsed->command));
-                QVERIFY2(again && toJson(*again) == toJson(parsed->command), qPrintable(text));
+                const std::string json = toJson(parsed->front().make(ClusterState()));
+                const auto again = raft::cluster::commandFromTrace(json);
+                QVERIFY2(again && toJson(*again) == json, qPrintable(text));
             }
         }
     }
