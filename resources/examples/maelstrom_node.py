@@ -99,8 +99,7 @@ class Node:
 
     def count_vote(self, voter: str) -> None:
         self.votes.add(voter)
-        is_candidate = self.leader is None and self.name in self.votes
-        if is_candidate and len(self.votes) >= self.majority:
+        if self.leader is None and len(self.votes) >= self.majority:
             self.leader = self.name
             self.next_index = dict.fromkeys(self.peers, len(self.log))
             self.match_index = dict.fromkeys(self.peers, 0)

@@ -29,7 +29,7 @@ def events_of(text):
 class Case(unittest.TestCase):
     def setUp(self):
         self.root = self.cwd = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.scratch = self.root / "temporary files"
+        self.scratch = self.root / "tmp"
         self.scratch.mkdir()
         self.env = {**os.environ, "TMPDIR": str(self.scratch), "LC_ALL": "C.UTF-8", "LANGUAGE": "en"}
 
@@ -101,6 +101,8 @@ class Tap(Case):
     def test_commands_of_any_type_in_the_new_layout(self):
         self.cwd = self.cwd.rename(self.root / "src/raft1")
         self.env["PREFIX"] = "server-0-"
+        self.env["TMPDIR"] = str(self.root / "with a space")
+        os.mkdir(self.env["TMPDIR"])
         events = events_of(self.tap(0, "Commands", "--json").stdout)
         entries = [event["entry"] for event in events if event["kind"] == "append" and event["node"] == "S1"]
         self.assertEqual(json.loads(entries[1]["data"]), {
@@ -119,6 +121,14 @@ class Tap(Case):
         self.assertIn("Runs: 2", self.tap(0, "Commands", "--until-failure", "--max-runs", "2").stdout)
         self.assertIn("Run 2 of 100 failed", self.tap(1, "Commands|Flaky", "--until-failure").stderr)
         self.assertEqual([path.name for path in self.cwd.glob("*.raftlog")], ["TestFlaky.raftlog"])
+
+    def test_shim_is_clean_under_vet(self):
+        copy = ("import json, os, shutil\n"
+                "for to, of in json.load(open(os.environ['GOTMPDIR'] + '/overlay'))['Replace'].items():"
+                " shutil.copy(of, to)")
+        self.cli(3, "tap", "--play", "--", sys.executable, "-c", copy)
+        self.assertTrue((self.root / "src/labrpc/raftarium_tap.go").exists())
+        subprocess.run(["go", "vet", "./..."], cwd=self.root / "src", check=True)
 
     def test_play(self):
         self.survives_faults("tap", "--play")
