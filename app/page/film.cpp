@@ -142,7 +142,8 @@ public:
             frame(),
             {leader != nullptr ? placeOf(leader->id) : -1, ifKnown(Known::Terms, m_state.highestTerm.value()),
              ifKnown(Known::Commits, m_state.highestCommit.value()), whole(m_state.violationCount)});
-        m_times.append(whole(now - std::exchange(m_shotAt, now)));
+        m_times.append(whole(now) - (m_shotAt.empty() ? 0 : m_shotAt.back()));
+        m_shotAt.push_back(whole(now));
         m_events.append(whole(m_state.n - std::exchange(m_shotEvent, m_state.n)));
     }
 
@@ -154,19 +155,19 @@ public:
         for (const NodeState& node : m_state.nodes) {
             const NodeTracks& tracks = m_nodes[node.id];
             nodes.append(QJsonObject{{u"name"_s, ui::text::of(node.id)},
-                                     {u"state"_s, tracks.state.rows},
-                                     {u"timer"_s, tracks.timer.rows},
-                                     {u"log"_s, tracks.log.rows},
-                                     {u"entries"_s, tracks.entries}});
+                                     {u"state"_s, relative(tracks.state.rows)},
+                                     {u"timer"_s, relative(tracks.timer.rows, 2)},
+                                     {u"log"_s, relative(tracks.log.rows)},
+                                     {u"entries"_s, relative(tracks.entries)}});
         }
         return {{u"times"_s, m_times},
                 {u"events"_s, m_events},
                 {u"texts"_s, m_texts},
                 {u"nodes"_s, nodes},
-                {u"packets"_s, m_packets},
+                {u"packets"_s, relative(m_packets, 8)},
                 {u"summary"_s, m_summary.rows},
                 {u"faults"_s, m_faults.rows},
-                {u"sentences"_s, m_sentences},
+                {u"sentences"_s, relative(m_sentences)},
                 {u"delay"_s, whole(usualDelay())},
                 {u"hasLogs"_s, m_header.knows(Known::Logs)},
                 {u"captions"_s, QJsonArray()}};
@@ -203,6 +204,22 @@ private:
             m_texts.append(text);
         }
         return m_textPlaces.value(text);
+    }
+
+    // Small numbers compress better: a frame counts from the previous row's, and a time from its frame's.
+    QJsonArray relative(const QJsonArray& rows, qsizetype timeColumn = 0) const
+    {
+        QJsonArray result;
+        qint64 previous = 0;
+        for (const auto& each : rows) {
+            QJsonArray row = each.toArray();
+            const qint64 own = row.first().toInteger();
+            row[0] = own - std::exchange(previous, own);
+            if (timeColumn != 0)
+                row[timeColumn] = row.at(timeColumn).toInteger() - m_shotAt.at(static_cast<std::size_t>(own));
+            result.append(row);
+        }
+        return result;
     }
 
     void narrate(const raft::trace::Event& event)
@@ -349,10 +366,10 @@ private:
                        whole(packet.sentAt)};
         for (const auto& number : flight.path)
             row.append(number);
-        if (packet.where == raft::PacketPlace::Link)
-            row << whole((fate == Fate::Delivered ? m_state.t : packet.due.value_or(m_state.t + usualDelay()))
-                         - packet.sentAt)
-                << 100;
+        if (packet.where == raft::PacketPlace::Link && fate != Fate::Delivered)
+            row << whole(packet.due.value_or(m_state.t + usualDelay()) - packet.sentAt) << 100;
+        else if (packet.where != raft::PacketPlace::Link)
+            row << whole(m_state.t - packet.sentAt) << waitingPlace(packet.where);
         m_packets.append(row);
     }
 
@@ -366,7 +383,7 @@ private:
     Track m_summary, m_faults;
     QJsonArray m_times, m_events, m_texts, m_packets, m_sentences;
     QHash<QString, qint64> m_textPlaces;
-    raft::Time m_shotAt{};
+    std::vector<qint64> m_shotAt;
     std::uint64_t m_shotEvent = 0;
 };
 

@@ -29,7 +29,7 @@
  * @property {string[]} texts
  * @property {FilmNode[]} nodes
  * @property {number[][]} packets first frame, number of frames, sender, receiver, shape, name, term, 1 if lost, time
- *     of sending, and then pairs of the time since sending and the percentage of the way
+ *     of sending, and then pairs of the time since sending and the percentage of the way, without the delivery
  * @property {Track} summary leader, term, commit index, violations
  * @property {Track} faults description, and then the two ends of each cut link
  * @property {Track} sentences subject, the rest, 1 for a violation
@@ -79,7 +79,16 @@ async function unpack(base64) {
     film.times[i] += film.times[i - 1];
     film.events[i] += film.events[i - 1];
   }
+  /** @type {(rows: number[][], timeColumn?: number) => void} */
+  const makeAbsolute = (rows, timeColumn) => rows.forEach((row, i) => {
+    if (i > 0) row[0] += rows[i - 1][0];
+    if (timeColumn) row[timeColumn] += film.times[row[0]];
+  });
+  makeAbsolute(film.packets, 8);
+  makeAbsolute(film.sentences);
   for (const node of film.nodes) {
+    for (const track of [node.state, node.log, node.entries]) makeAbsolute(track);
+    makeAbsolute(node.timer, 2);
     node.cells = new Map();
     for (const row of node.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);
   }

@@ -117,6 +117,7 @@ function drawPackets({film, frame, time, shows}, places) {
     if (frame < row[0] || (hasEnded && !(row[7] && time < film.times[last] + film.delay))) continue;
     const [, , from, to, shape, name, term, , sentAt, ...path] = row;
     if (!shows(film.texts[shape] === "heartbeat" ? "heartbeats" : "messages")) continue;
+    if (!row[7] && last < film.times.length) path.push(film.times[last] - sentAt, 100);
     const share = shareOfWay(path, (hasEnded ? film.times[last] : time) - sentAt);
     const look = hasEnded ? "lost" : film.texts[shape];
     const {transform} = along(places[from], places[to], hasEnded ? share || 0.4 : share);

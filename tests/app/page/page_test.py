@@ -147,8 +147,8 @@ class Page(unittest.TestCase):
         shown = self.find("#player").text
         self.open(page, self.browser.current_url.split("#")[1])
         self.assertEqual(self.find("#player").text, shown)
-        self.find("#scrub").click()
-        self.assertNotEqual(self.find("#player").text, shown)
+        webdriver.ActionChains(self.browser).drag_and_drop_by_offset(self.find("#scrub"), 560, 0).perform()
+        self.assertEqual(self.find("#position").text, "6 of 6")
 
     def test_messages_move(self):
         self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")
