@@ -286,6 +286,8 @@ void LessonController::sizePanels()
     QDockWidget* timeline = m_context.panels.dock(QStringLiteral("time"));
     if (window.height() < theme.scaled(850))
         window.resizeDocks({timeline}, {timeline->minimumSizeHint().height()}, Qt::Vertical);
+    if (window.centralWidget()->width() < theme.scaled(500)) // between panels on both sides
+        window.resizeDocks({logs}, {window.width() / 4}, Qt::Horizontal);
     const auto rows = static_cast<double>(std::min<std::size_t>(m_context.session.state().nodes.size(), 9));
     const int lacking = static_cast<int>(theme.scaled(90 + 28 * rows)) - logs->height();
     for (const Panels::Panel& panel : m_context.panels.all()) {

@@ -175,7 +175,7 @@ void StoryTeller::look()
 void StoryTeller::stand()
 {
     m_willStand = false;
-    if (!m_player || !isShown() || captionNow() <= m_reached)
+    if (!m_player || !isShown() || (!m_stops && !m_story.isGuided) || captionNow() <= m_reached)
         return;
     goTo(m_reached + 1);
     if (!m_session.isWaiting())
@@ -219,7 +219,7 @@ std::uint64_t StoryTeller::beginning() const
 
 void StoryTeller::next()
 {
-    skipTo((m_willStand ? m_reached : captionNow()) + 1);
+    skipTo(captionNow() + 1);
 }
 
 void StoryTeller::playToNext()
