@@ -17,7 +17,8 @@ std::shared_ptr<Recording> recordingOfLog(const logs::Log& log, const logs::Run&
         std::make_shared<raft::trace::TraceStore>(logs::headerOf(log, run));
     logs::forEachEvent(
         run, [&store](const raft::trace::Event& event) { store->append(event); }, progress);
-    recording->trace.remark = run.warnings.empty() ? logs::summaryText(log) : run.warnings.front();
+    if (!run.warnings.empty())
+        recording->trace.remark = run.warnings.front();
     recording->file = raft::files::Reservation::forInput(log.files.front());
     return recording;
 }

@@ -239,6 +239,25 @@ bool startsAgain(const Run& run, const Line& first, const Line& second)
         && std::any_of(&first, &second, [&](const Line& line) { return line.words == opening->words; });
 }
 
+// Without a test's title, a second leader of an early term may belong to the program's next run. It does not if the
+// two elections overlap.
+bool isOneRun(const Run& run, const Line& first, const Line& second)
+{
+    const Line* start = run.lines.data();
+    const bool hasTitle =
+        std::any_of(start, &first, [](const Line& line) { return line.meaning == Meaning::RunStart; });
+    const bool overlaps = std::any_of(start, &first, [&](const Line& line) {
+        return line.meaning == Meaning::Candidate && line.node == second.node && line.term == second.term;
+    });
+    const bool isSoon = run.hasTimes && *second.time - *first.time < std::chrono::milliseconds(1500);
+    const bool campaignsLater = std::any_of(&first, &second, [&](const Line& line) {
+        return line.meaning == Meaning::Candidate && line.node == second.node;
+    });
+    if (hasTitle)
+        return isSoon || !run.hasTimes || run.result == TestResult::Failed;
+    return first.term > Term(3) || (!campaignsLater && &second - &first <= (overlaps ? 30 : isSoon ? 4 : 0));
+}
+
 void judgeRivals(Run& run, const Log& log)
 {
     auto circle = acquaintances(run);
@@ -249,13 +268,9 @@ void judgeRivals(Run& run, const Log& log)
         const bool isOneCluster = bothHavePeers
             ? circle[first.node] == circle[second.node]
             : first.source.file == second.source.file && log.format != "etcd" && log.format != "hashicorp";
-        // A second run of the program would also begin with a leader of the first term.
-        const bool isOneRun = run.result == TestResult::Failed || &first != &run.lines[run.elections.front()]
-            || log.format == "shiviz"
-            || (run.hasTimes ? *second.time - *first.time < std::chrono::milliseconds(1500)
-                             : !run.name.empty());
         return first.evidence == Evidence::Proof && second.evidence == Evidence::Proof
-            && first.context == second.context && isOneCluster && isOneRun && !startsAgain(run, first, second)
+            && first.context == second.context && isOneCluster
+            && (log.format == "shiviz" || isOneRun(run, first, second)) && !startsAgain(run, first, second)
             && !run.mayBeMixed && run.result != TestResult::Passed;
     };
     const auto place = [&log](const Line& line) {

@@ -90,9 +90,7 @@ private:
         if (meaning == Meaning::Leader) {
             lead(line);
         } else if (meaning == Meaning::Candidate) {
-            m_awaitsTerm[id] = line.term <= m_facts.node(id).term && m_facts.node(id).role != Role::Candidate
-                && !line.isExported;
-            m_facts.role(id, Role::Candidate, line.term);
+            m_facts.role(id, Role::Candidate, campaignTerm(line));
         } else if (meaning == Meaning::Follower || meaning == Meaning::PreCandidate) {
             m_facts.role(id, meaning == Meaning::Follower ? Role::Follower : Role::PreCandidate, line.term);
         } else if ((meaning == Meaning::Vote || meaning == Meaning::Denial) && !line.peer.isEmpty()) {
@@ -104,11 +102,25 @@ private:
         } else if (line.term > m_facts.node(id).term) {
             const bool asksForVotes =
                 meaning == Meaning::Send && kindOf(messageOf(line)) == MessageKind::RequestVote;
-            if ((std::exchange(m_awaitsTerm[id], false) && m_facts.node(id).role == Role::Candidate)
-                || asksForVotes)
+            if (asksForVotes)
                 m_facts.role(id, Role::Candidate, line.term);
             m_facts.term(id, line.term);
         }
+    }
+
+    // A new candidate that names no term, or its old one, usually names the new one a few lines later.
+    Term campaignTerm(const Line& line)
+    {
+        const Deriver::Node& node = m_facts.node(line.node);
+        if (line.isExported || line.term > node.term || (node.role == Role::Candidate && !line.term.isZero()))
+            return line.term;
+        const Line* end = &line + std::min<std::ptrdiff_t>(50, &m_run.lines.back() - &line + 1);
+        const Line* next = std::find_if(&line, end, [&](const Line& each) {
+            return each.node == line.node && !each.term.isZero() && &each != &line;
+        });
+        const bool isOwn = next != end && next->term > node.term && next->meaning != Meaning::Follower
+            && (next->meaning != Meaning::Vote || next->peer == line.node);
+        return isOwn ? next->term : line.term;
     }
 
     void lead(const Line& line)
@@ -160,7 +172,6 @@ private:
     Deriver m_facts;
     std::multimap<std::size_t, std::size_t> m_sends, m_ends; // line → message
     std::map<std::size_t, PacketId> m_packets;               // by message
-    std::map<NodeId, bool> m_awaitsTerm; // a candidate whose next higher term is that of its own election
     NodeId m_termlessLeader;
 };
 

@@ -78,6 +78,7 @@ void splitAt(Run& run, std::vector<std::size_t> starts, std::vector<Run>& runs)
         runs.push_back(std::move(run));
         return;
     }
+    run.mayBeMixed = true; // other unmarked runs may have gone unnoticed
     starts.push_back(run.lines.size());
     auto first = run.lines.begin();
     for (const std::size_t start : starts) {
@@ -191,8 +192,9 @@ void splitByTerms(Run& run, std::vector<Run>& runs)
             const bool startsOver = term == Term(1) && isCandidate && campaigns[line.node].before >= term;
             const bool repeatsFirstTerm =
                 term == highest && term <= Term(line.term.isZero() ? 1 : 2) && run.name.empty();
-            if (term < highest ? startsOver || isLater(100, 0)
-                               : repeatsFirstTerm && (startsOver || isLater(2000, 3))) {
+            if (term < highest
+                    ? startsOver || isLater(100, 0)
+                    : repeatsFirstTerm && (startsOver || isLater(&line - latest > 20 ? 500 : 2000, 3))) {
                 starts.push_back(startOfCluster(run.lines, i, term));
                 highest = Term();
                 won.clear();

@@ -76,6 +76,10 @@ public:
         for (Form& form : m_forms) {
             if (!progress(1))
                 return;
+            // Go's Println invites putting all labels before all values.
+            static const auto labelsFirst =
+                expression("^([^#]* )(?:server|node|peer|id|me) (?:, )?term ([^#]*)# # ");
+            form.shape.replace(labelsFirst, QStringLiteral(R"(\1node # term # \2)"));
             form.sentence = parseSentence(form.shape.toStdString());
         }
         skipCounters();
@@ -104,7 +108,7 @@ private:
     void labelLeadingPair()
     {
         static const auto pair = expression("^([^#]*)(?<! t | term | g | gid | group )# "
-                                            "((?:(?:,|[fcl]|follower|candidate|leader) )*)# (?=.*[a-z])");
+                                            "((?:(?:,|at|[fcl]|follower|candidate|leader) )*)# (?=.*[a-z])");
         std::vector<bool> hasPair;
         hasPair.reserve(m_forms.size());
         for (const Form& form : m_forms)

@@ -75,8 +75,8 @@ private Q_SLOTS:
               "Server: 2, Term: 3, I am now the leader", "become leader, id:2, term:3",
               "[Node 2] (lastLogTerm 1) changes state from Candidate to Leader in term 3",
               "Candidate 2 wins the leader at 3 term", "S2 got the vote of S0, becoming leader of T3",
-              "节点2成为领导者，任期3", "peer 2 is leader for term 3", "Leader 2 (term 3) broadcasts",
-              "Term 3: 2 becomes leader", "raft 2 term 3 isLeader=true",
+              "Elected leader: Server: Term: 2 3", "节点2成为领导者，任期3", "peer 2 is leader for term 3",
+              "Leader 2 (term 3) broadcasts", "Term 3: 2 becomes leader", "raft 2 term 3 isLeader=true",
               R"({"time":"2024-05-16T17:42:43Z","msg":"became leader","node":2,"term":3})"})
             QVERIFY2(story(line) == "S2:leader@3", qPrintable(line + (": " + story(line))));
     }
@@ -154,6 +154,7 @@ private Q_SLOTS:
         row("numbered roles", "id 1 term 0 state 2\nid 1 term 1 state 1\nid 1 term 1 state 0", "S1:leader@1");
         row("only results", "Test (3A): a ...\nPASS",
             "n0.log: the log has only test results. Turn on your nodes' debug output.");
+        row("one election in two lines", "S1 becomes candidate\nS1 persists term 4", "S1:candidate@4");
         row("no terms", "S1 becomes leader\nS2 becomes leader", "S1:leader@0 S1:follower@0 S2:leader@0");
         row("replies",
             first
@@ -190,6 +191,8 @@ private Q_SLOTS:
         row("guessed term", first + "000150 TIMR S2 T1 waits\n000200 LEAD S2 becomes leader", unproved);
         row("short runs joined", rival + first, unproved);
         row("nodes start again", "000001 INFO S2 started\n" + first + "000150 INFO S2 started\n" + rival,
+            unproved);
+        row("a quick second run", first + QByteArray("000150 LOG1 S1 works\n").repeated(9) + rival + "FAIL",
             unproved);
         row("passed", "Test (3A): a ...\n" + first + rival + "  ... Passed --", unproved);
         row("separate files", first + '\f' + rival, unproved);
