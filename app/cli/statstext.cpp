@@ -77,7 +77,7 @@ QString toText(const raft::index::RunIndex& run)
     const Statistics s = run.statistics();
     QStringList lines = rulesWereOffBanner(s.rulesOff);
     const auto add = [&lines](const QString& label, const QString& value) { lines << QStringLiteral("%1  %2").arg(label.leftJustified(22), value); };
-    const auto known = [&run](Known fact, const QString& value) { return run.knows(fact) ? value : StatsTr::tr("unknown"); };
+    const auto known = [&run](Known fact, const QString& value) { return run.reveals(fact) ? value : StatsTr::tr("unknown"); };
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
     add(StatsTr::tr("Terms"), known(Known::Terms, text::of(s.highestTerm)));
     add(StatsTr::tr("Elections"), known(Known::Roles, StatsTr::tr("%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)", nullptr, static_cast<int>(s.elections.campaigns))
@@ -101,7 +101,7 @@ QString toText(const raft::index::RunIndex& run)
     };
     add(StatsTr::tr("Reads"), known(Known::Reasons, StatsTr::tr("%1 through the log, %2 by ReadIndex, %3 by lease, %4 local")
                          .arg(reads(raft::ReadMode::Log), reads(raft::ReadMode::ReadIndex), reads(raft::ReadMode::Lease), reads(raft::ReadMode::Local))));
-    add(StatsTr::tr("Pre-votes"), known(Known::Messages, StatsTr::tr("%1 requested").arg(text::of(s.elections.preVotes))));
+    add(StatsTr::tr("Pre-votes"), known(s.elections.preVotes > 0 ? Known::Roles : Known::Messages, StatsTr::tr("%1 requested").arg(text::of(s.elections.preVotes))));
     add(StatsTr::tr("Leadership transfers"), known(Known::Reasons, StatsTr::tr("%1 started, %2 completed, %3 canceled, %4 rejected")
                              .arg(text::of(s.transfers.begun), text::of(s.transfers.done), text::of(s.transfers.givenUp), text::of(s.transfers.refused))));
     add(StatsTr::tr("Membership changes"), known(Known::Reasons, StatsTr::tr("%1 completed, %2 canceled, %3 rejected")

@@ -2,7 +2,6 @@
 #include "app/cli/tracecommand.h"
 
 #include "app/cli/banner.h"
-#include "app/cli/exportcommand.h"
 #include "app/cli/statstext.h"
 #include "app/cli/terminal.h"
 #include "app/support/commandline.h"
@@ -304,6 +303,5 @@ int runTraceCheck(const QStringList& arguments) { return runOnRecordings(traceCh
 int runTraceStats(const QStringList& arguments) { return runOnRecordings(traceStatsUsage(), 1, arguments, stats); }
 int runTraceCompare(const QStringList& arguments) { return runOnRecordings(traceCompareUsage(), 2, arguments, compareRuns); }
 int runTraceReplay(const QStringList& arguments) { return runOnRecordings(traceReplayUsage(), 1, arguments, replay); }
-int runTrace(const QStringList& a) { const auto is = [&](const char* w) { return a.value(1) == QLatin1String(w); }; return (is("export") ? runExport : is("import") ? runImport : is("stats") ? runTraceStats : is("compare") ? runTraceCompare : is("replay") ? runTraceReplay : runTraceCheck)(a); }
 
 } // namespace cli

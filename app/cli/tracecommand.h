@@ -18,5 +18,4 @@ int runTraceCompare(const QStringList& arguments);
 app::Usage traceReplayUsage();
 int runTraceReplay(const QStringList& arguments);
 
-int runTrace(const QStringList& arguments);
 } // namespace cli

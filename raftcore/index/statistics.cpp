@@ -40,6 +40,17 @@ Duration timeIn(Standing standing, const std::vector<Span>& spans, Time from, Ti
 
 } // namespace
 
+bool RunIndex::reveals(trace::Known fact) const
+{
+    using trace::Known;
+    const auto has = [&](Known which, std::string_view kind) {
+        return fact == which && m_counted.eventsByKind.contains(std::string(kind));
+    };
+    return knows(fact) || has(Known::Commits, CommitAdvanced::kind) || has(Known::Logs, EntryAppended::kind)
+        || has(Known::Messages, trace::PacketSent::kind) || has(Known::Clients, trace::Requested::kind)
+        || has(Known::Faults, trace::FaultBegan::kind) || has(Known::Faults, trace::Stopped::kind);
+}
+
 Statistics RunIndex::statistics() const
 {
     Statistics all = m_counted;

@@ -2,6 +2,7 @@
 #include "raftcore/soak/trials.h"
 
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/index/leadership.h"
 #include "raftcore/network/coin.h"
 
 #include <algorithm>
@@ -188,6 +189,8 @@ std::optional<double> downtimeWhileFlapping(std::uint64_t seed, const std::strin
     if (preVote == "off")
         options.rules.set(Rule::PreVote, false);
     Lab lab(std::move(options));
+    index::Leadership leadership;
+    lab.setWatcher([&](const trace::Event& event) { leadership.observe(event); });
     lab.runUntil(settled);
     NodeId outsider;
     for (const NodeId& id : lab.core().nodeIds()) {
@@ -197,27 +200,6 @@ std::optional<double> downtimeWhileFlapping(std::uint64_t seed, const std::strin
     std::vector<NodeId> rest = lab.core().nodeIds();
     std::erase(rest, outsider);
     const trace::Fault cut = trace::fault::Partition{"isolate", {{outsider}, rest}};
-    Duration without{};
-    std::optional<Time> since;
-    std::vector<NodeId> leading;
-    for (const NodeId& id : rest) {
-        if (lab.core().node(id)->replica->raft().role() == Role::Leader)
-            leading.push_back(id);
-    }
-    lab.setWatcher([&](const trace::Event& event) {
-        const auto* role = std::get_if<RoleChanged>(&event.body);
-        if (role == nullptr)
-            return;
-        std::erase(leading, event.node);
-        if (role->to == Role::Leader)
-            leading.push_back(event.node);
-        if (leading.empty() && !since)
-            since = event.t;
-        if (!leading.empty() && since) {
-            without += event.t - *since;
-            since.reset();
-        }
-    });
     for (std::int64_t second = 0; second < seconds; ++second) {
         const Time began = lab.now();
         (void)lab.give(command::Inflict{cut});
@@ -225,9 +207,7 @@ std::optional<double> downtimeWhileFlapping(std::uint64_t seed, const std::strin
         (void)lab.give(command::HealSame{cut});
         lab.runUntil(began + Duration(1'000'000));
     }
-    if (since)
-        without += lab.now() - *since;
-    return inMilliseconds(without);
+    return inMilliseconds(outageOf(leadership.claims(), lab.now()).total - outageOf(leadership.claims(), settled).total);
 }
 
 } // namespace raft::soak

@@ -42,7 +42,7 @@ RULES = {
     "raftcore/outside": ({"raftcore/consensus", "raftcore/trace", "raftcore/network", "raftcore/node",
                           "raftcore/cluster"}, PLAIN),
     "raftcore/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/scenario",
-                       "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
+                       "raftcore/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
     "ui/theme": ({"raftcore/consensus"}, WINDOW),
     "ui/narration": ({"raftcore/consensus", "raftcore/trace"}, CORE),
     "ui/accessible": ({"ui/theme"}, WINDOW),
@@ -85,7 +85,7 @@ FORBIDDEN_CALLS = re.compile(r"processEvents\(|BlockingQueuedConnection")
 FORBIDDEN_WORDS = re.compile(r"(?<![\w.-])/work[/]|\.\./share[d]")
 INCLUDE = re.compile(r'^\s*#\s*include\s*(?:<([^>]+)>|"([^"]+)")')
 TARGET = re.compile(r"\b(raftcore|ui|app)_([a-z]+)\b")
-NESTED_TARGETS = {"raftcore_observe": "raftcore/trace"}
+NESTED_TARGETS = {"raftcore_observe": "raftcore/trace", "raftcore_import": "raftcore/trace"}
 QT_TARGET = re.compile(r"\bQt6::(\w+)")
 
 
@@ -207,7 +207,7 @@ class Checker:
     def qt_module(self, path, number, header):
         prefix = re.match(r"Qt([A-Z]\w*)(?:/|$)", header)
         if prefix:
-            return prefix[1]
+            return self.module_of.get(header, prefix[1])  # <QtEndian> belongs to Qt Core
         if not re.match(r"Q[A-Z]\w*$|q[a-z0-9_]+\.h$", header):
             return None
         if header not in self.module_of:

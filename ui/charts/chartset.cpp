@@ -77,23 +77,23 @@ bool ChartsView::isKnown(Chart chart) const
     using raft::trace::Known;
     const raft::index::RunIndex& run = m_session.index();
     switch (chart) {
-    case Terms: return run.knows(Known::Terms);
+    case Terms: return run.reveals(Known::Terms);
     case Commits:
     case Behind:
-    case Entries: return run.knows(Known::Commits);
-    case Latency: return run.knows(Known::Commits) && run.knows(Known::Logs);
-    case Requests: return run.knows(Known::Clients);
+    case Entries: return run.reveals(Known::Commits);
+    case Latency: return run.reveals(Known::Commits) && run.reveals(Known::Logs);
+    case Requests: return run.reveals(Known::Clients);
     case Messages:
-    case Fates: return run.knows(Known::Messages);
-    case Bytes: return run.knows(Known::Messages) && run.knows(Known::Rules); // the sizes are those of our own protocol
+    case Fates: return run.reveals(Known::Messages);
+    case Bytes: return run.reveals(Known::Messages) && run.reveals(Known::Rules); // the sizes are those of our own protocol
     case Writes:
-    case Pending: return run.knows(Known::Disks);
+    case Pending: return run.reveals(Known::Disks);
     case Elections:
     case Outages:
     case Leaders:
     case ChartCount: break;
     }
-    return run.knows(Known::Roles);
+    return run.reveals(Known::Roles);
 }
 
 Plot& ChartsView::plot(Chart chart)

@@ -58,7 +58,7 @@ bool HistoryView::isProved() const
 
 QString HistoryView::verdict() const
 {
-    if (m_session.isOpen() && !m_session.header().knows(raft::trace::Known::Clients))
+    if (m_lanes.empty() && m_session.isOpen() && !m_session.header().knows(raft::trace::Known::Clients))
         return tr("This run does not record its clients' requests.");
     if (m_lanes.empty())
         return tr("No requests yet. Send “set x 3” or “get x”. Each request appears as a bar that ends when the reply arrives.");

@@ -200,7 +200,7 @@ QString TransportBar::clockText() const
 {
     const raft::Time playhead = m_session.playhead();
     if (!m_session.hasCluster())
-        return tr("%1 of %2 s", "cluster time in a recording").arg(secondsText(playhead), secondsText(m_session.liveEdge()));
+        return tr("%1 of %2 s", "cluster time in a recording").arg(secondsText(playhead), secondsText(m_session.expectedEnd()));
     if (m_session.isFollowing() && m_session.isCatchingUp()) // more happens than can be read meanwhile
         return tr("%1 s, %2 s behind").arg(secondsText(playhead), secondsText(m_session.liveEdge() - playhead));
     if (m_session.isFollowing() || m_session.isAtLiveEdge())

@@ -220,11 +220,12 @@ private Q_SLOTS:
     void theOutcomeTellsUnknownFromZero()
     {
         Header header;
+        EventBody last = Noted{};
         const auto text = [&](const std::string& key, const SafetyResult& safety = {}) {
             Indexer indexer(header);
             indexer.add({1, 0us, NodeId("S1"), Started{}});
             indexer.add({2, 1'050us, NodeId("S1"), RoleChanged{Role::Candidate, Role::Leader, Term(1), {}}});
-            indexer.add({3, 2'004'600us, {}, Noted{}});
+            indexer.add({3, 2'004'600us, NodeId("S1"), last});
             const auto rows = outcomeOf(indexer.index(), safety);
             return std::find_if(rows.begin(), rows.end(),
                                 [&](const OutcomeRow& row) { return row.key == key; })
@@ -239,6 +240,8 @@ private Q_SLOTS:
         QCOMPARE(text("leaderlessUs"), "1.05 ms");
         for (const char* key : {"committed", "unavailableUs", "ok", "commitLatencyP50Us"})
             QCOMPARE(text(key), "unknown");
+        last = CommitAdvanced{Index(), Index(3), {}};
+        QCOMPARE(text("committed"), "at least 3");
     }
 };
 

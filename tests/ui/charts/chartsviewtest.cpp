@@ -174,7 +174,8 @@ private Q_SLOTS:
         QVERIFY(world.view.explain(ChartsView::Leaders, Time(30'000'000)).contains(QStringLiteral("S2 is the leader in term")));
         QVERIFY(world.view.explain(ChartsView::Leaders, Time(5'000'000)).contains(QStringLiteral("no leader can reach a majority")));
         QVERIFY(world.view.explain(ChartsView::Messages, Time(30'000'000)).contains(QStringLiteral("heartbeats")));
-        QVERIFY(world.view.explain(ChartsView::Latency, Time(30'000'000)).contains(QStringLiteral("completed at")));
+        QVERIFY(world.view.explain(ChartsView::Latency, Time(30'000'000)).contains(QStringLiteral("committed at")));
+        QVERIFY(world.view.explain(ChartsView::Requests, Time(30'000'000)).contains(QStringLiteral("completed at")));
     }
 
     void theLegendNamesEveryNodeAndAtFiftyOnlyTheChosen()

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
+#include "app/cli/labcommand.h"
 #include "app/cli/runoptions.h"
+#include "app/support/commandline.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
@@ -129,8 +131,7 @@ QStringList argumentsOf(const QString& options)
 
 void record(const QString& options, Time until, std::shared_ptr<const trace::TraceStore>& store)
 {
-    QCommandLineParser parser;
-    cli::addRunOptions(parser);
+    app::CommandLine parser(cli::labUsage());
     QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
     cli::OptionReader reader(parser);
     cluster::LabOptions settings;
