@@ -254,13 +254,13 @@ void ClusterView::showFit()
 
 // ------------------------------------------------------------ the picture
 
-// At teaching speed most frames bring no event, and only a few pixels change.
+// At teaching speed most frames change only a few pixels.
 void ClusterView::onFrame()
 {
-    if (!isVisible() || m_session.state().n != m_builtAfter || !m_session.isRunning() || m_edit || m_overlay)
+    if (!isVisible() || !m_picture.flows.empty() || !m_session.isRunning() || m_edit || m_overlay)
         return update();
     // Timers alone move about a pixel per frame at this speed, so every other frame is enough.
-    m_skipsFrame = !m_skipsFrame && m_picture.packets.empty() && m_session.rate() <= 0.05;
+    m_skipsFrame = !m_skipsFrame && m_picture.packets.empty() && m_session.state().n == m_builtAfter && m_session.rate() <= 0.05;
     if (m_skipsFrame)
         return;
     const picture::Picture before = m_picture;

@@ -26,17 +26,22 @@ bool hasMovingWords(const Picture& picture)
            });
 }
 
+Picture withoutMotion(Picture picture)
+{
+    picture.packets.clear();
+    for (NodeShape& node : picture.nodes) {
+        node.timerLeft.reset();
+        node.timerRest.reset();
+    }
+    return picture;
+}
+
 } // namespace
 
 std::optional<QRegion> movedBetween(const Picture& before, const Picture& after, double packetReach)
 {
-    const auto looksAlike = [](const LinkShape& a, const LinkShape& b) {
-        return a.cut == b.cut && a.held == b.held && a.impaired == b.impaired;
-    };
-    if (before.nodes.size() != after.nodes.size() || after.nodes.size() + after.packets.size() > 20
-        || hasMovingWords(before) || hasMovingWords(after)
-        || !std::equal(before.links.begin(), before.links.end(), after.links.begin(), after.links.end(),
-                       looksAlike))
+    if (after.nodes.size() + after.packets.size() > 20 || hasMovingWords(before) || hasMovingWords(after)
+        || withoutMotion(before) != withoutMotion(after))
         return std::nullopt;
     QRegion region;
     for (const Picture* picture : {&before, &after}) {
@@ -50,7 +55,7 @@ std::optional<QRegion> movedBetween(const Picture& before, const Picture& after,
         const double ring = node.radius * 1.06;
         if (turned > 0)
             region += cellsAround(node.center + QPointF(std::sin(angle), -std::cos(angle)) * ring,
-                                  (turned + 0.05) * ring + 3);
+                                  (std::min(turned, 2.0) + 0.05) * ring + 3);
     }
     return region;
 }

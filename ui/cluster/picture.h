@@ -24,6 +24,7 @@ struct VoteMark { // inside a candidate's ring, at the bearing of the voter
     raft::NodeId voter;
     QPointF center;
     raft::trace::VoteStanding standing = raft::trace::VoteStanding::Unknown;
+    friend bool operator==(const VoteMark&, const VoteMark&) = default;
 };
 
 struct Cell { // one entry of the small log under a node
@@ -33,6 +34,7 @@ struct Cell { // one entry of the small log under a node
     bool durable = false;
     QRectF rect;
     std::shared_ptr<const raft::Entry> entry; // null where there is no room for its contents
+    friend bool operator==(const Cell&, const Cell&) = default;
 };
 
 struct NodeShape {
@@ -63,6 +65,7 @@ struct NodeShape {
     QRectF label;                    // room for the name and the role, outside of the ring; without labels for a short name
     QRectF logRect;
     QRectF counter;                  // room for "+12" beside the cells, its words end at its right; empty where nothing is hidden
+    friend bool operator==(const NodeShape&, const NodeShape&) = default;
 };
 
 struct LinkShape { // one direction
@@ -76,6 +79,7 @@ struct LinkShape { // one direction
     QPointF middle() const;
     QPointF at(double share) const;
     double bearing(double share) const; // degrees, clockwise from the right
+    friend bool operator==(const LinkShape&, const LinkShape&) = default;
 };
 
 enum class Fate : std::uint8_t { InFlight, Held, InInbox, Delivered, Lost };
@@ -93,6 +97,7 @@ struct PacketShape {
     bool isCopy = false;
     bool faint = false;   // heartbeats and their answers
     std::shared_ptr<const raft::Message> msg; // where it is to be read: from near, and of those shown apart
+    friend bool operator==(const PacketShape&, const PacketShape&) = default;
 };
 
 // Where single packets could not be followed: those of one kind on one directed link, together.
@@ -105,11 +110,13 @@ struct FlowShape {
     std::size_t underway = 0, lost = 0; // … of these
     LinkShape lane;
     int place = 0;          // several flows on one lane stand beside each other
+    friend bool operator==(const FlowShape&, const FlowShape&) = default;
 };
 
 struct WallShape { // between the groups of a partition
     QPolygonF line;
     raft::trace::FaultId fault = 0;
+    friend bool operator==(const WallShape&, const WallShape&) = default;
 };
 
 struct BoxShape { // a datacentre
@@ -117,11 +124,13 @@ struct BoxShape { // a datacentre
     std::size_t number = 1;
     std::vector<raft::NodeId> nodes;
     QRectF rect;
+    friend bool operator==(const BoxShape&, const BoxShape&) = default;
 };
 
 struct TransferMark { // leadership that is being handed over
     raft::NodeId from, to;
     bool told = false; // the next leader was told to start its election
+    friend bool operator==(const TransferMark&, const TransferMark&) = default;
 };
 
 // What the person wants to see.
@@ -161,6 +170,7 @@ struct Picture {
     bool isInView(QPointF point, double reach) const;
     // What is under the point: a packet before a node before a link; nothing is monostate. A flow is its link.
     Subject subjectAt(QPointF point) const;
+    friend bool operator==(const Picture&, const Picture&) = default;
 };
 
 struct Look {

@@ -52,7 +52,11 @@ LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
     retranslate();
     takeTheme();
     connect(&m_themes, &ThemeManager::changed, this, &LogsView::takeTheme);
-    connect(&m_session, &Session::refreshed, this, &LogsView::refresh);
+    connect(&m_session, &Session::refreshed, this, [this, shown = std::pair<const TraceStore*, std::uint64_t>()]() mutable {
+        const std::pair now(m_session.trace().get(), m_session.state().n);
+        if (std::exchange(shown, now) != now || !m_session.isRunning()) // time alone changes no log
+            refresh();
+    });
     connect(&m_session, &Session::opened, this, [this] { m_following = true; });
     const auto repaint = [this] { viewport()->update(); };
     connect(&m_session, &Session::selectionChanged, this, repaint);

@@ -88,9 +88,9 @@ private Q_SLOTS:
         const ThemeManager themes;
         picture::ClusterPainter painting(themes.theme());
         raft::trace::History history(raft::test::syntheticElection());
-        int moved = 0;
+        int tried = 0, moved = 0;
         for (std::uint64_t n = 1; n < history.store().size(); n += history.store().size() / 40) {
-            const int ratio = 1 + moved % 2;
+            const int ratio = 1 + ++tried % 2;
             const auto paint = [&](QImage image, const picture::Picture& shown, const QRegion& region) {
                 image.setDevicePixelRatio(ratio);
                 for (const QRect& part : region) {
@@ -105,8 +105,8 @@ private Q_SLOTS:
             look.size = all.size();
             look.playhead = history.stateAfter(n).t;
             const picture::Picture before = picture::build(history.current(), look);
-            look.playhead += Time(moved % 3 == 0 ? 20'000 : 700);
-            const picture::Picture after = picture::build(history.current(), look);
+            look.playhead += Time(tried % 3 == 0 ? 20'000 : 700);
+            const picture::Picture after = picture::build(tried % 4 < 2 ? history.current() : history.stateAt(look.playhead), look);
             const auto region = picture::movedBetween(before, after, themes.theme().size(SizeRole::Packet) + 3);
             if (!region || region->isEmpty())
                 continue;
