@@ -84,22 +84,32 @@ QMap<QString, QMap<QString, QString>> nextWords(const std::vector<app::Usage>& u
     return next;
 }
 
+// A lesson can also be named without its number: "figure-8" for "09-figure-8".
+QStringList withShortNames(QStringList choices)
+{
+    static const QRegularExpression number(QStringLiteral(R"(^\d\d-)"));
+    choices += choices.filter(number).replaceInStrings(number, QString());
+    choices.removeDuplicates();
+    return choices;
+}
+
 QString bashAction(const QStringList& choices, const QString& value)
 {
     const QString paths = value == u"FILE" ? QStringLiteral(" paths=default")
         : value == u"DIR"                  ? QStringLiteral(" paths=dirnames")
                                            : QString();
-    return choices.isEmpty() ? paths : QStringLiteral(" words=(%1)").arg(shellWords(choices)) + paths;
+    return choices.isEmpty() ? paths
+                             : QStringLiteral(" words=(%1)").arg(shellWords(withShortNames(choices))) + paths;
 }
 
-QString zshAction(QStringList choices, const QString& value)
+QString zshAction(const QStringList& choices, const QString& value)
 {
     QString paths = value == u"FILE" ? QStringLiteral("_files")
         : value == u"DIR"            ? QStringLiteral("_files -/")
                                      : QString();
     if (choices.isEmpty())
         return paths;
-    const QString list = choices.replaceInStrings(u" ", u"\\ ").join(u' ');
+    const QString list = withShortNames(choices).replaceInStrings(u" ", u"\\ ").join(u' ');
     return paths.isEmpty() ? QStringLiteral("(%1)").arg(list)
                            : QStringLiteral("{compadd -- %1; %2}").arg(list, paths);
 }

@@ -4,6 +4,7 @@
 #include "app/cli/help/completion.h"
 #include "app/cli/help/manpage.h"
 #include "app/cli/help/topics.h"
+#include "app/cli/scenariocommand.h"
 #include "app/cli/subcommands.h"
 #include "app/cli/terminal.h"
 #include "app/cli/tr.h"
@@ -43,10 +44,24 @@ QString topicText(const Topic& topic)
     return text;
 }
 
+app::Usage windowUsageWithLessons()
+{
+    app::Usage usage = app::windowUsage();
+    for (app::OptionGroup& group : usage.groups) {
+        for (app::Option& option : group.common) {
+            if (option.name != u"scenario")
+                continue;
+            option.choices = scenarioRunUsage().choices;
+            option.choices.removeAll(u"all");
+        }
+    }
+    return usage;
+}
+
 int generateFiles(const QDir& folder)
 {
     const std::vector<app::Usage> commands = allUsages();
-    const std::vector<app::Usage> window{app::windowUsage()};
+    const std::vector<app::Usage> window{windowUsageWithLessons()};
     const std::pair<const char*, QString> files[] = {
         {"man/raftarium-cli.1", cliManPage()},
         {"man/raftarium.1", windowManPage()},

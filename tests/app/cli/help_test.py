@@ -74,7 +74,7 @@ class HelpTest(unittest.TestCase):
     def test_the_examples_work(self):
         cli("lab --for 2s --quiet --trace other.raftlog")
         for command in ["lab", "soak", "search", "experiment", "help", "trace check", "trace stats", "trace compare",
-                        "trace replay"]:
+                        "trace replay", "trace export", "scenario list", "scenario check", "scenario handout"]:
             for example in examples_in(cli(f"{command} --help").stdout):
                 with self.subTest(example):
                     run = shell(example)
@@ -138,7 +138,7 @@ class HelpTest(unittest.TestCase):
                         ("-cli live --data ", "folder"), ("-cli search tw", "two leaders at once"),
                         ("-cli search 'two l", "two leaders at once"), ("-cli lab --nodes so", "so"),
                         ("-cli scenario run split-v", "split-vote"), ("-cli trace export --format mer", "mermaid"),
-                        (" --theme hi", "high-contrast"), (" so", "some.raftlog")]:
+                        (" --theme hi", "high-contrast"), (" so", "some.raftlog"), (" --scenario split-v", "split-vote")]:
                     with self.subTest(shell=command[0], typed=typed):
                         completed = expect(f"raftarium{typed}\t\n", r"(?s)<<([^$]*?)>>.*ready2")[1]
                         self.assertEqual(completed.rstrip("=/"), wanted)

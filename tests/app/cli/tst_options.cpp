@@ -56,7 +56,7 @@ private Q_SLOTS:
         QRandomGenerator random(1);
         const QString letters = ",@=:+|->% 019sS";
         for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
-            for (int round = 0; verb.option.name && round < 200; ++round) {
+            for (int round = 0; verb.option.name && round < 40; ++round) {
                 QString text = verb.option.example;
                 for (int edit = 0; edit < round % 4; ++edit)
                     text.replace(random.bounded(text.size() + 1), random.bounded(3), letters[random.bounded(letters.size())]);

@@ -322,6 +322,7 @@ private Q_SLOTS:
         ui::ActionRegistry actions(themes);
         ui::FaultsPanel panel(session, themes, actions);
         panel.resize(220, 700);
+        panel.show(); // a hidden panel does not refresh
         session.open(fake, trace);
         const auto told = [&panel] {
             QStringList words;
