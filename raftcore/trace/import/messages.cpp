@@ -57,9 +57,10 @@ public:
         }
         // A message without an end stays in the picture, so only the last few are drawn.
         std::size_t open = 0;
-        for (auto message = m_messages.rbegin(); message != m_messages.rend(); ++message) {
-            if (message->ended || (m_run.lines[message->sent].meaning == Meaning::Send && ++open <= 16))
-                m_run.messages.push_back(*message);
+        for (; !m_messages.empty(); m_messages.pop_back()) {
+            const Transmission& message = m_messages.back();
+            if (message.ended || (m_run.lines[message.sent].meaning == Meaning::Send && ++open <= 16))
+                m_run.messages.push_back(message);
         }
         std::reverse(m_run.messages.begin(), m_run.messages.end());
     }
