@@ -238,7 +238,7 @@ private:
     QString valuesOf(const NodeState& node) const
     {
         constexpr qsizetype mostValues = 2;
-        constexpr qsizetype longestValue = 12;
+        constexpr qsizetype longestValue = 15;
         QStringList values;
         if (!node.up || !m_header.knows(Known::StateMachine))
             return {};
@@ -248,7 +248,7 @@ private:
                                        ui::text::plain(each->second, longestValue));
         if (!node.keyValuesKnown || whole(node.keyValues->size()) > mostValues)
             values << u"…"_s;
-        return values.join(u", "_s);
+        return ui::text::plain(values.join(u", "_s).toStdString(), longestValue);
     }
 
     void shootNode(const NodeState& node, NodeTracks& tracks)

@@ -81,10 +81,12 @@ std::string normalizedId(const std::string& student)
 std::string Assignment::filled(const std::string& text) const
 {
     std::map<std::string, std::string> nodes;
+    for (const scenario::Moment& moment : moments) {
+        for (const auto& [name, node] : moment.names)
+            nodes[name] = node;
+    }
     for (const auto& [name, node] : names)
         nodes[name.toString()] = node.toString();
-    for (auto moment = moments.rbegin(); moment != moments.rend(); ++moment)
-        nodes.insert(moment->names.begin(), moment->names.end());
     return scenario::filled(text, nodes);
 }
 

@@ -14,6 +14,8 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/texts.h"
 
+#include <QCoreApplication>
+#include <QLocale>
 #include <QTranslator>
 
 namespace cli {
