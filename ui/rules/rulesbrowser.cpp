@@ -131,10 +131,10 @@ void RulesBrowser::showDetails()
     m_title->setText(m_model.isOn(index) ? rules::title(info.rule) : tr("%1: off").arg(rules::title(info.rule)));
     setKind(m_title, m_model.isOn(index) || !rulesets::isNeeded(info.rule) ? "heading" : "fault");
     m_details->setText(tr("%1\nWithout it: %2").arg(rules::what(info.rule), rules::without(info.rule)));
-    const QString lesson = tr("Lesson %1").arg(info.lesson);
+    const QString lesson = tr("Play the lesson");
     const QString link = QStringLiteral("<a href=\"%1\">%2</a>");
-    const QString section = rules::section(info.rule).toHtmlEscaped() + QStringLiteral(" · ");
-    m_lesson->setText(section + (m_offersLessons ? link.arg(lessonLink, lesson) + QStringLiteral(" · ") + link.arg(withoutLink, tr("Play it without this rule")) : lesson));
+    const QString section = rules::section(info.rule).toHtmlEscaped();
+    m_lesson->setText(section + (m_offersLessons ? QStringLiteral(" · ") + link.arg(lessonLink, lesson) + QStringLiteral(" · ") + link.arg(withoutLink, tr("Play it without this rule")) : QString()));
 }
 
 void RulesBrowser::offerLessons()

@@ -166,6 +166,7 @@ void Comparison::begin(BranchId other)
     m_difference.open(common > 0 ? m_session.trace() : nullptr, m_second.trace(), common);
     m_decision.open(common > 0 ? nullptr : m_session.trace(), m_second.trace());
     m_told = false;
+    m_both->setVisible(m_session.hasCluster());
     show();
     m_half->show();
     keepPace();
@@ -336,9 +337,9 @@ void Comparison::tell()
         return;
     const ui::branches::BranchTree& tree = m_keeper.branches();
     if (const auto* branch = tree.find(m_current))
-        m_name->setText(branch->name);
+        m_name->setText(fontMetrics().elidedText(branch->name, Qt::ElideMiddle, window()->width() / 6));
     if (const auto* branch = tree.find(m_other))
-        m_otherName->setText(branch->name);
+        m_otherName->setText(fontMetrics().elidedText(branch->name, Qt::ElideMiddle, window()->width() / 6));
     const auto found = parting();
     const bool isParted = found && m_session.playhead() > found->at;
     const std::vector<raft::NodeId> nodes = ui::branches::differingNodes(m_session.state(), m_second.state());

@@ -47,6 +47,8 @@ OutcomesPanel::OutcomesPanel(const WindowContext& context, const Comparison& com
     setSelectionMode(SingleSelection);
     setTabKeyNavigation(false);
     setShowGrid(false);
+    setStyleSheet(QStringLiteral("QTableView::item { padding: 1px 6px; min-height: 0; }"));
+    verticalHeader()->setMinimumSectionSize(0);
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);

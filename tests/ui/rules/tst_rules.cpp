@@ -75,7 +75,7 @@ private Q_SLOTS:
         const QList<QLabel*> labels = panel.findChildren<QLabel*>();
         const auto found = std::find_if(labels.begin(), labels.end(), [](const QLabel* label) { return label->text().contains(QLatin1String("href")); });
         QVERIFY(found != labels.end());
-        QVERIFY((*found)->text().contains(QLatin1String("12")));
+        QVERIFY((*found)->text().contains(QLatin1String("Play the lesson")));
         QSignalSpy asked(&panel, &ui::RulesPanel::lessonAsked);
         Q_EMIT (*found)->linkActivated(QStringLiteral("lesson"));
         Q_EMIT (*found)->linkActivated(QStringLiteral("without"));
