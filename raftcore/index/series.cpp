@@ -29,7 +29,8 @@ void Track::add(Time at, double value)
 
 std::optional<double> Track::valueAt(Time time) const
 {
-    const auto after = std::upper_bound(m_samples.begin(), m_samples.end(), time, [](Time t, const Sample& s) { return t < s.at; });
+    const auto after = std::upper_bound(m_samples.begin(), m_samples.end(), time,
+                                        [](Time t, const Sample& s) { return t < s.at; });
     if (after == m_samples.begin())
         return std::nullopt;
     return std::prev(after)->value;

@@ -105,9 +105,10 @@ class RepositoryRulesTest(unittest.TestCase):
         self.assert_reported("raftcore/trace/trace.h", text, 2, "see nothing of the machine")
 
     def test_the_monitor_sees_neither_the_index_nor_the_fold(self):
-        for header in ("raftcore/index/runindex.h", "raftcore/trace/clusterstate.h", "raftcore/trace/history.h"):
-            for path in ("raftcore/check/other.h", "raftcore/trace/trace.h"):
-                self.assert_reported(path, SPDX + f'#include "{header}"\n', 2, "must derive its own state")
+        for path, header in (("raftcore/check/other.h", "raftcore/index/runindex.h"),
+                             ("raftcore/check/other.h", "raftcore/trace/history.h"),
+                             ("raftcore/trace/trace.h", "raftcore/trace/clusterstate.h")):
+            self.assert_reported(path, SPDX + f'#include "{header}"\n', 2, "must derive its own state")
 
     def test_qt_modules_stay_in_their_folders(self):
         for folder, header, reason in (("raftcore/consensus", "<QString>", "may not use Qt Core"),

@@ -129,7 +129,7 @@ public:
                    && !raft::index::EventClass{event.body.index()}
                            .is<PacketDelivered, raft::EntryAppended, raft::CommitAdvanced>()) {
             // Repeats looks only at the kind of a message, so any message of that kind will do.
-            const KnownPacket known = packet
+            KnownPacket known = packet
                 ? KnownPacket{timeline.nodes()[packet->from].id, m_encoded[packet->kind].message}
                 : KnownPacket();
             for (Repeats& repeats : m_repeats)

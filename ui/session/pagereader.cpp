@@ -35,10 +35,18 @@ bool is(const Why& reason)
 void sent(const PacketSent& packet, Role role, Acted& acted)
 {
     switch (raft::kindOf(packet.msg)) {
-    case MessageKind::RequestVote: acted.set(Line::AskForVotes); return;
-    case MessageKind::AppendEntries: acted.set(Line::Replicate); return;
-    case MessageKind::Heartbeat: acted.set(Line::Heartbeat); return;
-    case MessageKind::Forward: acted.set(Line::Forward); return;
+    case MessageKind::RequestVote:
+        acted.set(Line::AskForVotes);
+        return;
+    case MessageKind::AppendEntries:
+        acted.set(Line::Replicate);
+        return;
+    case MessageKind::Heartbeat:
+        acted.set(Line::Heartbeat);
+        return;
+    case MessageKind::Forward:
+        acted.set(Line::Forward);
+        return;
     case MessageKind::VoteAccepted:
     case MessageKind::VoteRejected:
     case MessageKind::EntriesAccepted:
@@ -49,10 +57,11 @@ void sent(const PacketSent& packet, Role role, Acted& acted)
         if (role == Role::Follower || role == Role::Learner)
             acted.set(Line::Answer);
         return;
-    case MessageKind::PreVote: // told by the candidacy itself
+    case MessageKind::PreVote:         // told by the candidacy itself
     case MessageKind::InstallSnapshot: // told by the note that it is being sent
     case MessageKind::TimeoutNow:
-    case MessageKind::ForwardResult: return;
+    case MessageKind::ForwardResult:
+        return;
     }
 }
 
@@ -74,13 +83,20 @@ void members(const raft::MembersChanging& change, Acted& acted)
     switch (change.what) {
     case CatchingUp:
     case Round:
-    case CaughtUp: acted.set(Line::CatchUp); return;
-    case Joint: acted.set(Line::Joint); return;
-    case Final: acted.set(Line::LeaveJoint); return;
+    case CaughtUp:
+        acted.set(Line::CatchUp);
+        return;
+    case Joint:
+        acted.set(Line::Joint);
+        return;
+    case Final:
+        acted.set(Line::LeaveJoint);
+        return;
     case Refused: // the reason has the line
-    case Single: // told by the configuration: only that says how many voters differ
+    case Single:  // told by the configuration: only that says how many voters differ
     case Done:
-    case GivenUp: return;
+    case GivenUp:
+        return;
     }
 }
 
@@ -88,7 +104,8 @@ void members(const raft::MembersChanging& change, Acted& acted)
 bool isByOneVoter(const raft::Configuration& before, const raft::Configuration& after)
 {
     std::vector<raft::NodeId> differing;
-    std::set_symmetric_difference(before.voters.begin(), before.voters.end(), after.voters.begin(), after.voters.end(), std::back_inserter(differing));
+    std::set_symmetric_difference(before.voters.begin(), before.voters.end(), after.voters.begin(),
+                                  after.voters.end(), std::back_inserter(differing));
     return differing.size() == 1 && !before.isJoint() && !after.isJoint();
 }
 
@@ -96,9 +113,15 @@ void snapshot(const raft::SnapshotNoted& noted, Acted& acted)
 {
     using enum raft::SnapshotNoted::What;
     switch (noted.what) {
-    case Taken: acted.set(Line::Snapshot); return;
-    case Sending: acted.set(Line::SendSnapshot); return;
-    case Installed: acted.set(Line::InstallSnapshot); return;
+    case Taken:
+        acted.set(Line::Snapshot);
+        return;
+    case Sending:
+        acted.set(Line::SendSnapshot);
+        return;
+    case Installed:
+        acted.set(Line::InstallSnapshot);
+        return;
     }
 }
 
@@ -116,7 +139,8 @@ Acted Reader::read(const Event& event)
     Node& node = m_latest.second < m_nodes.size() ? m_nodes[m_latest.second] : m_nodes.emplace_back();
     // A transfer or a membership change that ends with the leadership repeats the reason of that role change.
     const auto* change = as<raft::MembersChanging>(event);
-    const bool repeatsReason = as<raft::TransferChanged>(event) || (change && change->what != raft::MembersChanging::What::Refused);
+    const bool repeatsReason =
+        as<raft::TransferChanged>(event) || (change && change->what != raft::MembersChanging::What::Refused);
     if (const auto line = reasons::lineOf(event.body); line && !repeatsReason)
         acted.set(*line);
     life(node, event, acted);
@@ -137,7 +161,8 @@ void Reader::life(Node& node, const Event& event, Acted& acted)
         acted.set(Line::Disk);
     } else if (const auto* draw = as<raft::RandomDrawn>(event); draw && draw->purpose == "election-timeout") {
         acted.set(Line::RandomTimeout);
-    } else if (const auto* timer = as<TimerSet>(event); timer && timer->timer == raft::Timer::Election && timer->deadline) {
+    } else if (const auto* timer = as<TimerSet>(event);
+               timer && timer->timer == raft::Timer::Election && timer->deadline) {
         const bool isFirst = std::exchange(node.isTimerFirst, false);
         if (node.role == Role::Candidate)
             acted.set(Line::OwnTimer);
@@ -250,7 +275,8 @@ void Reader::clients(const Event& event, Acted& acted)
     if (!response)
         return;
     const auto asked = m_asked.find({response->client, response->serial});
-    const bool isCommand = asked != m_asked.end() && asked->second != ClientOp::Range && asked->second != ClientOp::Read;
+    const bool isCommand =
+        asked != m_asked.end() && asked->second != ClientOp::Range && asked->second != ClientOp::Read;
     if (asked != m_asked.end())
         m_asked.erase(asked);
     if (response->outcome != Outcome::Ok)
@@ -261,10 +287,18 @@ void Reader::clients(const Event& event, Acted& acted)
         return;
     }
     switch (*response->mode) {
-    case raft::ReadMode::Log: acted.set(Line::ReadLog); return;
-    case raft::ReadMode::ReadIndex: acted.set(Line::ReadIndex); return;
-    case raft::ReadMode::Lease: acted.set(Line::ReadLease); return;
-    case raft::ReadMode::Local: acted.set(Line::ReadLocal); return;
+    case raft::ReadMode::Log:
+        acted.set(Line::ReadLog);
+        return;
+    case raft::ReadMode::ReadIndex:
+        acted.set(Line::ReadIndex);
+        return;
+    case raft::ReadMode::Lease:
+        acted.set(Line::ReadLease);
+        return;
+    case raft::ReadMode::Local:
+        acted.set(Line::ReadLocal);
+        return;
     }
 }
 

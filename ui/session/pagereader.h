@@ -33,10 +33,11 @@ public:
 private:
     struct Node {
         raft::Role role = raft::Role::Follower;
-        bool isTimerFirst = true; // the next election timer is set because the node came up, or led
+        bool isTimerFirst = true;    // the next election timer is set because the node came up, or led
         raft::Configuration members; // that it counts by
-        raft::Index firstOwn; // while leading: its first entry of this term; 0 = none yet
-        std::unordered_map<raft::NodeId, std::pair<raft::Index, raft::Index>> progress; // of its followers: next and match
+        raft::Index firstOwn;        // while leading: its first entry of this term; 0 = none yet
+        std::unordered_map<raft::NodeId, std::pair<raft::Index, raft::Index>>
+            progress; // of its followers: next and match
     };
 
     void life(Node& node, const raft::trace::Event& event, Acted& acted);

@@ -122,7 +122,7 @@ Result<> EtcdTlaExporter::begin(const Header& header, const ExportRange& range, 
     m_out = &out;
     if (range.from > Time(0))
         return Error{files::ErrorText::tr("etcd's specification checks a run from its beginning, so --from cannot be used")};
-    if (header.mode == Mode::Imported)
+    if (!header.knows(Known::Reasons) || !header.knows(Known::Disks))
         return Error{files::ErrorText::tr("an imported run has too little information for etcd's specification")};
     if (!header.configuration.learners.empty() || header.configuration.isJoint())
         return Error{files::ErrorText::tr("the run begins with learners or a joint configuration, but this export needs a fixed set of voters")};

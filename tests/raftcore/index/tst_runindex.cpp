@@ -211,6 +211,7 @@ private Q_SLOTS:
             compareWithFold(run, store->header(), events);
             comparePackets(run, events);
             compareSets(run, events, random);
+            rest.wait();
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(QStringLiteral("seed %1").arg(seed)));
             withCutOffLeader += run.timeline().committers() != run.timeline().leadership().claims() ? 1 : 0;
         }

@@ -40,7 +40,8 @@ private Q_SLOTS:
         }
         QCOMPARE(track.samples().front(), (Sample{Time(0), 0}));
         QVERIFY(track.samples().size() > Track::most / 4);
-        QVERIFY(std::is_sorted(track.samples().begin(), track.samples().end(), [](const Sample& a, const Sample& b) { return a.at < b.at; }));
+        QVERIFY(std::is_sorted(track.samples().begin(), track.samples().end(),
+                               [](const Sample& a, const Sample& b) { return a.at < b.at; }));
         for (std::size_t i = 1; i + 1 < track.samples().size(); ++i) // spread evenly over the run
             QVERIFY(track.samples()[i].at - track.samples()[i - 1].at <= Duration(100'000 * 10 / 400));
     }
@@ -128,7 +129,8 @@ private Q_SLOTS:
             levels.set(Time(i * 1'000), i == 31'415 ? 9 : i % 2);
         QVERIFY(levels.highest().size() <= Levels::most);
         const Track track = levels.track();
-        QCOMPARE(track.valueAt(Time(31'415'000)), std::optional(9.0)); // it stood there for a thousandth of a second
+        QCOMPARE(track.valueAt(Time(31'415'000)),
+                 std::optional(9.0)); // it stood there for a thousandth of a second
         QCOMPARE(track.valueAt(Time(50'000'000)), std::optional(1.0));
         Levels resting;
         resting.set(Time(5), 3);
@@ -229,7 +231,7 @@ private Q_SLOTS:
         run.trace->stop("S5");
         run.trace->stop("S3");
         QVERIFY(committers(run.store()).back().leader); // two of three
-        run.trace->start("S4"); // believes in all five
+        run.trace->start("S4");                         // believes in all five
         QVERIFY(committers(run.store()).back().leader);
     }
 
@@ -247,7 +249,9 @@ private Q_SLOTS:
         std::vector<std::optional<NodeId>> leaders;
         for (const LeaderSpan& reign : spans)
             leaders.push_back(reign.leader);
-        QCOMPARE(leaders, (std::vector<std::optional<NodeId>>{std::nullopt, NodeId("S1"), std::nullopt, NodeId("S2")}));
+        QCOMPARE(
+            leaders,
+            (std::vector<std::optional<NodeId>>{std::nullopt, NodeId("S1"), std::nullopt, NodeId("S2")}));
         const raft::index::Outage outage = outageOf(spans, 2s);
         QCOMPARE(outage.times, 2U);
         QVERIFY(outage.longest > 500ms && outage.longest < 520ms);
@@ -259,7 +263,9 @@ private Q_SLOTS:
         ui::test::SampleRun run(3);
         run.elect(0);
         run.waitUntil(1'000);
-        const auto cut = [](const char* from, const char* to) { return Fault(fault::Cut{{NodeId(from)}, {NodeId(to)}}); };
+        const auto cut = [](const char* from, const char* to) {
+            return Fault(fault::Cut{{NodeId(from)}, {NodeId(to)}});
+        };
         run.fault(1, cut("S1", "S2"));
         run.waitUntil(1'200);
         run.fault(2, cut("S3", "S1")); // one direction is enough: no reply comes back
@@ -278,7 +284,9 @@ private Q_SLOTS:
         run.elect(0);
         run.kill(2, 1);
         QVERIFY(committers(run.store()).back().leader);
-        for (const Fault& fault : {Fault(fault::StallDisk{NodeId("S2")}), Fault(fault::FullDisk{NodeId("S1")}), Fault(fault::BrokenDisk{NodeId("S2")})}) {
+        for (const Fault& fault :
+             {Fault(fault::StallDisk{NodeId("S2")}), Fault(fault::FullDisk{NodeId("S1")}),
+              Fault(fault::BrokenDisk{NodeId("S2")})}) {
             run.fault(2, fault);
             QVERIFY(!committers(run.store()).back().leader);
             run.heal(2);

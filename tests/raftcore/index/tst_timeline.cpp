@@ -53,7 +53,8 @@ private Q_SLOTS:
         QVERIFY(life.spans[5].from >= 500ms && life.spans[5].from < 501ms);
         for (std::size_t i = 1; i < life.spans.size(); ++i) {
             QVERIFY(life.spans[i - 1].from < life.spans[i].from);
-            QVERIFY(life.spans[i - 1].term != life.spans[i].term || life.spans[i - 1].standing != life.spans[i].standing);
+            QVERIFY(life.spans[i - 1].term != life.spans[i].term
+                    || life.spans[i - 1].standing != life.spans[i].standing);
         }
     }
 
@@ -66,7 +67,9 @@ private Q_SLOTS:
         store->append(Time(9), NodeId("S1"), Paused{});
         store->append(Time(9), NodeId("S1"), Resumed{});
         const Timeline model = read(store);
-        QCOMPARE(model.nodes()[0].spans, (std::vector{Span{Time(0), Term(0), Standing::Down}, Span{Time(5), Term(3), Standing::Follower}}));
+        QCOMPARE(model.nodes()[0].spans,
+                 (std::vector{Span{Time(0), Term(0), Standing::Down},
+                              Span{Time(5), Term(3), Standing::Follower}}));
     }
 
     void aPausedNodeKeepsItsTermAndItsRole()

@@ -107,9 +107,11 @@ private Q_SLOTS:
         header.nodes = {raft::NodeId("S1"), raft::NodeId("S2")};
         const auto store = std::make_shared<TraceStore>(header);
         const raft::PacketId id{7, 0};
-        store->append(raft::Time(1), raft::NodeId("S2"), PacketSent{id, raft::NodeId("S1"), raft::VoteAccepted{}});
+        store->append(raft::Time(1), raft::NodeId("S2"),
+                      PacketSent{id, raft::NodeId("S1"), raft::VoteAccepted{}});
         store->append(raft::Time(2), raft::NodeId("S1"), PacketLost{id, raft::LossCause::Cut});
-        store->append(raft::Time(3), raft::NodeId("S1"), PacketLost{raft::PacketId{8, 0}, raft::LossCause::Cut}); // of nobody knows whom
+        store->append(raft::Time(3), raft::NodeId("S1"),
+                      PacketLost{raft::PacketId{8, 0}, raft::LossCause::Cut}); // of nobody knows whom
         EventRows index;
         index.open(store, ui::indexOf(*store));
         Event event;
@@ -125,7 +127,8 @@ private Q_SLOTS:
         const auto store = std::make_shared<TraceStore>(Header{});
         const auto lose = [&store](int ms, const char* to) {
             const raft::PacketId id{store->size() + 1, 0};
-            store->append(raft::Time(ms * 1'000), raft::NodeId("S1"), PacketSent{id, raft::NodeId(to), raft::RequestVote{}});
+            store->append(raft::Time(ms * 1'000), raft::NodeId("S1"),
+                          PacketSent{id, raft::NodeId(to), raft::RequestVote{}});
             store->append(raft::Time(ms * 1'000), raft::NodeId(to), PacketLost{id, raft::LossCause::Cut});
         };
         for (int round = 0; round < 50; ++round) {

@@ -40,7 +40,8 @@ std::shared_ptr<TraceStore> handWritten()
     t.deliver(yes);
     t.lead("S1");
     const PacketId early = t.send("S3", "S2", t.requestOf("S3"));
-    const PacketId beat = t.send("S1", "S3", raft::AppendEntries{raft::Term(1), NodeId("S1"), {}, {}, {}, {}, 1});
+    const PacketId beat =
+        t.send("S1", "S3", raft::AppendEntries{raft::Term(1), NodeId("S1"), {}, {}, {}, {}, 1});
     t.deliver(beat);
     t.term("S3", 1);
     t.deliver(early);
@@ -73,7 +74,8 @@ std::set<std::uint64_t> reached(const TraceStore& store, std::uint64_t n, bool p
     for (bool grows = true; grows;) {
         grows = false;
         for (const auto& [from, to] : edges) {
-            if (past ? found.contains(to) && !found.contains(from) : found.contains(from) && !found.contains(to))
+            if (past ? found.contains(to) && !found.contains(from)
+                     : found.contains(from) && !found.contains(to))
                 grows = found.insert(past ? from : to).second || grows;
         }
     }
@@ -141,10 +143,12 @@ private Q_SLOTS:
         for (std::uint64_t n = 1; n <= store->size(); ++n) {
             Event event;
             QVERIFY(store->read(n, event));
-            if (std::holds_alternative<PacketDue>(event.body) || std::holds_alternative<PacketLost>(event.body))
+            if (std::holds_alternative<PacketDue>(event.body)
+                || std::holds_alternative<PacketLost>(event.body))
                 continue;
             const auto lane = *index.laneOf(event.node);
-            const Cone cone = coneOf(index, {lane, n, event.t.count(), lane, n, event.t.count()}, 0, MessageLine::never);
+            const Cone cone =
+                coneOf(index, {lane, n, event.t.count(), lane, n, event.t.count()}, 0, MessageLine::never);
             const auto past = reached(*store, n, true), future = reached(*store, n, false);
             for (std::size_t l = 0; l < index.lanes(); ++l) {
                 std::uint32_t before = 0, after = Cone::none;
@@ -172,7 +176,8 @@ private Q_SLOTS:
         const auto& lost = index.lines().lost();
         QCOMPARE(lost.size(), std::size_t{1});
         const MessageLine& line = index.lines()[lost.front()];
-        const Cone cone = coneOf(index, {line.from, line.sentN, line.sentAt, line.to, 0, 0}, 0, MessageLine::never);
+        const Cone cone =
+            coneOf(index, {line.from, line.sentN, line.sentAt, line.to, 0, 0}, 0, MessageLine::never);
         for (const Cone::Reach& reach : cone.lanes)
             QCOMPARE(reach.after, Cone::none);
         QVERIFY(!cone.holdsBefore(line));
@@ -183,7 +188,9 @@ private Q_SLOTS:
         const auto store = raft::test::syntheticBusyCluster(5, 20'000);
         const FilteredRun index = indexOf(store);
         const MessageLine last = index.lines()[index.lines().size() - 1];
-        const Cone cone = coneOf(index, {last.from, last.sentN, last.sentAt, last.from, last.sentN, last.sentAt}, 0, MessageLine::never, 5);
+        const Cone cone =
+            coneOf(index, {last.from, last.sentN, last.sentAt, last.from, last.sentN, last.sentAt}, 0,
+                   MessageLine::never, 5);
         QVERIFY(!cone.pastIsWhole);
     }
 
@@ -193,7 +200,8 @@ private Q_SLOTS:
         const FilteredRun index = indexOf(store);
         std::set<std::uint64_t> naive; // of S2: its marks, what it sends and what reaches it
         store->forEach(1, store->size(), [&](const Event& event) {
-            const bool isPacket = std::holds_alternative<PacketSent>(event.body) || std::holds_alternative<PacketDelivered>(event.body);
+            const bool isPacket = std::holds_alternative<PacketSent>(event.body)
+                || std::holds_alternative<PacketDelivered>(event.body);
             if (event.node == NodeId("S2") && (isPacket || markOf(event)))
                 naive.insert(event.n);
             return true;

@@ -152,11 +152,11 @@ void record(const QString& options, Time until, std::shared_ptr<const trace::Tra
 }
 
 // What the panel shows when it is opened.
-ui::why::Answer firstAnswer(const trace::TraceStore& store, const trace::ClusterState& state, Time at,
-                            const ui::Subject& selected = {})
+ui::why::Answer firstAnswer(const trace::TraceStore& store, const raft::index::RunIndex& run,
+                            const trace::ClusterState& state, Time at, const ui::Subject& selected = {})
 {
     return ui::why::answerTo(ui::why::questionsFor(selected, state, store).front(),
-                             ui::why::Evidence(state, at, store, ui::indexOf(store)));
+                             ui::why::Evidence(state, at, store, run));
 }
 
 } // namespace
@@ -200,10 +200,11 @@ private Q_SLOTS:
         });
         QCOMPARE(guilty.isEmpty(), *run.kind == '\0');
         trace::History history(store);
+        const auto facts = ui::indexOf(*store);
         const ui::Subject selected =
             *run.selected ? ui::Subject(ui::NodeRef{NodeId(run.selected)}) : ui::Subject();
         for (Time at = from; at <= to; at += (to - from) / 23) {
-            const ui::why::Answer answer = firstAnswer(*store, history.stateAt(at), at, selected);
+            const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at, selected);
             const QString text = ui::text::clock(at) + u' ' + answer.toText();
             QVERIFY2(answer.verdict.contains(guilty.value(0)), qPrintable(text));
             for (const QString& fault : guilty)
@@ -234,8 +235,9 @@ private Q_SLOTS:
         record(QStringLiteral("--append 20/s@1s ") + options, 2s, store);
         QVERIFY(store);
         trace::History history(store);
+        const auto facts = ui::indexOf(*store);
         for (Time at = 1s; at < 2s; at += 37ms) {
-            const ui::why::Answer answer = firstAnswer(*store, history.stateAt(at), at);
+            const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at);
             QVERIFY2(!answer.verdict.contains(u"Cause") && answer.help.isEmpty(),
                      qPrintable(answer.toText()));
         }
@@ -247,12 +249,13 @@ private Q_SLOTS:
         record(QStringLiteral("--nodes 2 --wipe leader@1s --heal-at 1200ms"), 3s, store);
         QVERIFY(store);
         trace::History history(store);
+        const auto facts = ui::indexOf(*store);
         for (Time at = 1s; at < 3s; at += 37ms) {
-            const QString text = firstAnswer(*store, history.stateAt(at), at).toText();
+            const QString text = firstAnswer(*store, facts, history.stateAt(at), at).toText();
             QVERIFY2(!text.contains(u"Only “Force recovery”") && !text.contains(u"No node can win"),
                      qPrintable(text));
         }
-        QVERIFY2(history.current().leader(), qPrintable(firstAnswer(*store, history.current(), 3s).toText()));
+        QVERIFY2(history.current().leader(), qPrintable(firstAnswer(*store, facts, history.current(), 3s).toText()));
     }
 
     void answersAtEveryCaption()
@@ -263,13 +266,14 @@ private Q_SLOTS:
             const auto run = scenario::run(*scenario::find(shipped.name));
             QVERIFY(run);
             trace::History history(run->lab->trace());
+            const auto facts = ui::indexOf(history.store());
             for (const scenario::Moment& moment : run->report.moments) {
                 if (moment.caption.empty())
                     continue;
                 const trace::ClusterState& state = history.stateAfter(moment.n);
                 for (const trace::NodeState& node : state.nodes) {
                     const QString text =
-                        firstAnswer(history.store(), state, state.t, ui::NodeRef{node.id}).toText();
+                        firstAnswer(history.store(), facts, state, state.t, ui::NodeRef{node.id}).toText();
                     QVERIFY2(!text.contains(unfinished), qPrintable(text));
                 }
             }
@@ -298,13 +302,13 @@ private Q_SLOTS:
         trace::History history(run->lab->trace());
         for (const std::size_t caption : {4U, 5U}) {
             const trace::ClusterState& state = history.stateAfter(captions.at(caption - 1).n);
-            const ui::why::Answer answer = firstAnswer(history.store(), state, state.t);
+            const ui::why::Answer answer = firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t);
             QCOMPARE(answer.question.words, QStringLiteral("Why is entry 2 not committed yet?"));
             QVERIFY2(answer.verdict.contains(
                          u"from term 2. S1 can commit it only by committing an entry from its own term, 4."),
                      qPrintable(answer.verdict));
             const QString first =
-                firstAnswer(history.store(), state, state.t, ui::EntryRef{NodeId("S1"), Index(1)}).toText();
+                firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t, ui::EntryRef{NodeId("S1"), Index(1)}).toText();
             QVERIFY2(first.startsWith(u"Why doesn't S1 know that entry 1 is committed?")
                          && first.contains(u"A new leader learns") && !first.contains(u"heartbeats."),
                      qPrintable(first));
