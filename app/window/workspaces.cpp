@@ -172,8 +172,8 @@ void Workspaces::updateTimeline()
 {
     const ui::Session& session = m_context.session;
     m_needsTimeline |= session.isOpen() && (!session.hasCluster() || !session.isFollowing());
-    const bool isShown = m_workspace != Workspace::Learn || m_needsTimeline || m_lessons.wantsTimeline()
-        || m_context.keeper.branches().size() > 1;
+    const bool isShown = m_workspace != Workspace::Learn || m_needsTimeline || m_context.keeper.hasOutside()
+        || m_lessons.wantsTimeline() || m_context.keeper.branches().size() > 1;
     m_timeline.setVisible(isShown);
     QWidget* panel = m_timeline.parentWidget();
     // Qt draws no separator above a panel whose height is exactly fixed.

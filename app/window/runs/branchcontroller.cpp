@@ -52,7 +52,8 @@ std::optional<QString> BranchController::noFork() const
     if (m_session.state().n == 0)
         return tr("Nothing has happened yet.");
     if (!m_session.header().knows(raft::trace::Known::Inputs))
-        return tr("Another program's run cannot be forked, because its timers, disks and code are not recorded.");
+        return tr(
+            "Another program's run cannot be forked, because its timers, disks and code are not recorded.");
     return std::nullopt;
 }
 

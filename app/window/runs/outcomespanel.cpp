@@ -10,6 +10,7 @@
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
+#include <QEvent>
 #include <QHeaderView>
 
 #include <algorithm>
@@ -47,8 +48,8 @@ OutcomesPanel::OutcomesPanel(const WindowContext& context, const Comparison& com
     setSelectionMode(SingleSelection);
     setTabKeyNavigation(false);
     setShowGrid(false);
-    setStyleSheet(QStringLiteral("QTableView::item { padding: 1px 6px; min-height: 0; }"));
-    verticalHeader()->setMinimumSectionSize(0);
+    setStyleSheet(QStringLiteral("QTableView::item { padding: 1px 2px; min-height: 0; }"));
+    verticalHeader()->setStyleSheet(QStringLiteral("QHeaderView::section { padding: 0; }"));
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
@@ -72,6 +73,7 @@ QTableWidgetItem& OutcomesPanel::put(int row, int column, const QString& text)
     if (!item(row, column))
         setItem(row, column, new QTableWidgetItem);
     item(row, column)->setText(text);
+    item(row, column)->setToolTip(text);
     return *item(row, column);
 }
 

@@ -130,7 +130,10 @@ void OutsideController::launch()
     m_shown.reset();
     connect(m_program.get(), &Program::clusterBegan, this, &OutsideController::takeRuns);
     connect(m_program.get(), &Program::printed, this, &OutsideController::print);
-    connect(m_program.get(), &Program::noticed, this, &OutsideController::report);
+    connect(m_program.get(), &Program::noticed, this, [this](const QString& hint) {
+        print(hint);
+        m_news->setWords(hint.simplified());
+    });
     connect(m_program.get(), &Program::finished, this, &OutsideController::finish);
     m_output->clear();
     ui::setKind(m_news, "muted");
@@ -205,7 +208,7 @@ void OutsideController::finish(Program::Outcome outcome, const QString& text)
         report(text);
     } else {
         ui::setKind(m_news, "muted");
-        m_news->setWords(text);
+        m_news->setWords(text.isEmpty() ? tr("The program has ended.") : text);
     }
     takeRuns();
 }

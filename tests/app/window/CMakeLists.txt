@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-foreach(name scenarios forks experiments whatif names complaints start)
+foreach(name scenarios forks experiments whatif names complaints start runs)
   raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window GUI)
 endforeach()
 

@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "app/window/mainwindow.h"
+#include "app/window/runs/comparison.h"
+#include "app/window/runs/outcomespanel.h"
+#include "app/window/scenarios/lessoncontroller.h"
+#include "app/window/startoptions.h"
+#include "app/window/topbar.h"
+#include "raftcore/files/input.h"
+#include "raftcore/files/output.h"
+#include "raftcore/scenario/library.h"
+#include "raftcore/trace/merge.h"
+#include "tests/app/window/answers.h"
+#include "ui/dialogs/whatifdialog.h"
+#include "ui/inspector/inspectorview.h"
+#include "ui/narration/rules.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QMimeData>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QStatusBar>
+
+using namespace std::chrono_literals;
+using raft::NodeId;
+namespace command = raft::cluster::command;
+
+#define EVENTUALLY(condition) QVERIFY2(QTest::qWaitFor([&] { return (condition); }, 30'000), #condition)
+
+namespace {
+
+QString textIn(const QWidget& widget)
+{
+    QStringList texts;
+    for (const QLabel* label : widget.findChildren<QLabel*>()) {
+        if (label->isVisibleTo(&widget))
+            texts << label->text();
+    }
+    return texts.join(u'|');
+}
+
+bool isUp(const ui::Session& session, const char* node)
+{
+    return session.state().node(NodeId(node))->up;
+}
+
+raft::Result<app::StartOptions> parse(const QString& arguments)
+{
+    return app::parseStartOptions(QProcess::splitCommand(QStringLiteral("raftarium ") + arguments));
+}
+
+// S5 misses a second of entries, and starts an election right after the leader has died.
+raft::cluster::LabOptions staleCandidate()
+{
+    raft::cluster::LabOptions options;
+    options.seed = 7;
+    options.delay = 10ms;
+    options.jitter = options.diskLatency = {};
+    const raft::trace::fault::Partition isolated{
+        {}, {{NodeId("S5")}, {NodeId("S1"), NodeId("S2"), NodeId("S3"), NodeId("S4")}}};
+    const auto plan = [&](raft::Time at, const raft::cluster::Command& given) {
+        options.schedule.push_back({at, given, {}, false});
+    };
+    plan(0s, command::AppendStream{{}, "stream", 20});
+    plan(1s, command::Inflict{isolated});
+    plan(2s, command::KillNode{NodeId("S3")});
+    plan(2100ms, command::HealAll{});
+    plan(2150ms, command::TimeOutNode{NodeId("S5")});
+    return options;
+}
+
+} // namespace
+
+// Comparing runs, opening files and running other programs, in the whole window.
+class RunsTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+    ui::ThemeManager m_themes;
+    app::Languages m_languages;
+    std::unique_ptr<app::MainWindow> m_window;
+
+    bool run(const char* action) { return m_window->actions().trigger(QString::fromLatin1(action)); }
+    QString whyNot(const char* action)
+    {
+        return m_window->actions().reason(QString::fromLatin1(action)).value_or(QString());
+    }
+    ui::Session& left() { return m_window->session(); }
+    app::Comparison& comparison() { return *m_window->findChild<app::Comparison*>(); }
+    const ui::Session& right() { return comparison().otherSession(); }
+    QString topBar() { return textIn(*m_window->findChild<app::TopBar*>()); }
+    QString pathOf(const char* name) { return m_folder.filePath(QString::fromLatin1(name)); }
+
+    QString write(const char* name, const std::string& text)
+    {
+        return raft::files::writeFile(pathOf(name).toStdString(), text) ? pathOf(name) : QString();
+    }
+    QString record(const char* name, bool restrictsElections = true)
+    {
+        raft::cluster::LabOptions options = staleCandidate();
+        options.rules.set(raft::Rule::ElectionRestriction, restrictsElections);
+        raft::cluster::Lab lab(options); // without a monitor, so the file states no verdict
+        lab.runUntil(4s);
+        return raft::trace::saveFile(pathOf(name).toStdString(), *lab.trace()) ? pathOf(name) : QString();
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("XDG_DATA_HOME", m_folder.path().toLocal8Bit());
+        QCoreApplication::setOrganizationName(QStringLiteral("Raftarium tests"));
+        QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder.path());
+    }
+    void init()
+    {
+        m_window = std::make_unique<app::MainWindow>(m_themes, m_languages);
+        m_window->show();
+    }
+    void cleanup() { m_window.reset(); }
+
+    void aWhatIfHasTwoVerdictsAndTakesCommandsOnBothSides()
+    {
+        m_window->open({record("run.raftlog")});
+        EVENTUALLY(left().isOpen() && !left().isReading());
+        QVERIFY(run("run.toEnd"));
+        const Answers answers({[](QWidget& dialog) {
+            for (QComboBox* box : dialog.findChildren<QComboBox*>()) {
+                if (const int row =
+                        box->findText(ui::rules::title(raft::Rule::ElectionRestriction), Qt::MatchContains);
+                    row >= 0)
+                    box->setCurrentIndex(row);
+            }
+            dynamic_cast<ui::WhatIfDialog&>(dialog).accept();
+        }});
+        QVERIFY(run("time.whatIf"));
+        EVENTUALLY(topBar().contains(u"SAFETY, LEFT|✓ holds|SAFETY, RIGHT|✕ violated"));
+        const auto* table = m_window->findChild<app::OutcomesPanel*>();
+        EVENTUALLY(table->item(1, 2) && table->item(1, 2)->text().contains(u"29"));
+        QVERIFY(!table->item(1, 1)->text().contains(u"29"));
+
+        left().submit(command::KillNode{NodeId("S1")});
+        EVENTUALLY(!isUp(left(), "S1") && !isUp(right(), "S1"));
+        QCOMPARE(right().state().faults.back().since, left().state().faults.back().since);
+        QVERIFY(run("edit.undo"));
+        EVENTUALLY(isUp(left(), "S1") && isUp(right(), "S1"));
+        QVERIFY(run("edit.redo"));
+        EVENTUALLY(!isUp(left(), "S1") && !isUp(right(), "S1"));
+
+        left().seek(1500ms);
+        EVENTUALLY(table->item(1, 2)->text() == table->item(1, 1)->text());
+        comparison().end();
+        QVERIFY(!topBar().contains(u"RIGHT"));
+    }
+
+    void aRightSideThatIsAheadIsForked()
+    {
+        QVERIFY(m_window->startLab({}, {1.0, true, 2s}));
+        const auto original = m_window->keeper().lab();
+        left().seek(1s);
+        QVERIFY(run("time.fork"));
+        EVENTUALLY(whyNot("time.compare").isEmpty());
+        QVERIFY(run("time.compare"));
+        comparison().findChild<QCheckBox*>()->click();
+        left().submit(
+            command::KillNode{NodeId("S1")}); // From now on, the sides number their faults differently.
+        comparison().findChild<QCheckBox*>()->click();
+        left().submit(command::KillNode{NodeId("S2")});
+        left().submit(command::KillNode{NodeId("S3")});
+        EVENTUALLY(!isUp(left(), "S3") && !isUp(right(), "S3") && !isUp(right(), "S2"));
+        QVERIFY(isUp(right(), "S1"));
+        QVERIFY(original->schedule().empty());
+        left().submit(command::Heal{left().state().faults.at(1).id});
+        m_window->keeper().lab()->runTo(1100ms); // A restart takes a step.
+        EVENTUALLY(isUp(left(), "S2") && isUp(right(), "S2"));
+        QVERIFY(!isUp(right(), "S3"));
+    }
+
+    void twoDroppedRecordingsAreComparedAndJudged()
+    {
+        QMimeData data;
+        data.setUrls({QUrl::fromLocalFile(record("renamed.txt")),
+                      QUrl::fromLocalFile(record("bad.raftlog.gz", false))});
+        QDragEnterEvent enter({9, 9}, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton,
+                              Qt::ShiftModifier);
+        QDropEvent drop({9, 9}, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton, Qt::ShiftModifier);
+        QCoreApplication::sendEvent(m_window.get(), &enter);
+        QCoreApplication::sendEvent(m_window.get(), &drop);
+        QCOMPARE(drop.dropAction(), Qt::CopyAction);
+        EVENTUALLY(comparison().isOn());
+        QVERIFY(run("run.toEnd"));
+        EVENTUALLY(topBar().contains(u"✓ holds|SAFETY, RIGHT|✕ violated"));
+    }
+
+    void aDamagedTailIsNamed()
+    {
+        const std::string text = *raft::files::readText(record("run.raftlog").toStdString(), 10'000'000);
+        m_window->open({write("torn.raftlog", text.substr(0, text.size() / 2))});
+        EVENTUALLY(textIn(*m_window->statusBar()).contains(u"up to line"));
+    }
+
+    void aFolderOfMembersOpensAsOneRun()
+    {
+        QVERIFY(QDir().mkpath(pathOf("members")));
+        raft::trace::Header header;
+        header.mode = raft::trace::Mode::Imported;
+        header.importedFrom = raft::trace::memberRecording;
+        header.started = "2026-01-01T00:00:00.000000Z";
+        header.configuration.voters = {NodeId("A"), NodeId("B"), NodeId("C")};
+        for (const NodeId& node : header.configuration.voters) {
+            header.nodes = {node};
+            raft::trace::TraceStore store(header);
+            store.append({}, node, raft::trace::Started{});
+            QVERIFY(raft::trace::saveFile(pathOf("members/").toStdString() + node.toString() + ".raftlog",
+                                          store));
+        }
+        const Answers none({[](QWidget& dialog) { qWarning() << textIn(dialog) << dialog.close(); }});
+        m_window->open({pathOf("members")});
+        EVENTUALLY(left().isOpen() || none.areGiven());
+        QCOMPARE(left().header().nodes, header.configuration.voters);
+    }
+
+    void lessonsAndLogsAreToldApart()
+    {
+        const QString lesson = write("lesson.json", raft::scenario::toJson(*raft::scenario::find("1")));
+        const QString log = write("lab.log",
+                                  "000100 VOTE S1 becomes candidate in term 1\n000200 LEAD S1 becomes leader "
+                                  "in term 1\n000300 TERM S2 becomes follower in term 1\n");
+        {
+            QString message;
+            const Answers refusal({[&](QWidget& dialog) {
+                message = textIn(dialog);
+                dialog.close();
+            }});
+            m_window->open({lesson, log});
+            QVERIFY(message.contains(u"cannot be opened together"));
+        }
+        m_window->open({lesson});
+        EVENTUALLY(m_window->lessons().isOn());
+        m_window->open({log});
+        const auto confirm = [this] {
+            for (QPushButton* button : m_window->findChildren<QPushButton*>()) {
+                if (button->isDefault() && button->isVisible())
+                    button->click();
+            }
+            return !left().hasCluster();
+        };
+        EVENTUALLY(confirm());
+        EVENTUALLY(topBar().contains(u"partly checked"));
+        QVERIFY(run("view.dock.inspector"));
+        left().select(ui::EventRef{left().trace()->size()});
+        EVENTUALLY(m_window->findChild<ui::InspectorView*>()->toPlainText().contains(u"lab.log, line 3"));
+    }
+
+    void aRangeIsExportedAsAWebPage()
+    {
+        QVERIFY(m_window->startLab(staleCandidate(), {1.0, true, 4s}));
+        left().seek(1s);
+        for (const char* name : {"whole.html", "start.html"}) {
+            const auto chooseRange = [name](QWidget& dialog) {
+                dialog.findChild<QComboBox*>()->setCurrentIndex(*name == 'w' ? 0 : 1);
+                QMetaObject::invokeMethod(&dialog, "accept");
+            };
+            const auto chooseFile = [&](QWidget& dialog) {
+                dialog.findChild<QLineEdit*>()->setText(pathOf(name));
+                QMetaObject::invokeMethod(&dialog, "accept");
+            };
+            const Answers answers({chooseRange, chooseFile});
+            QVERIFY(run("cluster.exportPage"));
+            EVENTUALLY(textIn(*m_window->statusBar()).contains(pathOf(name)));
+        }
+        QCOMPARE_LT(QFileInfo(pathOf("start.html")).size(), QFileInfo(pathOf("whole.html")).size());
+    }
+
+    void optionsOfOtherProgramsAreChecked()
+    {
+        QCOMPARE(parse(QStringLiteral("--tap -- go test -v -run 3A"))->outside->command.join(u' '),
+                 u"go test -v -run 3A");
+        QCOMPARE(parse(QStringLiteral("--exec ./node --nodes 5"))->outside->nodes, std::size_t(5));
+        QCOMPARE(parse(QStringLiteral("--etcd"))->outside->nodes, std::size_t(3));
+        QVERIFY(!parse(QStringLiteral("-- ./node"))->outside);
+        for (const char* wrong :
+             {"--tap --etcd", "--etcd --lab", "--play", "--etcd --until-failure", "--tap --nodes 3"})
+            QVERIFY2(!parse(QString::fromLatin1(wrong)), wrong);
+    }
+
+    void aProgramThatCrashesIsShownAndKept()
+    {
+        const QString node =
+            write("node.py",
+                  "import json, sys\n"
+                  "m = json.loads(input())\n"
+                  "print('<b>ready</b>', file=sys.stderr, flush=True)\n"
+                  "body = {'type': 'init_ok', 'in_reply_to': m['body']['msg_id']}\n"
+                  "print(json.dumps({'src': m['dest'], 'dest': m['src'], 'body': body}), flush=True)\n"
+                  "input()\n"
+                  "sys.exit('out of cheese')\n");
+        m_window->start(*parse(QStringLiteral("--exec python3 --nodes 1 --requests 0 -- \"%1\"").arg(node)));
+        QVERIFY(run("view.dock.inspector"));
+        EVENTUALLY(m_window->findChild<ui::InspectorView*>()->toPlainText().contains(u"<b>ready</b>"));
+        EVENTUALLY(topBar().contains(u"partly checked") && left().state().nodes.front().up);
+        for (const char* action : {"time.fork", "time.whatIf", "cluster.save", "breakpoints.add",
+                                   "cluster.rules.production", "help.tour"})
+            QVERIFY2(!whyNot(action).isEmpty(), action);
+        QVERIFY(run("view.dock.tuning"));
+        EVENTUALLY(textIn(*m_window).contains(u"timers are unknown"));
+
+        QVERIFY(run("cluster.append"));
+        const auto* output =
+            m_window->findChild<QWidget*>(QStringLiteral("programBar"))->findChild<QPlainTextEdit*>();
+        EVENTUALLY(output->isVisible() && output->toPlainText().contains(u"out of cheese"));
+        EVENTUALLY(output->toPlainText().contains(u"Recorded to"));
+        m_window->open({QStandardPaths::locate(QStandardPaths::AppDataLocation,
+                                               QStringLiteral("last-failure.raftlog"))});
+        EVENTUALLY(left().isOpen() && !left().hasCluster());
+        QVERIFY(!output->isVisible());
+    }
+};
+
+QTEST_MAIN(RunsTest)
+#include "tst_runs.moc"
