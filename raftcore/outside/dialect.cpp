@@ -347,10 +347,14 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
         if (!append.entries.empty() && fields.unclear() == nullptr) {
             if (!m_appendBase)
                 m_appendBase = previousTerm <= 0 ? previous : base();
-            fields.require(previousTerm <= 0 ? previous == base() : previous >= base(), previousTermNames);
+            // Only the start of the log has no term, though some programs forget the term of a snapshot.
+            const bool isAtStart = previous == base() && (previousTerm <= 0 || !m_beganEmpty);
+            const bool hasPlaceholder = std::ssize(append.entries) != list.toArray().size();
+            fields.require(isAtStart || (previous > base() && !hasPlaceholder), previousIndexNames);
         }
-        append.prevLogIndex =
-            atLeastZero<Index>((m_appendBase && previous != 0) || previousTerm > 0 ? previous - base() : 0);
+        append.prevLogIndex = atLeastZero<Index>(
+            (m_appendBase && previous != 0) || !append.entries.empty() || previousTerm > 0 ? previous - base()
+                                                                                           : 0);
         append.prevLogTerm = atLeastZero<Term>(append.prevLogIndex.isZero() ? 0 : previousTerm);
     }
     if (!isBare || fields.has(commitNames)) {

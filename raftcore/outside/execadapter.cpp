@@ -221,7 +221,8 @@ private:
             isReady = isReady || node.state == State::Up;
             const bool owesOutput = node.state == State::Starting
                 || (node.state == State::Up && !node.isPaused && node.unanswered >= fewInputs);
-            if (!owesOutput || (node.silence += execTick) < m_options.startTimeout)
+            node.silence += owesOutput ? execTick : Duration();
+            if (!owesOutput || node.silence < m_options.startTimeout)
                 continue;
             fail(node,
                  (node.state == State::Starting
@@ -255,7 +256,8 @@ private:
     void read(Node& node, const QByteArray& line)
     {
         constexpr qsizetype longestQuote = 120, bytesPerLine = 16'384;
-        if ((node.excess += 1 + line.size() / bytesPerLine) > mostExcessLines)
+        node.excess += 1 + line.size() / bytesPerLine;
+        if (node.excess > mostExcessLines)
             return fail(
                 node,
                 OutsideText::tr(

@@ -419,5 +419,3 @@ std::unique_ptr<OutsideCluster> Program::takeCluster()
 }
 
 } // namespace raft::outside
-
-#include "moc_program.cpp"

@@ -53,7 +53,7 @@ void awaitEnd(pid_t program, const sigset_t& awaited)
 [[noreturn]] void executeProgram(char** command)
 {
     ::execv(*command, command);
-    ::dprintf(STDERR_FILENO, "%s: %m\n", *command);
+    std::perror(*command);
     ::_exit(cannotExecute);
 }
 

@@ -30,9 +30,10 @@ public:
         m_silence.setInterval(
             std::chrono::duration_cast<std::chrono::milliseconds>(3 * m_options.startTimeout));
         m_silence.callOnTimeout([this] {
-            m_host.notice(m_child->withTail(OutsideText::tr("The lab has sent no message for %1 s. It may be "
-                                                            "deadlocked; go test -timeout 30s shows where.")
-                                                .arg(m_silence.interval() / 1000)));
+            m_host.notice(m_child->withTail(
+                OutsideText::tr("The lab has sent no message for %1 s. It may be compiling, or "
+                                "deadlocked. To find a deadlock, use go test -timeout 30s.")
+                    .arg(m_silence.interval() / 1000)));
         });
         QObject::connect(&m_server, &QTcpServer::newConnection, &m_context, [this] { accept(); });
     }

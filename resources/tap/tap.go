@@ -152,7 +152,8 @@ func (c *tapCluster) begin() {
 	if err != nil {
 		log.Fatal("cannot reach Raftarium: ", err)
 	}
-	c.lines, c.closed = make(chan tapLine, 1<<12), make(chan struct{})
+	// The queue holds a whole test, so that a busy Raftarium does not change its timing.
+	c.lines, c.closed = make(chan tapLine, 1<<15), make(chan struct{})
 	go tapWrite(conn, c.lines)
 	c.tell(tapLine{Type: "new", ID: c.size, Text: c.title, Token: os.Getenv("RAFTARIUM_TOKEN")})
 	in := json.NewDecoder(conn)

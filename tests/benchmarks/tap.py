@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Measures what the tap adds to an RPC that carries one entry. The target is 100 µs. Usage: tap.py CLI
 
-The RPCs run back to back, so the result includes decoding, recording and checking them.
+The RPCs run back to back, so they compete for the processor with decoding, recording and checking.
 """
 import os
 import re

@@ -172,7 +172,8 @@ void Deriver::replicates(const NodeId& id, const AppendEntries& request)
     Reign& reign = m_reigns[{request.term, id}];
     const Node& state = m_nodes[id];
     Index index = request.prevLogIndex;
-    Term last = request.prevLogTerm;
+    const bool omitsTerm = request.prevLogTerm.isZero() && !request.entries.empty();
+    Term last = omitsTerm ? state.termAt(index) : request.prevLogTerm;
     for (const EntryPtr& entry : request.entries) {
         index = index.next();
         m_entries.try_emplace({entry->term, index}, Seen{entry, last});

@@ -65,7 +65,8 @@ private:
         Term previous; // the term of the entry before it
     };
     using Span = std::pair<Index, Index>;
-    using Reign = std::map<Term, Span>; // where the requests of one leader ended, by the term of their last entry
+    using Reign =
+        std::map<Term, Span>; // where the requests of one leader ended, by the term of their last entry
 
     Node* running(const NodeId& id);
     void raiseTerm(const NodeId& id, Node& state, Term term);

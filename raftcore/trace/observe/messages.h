@@ -12,8 +12,9 @@
 // * Client traffic is a Forward with a `request` other than 0, or a ForwardResult.
 namespace raft::trace {
 
-constexpr std::string_view observedDisk = "unknown";        // Started::disk of such a node
-constexpr std::uint64_t firstOutsideFault = 1'000'000'000; // faults from here on were injected by the program's test
+constexpr std::string_view observedDisk = "unknown"; // Started::disk of such a node
+constexpr std::uint64_t firstOutsideFault =
+    1'000'000'000; // faults from here on were injected by the program's test
 
 // A message that could mean anything. After one, the checks that need every message are no longer made.
 inline Message unrecognizedMessage(std::string text)

@@ -121,6 +121,19 @@ private Q_SLOTS:
         }
     }
 
+    void unclearPositionsAreNotJudged()
+    {
+        Wire w;
+        w.reply(w.vote(s0, s1, 1));
+        w.reply(w.append(s0, s1, 1, {0, 0}, {1}));
+        w.reply(w.append(s0, s1, 1, {1, 0}, {1})); // no term after a snapshot
+        QCOMPARE(w.state.node(s1)->log.lastIndex(), Index(2));
+        QCOMPARE(w.checker.verdict().judged.size(), 8U);
+        w.append(s0, s1, 1, {0, 1}, {1}, 3); // index 0 now seems to be an entry
+        QCOMPARE(w.checker.verdict().judged.size(), 1U);
+        QCOMPARE(w.found(), "");
+    }
+
     void handlersMayFinishInAnyOrder()
     {
         Wire w;
