@@ -187,4 +187,4 @@ void ExercisePanel::resizeEvent(QResizeEvent* event)
 
 } // namespace ui::scenarios
 
-#include "moc_exercisepanel.cpp"
+#include "moc_exercisepanel.cpp" // NOLINT(bugprone-suspicious-include)

@@ -106,4 +106,4 @@ void LessonBar::paintEvent(QPaintEvent*)
 
 } // namespace ui::scenarios
 
-#include "moc_lessonbar.cpp"
+#include "moc_lessonbar.cpp" // NOLINT(bugprone-suspicious-include)

@@ -360,4 +360,4 @@ void ExercisePlayer::handIn()
 
 } // namespace app
 
-#include "moc_exerciseplayer.cpp"
+#include "moc_exerciseplayer.cpp" // NOLINT(bugprone-suspicious-include)

@@ -342,4 +342,4 @@ bool LessonController::mayClose()
 
 } // namespace app
 
-#include "moc_lessoncontroller.cpp"
+#include "moc_lessoncontroller.cpp" // NOLINT(bugprone-suspicious-include)

@@ -376,4 +376,4 @@ void LessonEditor::saveForStudents()
 
 } // namespace app
 
-#include "moc_lessoneditor.cpp"
+#include "moc_lessoneditor.cpp" // NOLINT(bugprone-suspicious-include)

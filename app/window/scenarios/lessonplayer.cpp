@@ -153,4 +153,4 @@ bool LessonPlayer::takeTurn(const std::vector<raft::cluster::Command>& commands)
 
 } // namespace app
 
-#include "moc_lessonplayer.cpp"
+#include "moc_lessonplayer.cpp" // NOLINT(bugprone-suspicious-include)
