@@ -324,7 +324,7 @@ void StoryPanel::showBody()
         setKind(m_next, hasTask ? "" : "primary");
     m_task->setVisible(hasTask);
     m_task->setEnabled(!m_position.isRunning);
-    m_task->setText(hasTask ? withoutMnemonic(tr("Your turn: %1", "a command").arg(caption->task)) : QString());
+    m_task->setText(withoutMnemonic(tr("Your turn: %1", "a command").arg(hasTask ? caption->task : QString())));
     fit();
 }
 

@@ -51,6 +51,7 @@ LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
     connect(m_list, &QListWidget::itemActivated, this, &LessonEditor::editSelected, Qt::QueuedConnection);
     connect(&context.keeper, &ClusterKeeper::changed, this, &LessonEditor::followLab);
     connect(&context.themes, &ui::ThemeManager::changed, this, &LessonEditor::refresh);
+    refresh();
 }
 
 void LessonEditor::begin(LessonDraft draft)
