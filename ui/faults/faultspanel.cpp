@@ -235,7 +235,8 @@ void FaultsPanel::refresh()
     refreshHint();
     m_form->refresh();
     const raft::trace::PacketCounts& sums = m_session.state().packets;
-    m_sums->setVisible(m_session.header().knows(raft::trace::Known::Messages));
+    if (!m_session.header().knows(raft::trace::Known::Messages))
+        return m_sums->clear();
     m_sums->setText(tr("Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight")
                         .arg(text::of(sums.sent), text::of(sums.copies), text::of(sums.delivered), text::of(sums.lostTotal()), text::of(sums.inFlight())));
 }

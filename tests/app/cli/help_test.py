@@ -138,7 +138,8 @@ class HelpTest(unittest.TestCase):
                         ("-cli live --data ", "folder"), ("-cli search tw", "two leaders at once"),
                         ("-cli search 'two l", "two leaders at once"), ("-cli lab --nodes so", "so"),
                         ("-cli scenario run split-v", "split-vote"), ("-cli trace export --format mer", "mermaid"),
-                        (" --theme hi", "high-contrast"), (" so", "some.raftlog"), (" --scenario split-v", "split-vote")]:
+                        (" --theme hi", "high-contrast"), (" so", "some.raftlog"),
+                        (" --scenario split-v", "split-vote")]:
                     with self.subTest(shell=command[0], typed=typed):
                         completed = expect(f"raftarium{typed}\t\n", r"(?s)<<([^$]*?)>>.*ready2")[1]
                         self.assertEqual(completed.rstrip("=/"), wanted)

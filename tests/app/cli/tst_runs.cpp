@@ -76,6 +76,19 @@ private Q_SLOTS:
         QVERIFY(!hash.isEmpty() && run(lab + QStringList{"--schedule", saved}).output.contains(hash));
     }
 
+    void twoRecordingsAreCompared()
+    {
+        const QString a = m_directory.filePath("a.raftlog"), b = m_directory.filePath("b.raftlog");
+        const QStringList lab = QString("lab --nodes 5 --seed 7 --delay 10ms --for 4s --append 20/s --isolate S5@1s --kill S3@2s --heal-at 2100ms --time-out S5@2150ms --quiet --trace").split(u' ');
+        run(lab + QStringList{a});
+        run(lab + QStringList{b, "--rule-off", "election-restriction"});
+        const auto both = QJsonDocument::fromJson(run({"trace", "compare", "--json", a, b}).output.toUtf8());
+        QCOMPARE(both["a"]["safety"].toString(), "holds");
+        QCOMPARE(both["a"]["committed"].toInt(), 79);
+        QCOMPARE(both["b"]["violations"].toInt(), 29);
+        QCOMPARE(run({"trace", "compare", a}).code, 2);
+    }
+
     void helpListsEveryOptionAndEndsWell()
     {
         const Run help = run({QStringLiteral("live"), QStringLiteral("--help-all")});
