@@ -8,7 +8,6 @@
 #include "raftcore/scenario/moves.h"
 
 #include <QCryptographicHash>
-#include <QtEndian>
 
 #include <algorithm>
 
@@ -22,8 +21,9 @@ namespace {
 std::uint64_t seedFor(std::uint64_t seed, const std::string& id, int attempt)
 {
     const std::string text = std::to_string(seed) + ' ' + std::to_string(attempt) + ' ' + id;
-    return qFromBigEndian<quint32>(
-        QCryptographicHash::hash(QByteArray::fromStdString(text), QCryptographicHash::Sha256).constData());
+    const QByteArray hash =
+        QCryptographicHash::hash(QByteArray::fromStdString(text), QCryptographicHash::Sha256);
+    return hash.left(4).toHex().toUInt(nullptr, 16);
 }
 
 Result<Ok> prepare(Assignment& assignment, std::uint64_t seed)
