@@ -118,6 +118,10 @@ function(raftarium_library name)
     target_link_libraries(${name} PUBLIC ${arg_LINK} PRIVATE $<BUILD_INTERFACE:raftarium_warnings> ${arg_PRIVATE_LINK})
     target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
       RAFTARIUM_VERSION="${PROJECT_VERSION}")
+    # Code that does not run for every event or frame compiles a third faster with light optimization.
+    if(name MATCHES "^(app|ui)_|^raftcore_(scenario|course)$" AND NOT name MATCHES "^ui_(cluster|logs|session|spacetime|timeline)$")
+      target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-Og>)
+    endif()
     if(RAFTARIUM_UNITY AND "Qt6::Widgets" IN_LIST arg_LINK)
       use_precompiled_headers(${name} headers_gui)
     elseif(TARGET headers_core AND "Qt6::Core" IN_LIST arg_LINK)

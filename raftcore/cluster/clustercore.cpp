@@ -5,7 +5,7 @@
 #include "raftcore/cluster/loadedstate.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/node/keyvaluemachine.h"
-#include "raftcore/trace/jsontext.h"
+#include "raftcore/node/nodeevents.h"
 
 #include <algorithm>
 #include <cassert>
@@ -146,38 +146,7 @@ bool ClusterCore::handle(const item::RequestsWait& wait)
 
 void ClusterCore::recordRequest(const NodeId& node, const ClientRequest& request)
 {
-    trace::Requested event;
-    event.client = request.client;
-    event.serial = request.serial;
-    std::visit(Overloaded{
-                   [&event](const AppendRequest& append) {
-                       event.entries = append.entries;
-                       event.prevLogIndex = append.prevLogIndex;
-                       event.prevLogTerm = append.prevLogTerm;
-                       event.session = append.session;
-                       event.acknowledged = append.acknowledged;
-                   },
-                   [&event](const RangeRequest& range) {
-                       event.op = trace::ClientOp::Range;
-                       event.from = range.from;
-                       event.to = range.to;
-                   },
-                   [&event](const ReadRequest& read) {
-                       event.op = trace::ClientOp::Read;
-                       event.query = read.query;
-                       event.mode = read.mode;
-                   },
-                   [&event](const RegisterRequest& opening) {
-                       event.op = trace::ClientOp::Register;
-                       event.limit = opening.limit;
-                   },
-                   [&event](const CloseRequest& close) {
-                       event.op = trace::ClientOp::Close;
-                       event.session = close.session;
-                   },
-               },
-               request.body);
-    record(node, std::move(event));
+    record(node, requestEvent(request));
 }
 
 // ---------------------------------------------------------------- packets
@@ -400,22 +369,7 @@ void ClusterCore::bringUp(const NodeId& id, DiskContents contents)
     settleWrites(node);
     bringDisk(node, contents);
     const Restored& restored = contents.restored;
-    trace::Started started;
-    started.incarnation = restored.incarnation;
-    started.disk = contents.diskId;
-    started.term = restored.currentTerm;
-    started.votedFor = restored.votedFor;
-    started.commitIndex = std::min(restored.commitIndex, restored.log.lastIndex());
-    started.firstIndex = restored.log.firstIndex();
-    started.lastIndex = restored.log.lastIndex();
-    started.lastTerm = restored.log.lastTerm();
-    if (restored.snapshot) {
-        started.commitIndex = std::max(started.commitIndex, restored.snapshot->index); // §7
-        started.snapshotIndex = restored.snapshot->index;
-        started.snapshotTerm = restored.snapshot->term;
-        started.snapshotHash = trace::toHex16(restored.snapshot->stateHash);
-    }
-    record(id, std::move(started));
+    record(id, startedEvent(restored, contents.diskId));
     if (std::find(m_seen.begin(), m_seen.end(), id) == m_seen.end()) {
         m_seen.push_back(id);
         if (restored.snapshot)

@@ -2,31 +2,15 @@
 #include "raftcore/cluster/loadedstate.h"
 
 #include "raftcore/node/keyvaluemachine.h"
+#include "raftcore/node/nodeevents.h"
 #include "raftcore/node/snapshotcodec.h"
 
 namespace raft::cluster {
 
-namespace {
-
-constexpr std::size_t longestState = 512U << 10U; // bytes of a state
-
-} // namespace
-
 std::optional<trace::StateLoaded> loadedState(const Snapshot& snapshot, const Log& log)
 {
     KeyValueMachine machine;
-    SessionTable sessions;
-    if (snapshot.data.size() > longestState || !restoreState(snapshot.data, machine, sessions))
-        return std::nullopt;
-    trace::StateLoaded state;
-    state.index = snapshot.index;
-    state.baseTerm = log.baseTerm();
-    state.configuration = snapshot.configuration;
-    state.configurationIndex = snapshot.configurationIndex;
-    for (StateChange& pair : machine.contents())
-        state.contents.push_back({std::move(pair.key), std::move(pair.value)});
-    state.sessions = sessions.snapshot();
-    return state;
+    return stateEvent(snapshot, log, machine);
 }
 
 SnapshotPtr snapshotOf(const trace::StateLoaded& state, Term term, std::uint64_t hash)

@@ -2,6 +2,7 @@
 #include "raftcore/cluster/servernode.h"
 
 #include "raftcore/cluster/clustercore.h"
+#include "raftcore/node/nodeevents.h"
 
 #include <algorithm>
 
@@ -21,15 +22,7 @@ void ServerNode::write(Persist persist)
 {
     if (crash)
         return;
-    trace::WriteStarted event;
-    event.token = persist.token;
-    event.term = persist.currentTerm;
-    event.votedFor = persist.votedFor;
-    event.commitIndex = std::max(persist.commitIndex, persist.snapshotIndex); // §7: it stands for what was committed
-    event.lastIndex = persist.lastIndex;
-    event.lastTerm = persist.lastTerm;
-    event.snapshotIndex = persist.snapshotIndex;
-    m_core.record(m_id, std::move(event));
+    m_core.record(m_id, writeEvent(persist));
     noteWrite(persist);
     const Write& write = writes.back();
     if (write.promises && comesTo(trace::CrashPoint::BeforeVoteDurable))
@@ -177,14 +170,7 @@ void ServerNode::applied(Index index, Term term, std::uint64_t stateHash, const 
 {
     if (crash)
         return;
-    trace::Applied event;
-    event.index = index;
-    event.term = term;
-    event.hash = stateHash;
-    event.duplicate = duplicate;
-    for (const StateChange& change : changes)
-        event.changes.push_back(trace::KeyChange{change.key, change.value});
-    m_core.record(m_id, std::move(event));
+    m_core.record(m_id, appliedEvent(index, term, stateHash, changes, duplicate));
 }
 
 void ServerNode::failed(const std::string& error)
@@ -201,24 +187,7 @@ void ServerNode::answer(const std::string& client, std::uint64_t serial, const A
     }
     if (m_core.hasGivenUp(client, serial))
         return;
-    trace::Responded event;
-    event.client = client;
-    event.serial = serial;
-    std::visit(Overloaded{
-                   [&](const RequestAccepted& accepted) {
-                       event.outcome = trace::Outcome::Ok;
-                       event.index = accepted.lastIndex;
-                       event.result = accepted.result;
-                       event.mode = accepted.mode;
-                   },
-                   [&](const RequestRejected& rejected) {
-                       event.outcome = rejected.kind == RequestRejected::Class::Refused ? trace::Outcome::Refused
-                                                                                         : trace::Outcome::Unknown;
-                       event.why = rejected.reason;
-                   },
-               },
-               answer);
-    m_core.record(m_id, std::move(event));
+    m_core.record(m_id, responseEvent(client, serial, answer));
     m_core.answered(m_id, client, serial, answer);
 }
 

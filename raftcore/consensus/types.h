@@ -83,7 +83,6 @@ public:
 
     friend constexpr bool operator==(const NodeId& a, const NodeId& b) // the default would call memcmp
     {
-        using Words = std::array<std::uint64_t, 2>;
         const auto x = std::bit_cast<Words>(a.m_bytes), y = std::bit_cast<Words>(b.m_bytes);
         return x[0] == y[0] && x[1] == y[1];
     }

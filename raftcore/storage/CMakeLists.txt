@@ -22,4 +22,5 @@ raftarium_library(raftcore_storage
     volume.cpp volume.h
     witness.cpp witness.h
   LINK raftcore_consensus raftcore_files Qt6::Core Qt6::Sql
-  PRIVATE_LINK SQLite::SQLite3 ZLIB::ZLIB)
+  PRIVATE_LINK ${SQLite3_LIBRARIES} ZLIB::ZLIB)
+target_include_directories(raftcore_storage SYSTEM PRIVATE ${SQLite3_INCLUDE_DIRS})

@@ -87,7 +87,7 @@ Result<Ok> DatabaseWriter::makeTables()
             statements += sql;
     }
     statements += QStringLiteral("PRAGMA user_version = %1").arg(schema::formatVersion);
-    for (const QString& sql : qAsConst(statements)) {
+    for (const QString& sql : std::as_const(statements)) {
         if (const auto done = m_connection.execute(sql); !done)
             return done.error();
     }
@@ -125,7 +125,7 @@ Result<Ok> fillNewDatabase(const SqliteConnection& connection, const schema::Met
                            QStringLiteral("PRAGMA application_id = %1").arg(schema::applicationId),
                            QStringLiteral("PRAGMA user_version = %1").arg(schema::formatVersion)};
     statements += schema::statements();
-    for (const QString& sql : qAsConst(statements)) {
+    for (const QString& sql : std::as_const(statements)) {
         if (const auto done = connection.execute(sql); !done)
             return done.error();
     }

@@ -197,7 +197,7 @@ Result<Ok> SqliteFile::openForWriting()
         QStringLiteral("PRAGMA cache_size = -1024"), QStringLiteral("PRAGMA journal_size_limit = %1").arg(logBytes)};
     if (m_options.maxPages > 0)
         statements += QStringLiteral("PRAGMA max_page_count = %1").arg(m_options.maxPages);
-    for (const QString& sql : qAsConst(statements)) {
+    for (const QString& sql : std::as_const(statements)) {
         if (const auto done = m_connection->execute(sql); !done)
             return done.error();
     }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
 find_path(B2_INCLUDE_DIR blake2.h REQUIRED) # libb2
+find_library(B2_LIBRARY b2 REQUIRED)
 raftarium_library(raftcore_trace
   SOURCES
     binarycodec.cpp
@@ -24,12 +25,13 @@ raftarium_library(raftcore_trace
     jsontext.cpp
     jsonwriter.cpp
     keyvalues.cpp
+    merge.cpp
     leadership.cpp
     quickreader.cpp
     spilledlist.cpp
     store.cpp
   LINK raftcore_consensus raftcore_files ZLIB::ZLIB Threads::Threads
-  PRIVATE_LINK b2)
+  PRIVATE_LINK ${B2_LIBRARY})
 add_subdirectory(export)
 add_subdirectory(observe)
 add_subdirectory(import)

@@ -13,6 +13,7 @@
 #include "ui/logs/logsview.h"
 #include "ui/logs/minimapview.h"
 #include "ui/members/membersboard.h"
+#include "raftcore/index/runindex.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
 #include "ui/theme/thememanager.h"
@@ -179,10 +180,7 @@ private:
             SpaceTimeView(session, themes).drawOn(painter, size, theme);
         };
         const auto line = [this](QPainter& painter, QSizeF size, const Theme& theme, double) {
-            timeline::TimelineModel model;
-            model.open(run);
-            while (model.work(10'000)) {
-            }
+            const auto& model = session.index().timeline();
             const timeline::Layout layout = timeline::layOut(model, timeline::measuresOf(theme), size, timeline::wholeRun(run->lastTime()), run->lastTime(), 0);
             timeline::TimelinePainter(painter, theme, model, layout).draw(QRectF(QPointF(), size), {});
         };
