@@ -68,7 +68,10 @@ Result<MemberPart> readPart(const std::string& path)
 // Reads the parts of one node in order.
 class MemberCursor {
 public:
-    MemberCursor(const std::vector<MemberPart>& parts, Time origin) : m_parts(&parts), m_shift(-origin) { fill(); }
+    MemberCursor(const std::vector<MemberPart>& parts, Time origin) : m_parts(&parts), m_shift(-origin)
+    {
+        fill();
+    }
 
     bool isAtEnd() const { return m_events.empty(); }
     const Event& next() const { return m_events.front(); }
@@ -98,7 +101,8 @@ private:
         while (m_events.empty() && m_part < m_parts->size()) {
             const MemberPart& part = (*m_parts)[m_part];
             if (m_read < part.store->size()) {
-                part.store->forEach(m_read + 1, m_read + atOnce, [this](const Event& event) { return keep(event); });
+                part.store->forEach(m_read + 1, m_read + atOnce,
+                                    [this](const Event& event) { return keep(event); });
                 m_read += atOnce;
             } else if (m_isUp) {
                 keep({0, part.store->lastTime(), part.node, Stopped{why::Killed{}}});
@@ -112,7 +116,8 @@ private:
     bool keep(const Event& event)
     {
         const EventBody& body = event.body;
-        const bool isFromDisk = std::holds_alternative<Loaded>(body) || std::holds_alternative<StateLoaded>(body);
+        const bool isFromDisk =
+            std::holds_alternative<Loaded>(body) || std::holds_alternative<StateLoaded>(body);
         const bool isKnown = isFromDisk && m_part > 0; // the earlier parts show how it got there
         if (!isKnown && !std::holds_alternative<Ended>(body)) {
             m_isUp = !std::holds_alternative<Stopped>(body);
@@ -172,7 +177,8 @@ private:
             header.started = std::min(header.started, parts.front().store->header().started);
             for (std::size_t k = 1; k < parts.size(); ++k) {
                 const Started &before = parts[k - 1].started, &after = parts[k].started;
-                isComplete = isComplete && after.disk == before.disk && after.incarnation == before.incarnation.next();
+                isComplete =
+                    isComplete && after.disk == before.disk && after.incarnation == before.incarnation.next();
             }
         }
         if (isComplete && header.known) {
@@ -220,7 +226,8 @@ private:
                     first = &cursor;
             }
             if (first == nullptr)
-                return Error{files::ErrorText::tr("the recordings contradict each other about the order of messages")};
+                return Error{
+                    files::ErrorText::tr("the recordings contradict each other about the order of messages")};
             take(first->take(m_now));
             std::erase_if(cursors, [](const MemberCursor& cursor) { return cursor.isAtEnd(); });
         }
@@ -261,7 +268,8 @@ private:
         if (packet->arrival)
             put(sent.to, PacketDue{sent.id, packet->arrival, PacketPlace::Link});
         else
-            put(sent.to, PacketLost{sent.id, m_up.contains(sent.to) ? LossCause::Loss : LossCause::ReceiverDown});
+            put(sent.to,
+                PacketLost{sent.id, m_up.contains(sent.to) ? LossCause::Loss : LossCause::ReceiverDown});
     }
 
     void put(const NodeId& node, EventBody body)
@@ -285,7 +293,9 @@ private:
 bool isMemberRecording(const std::string& path)
 {
     bool isMember = false;
-    const auto onHeader = [&isMember](const Header& header) { isMember = header.importedFrom == memberRecording; };
+    const auto onHeader = [&isMember](const Header& header) {
+        isMember = header.importedFrom == memberRecording;
+    };
     return streamFile(path, onHeader, [](const Event&) { return false; }) && isMember;
 }
 

@@ -24,7 +24,9 @@ std::uint64_t lastForcedRecovery(const Evidence& evidence)
 bool tellForcedRecovery(const Evidence& evidence, Answer& answer)
 {
     const auto forced = evidence.event(lastForcedRecovery(evidence));
-    if (!forced || evidence.first(evidence.all<CommitAdvanced, Stopped>(forced->node), forced->n, evidence.state.n) != 0)
+    if (!forced
+        || evidence.first(evidence.all<CommitAdvanced, Stopped>(forced->node), forced->n, evidence.state.n)
+            != 0)
         return false;
     addSentence(answer.verdict,
                 Tr::tr("Force recovery is in progress: %1 needs replies from a majority of the voters, "
@@ -46,8 +48,7 @@ bool mayAbstain(const ClusterState& state)
 
 std::optional<trace::Event> lostWrites(const Evidence& evidence, const NodeState& node)
 {
-    const auto event =
-        evidence.event(evidence.last(evidence.all<DiskChanged, EntryAppended>(node.id)));
+    const auto event = evidence.event(evidence.last(evidence.all<DiskChanged, EntryAppended>(node.id)));
     return event && std::holds_alternative<DiskChanged>(event->body) ? event : std::nullopt;
 }
 

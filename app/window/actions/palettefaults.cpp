@@ -174,7 +174,8 @@ fault::Delay delayOn(const ui::Session& session, const Direction& link)
     return now;
 }
 
-Result<Commands> onLinks(const ui::Session& session, const Verb& verb, PaletteArguments given, std::uint64_t amount)
+Result<Commands> onLinks(const ui::Session& session, const Verb& verb, PaletteArguments given,
+                         std::uint64_t amount)
 {
     // A network has jitter without a fault, too, so there may be nothing to heal.
     if (verb.name == "jitter" && !given.on.value_or(true)) {
@@ -211,9 +212,10 @@ void addLinkFault(const PaletteSection& section, ui::Session& session, const Ver
     entry.nodes = entry.asksForValue ? PaletteCommand::Nodes::Links : PaletteCommand::Nodes::TwoSides;
     if (entry.asksForValue)
         entry.defaults << suggestedAmount(verb);
-    makeFaultCommand(entry, session, [&session, &verb](const PaletteArguments& given, const Amounts& amounts) {
-        return onLinks(session, verb, given, amounts.empty() ? 0 : amounts.front());
-    });
+    makeFaultCommand(entry, session,
+                     [&session, &verb](const PaletteArguments& given, const Amounts& amounts) {
+                         return onLinks(session, verb, given, amounts.empty() ? 0 : amounts.front());
+                     });
 }
 
 // Works link by link, so it also opens a gap in a partition.

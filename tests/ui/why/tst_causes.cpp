@@ -255,7 +255,8 @@ private Q_SLOTS:
             QVERIFY2(!text.contains(u"Only “Force recovery”") && !text.contains(u"No node can win"),
                      qPrintable(text));
         }
-        QVERIFY2(history.current().leader(), qPrintable(firstAnswer(*store, facts, history.current(), 3s).toText()));
+        QVERIFY2(history.current().leader(),
+                 qPrintable(firstAnswer(*store, facts, history.current(), 3s).toText()));
     }
 
     void answersAtEveryCaption()
@@ -302,13 +303,15 @@ private Q_SLOTS:
         trace::History history(run->lab->trace());
         for (const std::size_t caption : {4U, 5U}) {
             const trace::ClusterState& state = history.stateAfter(captions.at(caption - 1).n);
-            const ui::why::Answer answer = firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t);
+            const ui::why::Answer answer =
+                firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t);
             QCOMPARE(answer.question.words, QStringLiteral("Why is entry 2 not committed yet?"));
             QVERIFY2(answer.verdict.contains(
                          u"from term 2. S1 can commit it only by committing an entry from its own term, 4."),
                      qPrintable(answer.verdict));
-            const QString first =
-                firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t, ui::EntryRef{NodeId("S1"), Index(1)}).toText();
+            const QString first = firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t,
+                                              ui::EntryRef{NodeId("S1"), Index(1)})
+                                      .toText();
             QVERIFY2(first.startsWith(u"Why doesn't S1 know that entry 1 is committed?")
                          && first.contains(u"A new leader learns") && !first.contains(u"heartbeats."),
                      qPrintable(first));
