@@ -297,6 +297,167 @@
     </message>
 </context>
 <context>
+    <name>ExportTr</name>
+    <message>
+        <source>Convert a recording to a web page or for another tool.</source>
+        <translation>将运行记录转换为网页或其他工具的格式。</translation>
+    </message>
+    <message>
+        <source>Formats: %1.
+A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
+        <translation>格式：%1。
+所选格式无法表示的运行会被拒绝。文件名 - 表示标准输入。各格式详见 docs/exports.md。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>The format.</source>
+        <translation>格式。</translation>
+    </message>
+    <message>
+        <source>Omit events before this time, such as 2s.</source>
+        <translation>省略此时间（如 2s）之前的事件。</translation>
+    </message>
+    <message>
+        <source>Omit events after this time.</source>
+        <translation>省略此时间之后的事件。</translation>
+    </message>
+    <message>
+        <source>The file to write; - is standard output.</source>
+        <translation>要写入的文件；- 表示标准输出。</translation>
+    </message>
+</context>
+<context>
+    <name>FilmTr</name>
+    <message>
+        <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
+        <translation>运行过长，无法导出为网页：共有 %1 个事件，而一个网页最多容纳 %2 个。请缩小范围，例如 %3 到 %4（--from %3 --to %4）</translation>
+    </message>
+</context>
+<context>
+    <name>GradeTr</name>
+    <message>
+        <source>Grade the submissions for an exercise.</source>
+        <translation>批改某个练习的作业。</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
+        <translation>依据教师版练习重放每份作业。文件夹代表其中及其子文件夹中的所有文件。每个文件一行结果：solved（已解出）、unsolved（未解出）、forbidden（违规）、changed（被改动）、damaged（损坏）或 over-limit（超限）。
+退出码：0 = 每个文件都有结果，2 = 参数或练习无效，3 = 无法写入表格。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>Also write the table to this file as CSV.</source>
+        <translation>同时将表格以 CSV 格式写入此文件。</translation>
+    </message>
+    <message>
+        <source>Print the table as JSON.</source>
+        <translation>以 JSON 输出表格。</translation>
+    </message>
+</context>
+<context>
+    <name>ImportCommand</name>
+    <message>
+        <source>Convert another program&apos;s log to a recording.</source>
+        <translation>将其他程序的日志转换为运行记录。</translation>
+    </message>
+    <message>
+        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
+        <translation>可读取课程实验、etcd、hashicorp/raft 和 ShiViz 的日志。各节点的文件按时间合并。不加 -o 时只列出日志中的各次运行。
+文件夹代表其中的日志，- 表示标准输入。识别出的行过少时退出码为 3。日志行和模式详见 docs/logs.md。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>The recording to write; - is standard output.</source>
+        <translation>要写入的运行记录；- 表示标准输出。</translation>
+    </message>
+    <message>
+        <source>A run&apos;s number, or part of its name. The default is the first failed test, or else the first run.</source>
+        <translation>运行的编号或部分名称。默认为第一个失败的测试，若没有则为第一次运行。</translation>
+    </message>
+    <message>
+        <source>Show how each line of the run was read.</source>
+        <translation>显示该运行每一行的解析结果。</translation>
+    </message>
+    <message>
+        <source>Say what a kind of line means. You can repeat this option.</source>
+        <translation>指定某类日志行的含义。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Keep each --pattern for later imports.</source>
+        <translation>保存每个 --pattern 供以后导入时使用。</translation>
+    </message>
+    <message>
+        <source>Use these patterns instead of the saved ones.</source>
+        <translation>使用这些模式，而非已保存的模式。</translation>
+    </message>
+    <message>
+        <source>Use this format instead of detecting it.</source>
+        <translation>使用此格式，不自动检测。</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>输出一个 JSON 对象。</translation>
+    </message>
+</context>
+<context>
+    <name>PublishTr</name>
+    <message>
+        <source>Write to this file. “-” is standard output.</source>
+        <translation>写入此文件。“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Write a lesson or a course as a web page.</source>
+        <translation>将一节或整套课程导出为网页。</translation>
+    </message>
+    <message>
+        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
+        <translation>网页是可离线播放的单个 HTML 文件。可指定一节课程、课程文件夹、课程集文件，或用“all”表示内置课程集。练习不含答案和解法。
+退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入网页。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>The page&apos;s language, such as de or zh_CN.</source>
+        <translation>网页的语言，如 de 或 zh_CN。</translation>
+    </message>
+    <message>
+        <source>The only format is html.</source>
+        <translation>仅支持 html 格式。</translation>
+    </message>
+    <message>
+        <source>Write the students&apos; copy of an exercise.</source>
+        <translation>生成练习的学生版。</translation>
+    </message>
+    <message>
+        <source>The copy has no answer keys, explanations or solution. Its translations go into folders beside it.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not be written.</source>
+        <translation>学生版不含答案、解析和解法。其译文写入同级的文件夹中。
+退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入学生版。</translation>
+    </message>
+    <message>
+        <source>Write the solution instead, as a submission. Students can open it in the window.</source>
+        <translation>改为以作业形式写出解法。学生可在窗口中打开。</translation>
+    </message>
+    <message>
+        <source>With --solution, solve it for this student.</source>
+        <translation>与 --solution 同用：为这名学生生成解法。</translation>
+    </message>
+</context>
+<context>
     <name>RaftNode</name>
     <message>
         <source>The node&apos;s own id must be among the members.</source>
@@ -377,6 +538,367 @@
     </message>
 </context>
 <context>
+    <name>ScenarioTr</name>
+    <message>
+        <source>List the built-in lessons or exercises.</source>
+        <translation>列出内置课程或练习。</translation>
+    </message>
+    <message>
+        <source>Each line shows a name, a title and the variants.</source>
+        <translation>每行显示名称、标题和变体。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>List the exercises instead of the lessons.</source>
+        <translation>列出练习而非课程。</translation>
+    </message>
+    <message>
+        <source>Check scenario files for errors.</source>
+        <translation>检查场景文件是否有误。</translation>
+    </message>
+    <message>
+        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
+Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
+        <translation>同时检查各文件附带的译文。练习的解法必须能达成目标，且不做任何操作时不得达成目标。
+退出码：0 = 没有错误，2 = 参数或文件无效。</translation>
+    </message>
+    <message>
+        <source>Run lessons and other scenarios.</source>
+        <translation>运行课程和其他场景。</translation>
+    </message>
+    <message>
+        <source>A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.
+Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
+        <translation>场景是按脚本进行的运行，既是课程也是测试。可指定名称、课程编号、文件或“all”。
+退出码：0 = 全部通过，1 = 有预期未满足，2 = 参数或文件无效，3 = 运行失败。</translation>
+    </message>
+    <message>
+        <source>Run only this variant. It is “standard” or one that the scenario defines. Can be repeated.</source>
+        <translation>只运行此变体：“standard”或场景定义的变体。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Print the reports as JSON.</source>
+        <translation>以 JSON 输出报告。</translation>
+    </message>
+    <message>
+        <source>Write the reports to this file as JUnit XML.</source>
+        <translation>将报告以 JUnit XML 格式写入此文件。</translation>
+    </message>
+    <message>
+        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
+        <translation>将运行记录到文件（.raftlog 或 .raftlog.gz）。若有多次运行，则记录最后一次。</translation>
+    </message>
+    <message>
+        <source>Run over real sockets instead of in the Lab.</source>
+        <translation>通过真实套接字运行，而非在实验室中。</translation>
+    </message>
+    <message>
+        <source>Print only results and failures.</source>
+        <translation>只输出结果和失败信息。</translation>
+    </message>
+</context>
+<context>
+    <name>Tr</name>
+    <message>
+        <source>The same arguments give the same results.</source>
+        <translation>参数相同，结果就相同。</translation>
+    </message>
+    <message>
+        <source>“%1” measures %2.</source>
+        <translation>“%1”测量%2。</translation>
+    </message>
+    <message>
+        <source>The number of runs per group.</source>
+        <translation>每组的运行次数。</translation>
+    </message>
+    <message>
+        <source>The seed for all random choices.</source>
+        <translation>所有随机选择所用的种子。</translation>
+    </message>
+    <message>
+        <source>Run only this group, such as 150-200. Can be repeated.</source>
+        <translation>只运行此组，如 150-200。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Write all measurements to this file. “-” is standard output.</source>
+        <translation>将所有测量值写入此文件。“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Vary one setting over many runs in the Lab.</source>
+        <translation>在实验室中改变一项设置并多次运行。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>Write the man pages and shell completion of both programs to DIR/man and DIR/completion.</source>
+        <translation>将两个程序的手册页和 shell 补全脚本写入 DIR/man 和 DIR/completion。</translation>
+    </message>
+    <message>
+        <source>Explain a topic or a command.</source>
+        <translation>说明某个主题或命令。</translation>
+    </message>
+    <message>
+        <source>The topics are %1.</source>
+        <translation>主题有：%1。</translation>
+    </message>
+    <message>
+        <source>Stop after this much cluster time.</source>
+        <translation>经过这么长的集群时间后停止。</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network.</source>
+        <translation>超时和网络所用的种子。</translation>
+    </message>
+    <message>
+        <source>Inject random faults. They are the ones that “soak” uses for this seed, all within Raft&apos;s fault model.</source>
+        <translation>注入随机故障。与“soak”对此种子使用的故障相同，均在 Raft 故障模型之内。</translation>
+    </message>
+    <message>
+        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
+        <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
+    </message>
+    <message>
+        <source>Run the timed commands in this file (docs/scenarios.md).</source>
+        <translation>执行此文件中的定时命令（docs/scenarios.md）。</translation>
+    </message>
+    <message>
+        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
+        <translation>将所有命令保存到此文件，以便用 --schedule 重现运行。</translation>
+    </message>
+    <message>
+        <source>Run a cluster in virtual time, as fast as possible.</source>
+        <translation>以虚拟时间全速运行集群。</translation>
+    </message>
+    <message>
+        <source>The same arguments always give the same run. The exit code is 1 if a property was violated.</source>
+        <translation>参数相同，运行就总是相同。有性质被违反时退出码为 1。</translation>
+    </message>
+    <message>
+        <source>The speed, 0.001 to 10 times real time.</source>
+        <translation>速度，为真实时间的 0.001 到 10 倍。</translation>
+    </message>
+    <message>
+        <source>Keep the disks in this directory. A cluster already there is reopened with its own nodes, timers, limits and rules. By default, disks are temporary.</source>
+        <translation>将磁盘保存在此目录中。若其中已有集群，则按其原有的节点、定时器、限制和规则重新打开。默认使用临时磁盘。</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network. The default is random.</source>
+        <translation>超时和网络所用的种子。默认随机。</translation>
+    </message>
+    <message>
+        <source>Inject random faults, drawn from this seed.</source>
+        <translation>注入由此种子生成的随机故障。</translation>
+    </message>
+    <message>
+        <source>Keep the disks in memory: nothing is durable.</source>
+        <translation>将磁盘保存在内存中：不持久保存任何内容。</translation>
+    </message>
+    <message>
+        <source>Bind to this address instead of loopback; needs --key-file.</source>
+        <translation>绑定到此地址而非环回地址；需要 --key-file。</translation>
+    </message>
+    <message>
+        <source>A file with the key that authenticates every datagram (at least 16 bytes).</source>
+        <translation>密钥文件，用于认证每个数据报（至少 16 字节）。</translation>
+    </message>
+    <message>
+        <source>Run a real cluster over UDP and describe what happens.</source>
+        <translation>通过 UDP 运行真实集群并描述其过程。</translation>
+    </message>
+    <message>
+        <source>Ctrl+C ends the run with a summary. The exit code is 1 if a property was violated.</source>
+        <translation>按 Ctrl+C 结束运行并显示摘要。有性质被违反时退出码为 1。</translation>
+    </message>
+    <message>
+        <source>The recording to write; “-” is standard output.</source>
+        <translation>要写入的运行记录；“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Join the recordings of embedded nodes into one run.</source>
+        <translation>将各嵌入式节点的运行记录合并为一次运行。</translation>
+    </message>
+    <message>
+        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
+        <translation>事件按时间和节点间的消息排序。节点的记录方法见 docs/embedding.md。</translation>
+    </message>
+    <message>
+        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
+        <translation>在测试运行时检查你的 MIT 6.5840（6.824）实验。</translation>
+    </message>
+    <message>
+        <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
+Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
+        <translation>请在实验的 raft 目录中运行。默认命令为“go test”。不会改动你的文件。
+每个测试都是一次独立的运行，节点为 S0、S1 等。--trace 保留第一次失败的运行，若没有则保留最后一次。</translation>
+    </message>
+    <message>
+        <source>Run and check nodes that speak Maelstrom&apos;s protocol.</source>
+        <translation>运行并检查使用 Maelstrom 协议的节点。</translation>
+    </message>
+    <message>
+        <source>Starts the program once for each node (n1, n2 and so on), sends it lin-kv requests, and checks its messages and linearizability.</source>
+        <translation>为每个节点（n1、n2 等）各启动一次程序，向其发送 lin-kv 请求，并检查其消息和线性一致性。</translation>
+    </message>
+    <message>
+        <source>Run and check a real etcd cluster.</source>
+        <translation>运行并检查真实的 etcd 集群。</translation>
+    </message>
+    <message>
+        <source>Starts etcd members on loopback, behind a proxy that reads their messages and injects faults. The default program is the etcd on the PATH.</source>
+        <translation>在环回地址上启动 etcd 成员，由代理读取其消息并注入故障。默认使用 PATH 中的 etcd。</translation>
+    </message>
+    <message>
+        <source>The number of nodes, 1 to 50.</source>
+        <translation>节点数，1 到 50。</translation>
+    </message>
+    <message>
+        <source>Turn off a rule of Raft; see “help rules”. Can be repeated.</source>
+        <translation>关闭一条 Raft 规则；见“help rules”。可多次使用。</translation>
+    </message>
+    <message>
+        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
+        <translation>规则集：figure-2（Raft 论文的图 2）或 production（增加 PreVote、CheckQuorum 和领导者粘性）。</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>The one-way delay of every link.</source>
+        <translation>每条链路的单向延迟。</translation>
+    </message>
+    <message>
+        <source>The delay varies by up to this much in either direction.</source>
+        <translation>延迟上下波动的最大幅度。</translation>
+    </message>
+    <message>
+        <source>The minimum time that a disk write takes.</source>
+        <translation>一次磁盘写入的最短耗时。</translation>
+    </message>
+    <message>
+        <source>Delays, timers and limits</source>
+        <translation>延迟、定时器和限制</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>输出</translation>
+    </message>
+    <message>
+        <source>Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.</source>
+        <translation>将运行记录到 .raftlog 或 .raftlog.gz 文件。“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Print only the final summary.</source>
+        <translation>只输出最终摘要。</translation>
+    </message>
+    <message>
+        <source>Print one line of JSON per event.</source>
+        <translation>每个事件输出一行 JSON。</translation>
+    </message>
+    <message>
+        <source>Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.</source>
+        <translation>输出所有事件，包括数据包和定时器。默认情况下，重复的事件只输出一次，并在重复结束后给出次数。</translation>
+    </message>
+    <message>
+        <source>Do not use colors. The NO_COLOR environment variable has the same effect.</source>
+        <translation>不使用颜色。环境变量 NO_COLOR 效果相同。</translation>
+    </message>
+    <message>
+        <source>The number of parallel runs. The default is one per core.</source>
+        <translation>并行运行数。默认每个核心一个。</translation>
+    </message>
+    <message>
+        <source>Test many seeds with random faults.</source>
+        <translation>用随机故障测试大量种子。</translation>
+    </message>
+    <message>
+        <source>Every property is checked after every event. The soak stops at the first seed that fails, shrinks that run, saves it as a scenario, and exits with code 1.
+Each run ends by healing a random majority, which must elect a leader, commit, converge and become stable.</source>
+        <translation>每个事件之后都检查所有性质。遇到第一个失败的种子即停止，精简该运行，保存为场景，并以退出码 1 退出。
+每次运行最后都会随机恢复一个多数派，它必须能选出领导者、提交、收敛并趋于稳定。</translation>
+    </message>
+    <message>
+        <source>Find a run that reaches a goal.</source>
+        <translation>寻找能达成目标的运行。</translation>
+    </message>
+    <message>
+        <source>Seeds with random faults run until one does; that run is shrunk and saved as a scenario. The exit code is 1 if none does. Example goals: %1.</source>
+        <translation>逐个运行带随机故障的种子，直到达成目标；该运行会被精简并保存为场景。均未达成时退出码为 1。目标示例：%1。</translation>
+    </message>
+    <message>
+        <source>“%1” does not say when: expected something like %2</source>
+        <translation>“%1”没有说明何时：应类似 %2</translation>
+    </message>
+    <message>
+        <source>“%1” has an invalid time: %2</source>
+        <translation>“%1”中的时间无效：%2</translation>
+    </message>
+    <message>
+        <source>“%1” has more than one “%2”: expected something like %3</source>
+        <translation>“%1”含有多个“%2”：应类似 %3</translation>
+    </message>
+    <message>
+        <source>Settings: %1.</source>
+        <translation>设置：%1。</translation>
+    </message>
+    <message>
+        <source>Lab only.</source>
+        <translation>仅限实验室。</translation>
+    </message>
+</context>
+<context>
+    <name>TraceTr</name>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Check a recording for violations of Raft&apos;s properties.</source>
+        <translation>检查运行记录是否违反 Raft 的性质。</translation>
+    </message>
+    <message>
+        <source>Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. Use - to read standard input.</source>
+        <translation>运行安全性监视器。若有违反且不能归因于假设被打破，退出码为 1。用 - 读取标准输入。</translation>
+    </message>
+    <message>
+        <source>Print statistics about a recording.</source>
+        <translation>输出运行记录的统计信息。</translation>
+    </message>
+    <message>
+        <source>Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.
+“Without a leader” is the time in which no node claims to lead. “Unable to commit” also counts the time in which the leader is paused or has no working majority.</source>
+        <translation>报告集群及各节点的选举、数据包、提交和延迟。用 - 读取标准输入。
+“无领导者”指没有节点自认为是领导者的时间。“无法提交”还包括领导者暂停或缺少可用多数派的时间。</translation>
+    </message>
+    <message>
+        <source>Compare the outcomes of two recordings.</source>
+        <translation>比较两份运行记录的结果。</translation>
+    </message>
+    <message>
+        <source>Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. The exit code is 0 if both can be read, whatever their outcomes.
+In JSON, the runs are “a” and “b”, times are in microseconds, and a figure that is unknown or was never measured is null.</source>
+        <translation>并排显示安全性、提交、选举、没有领导者的时间、客户端结果和延迟。只要两份记录都能读取，无论结果如何，退出码均为 0。
+在 JSON 中，两次运行为“a”和“b”，时间单位为微秒，未知或未测量的数值为 null。</translation>
+    </message>
+    <message>
+        <source>Replay a recording on fresh nodes.</source>
+        <translation>在全新节点上重放运行记录。</translation>
+    </message>
+    <message>
+        <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
+        <translation>将记录的输入交给全新节点，并报告第一处差异。行为不同时退出码为 1，无法重放时为 2。用 - 读取标准输入。</translation>
+    </message>
+</context>
+<context>
     <name>UdpPort</name>
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
@@ -384,10 +906,905 @@
     </message>
 </context>
 <context>
+    <name>Verb</name>
+    <message>
+        <source>Start election</source>
+        <translation>发起选举</translation>
+    </message>
+    <message>
+        <source>Start an election on %1</source>
+        <translation>让 %1 发起选举</translation>
+    </message>
+    <message>
+        <source>Makes the node&apos;s election timer expire now.</source>
+        <translation>让节点的选举定时器立即超时。</translation>
+    </message>
+    <message>
+        <source>Set next election timeout</source>
+        <translation>设定下一次选举超时</translation>
+    </message>
+    <message>
+        <source>Set the next election timeout of %1…</source>
+        <translation>设定 %1 的下一次选举超时…</translation>
+    </message>
+    <message>
+        <source>Replaces the node&apos;s next random timeout with a value that you choose.</source>
+        <translation>用你指定的值代替节点的下一次随机超时。</translation>
+    </message>
+    <message>
+        <source>Restart all nodes</source>
+        <translation>重启所有节点</translation>
+    </message>
+    <message>
+        <source>Heal a fault</source>
+        <translation>消除故障</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>全部恢复</translation>
+    </message>
+    <message>
+        <source>Ends all faults, and restarts or resumes every member of the cluster.</source>
+        <translation>结束所有故障，并让集群的每个成员重启或继续运行。</translation>
+    </message>
+    <message>
+        <source>Control a packet</source>
+        <translation>控制数据包</translation>
+    </message>
+    <message>
+        <source>Resend a packet</source>
+        <translation>重发数据包</translation>
+    </message>
+    <message>
+        <source>Send a stream of writes</source>
+        <translation>连续发送写请求</translation>
+    </message>
+    <message>
+        <source>Send a write</source>
+        <translation>发送写请求</translation>
+    </message>
+    <message>
+        <source>Send a read</source>
+        <translation>发送读请求</translation>
+    </message>
+    <message>
+        <source>Read log entries</source>
+        <translation>读取日志条目</translation>
+    </message>
+    <message>
+        <source>Set up a client</source>
+        <translation>设置客户端</translation>
+    </message>
+    <message>
+        <source>Retry a request</source>
+        <translation>重试请求</translation>
+    </message>
+    <message>
+        <source>Stop waiting for a reply</source>
+        <translation>停止等待响应</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>Starts a new node with an empty log. Make it a voter or learner to add it to the configuration.</source>
+        <translation>启动一个日志为空的新节点。将其设为投票成员或学习者即可加入配置。</translation>
+    </message>
+    <message>
+        <source>Change membership</source>
+        <translation>变更成员</translation>
+    </message>
+    <message>
+        <source>Add or remove one voter</source>
+        <translation>添加或移除一个投票成员</translation>
+    </message>
+    <message>
+        <source>Cancel membership change</source>
+        <translation>取消成员变更</translation>
+    </message>
+    <message>
+        <source>You can cancel a change until the leader appends the new configuration.</source>
+        <translation>在领导者追加新配置之前都可以取消变更。</translation>
+    </message>
+    <message>
+        <source>Transfer leadership</source>
+        <translation>转移领导权</translation>
+    </message>
+    <message>
+        <source>Transfer leadership to %1</source>
+        <translation>将领导权转移给 %1</translation>
+    </message>
+    <message>
+        <source>The leader brings the node up to date, then tells it to start an election.</source>
+        <translation>领导者先补齐该节点的日志，再通知它发起选举。</translation>
+    </message>
+    <message>
+        <source>Cancel leadership transfer</source>
+        <translation>取消领导权转移</translation>
+    </message>
+    <message>
+        <source>The current leader remains the leader.</source>
+        <translation>当前领导者继续留任。</translation>
+    </message>
+    <message>
+        <source>Force recovery</source>
+        <translation>强制恢复</translation>
+    </message>
+    <message>
+        <source>Elects a leader after too many disks were lost. Committed entries may be lost.</source>
+        <translation>在丢失过多磁盘后选出领导者。已提交的条目可能丢失。</translation>
+    </message>
+    <message>
+        <source>Take a snapshot</source>
+        <translation>创建快照</translation>
+    </message>
+    <message>
+        <source>Take a snapshot on %1</source>
+        <translation>在 %1 上创建快照</translation>
+    </message>
+    <message>
+        <source>Saves the node&apos;s state machine and compacts its log.</source>
+        <translation>保存节点的状态机并压缩其日志。</translation>
+    </message>
+    <message>
+        <source>Forget the leader</source>
+        <translation>忘记领导者</translation>
+    </message>
+    <message>
+        <source>Make %1 forget the leader</source>
+        <translation>让 %1 忘记领导者</translation>
+    </message>
+    <message>
+        <source>The node can then vote for a candidate without waiting for an election timeout.</source>
+        <translation>此后该节点无需等待选举超时即可投票给候选者。</translation>
+    </message>
+    <message>
+        <source>Change timers and limits</source>
+        <translation>更改定时器和限制</translation>
+    </message>
+    <message>
+        <source>Turn a rule on or off</source>
+        <translation>开启或关闭规则</translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation>添加备注</translation>
+    </message>
+    <message>
+        <source>Set the speed</source>
+        <translation>设置速度</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>Cut link</source>
+        <translation>切断链路</translation>
+    </message>
+    <message>
+        <source>Drops every packet. A cut from S1 to S2 leaves the way back open.</source>
+        <translation>丢弃所有数据包。切断 S1 到 S2 的链路不影响反方向。</translation>
+    </message>
+    <message>
+        <source>Cut link, both ways</source>
+        <translation>双向切断链路</translation>
+    </message>
+    <message>
+        <source>Drops every packet between two nodes.</source>
+        <translation>丢弃两个节点间的所有数据包。</translation>
+    </message>
+    <message>
+        <source>First node</source>
+        <translation>第一个节点</translation>
+    </message>
+    <message>
+        <source>Second node</source>
+        <translation>第二个节点</translation>
+    </message>
+    <message>
+        <source>Flap link</source>
+        <translation>使链路时断时续</translation>
+    </message>
+    <message>
+        <source>Cuts and restores a link repeatedly. The default is “for 500ms every 1s”.</source>
+        <translation>反复切断并恢复链路。默认为“for 500ms every 1s”。</translation>
+    </message>
+    <message>
+        <source>Isolate node</source>
+        <translation>隔离节点</translation>
+    </message>
+    <message>
+        <source>Isolate %1</source>
+        <translation>隔离 %1</translation>
+    </message>
+    <message>
+        <source>Cuts all links to and from the node.</source>
+        <translation>切断进出该节点的所有链路。</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Cut incoming links</source>
+        <translation>切断入站链路</translation>
+    </message>
+    <message>
+        <source>Cut links to %1</source>
+        <translation>切断 %1 的入站链路</translation>
+    </message>
+    <message>
+        <source>The node can send messages but receives none.</source>
+        <translation>节点能发送消息，但收不到消息。</translation>
+    </message>
+    <message>
+        <source>Cut outgoing links</source>
+        <translation>切断出站链路</translation>
+    </message>
+    <message>
+        <source>Cut links from %1</source>
+        <translation>切断 %1 的出站链路</translation>
+    </message>
+    <message>
+        <source>The node receives messages, but its own messages are dropped.</source>
+        <translation>节点能收到消息，但发出的消息会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Splits the nodes into groups that cannot reach each other.</source>
+        <translation>将节点分成互不连通的几组。</translation>
+    </message>
+    <message>
+        <source>Together with</source>
+        <translation>同侧节点</translation>
+    </message>
+    <message>
+        <source>Hold link</source>
+        <translation>暂扣链路</translation>
+    </message>
+    <message>
+        <source>Packets between two nodes wait until you release the link.</source>
+        <translation>两个节点间的数据包会一直等待，直到你放行链路。</translation>
+    </message>
+    <message>
+        <source>Set network delay</source>
+        <translation>设置网络延迟</translation>
+    </message>
+    <message>
+        <source>Replaces the usual delay of these links with a fixed delay and random jitter.</source>
+        <translation>用固定延迟加随机抖动取代这些链路原有的延迟。</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Jitter</source>
+        <translation>抖动</translation>
+    </message>
+    <message>
+        <source>Distribution</source>
+        <translation>分布</translation>
+    </message>
+    <message>
+        <source>Set jitter</source>
+        <translation>设置抖动</translation>
+    </message>
+    <message>
+        <source>How much the delay varies from packet to packet.</source>
+        <translation>各数据包延迟的波动幅度。</translation>
+    </message>
+    <message>
+        <source>Add extra delay</source>
+        <translation>增加额外延迟</translation>
+    </message>
+    <message>
+        <source>Adds a fixed time to the current delay.</source>
+        <translation>在当前延迟上增加固定时长。</translation>
+    </message>
+    <message>
+        <source>Set packet loss</source>
+        <translation>设置丢包率</translation>
+    </message>
+    <message>
+        <source>Drops each packet independently with this probability.</source>
+        <translation>以此概率独立丢弃每个数据包。</translation>
+    </message>
+    <message>
+        <source>Probability</source>
+        <translation>概率</translation>
+    </message>
+    <message>
+        <source>Set burst loss</source>
+        <translation>设置突发丢包</translation>
+    </message>
+    <message>
+        <source>Drops packets in bursts. Each packet may start or end a burst (the Gilbert–Elliott model).</source>
+        <translation>成串丢弃数据包。每个数据包都可能开始或结束一次突发（Gilbert–Elliott 模型）。</translation>
+    </message>
+    <message>
+        <source>Burst start probability</source>
+        <translation>突发开始概率</translation>
+    </message>
+    <message>
+        <source>Burst end probability</source>
+        <translation>突发结束概率</translation>
+    </message>
+    <message>
+        <source>Loss in a burst</source>
+        <translation>突发时丢包率</translation>
+    </message>
+    <message>
+        <source>Duplicate packets</source>
+        <translation>重复数据包</translation>
+    </message>
+    <message>
+        <source>Duplicates each packet with this probability. A duplicate can be duplicated again.</source>
+        <translation>以此概率重复每个数据包。重复包还可能再次重复。</translation>
+    </message>
+    <message>
+        <source>Reorder packets</source>
+        <translation>使数据包乱序</translation>
+    </message>
+    <message>
+        <source>Delays some packets until later ones overtake them or the maximum wait is over.</source>
+        <translation>延迟部分数据包，直到被后来的数据包超越或达到最长等待时间。</translation>
+    </message>
+    <message>
+        <source>Overtaken by</source>
+        <translation>超越包数</translation>
+    </message>
+    <message>
+        <source>Maximum wait</source>
+        <translation>最长等待</translation>
+    </message>
+    <message>
+        <source>Corrupt packets</source>
+        <translation>损坏数据包</translation>
+    </message>
+    <message>
+        <source>Flips bits in packets. The receiver finds a wrong checksum and drops the packet.</source>
+        <translation>翻转数据包中的比特。接收方发现校验和有误后将其丢弃。</translation>
+    </message>
+    <message>
+        <source>Limit bandwidth</source>
+        <translation>限制带宽</translation>
+    </message>
+    <message>
+        <source>Queues the packets that exceed the rate, and drops them when the queue is full.</source>
+        <translation>超出速率的数据包进入队列，队列满时则被丢弃。</translation>
+    </message>
+    <message>
+        <source>Packets per second</source>
+        <translation>每秒数据包数</translation>
+    </message>
+    <message>
+        <source>Burst size</source>
+        <translation>突发容量</translation>
+    </message>
+    <message>
+        <source>Queue length</source>
+        <translation>队列长度</translation>
+    </message>
+    <message>
+        <source>Packet rule</source>
+        <translation>数据包规则</translation>
+    </message>
+    <message>
+        <source>Acts on matching packets, such as the next AppendEntries to S3. The first matching rule applies.</source>
+        <translation>作用于匹配的数据包，例如发往 S3 的下一条 AppendEntries。以首条匹配的规则为准。</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Packets</source>
+        <translation>数据包</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Every nth packet</source>
+        <translation>每 n 个包一次</translation>
+    </message>
+    <message>
+        <source>Delay or maximum wait</source>
+        <translation>延迟或最长等待</translation>
+    </message>
+    <message>
+        <source>Duplicates or overtaking packets</source>
+        <translation>重复或超越包数</translation>
+    </message>
+    <message>
+        <source>Kill node</source>
+        <translation>终止节点</translation>
+    </message>
+    <message>
+        <source>Kill %1</source>
+        <translation>终止 %1</translation>
+    </message>
+    <message>
+        <source>Crashes the node. It loses its volatile state and keeps its disk.</source>
+        <translation>使节点崩溃。它会丢失易失状态，但保留磁盘。</translation>
+    </message>
+    <message>
+        <source>Kill leader</source>
+        <translation>终止领导者</translation>
+    </message>
+    <message>
+        <source>Restart node</source>
+        <translation>重启节点</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>Restarts a node that is down, using the state on its disk.</source>
+        <translation>根据磁盘上的状态重启宕机的节点。</translation>
+    </message>
+    <message>
+        <source>Pause node</source>
+        <translation>暂停节点</translation>
+    </message>
+    <message>
+        <source>Pause %1</source>
+        <translation>暂停 %1</translation>
+    </message>
+    <message>
+        <source>Freezes the node. Incoming packets wait until it resumes.</source>
+        <translation>冻结节点。收到的数据包会等到它继续运行后再处理。</translation>
+    </message>
+    <message>
+        <source>Resume node</source>
+        <translation>继续运行节点</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>继续运行 %1</translation>
+    </message>
+    <message>
+        <source>The node continues and handles the packets that arrived during the pause.</source>
+        <translation>节点继续运行，并处理暂停期间到达的数据包。</translation>
+    </message>
+    <message>
+        <source>Crash point</source>
+        <translation>崩溃点</translation>
+    </message>
+    <message>
+        <source>The node crashes the next time it reaches this point.</source>
+        <translation>节点下次执行到此处时崩溃。</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>时机</translation>
+    </message>
+    <message>
+        <source>Slow down node</source>
+        <translation>减慢节点</translation>
+    </message>
+    <message>
+        <source>Slow down %1</source>
+        <translation>减慢 %1</translation>
+    </message>
+    <message>
+        <source>Makes a node slow to handle each message and timer.</source>
+        <translation>减慢节点处理每条消息和定时器的速度。</translation>
+    </message>
+    <message>
+        <source>Time per input</source>
+        <translation>每个输入耗时</translation>
+    </message>
+    <message>
+        <source>Hold election timer</source>
+        <translation>冻结选举定时器</translation>
+    </message>
+    <message>
+        <source>Hold the election timer of %1</source>
+        <translation>冻结 %1 的选举定时器</translation>
+    </message>
+    <message>
+        <source>The timer does not expire until you heal the fault.</source>
+        <translation>故障解除前，定时器不会超时。</translation>
+    </message>
+    <message>
+        <source>Clock drift</source>
+        <translation>时钟漂移</translation>
+    </message>
+    <message>
+        <source>Runs a node&apos;s clock too fast or too slow.</source>
+        <translation>使节点的时钟走得过快或过慢。</translation>
+    </message>
+    <message>
+        <source>Clock rate</source>
+        <translation>时钟速率</translation>
+    </message>
+    <message>
+        <source>Speed up clock</source>
+        <translation>加快时钟</translation>
+    </message>
+    <message>
+        <source>Speed up the clock of %1</source>
+        <translation>加快 %1 的时钟</translation>
+    </message>
+    <message>
+        <source>Clock drift: the node&apos;s timers expire early.</source>
+        <translation>时钟漂移：节点的定时器提前到期。</translation>
+    </message>
+    <message>
+        <source>Slow down clock</source>
+        <translation>减慢时钟</translation>
+    </message>
+    <message>
+        <source>Slow down the clock of %1</source>
+        <translation>减慢 %1 的时钟</translation>
+    </message>
+    <message>
+        <source>Clock drift: the node&apos;s timers and its lease expire late.</source>
+        <translation>时钟漂移：节点的定时器和租约延后到期。</translation>
+    </message>
+    <message>
+        <source>Skew clock</source>
+        <translation>偏移时钟</translation>
+    </message>
+    <message>
+        <source>Skew the clock of %1</source>
+        <translation>偏移 %1 的时钟</translation>
+    </message>
+    <message>
+        <source>Offsets a node&apos;s wall clock, which Raft does not use.</source>
+        <translation>偏移节点的墙上时钟。Raft 并不使用它。</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>方向</translation>
+    </message>
+    <message>
+        <source>Slow down disk</source>
+        <translation>减慢磁盘</translation>
+    </message>
+    <message>
+        <source>Slow down the disk of %1</source>
+        <translation>减慢 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Makes every fsync take at least this long.</source>
+        <translation>使每次 fsync 至少耗时这么久。</translation>
+    </message>
+    <message>
+        <source>Time per write</source>
+        <translation>每次写入耗时</translation>
+    </message>
+    <message>
+        <source>Stall disk</source>
+        <translation>使磁盘卡住</translation>
+    </message>
+    <message>
+        <source>Stall the disk of %1</source>
+        <translation>使 %1 的磁盘卡住</translation>
+    </message>
+    <message>
+        <source>No write becomes durable until the fault ends.</source>
+        <translation>故障结束前，任何写入都无法持久化。</translation>
+    </message>
+    <message>
+        <source>Lose writes on crash</source>
+        <translation>崩溃时丢失写入</translation>
+    </message>
+    <message>
+        <source>Lose writes when %1 crashes</source>
+        <translation>%1 崩溃时丢失写入</translation>
+    </message>
+    <message>
+        <source>When the node is killed, it loses all writes that are not yet durable.</source>
+        <translation>节点被终止时，会丢失所有尚未持久化的写入。</translation>
+    </message>
+    <message>
+        <source>Torn write on crash</source>
+        <translation>崩溃时部分写入</translation>
+    </message>
+    <message>
+        <source>Torn write when %1 crashes</source>
+        <translation>%1 崩溃时部分写入</translation>
+    </message>
+    <message>
+        <source>When the node is killed, only part of its current write reaches the disk.</source>
+        <translation>节点被终止时，当前写入只有一部分落盘。</translation>
+    </message>
+    <message>
+        <source>Fill disk</source>
+        <translation>填满磁盘</translation>
+    </message>
+    <message>
+        <source>Fill the disk of %1</source>
+        <translation>填满 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>The next write fails because the disk is full, and the node stops.</source>
+        <translation>下一次写入因磁盘已满而失败，节点随即停止。</translation>
+    </message>
+    <message>
+        <source>Break disk</source>
+        <translation>使磁盘出错</translation>
+    </message>
+    <message>
+        <source>Break the disk of %1</source>
+        <translation>使 %1 的磁盘出错</translation>
+    </message>
+    <message>
+        <source>The next write fails with an I/O error, and the node stops.</source>
+        <translation>下一次写入因 I/O 错误而失败，节点随即停止。</translation>
+    </message>
+    <message>
+        <source>Corrupt disk</source>
+        <translation>损坏磁盘数据</translation>
+    </message>
+    <message>
+        <source>Corrupt the disk of %1</source>
+        <translation>损坏 %1 的磁盘数据</translation>
+    </message>
+    <message>
+        <source>The node detects the damage when it restarts, and stays down.</source>
+        <translation>节点重启时会发现数据损坏，并保持宕机。</translation>
+    </message>
+    <message>
+        <source>Make disk lie</source>
+        <translation>使磁盘谎报</translation>
+    </message>
+    <message>
+        <source>Make the disk of %1 lie</source>
+        <translation>使 %1 的磁盘谎报</translation>
+    </message>
+    <message>
+        <source>Reports writes as durable too early. Raft cannot tolerate this.</source>
+        <translation>提前报告写入已持久化。Raft 无法容忍此故障。</translation>
+    </message>
+    <message>
+        <source>Too early by</source>
+        <translation>提前量</translation>
+    </message>
+    <message>
+        <source>Roll back disk</source>
+        <translation>回滚磁盘</translation>
+    </message>
+    <message>
+        <source>Roll back the disk of %1</source>
+        <translation>回滚 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Kills a node and undoes its last writes. Raft cannot tolerate this.</source>
+        <translation>终止节点并撤销其最近的写入。Raft 无法容忍此故障。</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入次数</translation>
+    </message>
+    <message>
+        <source>Wipe disk</source>
+        <translation>清空磁盘</translation>
+    </message>
+    <message>
+        <source>Wipe the disk of %1</source>
+        <translation>清空 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Kills the node and erases its disk. After a restart, it cannot vote until it has recovered.</source>
+        <translation>终止节点并清空其磁盘。重启后，它在完成恢复前不能投票。</translation>
+    </message>
+</context>
+<context>
     <name>app::BackgroundWork</name>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>app::BookmarkController</name>
+    <message>
+        <source>Bookmark %1</source>
+        <translation>书签 %1</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>who, what</comment>
+        <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>Bookmark: %1</source>
+        <translation>书签：%1</translation>
+    </message>
+    <message>
+        <source>There is no later bookmark.</source>
+        <translation>之后没有书签。</translation>
+    </message>
+    <message>
+        <source>There is no earlier bookmark.</source>
+        <translation>之前没有书签。</translation>
+    </message>
+    <message>
+        <source>Go to bookmark</source>
+        <translation>前往书签</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>重命名…</translation>
+    </message>
+    <message>
+        <source>Rename bookmark</source>
+        <translation>重命名书签</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+</context>
+<context>
+    <name>app::BranchController</name>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>还没有运行。</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet.</source>
+        <translation>还没有发生任何事。</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s run cannot be forked, because its timers, disks and code are not recorded.</source>
+        <translation>其他程序的运行无法分叉，因为未记录其定时器、磁盘和代码。</translation>
+    </message>
+    <message>
+        <source>Stopped recording to %1.</source>
+        <translation>已停止记录到 %1。</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2. The original branch is kept.</source>
+        <comment>a branch, an instant</comment>
+        <translation>%1 从 %2 开始。原分支已保留。</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2 in the Lab. The live cluster is paused and kept as the branch “%3”.</source>
+        <comment>a branch, an instant, a branch</comment>
+        <translation>%1 在实验室中从 %2 开始。实时集群已暂停，保留为分支“%3”。</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.</source>
+        <comment>a branch, an instant, a branch</comment>
+        <translation>%1 在实验室中从 %2 开始。运行记录保留为分支“%3”。</translation>
+    </message>
+    <message>
+        <source>Moved the nodes back.</source>
+        <translation>已将节点移回。</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo in this run.</source>
+        <translation>此运行中没有可撤销的操作。</translation>
+    </message>
+    <message>
+        <source>Undid your command at %1. Redo returns to the original branch.</source>
+        <comment>an instant</comment>
+        <translation>已撤销你在 %1 下达的命令。“重做”可返回原分支。</translation>
+    </message>
+    <message>
+        <source>Redid your command.</source>
+        <translation>已重做你的命令。</translation>
+    </message>
+    <message>
+        <source>Moved the nodes again.</source>
+        <translation>已重新移动节点。</translation>
+    </message>
+    <message>
+        <source>The playhead is in the past</source>
+        <translation>播放位置处于过去</translation>
+    </message>
+    <message>
+        <source>The picture shows an earlier point in the run. Apply this command to the cluster as it is now?</source>
+        <translation>图中显示的是较早的时刻。要对现在的集群执行此命令吗？</translation>
+    </message>
+    <message>
+        <source>You can also fork the run at the playhead and apply the command in the Lab. This pauses the live cluster.</source>
+        <translation>也可以在播放位置分叉，并在实验室中执行此命令。这会暂停实时集群。</translation>
+    </message>
+    <message>
+        <source>Apply now</source>
+        <translation>立即执行</translation>
+    </message>
+    <message>
+        <source>Apply in a fork</source>
+        <translation>分叉后执行</translation>
+    </message>
+    <message>
+        <source>Rename branch</source>
+        <translation>重命名分支</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Delete the branch “%1”? This also closes the live cluster.</source>
+        <translation>删除分支“%1”？这也会关闭实时集群。</translation>
+    </message>
+    <message>
+        <source>Delete the branch “%1”?</source>
+        <translation>删除分支“%1”？</translation>
+    </message>
+    <message>
+        <source>Delete branch</source>
+        <translation>删除分支</translation>
+    </message>
+    <message>
+        <source>Show this branch</source>
+        <translation>显示此分支</translation>
+    </message>
+    <message>
+        <source>Compare with current branch</source>
+        <translation>与当前分支比较</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>重命名…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>In the Lab</source>
+        <translation>实验室中</translation>
+    </message>
+    <message>
+        <source>The run on the right has one change (%1).</source>
+        <comment>a difference</comment>
+        <translation>右侧的运行有一处改动（%1）。</translation>
+    </message>
+    <message>
+        <source>Your commands on individual packets are skipped, because that run has different packets.</source>
+        <translation>由于数据包不同，其中省略了针对单个数据包的命令。</translation>
+    </message>
+    <message>
+        <source>Compare with a recording</source>
+        <translation>与运行记录比较</translation>
+    </message>
+    <message>
+        <source>Recordings (*.raftlog *.raftlog.gz);;All files (*)</source>
+        <translation>运行记录 (*.raftlog *.raftlog.gz);;所有文件 (*)</translation>
     </message>
 </context>
 <context>
@@ -480,6 +1897,10 @@
         <source>The states are the same now.</source>
         <translation>此刻状态相同。</translation>
     </message>
+    <message>
+        <source>Commands reach both sides</source>
+        <translation>命令同时作用于两侧</translation>
+    </message>
 </context>
 <context>
     <name>app::DockTabs</name>
@@ -490,6 +1911,137 @@
     <message>
         <source>Close %1</source>
         <translation>关闭%1</translation>
+    </message>
+</context>
+<context>
+    <name>app::ExercisePlayer</name>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Hand in…</source>
+        <translation>交作业…</translation>
+    </message>
+    <message>
+        <source>Back to the editor</source>
+        <translation>返回编辑器</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>%1 (at some point)</source>
+        <comment>a part of a goal</comment>
+        <translation>%1（某一时刻）</translation>
+    </message>
+    <message>
+        <source>%1 (the whole time)</source>
+        <comment>a part of a goal</comment>
+        <translation>%1（全程）</translation>
+    </message>
+    <message>
+        <source>This run is not part of the exercise. Return to your own branch, or start over.</source>
+        <translation>这次运行不属于本练习。请返回你自己的分支，或重新开始。</translation>
+    </message>
+    <message>
+        <source>This submission does not solve the exercise (%1).</source>
+        <translation>这份作业未解出练习（%1）。</translation>
+    </message>
+    <message>
+        <source>Solved at %1. %2</source>
+        <comment>an instant, the takeaway</comment>
+        <translation>已于 %1 解出。%2</translation>
+    </message>
+    <message>
+        <source>The goal holds, but this run does not count: %1</source>
+        <translation>目标已达成，但这次运行无效：%1</translation>
+    </message>
+    <message>
+        <source>The run is too long for this exercise. Undo a move, or start over.</source>
+        <translation>运行超出了本练习的长度限制。请撤销一步，或重新开始。</translation>
+    </message>
+    <message>
+        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
+        <translation>有一项须全程成立的条件已不成立。请撤销一步，或重新开始。</translation>
+    </message>
+    <message>
+        <source>This is the solution. Press Space to play it.</source>
+        <translation>这是参考解法。按空格键播放。</translation>
+    </message>
+    <message>
+        <source>Space runs and pauses the cluster. Allowed: %1</source>
+        <translation>按空格键运行或暂停集群。允许的操作：%1</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>an exercise, a student</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>步数：%1</translation>
+    </message>
+    <message>
+        <source>Moves left: %1 of %2</source>
+        <translation>剩余步数：%1 / %2</translation>
+    </message>
+    <message>
+        <source>No moves are left. Undo one first.</source>
+        <translation>步数已用完。请先撤销一步。</translation>
+    </message>
+    <message>
+        <source>This exercise does not allow timed faults.</source>
+        <translation>本练习不允许定时故障。</translation>
+    </message>
+    <message>
+        <source>Not allowed in this exercise.</source>
+        <translation>本练习不允许此操作。</translation>
+    </message>
+    <message>
+        <source>The exercise starts at %1. Move the playhead past that point first.</source>
+        <translation>练习从 %1 开始。请先将播放位置移到该时刻之后。</translation>
+    </message>
+    <message>
+        <source>Student ID</source>
+        <translation>学号</translation>
+    </message>
+    <message>
+        <source>Enter your student ID or your name:</source>
+        <translation>请输入学号或姓名：</translation>
+    </message>
+    <message>
+        <source>The exercise is not solved (%1).</source>
+        <translation>练习尚未解出（%1）。</translation>
+    </message>
+    <message>
+        <source>You have not answered every question.</source>
+        <translation>还有问题未作答。</translation>
+    </message>
+    <message>
+        <source>Hand in anyway?</source>
+        <translation>仍要交作业吗？</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>交作业</translation>
+    </message>
+    <message>
+        <source>Submissions (*.json)</source>
+        <translation>作业 (*.json)</translation>
+    </message>
+    <message>
+        <source>Saved %1. Send this file to your lecturer.</source>
+        <translation>已保存 %1。请将此文件发给老师。</translation>
+    </message>
+    <message>
+        <source>The submission was not saved: %1</source>
+        <translation>作业未保存：%1</translation>
     </message>
 </context>
 <context>
@@ -691,24 +2243,6 @@
         <translation>文字记录未导出</translation>
     </message>
     <message>
-        <source>There is nothing to save yet</source>
-        <translation>还没有可保存的内容</translation>
-    </message>
-    <message numerus="yes">
-        <source>… and %n more.</source>
-        <translation>
-            <numerusform>……还有 %n 项。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Scenarios (*.json)</source>
-        <translation>场景 (*.json)</translation>
-    </message>
-    <message>
-        <source>The scenario was not saved</source>
-        <translation>场景未保存</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -749,38 +2283,6 @@
         <translation>已导出，但有警告</translation>
     </message>
     <message>
-        <source>Save as scenario</source>
-        <translation>另存为场景</translation>
-    </message>
-    <message>
-        <source>Replaying the run…</source>
-        <translation>正在重放运行…</translation>
-    </message>
-    <message>
-        <source>A scenario stores your commands. First append an entry, kill a node or cut a link.</source>
-        <translation>场景保存的是你的命令。请先追加条目、终止节点或切断链路。</translation>
-    </message>
-    <message>
-        <source>A scenario cannot express these commands, so they are left out:</source>
-        <translation>场景无法表达以下命令，因此将其省略：</translation>
-    </message>
-    <message>
-        <source>The scenario ends differently when it runs in the Lab:</source>
-        <translation>此场景在实验室中运行的结果有所不同：</translation>
-    </message>
-    <message>
-        <source>The scenario differs from the run</source>
-        <translation>场景与运行不一致</translation>
-    </message>
-    <message>
-        <source>Save anyway…</source>
-        <translation>仍然保存…</translation>
-    </message>
-    <message>
-        <source>Saved the scenario to %1. Press Ctrl+E to open it.</source>
-        <translation>场景已保存到 %1。按 Ctrl+E 可打开。</translation>
-    </message>
-    <message>
         <source>Another export is running</source>
         <translation>另一项导出正在进行</translation>
     </message>
@@ -816,6 +2318,57 @@
         <source>The video was not exported</source>
         <translation>视频未导出</translation>
     </message>
+    <message>
+        <source>Export web page</source>
+        <translation>导出网页</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Range</source>
+        <translation>范围</translation>
+    </message>
+    <message>
+        <source>Web pages (*.html)</source>
+        <translation>网页 (*.html)</translation>
+    </message>
+</context>
+<context>
+    <name>app::FileOpener</name>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>All files (*);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
+        <translation>所有文件 (*);;运行记录 (*.raftlog *.raftlog.gz);;日志 (*.log *.txt *.out);;课程、练习和作业 (*.json)</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
+    <message>
+        <source>%1 holds a saved cluster. To start it, enter it under “Store disks in” in New cluster, or use --data.</source>
+        <translation>%1 中有已保存的集群。要启动它，请在“新建集群”的“磁盘存放于”中填入该路径，或使用 --data。</translation>
+    </message>
+    <message>
+        <source>Recordings, logs and lessons cannot be opened together.</source>
+        <translation>运行记录、日志和课程不能一起打开。</translation>
+    </message>
+    <message>
+        <source>These recordings are not all from members of one cluster. Open one run, or two to compare them.</source>
+        <translation>这些运行记录并非都来自同一集群的成员。请打开一次运行，或打开两次运行进行比较。</translation>
+    </message>
+    <message>
+        <source>Merging the members&apos; recordings…</source>
+        <translation>正在合并各成员的运行记录…</translation>
+    </message>
 </context>
 <context>
     <name>app::Forker</name>
@@ -836,39 +2389,598 @@
     </message>
 </context>
 <context>
+    <name>app::LessonController</name>
+    <message>
+        <source>No lesson is open.</source>
+        <translation>没有打开的课程。</translation>
+    </message>
+    <message>
+        <source>Close the lesson editor first.</source>
+        <translation>请先关闭课程编辑器。</translation>
+    </message>
+    <message>
+        <source>There is no run yet. Start a cluster or open a recording.</source>
+        <translation>还没有运行。请启动集群或打开运行记录。</translation>
+    </message>
+    <message>
+        <source>This is the students&apos; copy. Open the lecturer&apos;s copy to edit it.</source>
+        <translation>这是学生版。如需编辑，请打开教师版。</translation>
+    </message>
+    <message>
+        <source>The lesson editor is not open.</source>
+        <translation>课程编辑器未打开。</translation>
+    </message>
+    <message>
+        <source>New lesson</source>
+        <translation>新建课程</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Your commands were repeated in the Lab, so details of the run may differ.</source>
+        <translation>你的命令已在实验室中重新执行，运行细节可能有所不同。</translation>
+    </message>
+    <message>
+        <source>A scenario cannot express these commands, so they are left out:</source>
+        <translation>场景无法表达以下命令，因此将其省略：</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>正在重放运行…</translation>
+    </message>
+    <message>
+        <source>These files are left out of the course:</source>
+        <translation>以下文件未纳入课程集：</translation>
+    </message>
+    <message>
+        <source>Export web page</source>
+        <translation>导出网页</translation>
+    </message>
+    <message>
+        <source>Web pages (*.html)</source>
+        <translation>网页 (*.html)</translation>
+    </message>
+    <message>
+        <source>Writing the page…</source>
+        <translation>正在写入网页…</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+    <message>
+        <source>The page was not saved: %1</source>
+        <translation>网页未保存：%1</translation>
+    </message>
+    <message>
+        <source>Reset progress</source>
+        <translation>重置进度</translation>
+    </message>
+    <message>
+        <source>Mark all lessons and exercises as not completed?</source>
+        <translation>将所有课程和练习标为未完成吗？</translation>
+    </message>
+    <message>
+        <source>No exercise is open.</source>
+        <translation>未打开练习。</translation>
+    </message>
+    <message>
+        <source>This copy has no solution.</source>
+        <translation>此版本不含解法。</translation>
+    </message>
+    <message>
+        <source>Back to the editor</source>
+        <translation>返回编辑器</translation>
+    </message>
+    <message>
+        <source>All lessons</source>
+        <translation>所有课程</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Open scenario</source>
+        <translation>打开场景</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.json);;All files (*)</source>
+        <translation>场景 (*.json);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Preparing “%1”…</source>
+        <translation>正在准备“%1”…</translation>
+    </message>
+    <message>
+        <source>This uses the student&apos;s copy of the exercise. To check against yours, open both files together.</source>
+        <translation>当前使用的是学生那份练习。要依据你的版本检查，请同时打开两个文件。</translation>
+    </message>
+    <message>
+        <source>Open course</source>
+        <translation>打开课程集</translation>
+    </message>
+    <message>
+        <source>This course cannot be opened: %1</source>
+        <translation>无法打开此课程集：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>… and %n more.</source>
+        <translation>
+            <numerusform>……还有 %n 项。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>app::LessonEditor</name>
+    <message>
+        <source>Add caption…</source>
+        <translation>添加解说…</translation>
+    </message>
+    <message>
+        <source>Add question…</source>
+        <translation>添加问题…</translation>
+    </message>
+    <message>
+        <source>Student starts here</source>
+        <translation>学生从这里开始</translation>
+    </message>
+    <message>
+        <source>Goal…</source>
+        <translation>目标…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>编辑…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Details…</source>
+        <translation>详情…</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Save students&apos; copy…</source>
+        <translation>保存学生版…</translation>
+    </message>
+    <message>
+        <source>Lesson editor</source>
+        <translation>课程编辑器</translation>
+    </message>
+    <message>
+        <source>Save the changes to your lesson?</source>
+        <translation>保存对课程的更改吗？</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>正在重放运行…</translation>
+    </message>
+    <message>
+        <source>Captions and questions</source>
+        <translation>解说和问题</translation>
+    </message>
+    <message>
+        <source>Not saved, because it follows the start: %1</source>
+        <translation>位于起点之后，不会保存：%1</translation>
+    </message>
+    <message>
+        <source>The student starts here</source>
+        <translation>学生从这里开始</translation>
+    </message>
+    <message>
+        <source>Now solve the exercise yourself, then click Goal.</source>
+        <translation>现在请自己解出练习，然后点击“目标”。</translation>
+    </message>
+    <message>
+        <source>Goal: %1</source>
+        <translation>目标：%1</translation>
+    </message>
+    <message>
+        <source>Run the cluster with Space, give commands, and add captions at the playhead.</source>
+        <translation>按空格键运行集群，下达命令，并在播放位置添加解说。</translation>
+    </message>
+    <message>
+        <source>New lesson</source>
+        <translation>新建课程</translation>
+    </message>
+    <message>
+        <source>A lesson needs a run that started in the Lab. Choose Lessons › Edit lesson to return to yours.</source>
+        <translation>课程需要在实验室中启动的运行。选择“课程 › 编辑课程”可返回你的课程。</translation>
+    </message>
+    <message>
+        <source>Captions must come before the student starts. Move the playhead back, or add a hint under Goal.</source>
+        <translation>解说必须位于学生的起点之前。请回退播放位置，或在“目标”中添加提示。</translation>
+    </message>
+    <message>
+        <source>The exercise has no goal yet. Solve it yourself, then click Goal.</source>
+        <translation>练习还没有目标。请先自己解出，然后点击“目标”。</translation>
+    </message>
+    <message>
+        <source>The lesson does not fit in a scenario file: %1</source>
+        <translation>此课程无法存为场景文件：%1</translation>
+    </message>
+    <message>
+        <source>The exercise has problems:
+%1
+
+Save it anyway?</source>
+        <translation>练习存在问题：
+%1
+
+仍要保存吗？</translation>
+    </message>
+    <message>
+        <source>After your changes, the lesson is saved as one fixed run, without its variants and conditions. Choose a new name to keep the original.</source>
+        <translation>更改后，课程将保存为一次固定的运行，不含变体和条件。如需保留原课程，请使用新名称。</translation>
+    </message>
+    <message>
+        <source>Save lesson</source>
+        <translation>保存课程</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.json)</source>
+        <translation>场景 (*.json)</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>已保存 %1。</translation>
+    </message>
+    <message>
+        <source>The file was not saved: %1</source>
+        <translation>文件未保存：%1</translation>
+    </message>
+    <message>
+        <source>Save students&apos; copy</source>
+        <translation>保存学生版</translation>
+    </message>
+    <message>
+        <source>Saved %1, without the solution and the answers.</source>
+        <translation>已保存 %1，不含解法和答案。</translation>
+    </message>
+</context>
+<context>
+    <name>app::LessonForms</name>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Answer %1</source>
+        <translation>答案 %1</translation>
+    </message>
+    <message>
+        <source>Feedback (optional)</source>
+        <translation>反馈（可选）</translation>
+    </message>
+    <message>
+        <source>Correct</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Explanation</source>
+        <translation>解析</translation>
+    </message>
+    <message>
+        <source>Shown with the correct answer (optional)</source>
+        <translation>随正确答案显示（可选）</translation>
+    </message>
+    <message>
+        <source>At the end</source>
+        <translation>结束时</translation>
+    </message>
+    <message>
+        <source>At some point</source>
+        <translation>某一时刻</translation>
+    </message>
+    <message>
+        <source>The whole time</source>
+        <translation>全程</translation>
+    </message>
+    <message>
+        <source>When it must hold</source>
+        <translation>须成立的时间</translation>
+    </message>
+    <message>
+        <source>Caption</source>
+        <translation>解说</translation>
+    </message>
+    <message>
+        <source>What is on the screen at this point</source>
+        <translation>此刻屏幕上的情形</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Shown in smaller type (optional)</source>
+        <translation>以小字显示（可选）</translation>
+    </message>
+    <message>
+        <source>Enter a caption.</source>
+        <translation>请输入解说。</translation>
+    </message>
+    <message>
+        <source>Enter the question and at least two answers.</source>
+        <translation>请输入问题和至少两个答案。</translation>
+    </message>
+    <message>
+        <source>Mark the correct answer.</source>
+        <translation>请标出正确答案。</translation>
+    </message>
+    <message>
+        <source>Lesson details</source>
+        <translation>课程详情</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>描述</translation>
+    </message>
+    <message>
+        <source>The topic of a lesson, or the task of an exercise</source>
+        <translation>课程的主题或练习的任务</translation>
+    </message>
+    <message>
+        <source>Takeaway</source>
+        <translation>要点</translation>
+    </message>
+    <message>
+        <source>Shown at the end (optional)</source>
+        <translation>在结束时显示（可选）</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Enter a title.</source>
+        <translation>请输入标题。</translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Check the facts that the student must bring about. You can reword them.</source>
+        <translation>勾选学生必须达成的条件。可以修改措辞。</translation>
+    </message>
+    <message>
+        <source>Allowed commands</source>
+        <translation>允许的命令</translation>
+    </message>
+    <message>
+        <source>Budget of moves</source>
+        <translation>步数上限</translation>
+    </message>
+    <message>
+        <source>No budget</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>Hints</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>One hint per line</source>
+        <translation>每行一条提示</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>Vary by student ID</source>
+        <translation>因学号而异</translation>
+    </message>
+    <message>
+        <source>Check at least one part of the goal.</source>
+        <translation>请至少勾选一项目标条件。</translation>
+    </message>
+    <message>
+        <source>Allow at least one command.</source>
+        <translation>请至少允许一个命令。</translation>
+    </message>
+</context>
+<context>
+    <name>app::Lockstep</name>
+    <message>
+        <source>The command reached only the left side.</source>
+        <translation>命令只作用于左侧。</translation>
+    </message>
+    <message>
+        <source>The command reached only the left side, because the right side has different packets and faults.</source>
+        <translation>命令只作用于左侧，因为右侧的数据包和故障不同。</translation>
+    </message>
+    <message>
+        <source>On the right: %1</source>
+        <translation>右侧：%1</translation>
+    </message>
+    <message>
+        <source>The command reached only the left side: %1</source>
+        <translation>命令只作用于左侧：%1</translation>
+    </message>
+</context>
+<context>
+    <name>app::LogPreview</name>
+    <message>
+        <source>Open log</source>
+        <translation>打开日志</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>Line</source>
+        <translation>行</translation>
+    </message>
+    <message>
+        <source>Read as</source>
+        <translation>解析为</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Leaders (terms)</source>
+        <translation>领导者（任期）</translation>
+    </message>
+    <message>
+        <source>Lines to show</source>
+        <translation>要显示的行</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <translation>所有行</translation>
+    </message>
+    <message>
+        <source>New leaders</source>
+        <translation>新领导者</translation>
+    </message>
+    <message>
+        <source>Lines understood</source>
+        <translation>已识别的行</translation>
+    </message>
+    <message>
+        <source>Lines not understood</source>
+        <translation>未识别的行</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>日志行</translation>
+    </message>
+    <message>
+        <source>Patterns</source>
+        <translation>模式</translation>
+    </message>
+    <message>
+        <source>To explain a line, double-click it, and replace the parts that vary with {node}, {term}, {peer} or *.</source>
+        <translation>要指定某行的含义，请双击该行，并将可变部分替换为 {node}、{term}、{peer} 或 *。</translation>
+    </message>
+    <message>
+        <source>Meaning</source>
+        <translation>含义</translation>
+    </message>
+    <message>
+        <source>Becomes leader</source>
+        <translation>成为领导者</translation>
+    </message>
+    <message>
+        <source>Becomes a candidate</source>
+        <translation>成为候选者</translation>
+    </message>
+    <message>
+        <source>Becomes a follower</source>
+        <translation>成为跟随者</translation>
+    </message>
+    <message>
+        <source>Is in a term</source>
+        <translation>处于某任期</translation>
+    </message>
+    <message>
+        <source>Votes for a peer</source>
+        <translation>投票给其他节点</translation>
+    </message>
+    <message>
+        <source>Sends to a peer</source>
+        <translation>向其他节点发送</translation>
+    </message>
+    <message>
+        <source>Receives from a peer</source>
+        <translation>从其他节点接收</translation>
+    </message>
+    <message>
+        <source>Starts</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Stops</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>A run begins</source>
+        <translation>运行开始</translation>
+    </message>
+    <message>
+        <source>Ignore the line</source>
+        <translation>忽略该行</translation>
+    </message>
+    <message>
+        <source>Pattern</source>
+        <translation>模式</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>添加(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>移除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Save patterns</source>
+        <translation>保存模式(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Saved in %1 for later imports.</source>
+        <translation>已保存到 %1，供以后导入时使用。</translation>
+    </message>
+    <message>
+        <source>The pattern applies to this log. Save it to use it for other logs too.</source>
+        <translation>该模式已用于此日志。保存后也可用于其他日志。</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>正在读取…</translation>
+    </message>
+</context>
+<context>
     <name>app::MainWindow</name>
-    <message>
-        <source>Elections</source>
-        <translation>选举</translation>
-    </message>
-    <message>
-        <source>Replication</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Heartbeats</source>
-        <translation>心跳</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>检查器</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>图表</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes</source>
         <translation>
@@ -882,58 +2994,6 @@
     <message>
         <source>● recording to %1</source>
         <translation>● 正在记录到 %1</translation>
-    </message>
-    <message>
-        <source>Open recording</source>
-        <translation>打开运行记录</translation>
-    </message>
-    <message>
-        <source>Recordings (*.raftlog *.raftlog.gz);;All files (*)</source>
-        <translation>运行记录 (*.raftlog *.raftlog.gz);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Recorded to %1.</source>
-        <translation>已记录到 %1。</translation>
-    </message>
-    <message>
-        <source>Recordings (*.raftlog *.raftlog.gz)</source>
-        <translation>运行记录 (*.raftlog *.raftlog.gz)</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>键盘快捷键</translation>
-    </message>
-    <message>
-        <source>Point at a node, a message, a link or an entry, and press F1.</source>
-        <translation>指向节点、消息、链路或条目，然后按 F1。</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>保存…</translation>
-    </message>
-    <message>
-        <source>Do not save</source>
-        <translation>不保存</translation>
-    </message>
-    <message>
-        <source>Snapshots</source>
-        <translation>快照</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>Timers</source>
-        <translation>定时器</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
     </message>
     <message>
         <source>simulated disks</source>
@@ -955,126 +3015,12 @@
         <translation>实时 – Raftarium</translation>
     </message>
     <message>
-        <source>Recording – Raftarium</source>
-        <translation>运行记录 – Raftarium</translation>
-    </message>
-    <message>
-        <source>There is no run yet.</source>
-        <translation>还没有运行。</translation>
-    </message>
-    <message>
-        <source>Nothing has happened yet.</source>
-        <translation>还没有发生任何事。</translation>
-    </message>
-    <message>
-        <source>Rename branch</source>
-        <translation>重命名分支</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Delete branch</source>
-        <translation>删除分支</translation>
-    </message>
-    <message>
-        <source>Show this branch</source>
-        <translation>显示此分支</translation>
-    </message>
-    <message>
-        <source>Rename…</source>
-        <translation>重命名…</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>删除…</translation>
-    </message>
-    <message>
-        <source>Bookmark %1</source>
-        <translation>书签 %1</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>who, what</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>Bookmark: %1</source>
-        <translation>书签：%1</translation>
-    </message>
-    <message>
-        <source>Rename bookmark</source>
-        <translation>重命名书签</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Next election timeout</source>
-        <translation>下一次选举超时</translation>
-    </message>
-    <message>
-        <source>Open scenario</source>
-        <translation>打开场景</translation>
-    </message>
-    <message>
-        <source>Scenarios (*.json);;All files (*)</source>
-        <translation>场景 (*.json);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Scenario</source>
-        <translation>场景</translation>
-    </message>
-    <message>
-        <source>Space-time</source>
-        <translation>时空图</translation>
-    </message>
-    <message>
         <source>Lab, forked from a live run – Raftarium</source>
         <translation>实验室，由实时运行分叉 – Raftarium</translation>
     </message>
     <message>
-        <source>Why</source>
-        <translation>为什么</translation>
-    </message>
-    <message>
-        <source>Packets</source>
-        <translation>数据包</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Raft on a page</source>
-        <translation>一页看懂 Raft</translation>
-    </message>
-    <message>
-        <source>In the Lab</source>
-        <translation>实验室中</translation>
-    </message>
-    <message>
-        <source>Compare with a recording</source>
-        <translation>与运行记录比较</translation>
-    </message>
-    <message>
-        <source>Save cluster</source>
-        <translation>保存集群</translation>
-    </message>
-    <message>
-        <source>Open cluster</source>
-        <translation>打开集群</translation>
-    </message>
-    <message>
         <source>The cluster is running until the next such event. Space stops it.</source>
         <translation>集群将运行到下一个此类事件。按空格键停止。</translation>
-    </message>
-    <message>
-        <source>Use %1 rules</source>
-        <comment>a rule set</comment>
-        <translation>使用“%1”规则集</translation>
     </message>
     <message>
         <source>link delay %1 ± %2</source>
@@ -1097,161 +3043,25 @@
         <translation>正在导出。请等待完成或取消导出后再关闭窗口。</translation>
     </message>
     <message>
-        <source>Reading the logs in %1…</source>
-        <translation>正在读取 %1 中的日志…</translation>
+        <source>%1 – Raftarium</source>
+        <comment>the name of a run</comment>
+        <translation>%1 – Raftarium</translation>
     </message>
     <message>
-        <source>Unsaved cluster</source>
-        <translation>集群尚未保存</translation>
+        <source>Reading the recording… %1%</source>
+        <translation>正在读取运行记录… %1%</translation>
     </message>
     <message>
-        <source>This cluster has temporary disks, so its entries will be lost. Save it first?</source>
-        <translation>此集群使用临时磁盘，其条目将会丢失。要先保存吗？</translation>
+        <source>Another program&apos;s timers are unknown and cannot be changed here.</source>
+        <translation>其他程序的定时器未知，无法在此更改。</translation>
     </message>
     <message>
-        <source>The cluster is already being saved.</source>
-        <translation>集群已在保存中。</translation>
+        <source>The state machines of this run are unknown.</source>
+        <translation>这次运行的状态机未知。</translation>
     </message>
     <message>
-        <source>Save cluster to a new directory</source>
-        <translation>将集群保存到新目录</translation>
-    </message>
-    <message>
-        <source>Copying the nodes&apos; disks…</source>
-        <translation>正在复制各节点的磁盘…</translation>
-    </message>
-    <message>
-        <source>Saved the cluster to %1.</source>
-        <translation>集群已保存到 %1。</translation>
-    </message>
-    <message>
-        <source>Record to a file</source>
-        <translation>记录到文件</translation>
-    </message>
-    <message>
-        <source>Next election timeout of %1, in milliseconds:</source>
-        <translation>%1 的下一次选举超时（毫秒）：</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Legend</source>
-        <translation>图例</translation>
-    </message>
-    <message>
-        <source>That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons.</source>
-        <translation>导览到此结束。可拖动时间线回顾，或按 Ctrl+E 查看课程。</translation>
-    </message>
-    <message>
-        <source>End the lesson first.</source>
-        <translation>请先结束课程。</translation>
-    </message>
-    <message>
-        <source>Preparing “%1”…</source>
-        <translation>正在准备“%1”…</translation>
-    </message>
-    <message>
-        <source>An imported log has too little detail to continue the run.</source>
-        <translation>导入的日志信息不足，无法继续运行。</translation>
-    </message>
-    <message>
-        <source>Stopped recording to %1.</source>
-        <translation>已停止记录到 %1。</translation>
-    </message>
-    <message>
-        <source>%1 starts at %2. The original branch is kept.</source>
-        <comment>a branch, an instant</comment>
-        <translation>%1 从 %2 开始。原分支已保留。</translation>
-    </message>
-    <message>
-        <source>%1 starts at %2 in the Lab. The live cluster is paused and kept as the branch “%3”.</source>
-        <comment>a branch, an instant, a branch</comment>
-        <translation>%1 在实验室中从 %2 开始。实时集群已暂停，保留为分支“%3”。</translation>
-    </message>
-    <message>
-        <source>%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.</source>
-        <comment>a branch, an instant, a branch</comment>
-        <translation>%1 在实验室中从 %2 开始。运行记录保留为分支“%3”。</translation>
-    </message>
-    <message>
-        <source>Moved the nodes back.</source>
-        <translation>已将节点移回。</translation>
-    </message>
-    <message>
-        <source>There is nothing to undo in this run.</source>
-        <translation>此运行中没有可撤销的操作。</translation>
-    </message>
-    <message>
-        <source>Undid your command at %1. Redo returns to the original branch.</source>
-        <comment>an instant</comment>
-        <translation>已撤销你在 %1 下达的命令。“重做”可返回原分支。</translation>
-    </message>
-    <message>
-        <source>Redid your command.</source>
-        <translation>已重做你的命令。</translation>
-    </message>
-    <message>
-        <source>Moved the nodes again.</source>
-        <translation>已重新移动节点。</translation>
-    </message>
-    <message>
-        <source>The playhead is in the past</source>
-        <translation>播放位置处于过去</translation>
-    </message>
-    <message>
-        <source>The picture shows an earlier point in the run. Apply this command to the cluster as it is now?</source>
-        <translation>图中显示的是较早的时刻。要对现在的集群执行此命令吗？</translation>
-    </message>
-    <message>
-        <source>You can also fork the run at the playhead and apply the command in the Lab. This pauses the live cluster.</source>
-        <translation>也可以在播放位置分叉，并在实验室中执行此命令。这会暂停实时集群。</translation>
-    </message>
-    <message>
-        <source>Apply now</source>
-        <translation>立即执行</translation>
-    </message>
-    <message>
-        <source>Apply in a fork</source>
-        <translation>分叉后执行</translation>
-    </message>
-    <message>
-        <source>Delete the branch “%1”? This also closes the live cluster.</source>
-        <translation>删除分支“%1”？这也会关闭实时集群。</translation>
-    </message>
-    <message>
-        <source>Delete the branch “%1”?</source>
-        <translation>删除分支“%1”？</translation>
-    </message>
-    <message>
-        <source>Compare with current branch</source>
-        <translation>与当前分支比较</translation>
-    </message>
-    <message>
-        <source>There is no later bookmark.</source>
-        <translation>之后没有书签。</translation>
-    </message>
-    <message>
-        <source>There is no earlier bookmark.</source>
-        <translation>之前没有书签。</translation>
-    </message>
-    <message>
-        <source>Go to bookmark</source>
-        <translation>前往书签</translation>
-    </message>
-    <message>
-        <source>The run on the right has one change (%1).</source>
-        <comment>a difference</comment>
-        <translation>右侧的运行有一处改动（%1）。</translation>
-    </message>
-    <message>
-        <source>Your commands on individual packets are skipped, because that run has different packets.</source>
-        <translation>由于数据包不同，其中省略了针对单个数据包的命令。</translation>
-    </message>
-    <message>
-        <source>Leave presenter mode first.</source>
-        <translation>请先退出演示模式。</translation>
+        <source>Another program&apos;s rules are unknown and cannot be changed here.</source>
+        <translation>其他程序的规则未知，无法在此更改。</translation>
     </message>
 </context>
 <context>
@@ -1259,6 +3069,106 @@
     <message>
         <source>Rules</source>
         <translation>规则</translation>
+    </message>
+</context>
+<context>
+    <name>app::OutcomesPanel</name>
+    <message>
+        <source>Outcomes</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <comment>an instant</comment>
+        <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>Left</source>
+        <translation>左侧</translation>
+    </message>
+    <message>
+        <source>This run</source>
+        <translation>本次运行</translation>
+    </message>
+    <message>
+        <source>Right</source>
+        <translation>右侧</translation>
+    </message>
+</context>
+<context>
+    <name>app::OutsideController</name>
+    <message>
+        <source>Violation: %1</source>
+        <comment>a test or program</comment>
+        <translation>发现违反：%1</translation>
+    </message>
+    <message>
+        <source>Running: %1</source>
+        <comment>a test or program</comment>
+        <translation>运行中：%1</translation>
+    </message>
+    <message>
+        <source>Passed: %1</source>
+        <comment>a test</comment>
+        <translation>通过：%1</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <comment>a test</comment>
+        <translation>失败：%1</translation>
+    </message>
+    <message>
+        <source>Ended: %1</source>
+        <comment>a test or program</comment>
+        <translation>已结束：%1</translation>
+    </message>
+    <message>
+        <source>The program was stopped.</source>
+        <translation>程序已被停止。</translation>
+    </message>
+    <message>
+        <source>The program runs in real time. Pausing and slowing down affect only the picture.</source>
+        <translation>程序实时运行。暂停和减速只影响画面。</translation>
+    </message>
+    <message>
+        <source>The program has ended.</source>
+        <translation>程序已结束。</translation>
+    </message>
+    <message>
+        <source>Recorded to %1.</source>
+        <translation>已记录到 %1。</translation>
+    </message>
+    <message>
+        <source>Record to a file</source>
+        <translation>记录到文件</translation>
+    </message>
+    <message>
+        <source>Saving the failed run…</source>
+        <translation>正在保存失败的运行…</translation>
+    </message>
+    <message>
+        <source>Starting the program…</source>
+        <translation>正在启动程序…</translation>
+    </message>
+    <message>
+        <source>No run</source>
+        <translation>没有运行</translation>
+    </message>
+    <message>
+        <source>Run to show</source>
+        <translation>要显示的运行</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>输出</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>重新运行</translation>
     </message>
 </context>
 <context>
@@ -1270,6 +3180,77 @@
     <message>
         <source>Paused at a breakpoint: %1</source>
         <translation>已在断点处暂停：%1</translation>
+    </message>
+</context>
+<context>
+    <name>app::Panels</name>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Timers</source>
+        <translation>定时器</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Inspector</source>
+        <translation>检查器</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>为什么</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Outcomes</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Packets</source>
+        <translation>数据包</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Raft on a page</source>
+        <translation>一页看懂 Raft</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Space-time</source>
+        <translation>时空图</translation>
     </message>
 </context>
 <context>
@@ -1298,6 +3279,82 @@ Esc  退出</translation>
     <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
+    </message>
+</context>
+<context>
+    <name>app::RunController</name>
+    <message>
+        <source>Open cluster</source>
+        <translation>打开集群</translation>
+    </message>
+    <message>
+        <source>Reading the logs in %1…</source>
+        <translation>正在读取 %1 中的日志…</translation>
+    </message>
+    <message>
+        <source>Unsaved cluster</source>
+        <translation>集群尚未保存</translation>
+    </message>
+    <message>
+        <source>This cluster has temporary disks, so its entries will be lost. Save it first?</source>
+        <translation>此集群使用临时磁盘，其条目将会丢失。要先保存吗？</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>Do not save</source>
+        <translation>不保存</translation>
+    </message>
+    <message>
+        <source>The cluster is already being saved.</source>
+        <translation>集群已在保存中。</translation>
+    </message>
+    <message>
+        <source>Save cluster to a new directory</source>
+        <translation>将集群保存到新目录</translation>
+    </message>
+    <message>
+        <source>Save cluster</source>
+        <translation>保存集群</translation>
+    </message>
+    <message>
+        <source>Copying the nodes&apos; disks…</source>
+        <translation>正在复制各节点的磁盘…</translation>
+    </message>
+    <message>
+        <source>Saved the cluster to %1.</source>
+        <translation>集群已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>Record to a file</source>
+        <translation>记录到文件</translation>
+    </message>
+    <message>
+        <source>Recordings (*.raftlog *.raftlog.gz)</source>
+        <translation>运行记录 (*.raftlog *.raftlog.gz)</translation>
+    </message>
+    <message>
+        <source>Recorded to %1.</source>
+        <translation>已记录到 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>app::SourceViewer</name>
+    <message>
+        <source>Source lines</source>
+        <translation>原始日志行</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>Cannot read line %1 of %2.
+The file may have been moved or changed since the import.</source>
+        <translation>无法读取 %2 的第 %1 行。
+文件可能在导入后被移动或更改。</translation>
     </message>
 </context>
 <context>
@@ -1412,10 +3469,6 @@ Esc  退出</translation>
         <translation>安全性监视器正在检查此运行记录。</translation>
     </message>
     <message>
-        <source>An imported log has too little detail for a full check. It only shows that no term had two leaders.</source>
-        <translation>导入的日志信息不足，无法全面检查，只能表明没有任期出现两个领导者。</translation>
-    </message>
-    <message>
         <source>Lab · rewound</source>
         <translation>实验室 · 回看</translation>
     </message>
@@ -1446,6 +3499,46 @@ Esc  退出</translation>
     <message>
         <source>A live cluster uses real UDP sockets, real disks and the system clock.</source>
         <translation>实时集群使用真实的 UDP 套接字、真实磁盘和系统时钟。</translation>
+    </message>
+    <message>
+        <source>SAFETY, LEFT</source>
+        <translation>安全性（左）</translation>
+    </message>
+    <message>
+        <source>SAFETY, RIGHT</source>
+        <translation>安全性（右）</translation>
+    </message>
+    <message>
+        <source>Imported log</source>
+        <translation>导入的日志</translation>
+    </message>
+    <message>
+        <source>External · rewound</source>
+        <translation>外部 · 回看</translation>
+    </message>
+    <message>
+        <source>External</source>
+        <translation>外部</translation>
+    </message>
+    <message>
+        <source>This run belongs to another program. Only what it revealed is shown.</source>
+        <translation>这次运行来自其他程序，只显示能观察到的信息。</translation>
+    </message>
+    <message>
+        <source>Linearizability could not be decided for every key. All other properties hold.</source>
+        <translation>部分键的线性一致性无法判定。其他性质均成立。</translation>
+    </message>
+    <message>
+        <source>checking…</source>
+        <translation>检查中…</translation>
+    </message>
+    <message>
+        <source>No violation was found, but only the messages that Raftarium recognizes can be judged.</source>
+        <translation>未发现违反，但只能判定 Raftarium 能识别的消息。</translation>
+    </message>
+    <message>
+        <source>partly checked</source>
+        <translation>已部分检查</translation>
     </message>
 </context>
 <context>
@@ -1578,6 +3671,32 @@ Esc  退出</translation>
         <source>Close the tour. You can restart it from the Help menu.</source>
         <translation>关闭导览。可从“帮助”菜单重新开始。</translation>
     </message>
+    <message>
+        <source>New to Raft? Start here</source>
+        <translation>初学 Raft？从这里开始</translation>
+    </message>
+</context>
+<context>
+    <name>app::TourController</name>
+    <message>
+        <source>That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons.</source>
+        <translation>导览到此结束。可拖动时间线回顾，或按 Ctrl+E 查看课程。</translation>
+    </message>
+    <message>
+        <source>End the lesson first.</source>
+        <translation>请先结束课程。</translation>
+    </message>
+    <message>
+        <source>The tour needs one of Raftarium&apos;s own clusters (Ctrl+N).</source>
+        <translation>导览需要使用 Raftarium 自己的集群（Ctrl+N）。</translation>
+    </message>
+</context>
+<context>
+    <name>app::Workspaces</name>
+    <message>
+        <source>Leave presenter mode first.</source>
+        <translation>请先退出演示模式。</translation>
+    </message>
 </context>
 <context>
     <name>app::actions</name>
@@ -1588,10 +3707,6 @@ Esc  退出</translation>
     <message>
         <source>New cluster…</source>
         <translation>新建集群…</translation>
-    </message>
-    <message>
-        <source>Open recording…</source>
-        <translation>打开运行记录…</translation>
     </message>
     <message>
         <source>Save cluster…</source>
@@ -1626,10 +3741,6 @@ Esc  退出</translation>
         <translation>分区…</translation>
     </message>
     <message>
-        <source>Heal all</source>
-        <translation>全部恢复</translation>
-    </message>
-    <message>
         <source>%1 is down.</source>
         <translation>%1 已宕机。</translation>
     </message>
@@ -1652,34 +3763,6 @@ Esc  退出</translation>
     <message>
         <source>Append at %1</source>
         <translation>在 %1 追加</translation>
-    </message>
-    <message>
-        <source>Kill node</source>
-        <translation>终止节点</translation>
-    </message>
-    <message>
-        <source>Kill %1</source>
-        <translation>终止 %1</translation>
-    </message>
-    <message>
-        <source>Pause node</source>
-        <translation>暂停节点</translation>
-    </message>
-    <message>
-        <source>Pause %1</source>
-        <translation>暂停 %1</translation>
-    </message>
-    <message>
-        <source>Resume node</source>
-        <translation>继续运行节点</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>继续运行 %1</translation>
-    </message>
-    <message>
-        <source>Isolate node</source>
-        <translation>隔离节点</translation>
     </message>
     <message>
         <source>Inspect</source>
@@ -1786,30 +3869,6 @@ Esc  退出</translation>
         <translation>将 %1 移出集群</translation>
     </message>
     <message>
-        <source>Take a snapshot</source>
-        <translation>创建快照</translation>
-    </message>
-    <message>
-        <source>Forget the leader</source>
-        <translation>忘记领导者</translation>
-    </message>
-    <message>
-        <source>Hold the election timer of %1</source>
-        <translation>冻结 %1 的选举定时器</translation>
-    </message>
-    <message>
-        <source>Stall the disk of %1</source>
-        <translation>使 %1 的磁盘卡住</translation>
-    </message>
-    <message>
-        <source>Fill the disk of %1</source>
-        <translation>填满 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>Wipe the disk of %1</source>
-        <translation>清空 %1 的磁盘</translation>
-    </message>
-    <message>
         <source>Crash: %1</source>
         <translation>崩溃：%1</translation>
     </message>
@@ -1876,10 +3935,6 @@ Esc  退出</translation>
     <message>
         <source>Next caption</source>
         <translation>下一条解说</translation>
-    </message>
-    <message>
-        <source>Set the next election timeout of %1…</source>
-        <translation>设定 %1 的下一次选举超时…</translation>
     </message>
     <message>
         <source>Experiments…</source>
@@ -1998,10 +4053,6 @@ Esc  退出</translation>
         <translation>还没有集群。</translation>
     </message>
     <message>
-        <source>No lesson is open.</source>
-        <translation>没有打开的课程。</translation>
-    </message>
-    <message>
         <source>Lessons…</source>
         <translation>课程…</translation>
     </message>
@@ -2036,10 +4087,6 @@ Esc  退出</translation>
     <message>
         <source>Varies one setting over many Lab runs and plots the results, as in the paper&apos;s Figure 16.</source>
         <translation>在多次实验室运行中改变一项设置，并像论文图 16 那样绘制结果。</translation>
-    </message>
-    <message>
-        <source>Opens a recorded run from a .raftlog file.</source>
-        <translation>打开 .raftlog 文件中的运行记录。</translation>
     </message>
     <message>
         <source>Copies the disks of all nodes to a directory that you can open later.</source>
@@ -2090,14 +4137,6 @@ Esc  退出</translation>
         <translation>将带时间戳的运行描述保存为文本或 Markdown。</translation>
     </message>
     <message>
-        <source>Save as scenario…</source>
-        <translation>另存为场景…</translation>
-    </message>
-    <message>
-        <source>Saves your commands and their timing as a scenario that you can replay.</source>
-        <translation>将你的命令及其时间保存为可重放的场景。</translation>
-    </message>
-    <message>
         <source>Export etcd TLA+ trace…</source>
         <translation>导出 etcd TLA+ 轨迹…</translation>
     </message>
@@ -2138,14 +4177,6 @@ Esc  退出</translation>
         <translation>导出到其他工具</translation>
     </message>
     <message>
-        <source>Splits the nodes into groups that cannot reach each other.</source>
-        <translation>将节点分成互不连通的几组。</translation>
-    </message>
-    <message>
-        <source>Ends all faults, and restarts or resumes every member of the cluster.</source>
-        <translation>结束所有故障，并让集群的每个成员重启或继续运行。</translation>
-    </message>
-    <message>
         <source>There are no active faults.</source>
         <translation>当前没有故障。</translation>
     </message>
@@ -2176,18 +4207,6 @@ Esc  退出</translation>
     <message>
         <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently.</source>
         <translation>运行中日志最新的节点将成为领导者。其日志中缺少的已提交条目将永久丢失。</translation>
-    </message>
-    <message>
-        <source>Transfer leadership</source>
-        <translation>转移领导权</translation>
-    </message>
-    <message>
-        <source>Transfer leadership to %1</source>
-        <translation>将领导权转移给 %1</translation>
-    </message>
-    <message>
-        <source>The leader brings the node up to date, then tells it to start an election.</source>
-        <translation>领导者先补齐该节点的日志，再通知它发起选举。</translation>
     </message>
     <message>
         <source>%1 is already the leader.</source>
@@ -2222,38 +4241,6 @@ Esc  退出</translation>
         <translation>通过单节点变更将该节点移出配置。节点仍继续运行。</translation>
     </message>
     <message>
-        <source>Take a snapshot on %1</source>
-        <translation>在 %1 上创建快照</translation>
-    </message>
-    <message>
-        <source>Saves the node&apos;s state machine and compacts its log.</source>
-        <translation>保存节点的状态机并压缩其日志。</translation>
-    </message>
-    <message>
-        <source>Make %1 forget the leader</source>
-        <translation>让 %1 忘记领导者</translation>
-    </message>
-    <message>
-        <source>The node can then vote for a candidate without waiting for an election timeout.</source>
-        <translation>此后该节点无需等待选举超时即可投票给候选者。</translation>
-    </message>
-    <message>
-        <source>Add node</source>
-        <translation>添加节点</translation>
-    </message>
-    <message>
-        <source>Starts a new node with an empty log. Make it a voter or learner to add it to the configuration.</source>
-        <translation>启动一个日志为空的新节点。将其设为投票成员或学习者即可加入配置。</translation>
-    </message>
-    <message>
-        <source>Cancel membership change</source>
-        <translation>取消成员变更</translation>
-    </message>
-    <message>
-        <source>You can cancel a change until the leader appends the new configuration.</source>
-        <translation>在领导者追加新配置之前都可以取消变更。</translation>
-    </message>
-    <message>
         <source>The leader has already appended the new configuration.</source>
         <translation>领导者已追加新配置。</translation>
     </message>
@@ -2262,24 +4249,12 @@ Esc  退出</translation>
         <translation>没有正在进行的成员变更。</translation>
     </message>
     <message>
-        <source>Cancel leadership transfer</source>
-        <translation>取消领导权转移</translation>
-    </message>
-    <message>
-        <source>The current leader remains the leader.</source>
-        <translation>当前领导者继续留任。</translation>
-    </message>
-    <message>
         <source>No leadership transfer is in progress.</source>
         <translation>没有正在进行的领导权转移。</translation>
     </message>
     <message>
         <source>Force recovery…</source>
         <translation>强制恢复…</translation>
-    </message>
-    <message>
-        <source>Elects a leader after too many disks were lost. Committed entries may be lost.</source>
-        <translation>在丢失过多磁盘后选出领导者。已提交的条目可能丢失。</translation>
     </message>
     <message>
         <source>%1 is already up.</source>
@@ -2296,42 +4271,6 @@ Esc  退出</translation>
     <message>
         <source>Sends the command to this node. A follower forwards it to the leader.</source>
         <translation>将命令发送给此节点。跟随者会将其转发给领导者。</translation>
-    </message>
-    <message>
-        <source>Crashes the node. It loses its volatile state and keeps its disk.</source>
-        <translation>使节点崩溃。它会丢失易失状态，但保留磁盘。</translation>
-    </message>
-    <message>
-        <source>Restart node</source>
-        <translation>重启节点</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>重启 %1</translation>
-    </message>
-    <message>
-        <source>Restarts a node that is down, using the state on its disk.</source>
-        <translation>根据磁盘上的状态重启宕机的节点。</translation>
-    </message>
-    <message>
-        <source>Freezes the node. Incoming packets wait until it resumes.</source>
-        <translation>冻结节点。收到的数据包会等到它继续运行后再处理。</translation>
-    </message>
-    <message>
-        <source>The node continues and handles the packets that arrived during the pause.</source>
-        <translation>节点继续运行，并处理暂停期间到达的数据包。</translation>
-    </message>
-    <message>
-        <source>Start election</source>
-        <translation>发起选举</translation>
-    </message>
-    <message>
-        <source>Start an election on %1</source>
-        <translation>让 %1 发起选举</translation>
-    </message>
-    <message>
-        <source>Makes the node&apos;s election timer expire now.</source>
-        <translation>让节点的选举定时器立即超时。</translation>
     </message>
     <message>
         <source>Shows the node&apos;s full state in the Inspector.</source>
@@ -2366,204 +4305,12 @@ Esc  退出</translation>
         <translation>此故障已生效。</translation>
     </message>
     <message>
-        <source>Isolate %1</source>
-        <translation>隔离 %1</translation>
-    </message>
-    <message>
-        <source>Cuts all links to and from the node.</source>
-        <translation>切断进出该节点的所有链路。</translation>
-    </message>
-    <message>
-        <source>Cut incoming links</source>
-        <translation>切断入站链路</translation>
-    </message>
-    <message>
-        <source>Cut links to %1</source>
-        <translation>切断 %1 的入站链路</translation>
-    </message>
-    <message>
-        <source>The node can send messages but receives none.</source>
-        <translation>节点能发送消息，但收不到消息。</translation>
-    </message>
-    <message>
-        <source>Cut outgoing links</source>
-        <translation>切断出站链路</translation>
-    </message>
-    <message>
-        <source>Cut links from %1</source>
-        <translation>切断 %1 的出站链路</translation>
-    </message>
-    <message>
-        <source>The node receives messages, but its own messages are dropped.</source>
-        <translation>节点能收到消息，但发出的消息会被丢弃。</translation>
-    </message>
-    <message>
-        <source>Slow down disk</source>
-        <translation>减慢磁盘</translation>
-    </message>
-    <message>
-        <source>Slow down the disk of %1</source>
-        <translation>减慢 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>Sets how long each write and its fsync take (default: %1).</source>
-        <translation>设置每次写入及其 fsync 的耗时（默认：%1）。</translation>
-    </message>
-    <message>
-        <source>Slow down node</source>
-        <translation>减慢节点</translation>
-    </message>
-    <message>
-        <source>Slow down %1</source>
-        <translation>减慢 %1</translation>
-    </message>
-    <message>
-        <source>Sets how long the node takes to handle each message, timer or request (default: %1).</source>
-        <translation>设置节点处理每条消息、定时器或请求的耗时（默认：%1）。</translation>
-    </message>
-    <message>
-        <source>Hold election timer</source>
-        <translation>冻结选举定时器</translation>
-    </message>
-    <message>
-        <source>The timer does not expire until you heal the fault.</source>
-        <translation>故障解除前，定时器不会超时。</translation>
-    </message>
-    <message>
-        <source>Speed up clock</source>
-        <translation>加快时钟</translation>
-    </message>
-    <message>
-        <source>Speed up the clock of %1</source>
-        <translation>加快 %1 的时钟</translation>
-    </message>
-    <message>
-        <source>Clock drift: the node&apos;s timers expire early (default speed: %1).</source>
-        <translation>时钟漂移：节点的定时器提前超时（默认速度：%1）。</translation>
-    </message>
-    <message>
-        <source>Slow down clock</source>
-        <translation>减慢时钟</translation>
-    </message>
-    <message>
-        <source>Slow down the clock of %1</source>
-        <translation>减慢 %1 的时钟</translation>
-    </message>
-    <message>
-        <source>Clock drift: the node&apos;s timers and its lease expire late (default speed: %1).</source>
-        <translation>时钟漂移：节点的定时器和租约推迟到期（默认速度：%1）。</translation>
-    </message>
-    <message>
-        <source>Skew clock</source>
-        <translation>偏移时钟</translation>
-    </message>
-    <message>
-        <source>Skew the clock of %1</source>
-        <translation>偏移 %1 的时钟</translation>
-    </message>
-    <message>
-        <source>Sets the node&apos;s wall clock ahead (default: %1). Raft does not depend on wall clocks.</source>
-        <translation>拨快节点的墙上时钟（默认：%1）。Raft 不依赖墙上时钟。</translation>
-    </message>
-    <message>
-        <source>Stall disk</source>
-        <translation>使磁盘卡住</translation>
-    </message>
-    <message>
-        <source>No write becomes durable until you heal the fault.</source>
-        <translation>故障解除前，任何写入都无法持久化。</translation>
-    </message>
-    <message>
-        <source>Lose writes on crash</source>
-        <translation>崩溃时丢失写入</translation>
-    </message>
-    <message>
-        <source>Lose writes when %1 crashes</source>
-        <translation>%1 崩溃时丢失写入</translation>
-    </message>
-    <message>
-        <source>When the node is killed, it loses all writes that are not yet durable.</source>
-        <translation>节点被终止时，会丢失所有尚未持久化的写入。</translation>
-    </message>
-    <message>
-        <source>When the node is killed, only part of its current write reaches the disk.</source>
-        <translation>节点被终止时，当前写入只有一部分落盘。</translation>
-    </message>
-    <message>
-        <source>Fill disk</source>
-        <translation>填满磁盘</translation>
-    </message>
-    <message>
-        <source>The next write fails because the disk is full, and the node stops.</source>
-        <translation>下一次写入因磁盘已满而失败，节点随即停止。</translation>
-    </message>
-    <message>
-        <source>Break disk</source>
-        <translation>使磁盘出错</translation>
-    </message>
-    <message>
-        <source>Break the disk of %1</source>
-        <translation>使 %1 的磁盘出错</translation>
-    </message>
-    <message>
-        <source>The next write fails with an I/O error, and the node stops.</source>
-        <translation>下一次写入因 I/O 错误而失败，节点随即停止。</translation>
-    </message>
-    <message>
-        <source>Corrupt disk</source>
-        <translation>损坏磁盘数据</translation>
-    </message>
-    <message>
-        <source>Corrupt the disk of %1</source>
-        <translation>损坏 %1 的磁盘数据</translation>
-    </message>
-    <message>
-        <source>The node detects the damage when it restarts, and stays down.</source>
-        <translation>节点重启时会发现数据损坏，并保持宕机。</translation>
-    </message>
-    <message>
-        <source>Make disk lie</source>
-        <translation>使磁盘谎报</translation>
-    </message>
-    <message>
-        <source>Make the disk of %1 lie</source>
-        <translation>使 %1 的磁盘谎报</translation>
-    </message>
-    <message>
-        <source>The disk reports writes as durable too early (default: %1). Raft assumes that this never happens.</source>
-        <translation>磁盘提前报告写入已持久化（默认：%1）。Raft 假设这不会发生。</translation>
-    </message>
-    <message>
-        <source>Roll back disk</source>
-        <translation>回滚磁盘</translation>
-    </message>
-    <message>
-        <source>Roll back the disk of %1</source>
-        <translation>回滚 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>Kills the node and undoes its last writes (default: %1). Raft assumes that this never happens.</source>
-        <translation>终止节点并撤销其最近的写入（默认：%1）。Raft 假设这不会发生。</translation>
-    </message>
-    <message>
-        <source>Wipe disk</source>
-        <translation>清空磁盘</translation>
-    </message>
-    <message>
-        <source>Kills the node and erases its disk. After a restart, it cannot vote until it has recovered.</source>
-        <translation>终止节点并清空其磁盘。重启后，它在完成恢复前不能投票。</translation>
-    </message>
-    <message>
         <source>More faults</source>
         <translation>更多故障</translation>
     </message>
     <message>
         <source>Set next election timeout…</source>
         <translation>设定下一次选举超时…</translation>
-    </message>
-    <message>
-        <source>Replaces the node&apos;s next random timeout with a value that you choose.</source>
-        <translation>用你指定的值代替节点的下一次随机超时。</translation>
     </message>
     <message>
         <source>Crash points</source>
@@ -2573,10 +4320,6 @@ Esc  退出</translation>
         <source>Crash %1: %2</source>
         <comment>node, when</comment>
         <translation>使 %1 崩溃：%2</translation>
-    </message>
-    <message>
-        <source>The node crashes the next time it reaches this point.</source>
-        <translation>节点下次执行到此处时崩溃。</translation>
     </message>
     <message>
         <source>“%1” is not a valid value.</source>
@@ -2598,102 +4341,6 @@ Esc  退出</translation>
         <source>Heal “%1” on %2</source>
         <comment>fault, nodes</comment>
         <translation>解除 %2 的“%1”</translation>
-    </message>
-    <message>
-        <source>Cut link</source>
-        <translation>切断链路</translation>
-    </message>
-    <message>
-        <source>Drops all packets between two nodes. “S1 -&gt; S2” cuts one direction only.</source>
-        <translation>丢弃两个节点间的所有数据包。“S1 -&gt; S2”只切断一个方向。</translation>
-    </message>
-    <message>
-        <source>Flap link</source>
-        <translation>使链路时断时续</translation>
-    </message>
-    <message>
-        <source>Cuts and restores a link repeatedly. The default is “for 500ms every 1s”.</source>
-        <translation>反复切断并恢复链路。默认为“for 500ms every 1s”。</translation>
-    </message>
-    <message>
-        <source>Hold link</source>
-        <translation>暂扣链路</translation>
-    </message>
-    <message>
-        <source>Packets between two nodes wait until you release the link.</source>
-        <translation>两个节点间的数据包会一直等待，直到你放行链路。</translation>
-    </message>
-    <message>
-        <source>Set network delay</source>
-        <translation>设置网络延迟</translation>
-    </message>
-    <message>
-        <source>The time that a packet takes to arrive. Name nodes to change only their links.</source>
-        <translation>数据包到达所需的时间。指定节点可只更改其链路。</translation>
-    </message>
-    <message>
-        <source>Set jitter</source>
-        <translation>设置抖动</translation>
-    </message>
-    <message>
-        <source>How much the delay varies from packet to packet.</source>
-        <translation>各数据包延迟的波动幅度。</translation>
-    </message>
-    <message>
-        <source>Add extra delay</source>
-        <translation>增加额外延迟</translation>
-    </message>
-    <message>
-        <source>Adds a fixed time to the current delay.</source>
-        <translation>在当前延迟上增加固定时长。</translation>
-    </message>
-    <message>
-        <source>Set packet loss</source>
-        <translation>设置丢包率</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is dropped.</source>
-        <translation>数据包被丢弃的概率。</translation>
-    </message>
-    <message>
-        <source>Set burst loss</source>
-        <translation>设置突发丢包</translation>
-    </message>
-    <message>
-        <source>The probability that a packet starts a burst of about five dropped packets.</source>
-        <translation>从某个数据包起连续丢弃约五个数据包的概率。</translation>
-    </message>
-    <message>
-        <source>Duplicate packets</source>
-        <translation>重复数据包</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is duplicated.</source>
-        <translation>数据包重复的概率。</translation>
-    </message>
-    <message>
-        <source>Reorder packets</source>
-        <translation>使数据包乱序</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is overtaken by the next one.</source>
-        <translation>数据包被下一个数据包超越的概率。</translation>
-    </message>
-    <message>
-        <source>Corrupt packets</source>
-        <translation>损坏数据包</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is damaged and fails its checksum.</source>
-        <translation>数据包损坏而无法通过校验的概率。</translation>
-    </message>
-    <message>
-        <source>Limit bandwidth</source>
-        <translation>限制带宽</translation>
-    </message>
-    <message>
-        <source>The number of packets per second that a link can carry.</source>
-        <translation>链路每秒可传输的数据包数。</translation>
     </message>
     <message>
         <source>A probability cannot exceed 100%.</source>
@@ -2850,10 +4497,6 @@ Esc  退出</translation>
     <message>
         <source>Lessons</source>
         <translation>课程</translation>
-    </message>
-    <message>
-        <source>Lesson %1: %2</source>
-        <translation>第 %1 课：%2</translation>
     </message>
     <message>
         <source>Dark theme</source>
@@ -3372,10 +5015,6 @@ Esc  退出</translation>
         <translation>演示模式</translation>
     </message>
     <message>
-        <source>Show the cluster, caption and timeline full screen in large type. Works with a presentation remote; Esc exits.</source>
-        <translation>以大字号全屏显示集群、解说和时间线。支持翻页笔；按 Esc 退出。</translation>
-    </message>
-    <message>
         <source>Workspace</source>
         <translation>工作区</translation>
     </message>
@@ -3404,20 +5043,194 @@ Esc  退出</translation>
         <translation>显示事件、检查器、图表和时空图。</translation>
     </message>
     <message>
-        <source>Torn write on crash</source>
-        <translation>崩溃时部分写入</translation>
-    </message>
-    <message>
-        <source>Torn write when %1 crashes</source>
-        <translation>%1 崩溃时部分写入</translation>
-    </message>
-    <message>
         <source>Changes the theme, text size, animations and language.</source>
         <translation>更改主题、文字大小、动画和语言。</translation>
     </message>
     <message>
         <source>Before you continue, restart and reconnect all nodes, including the wiped ones.</source>
         <translation>继续之前，请重启并重新连接所有节点，包括磁盘被清空的节点。</translation>
+    </message>
+    <message>
+        <source>Use %1 rules</source>
+        <comment>a rule set</comment>
+        <translation>使用“%1”规则集</translation>
+    </message>
+    <message>
+        <source>Next election timeout</source>
+        <translation>下一次选举超时</translation>
+    </message>
+    <message>
+        <source>Next election timeout of %1, in milliseconds:</source>
+        <translation>%1 的下一次选举超时（毫秒）：</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
+    <message>
+        <source>Opens recordings, other programs&apos; logs, a lesson, an exercise or a submission.</source>
+        <translation>打开运行记录、其他程序的日志、课程、练习或作业。</translation>
+    </message>
+    <message>
+        <source>Choose another run…</source>
+        <translation>选择其他运行…</translation>
+    </message>
+    <message>
+        <source>Reads the imported log again and lists its tests.</source>
+        <translation>重新读取导入的日志并列出其中的测试。</translation>
+    </message>
+    <message>
+        <source>No imported log is open.</source>
+        <translation>未打开导入的日志。</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s disks cannot be saved. Record the run instead.</source>
+        <translation>无法保存其他程序的磁盘。请改为记录运行。</translation>
+    </message>
+    <message>
+        <source>Wait until the recording has been read.</source>
+        <translation>请等待运行记录读取完毕。</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Export run as web page…</source>
+        <translation>将运行导出为网页…</translation>
+    </message>
+    <message>
+        <source>Saves the run as one HTML file that plays offline in any browser.</source>
+        <translation>将运行保存为单个 HTML 文件，可在任意浏览器中离线播放。</translation>
+    </message>
+    <message>
+        <source>Lesson: %1</source>
+        <translation>课程：%1</translation>
+    </message>
+    <message>
+        <source>%1 Default: %2.</source>
+        <comment>a description, a value</comment>
+        <translation>%1默认：%2。</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Point at a node, a message, a link or an entry, and press F1.</source>
+        <translation>指向节点、消息、链路或条目，然后按 F1。</translation>
+    </message>
+    <message>
+        <source>New lesson</source>
+        <translation>新建课程</translation>
+    </message>
+    <message>
+        <source>Starts five nodes in the Lab and opens the editor for lessons and exercises.</source>
+        <translation>在实验室中启动五个节点，并打开课程和练习的编辑器。</translation>
+    </message>
+    <message>
+        <source>New lesson from this run</source>
+        <translation>基于本次运行新建课程</translation>
+    </message>
+    <message>
+        <source>Opens your commands in the lesson editor, where you can add captions and save them as a scenario.</source>
+        <translation>在课程编辑器中打开你的命令，可添加解说并保存为场景。</translation>
+    </message>
+    <message>
+        <source>Edit lesson</source>
+        <translation>编辑课程</translation>
+    </message>
+    <message>
+        <source>Opens the current lesson or exercise in the editor.</source>
+        <translation>在编辑器中打开当前课程或练习。</translation>
+    </message>
+    <message>
+        <source>Save lesson as…</source>
+        <translation>课程另存为…</translation>
+    </message>
+    <message>
+        <source>Saves the lesson in the editor under a new name.</source>
+        <translation>以新名称保存编辑器中的课程。</translation>
+    </message>
+    <message>
+        <source>Export lesson as web page…</source>
+        <translation>将课程导出为网页…</translation>
+    </message>
+    <message>
+        <source>Saves the current lesson as one file that plays in a browser.</source>
+        <translation>将当前课程保存为可在浏览器中播放的单个文件。</translation>
+    </message>
+    <message>
+        <source>Export course as web page…</source>
+        <translation>将课程集导出为网页…</translation>
+    </message>
+    <message>
+        <source>Saves all lessons of the current course as one file that plays in a browser.</source>
+        <translation>将当前课程集的所有课程保存为可在浏览器中播放的单个文件。</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons</source>
+        <translation>课程(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Introduction to Raft</source>
+        <translation>Raft 入门</translation>
+    </message>
+    <message>
+        <source>Explains Raft from the beginning, in about ten minutes.</source>
+        <translation>用大约十分钟从头讲解 Raft。</translation>
+    </message>
+    <message>
+        <source>Open lesson file…</source>
+        <translation>打开课程文件…</translation>
+    </message>
+    <message>
+        <source>Opens a lesson, an exercise or a student&apos;s submission.</source>
+        <translation>打开课程、练习或学生的作业。</translation>
+    </message>
+    <message>
+        <source>Reset progress…</source>
+        <translation>重置进度…</translation>
+    </message>
+    <message>
+        <source>Marks all lessons and exercises as not completed.</source>
+        <translation>将所有课程和练习标为未完成。</translation>
+    </message>
+    <message>
+        <source>Hand in…</source>
+        <translation>交作业…</translation>
+    </message>
+    <message>
+        <source>Saves your moves and answers as a file for your lecturer.</source>
+        <translation>将你的操作和答案保存为文件，以便交给老师。</translation>
+    </message>
+    <message>
+        <source>Show solution</source>
+        <translation>显示解法</translation>
+    </message>
+    <message>
+        <source>Replaces your attempt with the author&apos;s solution.</source>
+        <translation>用作者的解法替换你的尝试。</translation>
+    </message>
+    <message>
+        <source>Shows the cluster, logs and caption full screen in large type. Works with a presentation remote; Esc exits.</source>
+        <translation>以大字号全屏显示集群、日志和解说。支持翻页笔；按 Esc 退出。</translation>
+    </message>
+    <message>
+        <source>Elections</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Heartbeats</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <translation>快照</translation>
     </message>
 </context>
 <context>
@@ -3501,6 +5314,14 @@ Esc  退出</translation>
     <message>
         <source>Choose another file name or directory.</source>
         <translation>请选择其他文件名或目录。</translation>
+    </message>
+    <message>
+        <source>Nothing was opened.</source>
+        <translation>未打开任何内容。</translation>
+    </message>
+    <message>
+        <source>Choose a recording, a log, a lesson, an exercise or a submission.</source>
+        <translation>请选择运行记录、日志、课程、练习或作业。</translation>
     </message>
 </context>
 <context>
@@ -3647,6 +5468,230 @@ Esc  退出</translation>
     <message>
         <source>without PreVote</source>
         <translation>关闭 PreVote</translation>
+    </message>
+</context>
+<context>
+    <name>app::page</name>
+    <message>
+        <source>down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>role unknown</source>
+        <translation>角色未知</translation>
+    </message>
+    <message>
+        <source>%1, paused</source>
+        <comment>a role</comment>
+        <translation>%1，已暂停</translation>
+    </message>
+    <message>
+        <source>there is nothing in this range; the run ends at %1</source>
+        <translation>此范围内没有内容；运行结束于 %1</translation>
+    </message>
+    <message>
+        <source>the export was canceled</source>
+        <translation>导出已取消</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Uncommitted</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
+        <source>Not yet on disk</source>
+        <translation>尚未落盘</translation>
+    </message>
+    <message>
+        <source>Violations</source>
+        <translation>违反</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>This recording does not contain the nodes&apos; logs.</source>
+        <translation>此运行记录不含节点的日志。</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>Numbers and colors show the term. A node&apos;s outer ring is its election timer.</source>
+        <translation>数字和颜色表示任期。节点的外环是选举定时器。</translation>
+    </message>
+    <message>
+        <source>Keys: Space plays, the arrow keys go back and forward, and comma and period step through events.</source>
+        <translation>按键：空格键播放，方向键后退和前进，逗号和句号键逐个查看事件。</translation>
+    </message>
+    <message>
+        <source>Vote granted</source>
+        <translation>同意投票</translation>
+    </message>
+    <message>
+        <source>Vote denied</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>Entries accepted</source>
+        <translation>接受条目</translation>
+    </message>
+    <message>
+        <source>Entries rejected</source>
+        <translation>条目被拒绝</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Client request</source>
+        <translation>客户端请求</translation>
+    </message>
+    <message>
+        <source>Lost message</source>
+        <translation>丢失的消息</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Previous event</source>
+        <translation>上一个事件</translation>
+    </message>
+    <message>
+        <source>Next event</source>
+        <translation>下一个事件</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一条</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一条</translation>
+    </message>
+    <message>
+        <source>Show answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Next variant</source>
+        <translation>下一个变体</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>Variant</source>
+        <translation>变体</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Switch between light and dark</source>
+        <translation>切换浅色和深色</translation>
+    </message>
+    <message>
+        <source>Copy a link to this instant</source>
+        <translation>复制此时刻的链接</translation>
+    </message>
+    <message>
+        <source>Link copied</source>
+        <translation>链接已复制</translation>
+    </message>
+    <message>
+        <source>Correct.</source>
+        <translation>回答正确。</translation>
+    </message>
+    <message>
+        <source>Not quite.</source>
+        <translation>不太对。</translation>
+    </message>
+    <message>
+        <source>Takeaway</source>
+        <translation>要点</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Hint %1</source>
+        <translation>提示 %1</translation>
+    </message>
+    <message>
+        <source>Moves allowed: %1</source>
+        <translation>允许步数：%1</translation>
+    </message>
+    <message>
+        <source>Save this exercise to solve it in Raftarium</source>
+        <translation>保存此练习，到 Raftarium 中解答</translation>
+    </message>
+    <message>
+        <source>This page needs a current browser with JavaScript.</source>
+        <translation>此网页需要启用了 JavaScript 的新版浏览器。</translation>
+    </message>
+    <message>
+        <source>Standard</source>
+        <translation>标准</translation>
+    </message>
+    <message>
+        <source>the lesson is too long for a web page; shorten it, or record it and export a range of the recording</source>
+        <translation>课程过长，无法导出为网页；请缩短课程，或先记录再导出其中一段</translation>
+    </message>
+    <message>
+        <source>A Raft run</source>
+        <translation>一次 Raft 运行</translation>
     </message>
 </context>
 <context>
@@ -3833,10 +5878,6 @@ Esc  退出</translation>
         <translation>窗口里的真实 Raft 集群：观察它，破坏它，理解它。</translation>
     </message>
     <message>
-        <source>A .raftlog file to open instead of a live cluster.</source>
-        <translation>要打开的 .raftlog 文件，代替实时集群。</translation>
-    </message>
-    <message>
         <source>Bind to this address instead of loopback; needs --key-file.</source>
         <translation>绑定到此地址而非环回地址；需要 --key-file。</translation>
     </message>
@@ -3873,10 +5914,6 @@ Esc  退出</translation>
         <translation>--size：应类似 1440x900</translation>
     </message>
     <message>
-        <source>Only one recording can be opened at a time.</source>
-        <translation>一次只能打开一个运行记录。</translation>
-    </message>
-    <message>
         <source>--rate: expected a number from 0.001 to 100000, or max</source>
         <translation>--rate：应为 0.001 到 100000 的数字，或 max</translation>
     </message>
@@ -3897,40 +5934,16 @@ Esc  退出</translation>
         <translation>没有可用于显示窗口的图形环境。可用 raftarium-cli live 在终端中运行同样的集群。</translation>
     </message>
     <message>
-        <source>Run in the Lab, with virtual time and simulated disks. The same seed gives the same run.</source>
-        <translation>在实验室中运行，使用虚拟时间和模拟磁盘。相同的种子得到相同的运行。</translation>
-    </message>
-    <message>
-        <source>Number of nodes, 1 to 50.</source>
-        <translation>节点数，1 到 50。</translation>
-    </message>
-    <message>
         <source>Store the nodes&apos; disks in this directory. If it contains a cluster, reopen that cluster.</source>
         <translation>将节点的磁盘存放在此目录。若其中已有集群，则重新打开该集群。</translation>
-    </message>
-    <message>
-        <source>Speed relative to real time, 0.001 to 10. The Lab also accepts higher speeds, or max.</source>
-        <translation>相对于真实时间的速度，0.001 到 10。实验室还接受更高的速度或 max。</translation>
     </message>
     <message>
         <source>Random seed for timeouts and the network. The default is random, or 1 in the Lab.</source>
         <translation>超时和网络的随机种子。默认随机选取，在实验室中默认为 1。</translation>
     </message>
     <message>
-        <source>Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed.</source>
-        <translation>规则集：figure-2 或 production。默认为上次在窗口中的选择（最初为 figure-2）；指定 --seed 时默认为 production。</translation>
-    </message>
-    <message>
-        <source>Start paused.</source>
-        <translation>以暂停状态启动。</translation>
-    </message>
-    <message>
         <source>File with the key that authenticates every packet (at least 16 bytes).</source>
         <translation>用于认证每个数据包的密钥文件（至少 16 字节）。</translation>
-    </message>
-    <message>
-        <source>Play a scenario in the Lab: a file, or the name or number of a lesson.</source>
-        <translation>在实验室中播放场景：可指定文件、课程名称或课程编号。</translation>
     </message>
     <message>
         <source>Color theme: dark, light, high-contrast or system.</source>
@@ -3967,6 +5980,82 @@ Esc  退出</translation>
     <message>
         <source>--scenario: expected a file or the name of a lesson</source>
         <translation>--scenario：应为文件或课程名称</translation>
+    </message>
+    <message>
+        <source>New cluster</source>
+        <translation>新建集群</translation>
+    </message>
+    <message>
+        <source>Number of nodes, 1 to 50. With --exec and --etcd, the default is 3.</source>
+        <translation>节点数，1 到 50。使用 --exec 和 --etcd 时默认为 3。</translation>
+    </message>
+    <message>
+        <source>Run in the Lab, in virtual time. The same seed gives the same run.</source>
+        <translation>在实验室中以虚拟时间运行。种子相同，运行就相同。</translation>
+    </message>
+    <message>
+        <source>Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed. A saved cluster keeps its rules unless you give this option.</source>
+        <translation>规则集：figure-2 或 production。默认沿用上次在窗口中的选择（最初为 figure-2），使用 --seed 时为 production。除非指定此选项，已保存的集群会保留其规则。</translation>
+    </message>
+    <message>
+        <source>Speed, 0.001 to 10 times real time. The Lab accepts up to 100000, or max.</source>
+        <translation>速度，为真实时间的 0.001 到 10 倍。实验室中最高可为 100000 或 max。</translation>
+    </message>
+    <message>
+        <source>Start paused. Until you finish or close the tour, this is the default unless you give --lab, --data, --rate, --seed or --listen.</source>
+        <translation>以暂停状态启动。完成或关闭导览之前默认如此，除非指定了 --lab、--data、--rate、--seed 或 --listen。</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Play a scenario file, or a lesson by name or number.</source>
+        <translation>播放场景文件，或按名称或编号播放课程。</translation>
+    </message>
+    <message>
+        <source>Your own Raft</source>
+        <translation>你自己的 Raft</translation>
+    </message>
+    <message>
+        <source>Watch the tests of an MIT 6.5840 lab. The command follows --.</source>
+        <translation>观察 MIT 6.5840 实验的测试。命令写在 -- 之后。</translation>
+    </message>
+    <message>
+        <source>Run nodes that speak Maelstrom&apos;s protocol. The program&apos;s arguments follow --.</source>
+        <translation>运行使用 Maelstrom 协议的节点。程序参数写在 -- 之后。</translation>
+    </message>
+    <message>
+        <source>Run real etcd members. Another etcd program and its options may follow --.</source>
+        <translation>运行真实的 etcd 成员。可在 -- 之后指定其他 etcd 程序及其选项。</translation>
+    </message>
+    <message>
+        <source>Window</source>
+        <translation>窗口</translation>
+    </message>
+    <message>
+        <source>Show the version.</source>
+        <translation>显示版本。</translation>
+    </message>
+    <message>
+        <source>A FILE is a recording, a log, a lesson, an exercise, a submission or a folder.
+In the window, Space plays or pauses, Ctrl+K finds any action, and Ctrl+F1 lists the shortcuts.
+The exit status is 0 when the window is closed, 1 if there is no display, and 2 for invalid arguments.</source>
+        <translation>FILE 可以是运行记录、日志、课程、练习、作业或文件夹。
+在窗口中，空格键播放或暂停，Ctrl+K 查找任意操作，Ctrl+F1 列出快捷键。
+关闭窗口时退出码为 0，没有显示环境时为 1，参数无效时为 2。</translation>
+    </message>
+    <message>
+        <source>--%1: needs --tap, --exec or --etcd</source>
+        <translation>--%1：需要 --tap、--exec 或 --etcd</translation>
+    </message>
+    <message>
+        <source>--%1: cannot be used with --%2</source>
+        <translation>--%1：不能与 --%2 同用</translation>
+    </message>
+    <message>
+        <source>--nodes: a lab&apos;s tests choose their own number of nodes; add --play</source>
+        <translation>--nodes：实验的测试自行决定节点数；请加上 --play</translation>
     </message>
 </context>
 <context>
@@ -4059,6 +6148,94 @@ Esc  退出</translation>
     <message>
         <source>late or replayed</source>
         <translation>迟到或被重放</translation>
+    </message>
+    <message>
+        <source>Unknown option &apos;%1&apos;.</source>
+        <translation>未知选项“%1”。</translation>
+    </message>
+    <message>
+        <source>unexpected argument “%1”; see %2 --help</source>
+        <translation>多余的参数“%1”；见 %2 --help</translation>
+    </message>
+    <message>
+        <source>--%1: expected one of %2</source>
+        <translation>--%1：应为 %2 之一</translation>
+    </message>
+    <message>
+        <source>--%1: expected a number from %2 to %3</source>
+        <translation>--%1：应为 %2 到 %3 之间的数</translation>
+    </message>
+    <message>
+        <source>--field %1: expected your name, “=”, and one of %2.</source>
+        <translation>--field %1：应依次为你使用的名称、“=”以及 %2 之一。</translation>
+    </message>
+    <message>
+        <source>--%1 does not apply to this kind of cluster</source>
+        <translation>--%1 不适用于此类集群</translation>
+    </message>
+    <message>
+        <source>Your Raft</source>
+        <translation>你的 Raft</translation>
+    </message>
+    <message>
+        <source>Run the lab&apos;s Raft without tests, for your faults.</source>
+        <translation>只运行实验的 Raft 而不运行测试，由你注入故障。</translation>
+    </message>
+    <message>
+        <source>Repeat the tests, and keep the run that fails.</source>
+        <translation>重复测试，并保留失败的运行。</translation>
+    </message>
+    <message>
+        <source>The limit for --until-failure.</source>
+        <translation>--until-failure 的上限。</translation>
+    </message>
+    <message>
+        <source>The nodes persist their state: allow kills. Each node finds a directory of its own in $RAFTARIUM_DATA.</source>
+        <translation>节点会持久化状态：允许终止节点。各节点可从 $RAFTARIUM_DATA 获得自己的目录。</translation>
+    </message>
+    <message>
+        <source>Random client requests per second, or 0 for none.</source>
+        <translation>每秒的随机客户端请求数，0 表示不发送。</translation>
+    </message>
+    <message>
+        <source>Give the Figure 2 name of a field or message. Example: --field Epoch=term. May be repeated.</source>
+        <translation>指定字段或消息在图 2 中的名称。示例：--field Epoch=term。可多次使用。</translation>
+    </message>
+    <message>
+        <source>--play and --until-failure cannot be used together</source>
+        <translation>--play 和 --until-failure 不能同用</translation>
+    </message>
+    <message>
+        <source>%1 s left</source>
+        <translation>剩余 %1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min left</source>
+        <translation>剩余 %1 分钟</translation>
+    </message>
+    <message>
+        <source>Default: %1.</source>
+        <translation>默认：%1。</translation>
+    </message>
+    <message>
+        <source>Usage: %1 %2</source>
+        <translation>用法：%1 %2</translation>
+    </message>
+    <message>
+        <source>Usage: %1 [options] %2</source>
+        <translation>用法：%1 [选项] %2</translation>
+    </message>
+    <message>
+        <source>Examples:</source>
+        <translation>示例：</translation>
+    </message>
+    <message>
+        <source>More: %1 --help-all</source>
+        <translation>更多：%1 --help-all</translation>
+    </message>
+    <message>
+        <source>More: --help-all, or raftarium-cli help %1</source>
+        <translation>更多：--help-all 或 raftarium-cli help %1</translation>
     </message>
 </context>
 <context>
@@ -4238,65 +6415,52 @@ Esc  退出</translation>
 <context>
     <name>cli</name>
     <message>
-        <source>there is no command “%1”; raftarium-cli --help lists them</source>
-        <translation>没有命令“%1”；raftarium-cli --help 会列出所有命令</translation>
-    </message>
-    <message>
         <source>standard output cannot be written: %1</source>
         <translation>无法写入标准输出：%1</translation>
-    </message>
-    <message>
-        <source>Show this help.</source>
-        <translation>显示此帮助。</translation>
-    </message>
-    <message>
-        <source>Usage: raftarium-cli COMMAND [options]
-
-  live           run a real Raft cluster over UDP and describe what happens
-  lab            run a cluster in virtual time: fast, and repeatable from a seed
-  soak           test many seeds with random faults and shrink the first failure
-  search GOAL    find a run that reaches a goal, such as &quot;two leaders at once&quot;
-  scenario       list, run or check lessons and other scenarios
-  experiment     measure many runs, as in the paper&apos;s Figure 16
-  trace check    check a recording for violations of Raft&apos;s properties
-  trace stats    print statistics about a recording
-  trace export   convert a recording for another tool: Wireshark, ShiViz, TLA+ …
-  trace import   convert another program&apos;s log to a recording
-  trace replay   replay a recording on fresh nodes and compare the results
-
-  --help         show this help; COMMAND --help describes a command
-  --version      show the version
-
-Examples:
-  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
-  raftarium-cli trace check run.raftlog
-</source>
-        <translation>用法：raftarium-cli 命令 [选项]
-
-  live           通过 UDP 运行真实的 Raft 集群并描述其过程
-  lab            在虚拟时间中运行集群：速度快，可用种子重现
-  soak           用随机故障测试大量种子，并精简首个失败的运行
-  search 目标    查找达到目标的运行，如 &quot;two leaders at once&quot;
-  scenario       列出、运行或检查课程及其他场景
-  experiment     像论文图 16 那样测量多次运行
-  trace check    检查运行记录是否违反 Raft 的性质
-  trace stats    输出运行记录的统计信息
-  trace export   转换运行记录，供 Wireshark、ShiViz、TLA+ 等工具使用
-  trace import   将其他程序的日志转换为运行记录
-  trace replay   在全新节点上重放运行记录并比较结果
-
-  --help         显示此帮助；“命令 --help”显示该命令的说明
-  --version      显示版本
-
-示例：
-  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
-  raftarium-cli trace check run.raftlog
-</translation>
     </message>
     <message>
         <source>[%1 more like this since %2] %3</source>
         <comment>count, time, an event</comment>
         <translation>[自 %2 起另有 %1 个类似事件] %3</translation>
+    </message>
+</context>
+<context>
+    <name>cli::ImportCommand</name>
+    <message>
+        <source>Reading</source>
+        <translation>正在读取</translation>
+    </message>
+    <message>
+        <source>expected “trace import FILE -o OUT.raftlog”</source>
+        <translation>应为“trace import FILE -o OUT.raftlog”</translation>
+    </message>
+    <message>
+        <source>--run: no run matches “%1”. Give a number from 1 to %2, or part of a test&apos;s name.</source>
+        <translation>--run：没有与“%1”匹配的运行。请指定 1 到 %2 的编号，或测试名称的一部分。</translation>
+    </message>
+    <message>
+        <source>lines shortened to the limit of %1: %2</source>
+        <translation>因超过上限 %1 而截短的行数：%2</translation>
+    </message>
+    <message>
+        <source>none found</source>
+        <translation>未找到</translation>
+    </message>
+    <message>
+        <source>Nodes: %1. Leaders (terms): %2</source>
+        <translation>节点：%1。领导者（任期）：%2</translation>
+    </message>
+    <message>
+        <source>Imported run %1.</source>
+        <translation>已导入运行 %1。</translation>
+    </message>
+    <message>
+        <source>Add -o OUT.raftlog to import run %1.</source>
+        <translation>加上 -o OUT.raftlog 可导入运行 %1。</translation>
+    </message>
+    <message>
+        <source>Choose another with --run.</source>
+        <translation>可用 --run 选择其他运行。</translation>
     </message>
 </context>
 <context>
@@ -4341,22 +6505,8 @@ Examples:
         <translation>已写入 %1</translation>
     </message>
     <message>
-        <source>Varies one setting over many runs in the Lab and measures each run. The same arguments give the same results.
-Experiments:</source>
-        <translation>在多次实验室运行中改变一项设置，并测量每次运行。相同的参数得到相同的结果。
-实验：</translation>
-    </message>
-    <message>
-        <source>The experiment to run.</source>
-        <translation>要运行的实验。</translation>
-    </message>
-    <message>
         <source>expected one of these experiments:</source>
         <translation>应为以下实验之一：</translation>
-    </message>
-    <message>
-        <source>there is no experiment “%1”. Choose one of:</source>
-        <translation>没有实验“%1”。请选择以下之一：</translation>
     </message>
     <message>
         <source>“%1” is not a group of this experiment</source>
@@ -4378,6 +6528,18 @@ Experiments:</source>
         <source>Measured %2 in %3 s; runs per group: %1</source>
         <translation>已测量 %2，用时 %3 s；每组运行 %1 次</translation>
     </message>
+    <message>
+        <source>there is no experiment “%1”.</source>
+        <translation>没有名为“%1”的实验。</translation>
+    </message>
+    <message>
+        <source>Choose one of:</source>
+        <translation>请从中选择：</translation>
+    </message>
+    <message>
+        <source>Measuring</source>
+        <translation>正在测量</translation>
+    </message>
 </context>
 <context>
     <name>cli::exports</name>
@@ -4386,76 +6548,67 @@ Experiments:</source>
         <translation>--to 早于 --from</translation>
     </message>
     <message>
-        <source>The format.</source>
-        <translation>格式。</translation>
-    </message>
-    <message>
-        <source>name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>file</source>
-        <translation>文件</translation>
-    </message>
-    <message>
         <source>expected “trace export --format NAME FILE -o OUT”</source>
         <translation>应为“trace export --format 名称 文件 -o 输出”</translation>
     </message>
     <message>
-        <source>--format: expected one of %1</source>
-        <translation>--format：应为以下之一：%1</translation>
+        <source>Exporting</source>
+        <translation>正在导出</translation>
+    </message>
+</context>
+<context>
+    <name>cli::grade</name>
+    <message>
+        <source>Grading</source>
+        <translation>正在批改</translation>
     </message>
     <message>
-        <source>expected “trace import --format NAME FILE -o OUT.raftlog”</source>
-        <translation>应为“trace import --format 名称 文件 -o 输出.raftlog”</translation>
+        <source>File</source>
+        <translation>文件</translation>
     </message>
     <message>
-        <source>Converts a recording for another tool. Formats: %1.
-docs/exports.md describes each format.</source>
-        <translation>转换运行记录，供其他工具使用。格式：%1。
-各格式的说明见 docs/exports.md。</translation>
+        <source>Student</source>
+        <translation>学生</translation>
     </message>
     <message>
-        <source>The recording; - is standard input.</source>
-        <translation>运行记录；- 表示标准输入。</translation>
+        <source>Result</source>
+        <translation>结果</translation>
     </message>
     <message>
-        <source>Omit events before this time, such as 2s.</source>
-        <translation>省略此时间（如 2s）之前的事件。</translation>
+        <source>Goals</source>
+        <translation>目标</translation>
     </message>
     <message>
-        <source>Omit events after this time.</source>
-        <translation>省略此时间之后的事件。</translation>
+        <source>Moves</source>
+        <translation>步数</translation>
     </message>
     <message>
-        <source>The file to write; - is standard output (the default).</source>
-        <translation>要写入的文件；- 表示标准输出（默认）。</translation>
+        <source>Answers</source>
+        <translation>答案</translation>
     </message>
     <message>
-        <source>Converts another program&apos;s log to a recording. Formats: %1.
-docs/exports.md lists the lines that are recognized.</source>
-        <translation>将其他程序的日志转换为运行记录。格式：%1。
-可识别的行见 docs/exports.md。</translation>
+        <source>Reason</source>
+        <translation>原因</translation>
     </message>
     <message>
-        <source>The log; - is standard input.</source>
-        <translation>日志；- 表示标准输入。</translation>
+        <source>%1 (duplicate)</source>
+        <translation>%1（重复）</translation>
     </message>
     <message>
-        <source>The .raftlog or .raftlog.gz file to write; - is standard output.</source>
-        <translation>要写入的 .raftlog 或 .raftlog.gz 文件；- 表示标准输出。</translation>
+        <source>Solved: %1 of %2</source>
+        <translation>已解出：%1 / %2</translation>
     </message>
     <message>
-        <source>lines shortened to the limit of %1: %2</source>
-        <translation>因超过上限 %1 而截短的行数：%2</translation>
+        <source>expected an exercise, followed by submissions or folders</source>
+        <translation>应先指定练习，再指定作业或文件夹</translation>
     </message>
     <message>
-        <source>lines skipped because they do not match the format: %1</source>
-        <translation>因格式不符而跳过的行数：%1</translation>
+        <source>“%1” is the students&apos; copy; grading needs the lecturer&apos;s copy</source>
+        <translation>“%1”是学生版；批改需要教师版</translation>
+    </message>
+    <message>
+        <source>there are no submissions in “%1”</source>
+        <translation>“%1”中没有作业</translation>
     </message>
 </context>
 <context>
@@ -4467,34 +6620,6 @@ docs/exports.md lists the lines that are recognized.</source>
     <message>
         <source>Recorded to %1</source>
         <translation>已记录到 %1</translation>
-    </message>
-    <message>
-        <source>Runs a Raft cluster in virtual time, as fast as possible. The same arguments always give the same run
-and the same event hash.
-Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the run failed.</source>
-        <translation>在虚拟时间中尽快运行 Raft 集群。相同的参数总能得到相同的运行
-和相同的事件哈希。
-退出码：0 = 所有性质均成立，1 = 有性质被违反，2 = 参数无效，3 = 运行失败。</translation>
-    </message>
-    <message>
-        <source>Inject the random faults that “soak” uses for this seed. All are within Raft&apos;s fault model.</source>
-        <translation>注入“soak”对此种子使用的随机故障。这些故障都在 Raft 的故障模型之内。</translation>
-    </message>
-    <message>
-        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
-        <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
-    </message>
-    <message>
-        <source>Run the timed commands in this file (docs/scenarios.md).</source>
-        <translation>执行此文件中的定时命令（docs/scenarios.md）。</translation>
-    </message>
-    <message>
-        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
-        <translation>将所有命令保存到此文件，以便用 --schedule 重现运行。</translation>
-    </message>
-    <message>
-        <source>unexpected argument “%1”; see raftarium-cli lab --help</source>
-        <translation>多余的参数“%1”；参见 raftarium-cli lab --help</translation>
     </message>
     <message>
         <source>--beyond-model requires --chaos</source>
@@ -4515,6 +6640,10 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>
             <numerusform>%n 条定时命令被拒绝；最后一条的原因：%1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>正在运行</translation>
     </message>
 </context>
 <context>
@@ -4553,10 +6682,6 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>已记录到 %1</translation>
     </message>
     <message>
-        <source>Keep the disks in memory: nothing is durable.</source>
-        <translation>将磁盘保存在内存中：不持久保存任何内容。</translation>
-    </message>
-    <message>
         <source>Safety: no bug.</source>
         <translation>安全性：没有缺陷。</translation>
     </message>
@@ -4583,22 +6708,12 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>按 Ctrl+C 停止。想看到更多内容，可试试 --append 2/s --kill-leader-at 5s</translation>
     </message>
     <message>
-        <source>Runs a real Raft cluster over UDP, narrates it, and checks its safety.
-Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the cluster could not run.</source>
-        <translation>通过 UDP 运行真实的 Raft 集群，描述其过程并检查安全性。
-退出码：0 = 所有性质均成立，1 = 有性质被违反，2 = 参数无效，3 = 集群无法运行。</translation>
-    </message>
-    <message>
         <source>“%1” is not a rate from 0.001 to 10</source>
         <translation>“%1”不是 0.001 到 10 之间的速率</translation>
     </message>
     <message>
         <source>“%1” is not an IPv4 or IPv6 address</source>
         <translation>“%1”不是 IPv4 或 IPv6 地址</translation>
-    </message>
-    <message>
-        <source>unexpected argument “%1”; see raftarium-cli live --help</source>
-        <translation>多余的参数“%1”；参见 raftarium-cli live --help</translation>
     </message>
     <message>
         <source>--memory and --data cannot be used together</source>
@@ -4629,22 +6744,6 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>“%1”不是规则集：应为 figure-2 或 production</translation>
     </message>
     <message>
-        <source>Print only the final summary.</source>
-        <translation>只输出最终摘要。</translation>
-    </message>
-    <message>
-        <source>Print one JSON line per event instead of sentences.</source>
-        <translation>每个事件输出一行 JSON，而非文字描述。</translation>
-    </message>
-    <message>
-        <source>Do not use colors, even on a terminal.</source>
-        <translation>即使在终端中也不使用颜色。</translation>
-    </message>
-    <message>
-        <source>Print every event, including packets, timers and repeats.</source>
-        <translation>输出所有事件，包括数据包、定时器和重复事件。</translation>
-    </message>
-    <message>
         <source>--heartbeat must be greater than 0 and less than the shortest --election timeout</source>
         <translation>--heartbeat 必须大于 0 且小于 --election 的最短超时</translation>
     </message>
@@ -4661,6 +6760,338 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
     <message>
         <source>Packets rejected: %1 (%2)</source>
         <translation>拒收的数据包：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Usage: raftarium-cli %1 COMMAND [options]</source>
+        <translation>用法：raftarium-cli %1 COMMAND [选项]</translation>
+    </message>
+    <message>
+        <source>Examples:</source>
+        <translation>示例：</translation>
+    </message>
+    <message>
+        <source>COMMAND --help describes a command, and --version shows the version.</source>
+        <translation>COMMAND --help 显示命令说明，--version 显示版本。</translation>
+    </message>
+    <message>
+        <source>Topics for “help”: %1.</source>
+        <translation>“help”的主题：%1。</translation>
+    </message>
+    <message>
+        <source>there is no command or topic “%1”; the topics are %2</source>
+        <translation>没有名为“%1”的命令或主题；主题有：%2</translation>
+    </message>
+    <message>
+        <source>Turn a rule off from the start with --rule-off NAME, or switch it later with --rule NAME=off@2s. Letter case does not matter. See docs/rules.md for what goes wrong without each rule.</source>
+        <translation>用 --rule-off NAME 从一开始就关闭规则，或用 --rule NAME=off@2s 稍后切换。不区分大小写。缺少各规则的后果见 docs/rules.md。</translation>
+    </message>
+    <message>
+        <source>%1 (%2). %3 Off by default.</source>
+        <translation>%1（%2）。%3默认关闭。</translation>
+    </message>
+    <message>
+        <source>Quote values that contain blanks, &gt; or | to protect them from the shell.</source>
+        <translation>含有空格、&gt; 或 | 的值请加引号，以免被 shell 解释。</translation>
+    </message>
+    <message>
+        <source>Cluster time with a unit: 250us, 12ms, 3s, 2min or 1h.</source>
+        <translation>带单位的集群时间：250us、12ms、3s、2min 或 1h。</translation>
+    </message>
+    <message>
+        <source>A number with an optional unit: 64KiB, 16MiB or 1GiB.</source>
+        <translation>数值，可带单位：64KiB、16MiB 或 1GiB。</translation>
+    </message>
+    <message>
+        <source>A percentage such as 5%. A probability can also be written as 0.05.</source>
+        <translation>百分比，如 5%。概率也可写作 0.05。</translation>
+    </message>
+    <message>
+        <source>A number per second of cluster time: 20/s.</source>
+        <translation>每秒（集群时间）的数量：20/s。</translation>
+    </message>
+    <message>
+        <source>A path, or “-” for standard input or output. An output cannot also be an input or another output.</source>
+        <translation>路径，或用“-”表示标准输入或输出。输出不能与输入或其他输出相同。</translation>
+    </message>
+    <message>
+        <source>A name such as S2, in any letter case, or a selector: leader, candidate, follower-N, followers, minority, majority, random-N, up, all or others. A command goes to every matching node, and fails only if all refuse it. Client commands, --transfer and --force-recovery need exactly one match.</source>
+        <translation>名称（如 S2，不区分大小写）或选择器：leader、candidate、follower-N、followers、minority、majority、random-N、up、all 或 others。命令会发给所有匹配的节点，全部拒绝才算失败。客户端命令、--transfer 和 --force-recovery 要求恰好匹配一个节点。</translation>
+    </message>
+    <message>
+        <source>Names or selectors, joined by plus signs: S1+S2.</source>
+        <translation>用加号连接的名称或选择器：S1+S2。</translation>
+    </message>
+    <message>
+        <source>A command&apos;s own help mentions any exceptions to these codes.</source>
+        <translation>这些退出码如有例外，会在各命令的帮助中说明。</translation>
+    </message>
+    <message>
+        <source>Success. Violations that follow from a broken assumption, such as a lying disk, do not count as failures.</source>
+        <translation>成功。因假设被打破（如磁盘谎报）导致的违反不算失败。</translation>
+    </message>
+    <message>
+        <source>A property was violated, a scenario failed, a replay differed, or a search found nothing.</source>
+        <translation>性质被违反、场景失败、重放不一致，或搜索无结果。</translation>
+    </message>
+    <message>
+        <source>The arguments or a scenario are invalid, an output would overwrite a protected file, or the recording cannot be replayed.</source>
+        <translation>参数或场景无效、输出会覆盖受保护的文件，或运行记录无法重放。</translation>
+    </message>
+    <message>
+        <source>The command could not run, for example because a directory is in use or a file cannot be written.</source>
+        <translation>命令无法运行，例如目录被占用或文件无法写入。</translation>
+    </message>
+    <message>
+        <source>These options can be repeated. Those with the same time run in the order given; without a time, they run at the start. One that can never work is an invalid argument. One that fails during the run is reported on standard error, and the run continues.</source>
+        <translation>这些选项可多次使用。时间相同的按给定顺序执行；未指定时间的在开始时执行。注定无法执行的视为无效参数。运行中失败的会报告到标准错误，运行照常继续。</translation>
+    </message>
+    <message>
+        <source>Every fault accepts for=TIME to end by itself, every=TIME to repeat, and times=N to limit the rounds. Settings follow commas, before or after the time: --kill leader,for=200ms,every=1s@3s. A node is a name or a selector; see “help values”. docs/faults.md has the exact effects.</source>
+        <translation>每种故障都可用 for=TIME 自动结束、用 every=TIME 重复、用 times=N 限制轮数。设置写在逗号之后，放在时间前后均可：--kill leader,for=200ms,every=1s@3s。节点用名称或选择器表示；见“help values”。确切效果见 docs/faults.md。</translation>
+    </message>
+    <message>
+        <source>Processes</source>
+        <translation>进程</translation>
+    </message>
+    <message>
+        <source>Connectivity</source>
+        <translation>连通性</translation>
+    </message>
+    <message>
+        <source>Link quality (all links, unless from= or to= is set)</source>
+        <translation>链路质量（未设置 from= 或 to= 时作用于所有链路）</translation>
+    </message>
+    <message>
+        <source>Timers and clocks</source>
+        <translation>定时器和时钟</translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>Settings follow the time: --write &apos;set x 3@1s,client=bob&apos;.</source>
+        <translation>设置写在时间之后：--write &apos;set x 3@1s,client=bob&apos;。</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Administration</source>
+        <translation>管理</translation>
+    </message>
+    <message>
+        <source>These options apply to live, lab, soak and search. The last two default to a delay of 5ms, a jitter of 4ms, a disk latency of 2ms and a snapshot every 200 entries. --tune changes timers and limits during a run.</source>
+        <translation>这些选项适用于 live、lab、soak 和 search。后两者默认延迟 5ms、抖动 4ms、磁盘延迟 2ms，每 200 个条目创建一次快照。--tune 可在运行中更改定时器和限制。</translation>
+    </message>
+    <message>
+        <source>expected the recordings and --output FILE; see raftarium-cli trace merge --help</source>
+        <translation>应指定运行记录和 --output FILE；见 raftarium-cli trace merge --help</translation>
+    </message>
+    <message>
+        <source>Merging…</source>
+        <translation>正在合并…</translation>
+    </message>
+    <message>
+        <source>Written to %1</source>
+        <translation>已写入 %1</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>The number of nodes for --play.</source>
+        <translation>--play 使用的节点数。</translation>
+    </message>
+    <message>
+        <source>The number of nodes.</source>
+        <translation>节点数。</translation>
+    </message>
+    <message>
+        <source>Stop after this time.</source>
+        <translation>经过此时长后停止。</translation>
+    </message>
+    <message>
+        <source>Inject random faults, drawn from this seed.</source>
+        <translation>注入由此种子生成的随机故障。</translation>
+    </message>
+    <message>
+        <source>Add this delay to every message.</source>
+        <translation>为每条消息增加此延迟。</translation>
+    </message>
+    <message>
+        <source>Vary that delay by up to this much.</source>
+        <translation>该延迟的最大波动幅度。</translation>
+    </message>
+    <message>
+        <source>The seed for random loss and jitter.</source>
+        <translation>随机丢包和抖动所用的种子。</translation>
+    </message>
+    <message>
+        <source>Exit code: 0 = nothing failed, 1 = a property was violated or a test failed, 2 = invalid arguments, 3 = the program could not run, or one of its nodes failed.</source>
+        <translation>退出码：0 = 没有失败，1 = 性质被违反或测试失败，2 = 参数无效，3 = 程序无法运行或其某个节点出错。</translation>
+    </message>
+    <message>
+        <source>If this option belongs to your program, put -- before the program&apos;s name.</source>
+        <translation>若此选项属于你的程序，请在程序名前加上 --。</translation>
+    </message>
+    <message>
+        <source>name the program to run, as in: raftarium-cli exec ./node</source>
+        <translation>请指定要运行的程序，例如：raftarium-cli exec ./node</translation>
+    </message>
+    <message>
+        <source>--nodes needs --play, because each test chooses its own number of nodes</source>
+        <translation>--nodes 需要 --play，因为每个测试自行决定节点数</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+C to stop and see the verdict.</source>
+        <translation>按 Ctrl+C 停止并查看结论。</translation>
+    </message>
+    <message>
+        <source>Recorded %1 to %2</source>
+        <translation>已将 %1 记录到 %2</translation>
+    </message>
+    <message>
+        <source>no node came up before the run ended</source>
+        <translation>直到运行结束都没有节点启动</translation>
+    </message>
+    <message>
+        <source>%1: time %2, term %3, leader %4, commit index %5, messages %6, violations %7</source>
+        <translation>%1：时间 %2，任期 %3，领导者 %4，提交索引 %5，消息 %6，违反 %7</translation>
+    </message>
+    <message>
+        <source>Clients: the history is not linearizable.</source>
+        <translation>客户端：历史不满足线性一致性。</translation>
+    </message>
+    <message>
+        <source>Clients: no request was accepted, so there is no history to check.</source>
+        <translation>客户端：没有请求被接受，因此没有可检查的历史。</translation>
+    </message>
+    <message>
+        <source>Clients: linearizability is undecided for %1 of %2 keys, because too many outcomes are unknown.</source>
+        <translation>客户端：未知结果过多，%2 个键中有 %1 个无法判定线性一致性。</translation>
+    </message>
+    <message>
+        <source>Clients: the history is linearizable (operations: %1, outcome unknown: %2).</source>
+        <translation>客户端：历史满足线性一致性（操作：%1，结果未知：%2）。</translation>
+    </message>
+    <message>
+        <source>The nodes sent each other no messages, so Raft&apos;s rules were not judged.</source>
+        <translation>节点间未发送消息，因此未判定是否遵守 Raft 规则。</translation>
+    </message>
+    <message>
+        <source>Safety: no violation was found.</source>
+        <translation>安全性：未发现违反。</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Clients and administration</source>
+        <translation>客户端和管理</translation>
+    </message>
+    <message>
+        <source>%1 cannot be both voter and learner</source>
+        <translation>%1 不能既是投票成员又是学习者</translation>
+    </message>
+    <message>
+        <source>%1 is set twice</source>
+        <translation>%1 设置了两次</translation>
+    </message>
+    <message>
+        <source>for= must be greater than 0; leave it out to keep the fault until it is healed</source>
+        <translation>for= 必须大于 0；省略则故障持续到被消除为止</translation>
+    </message>
+    <message>
+        <source>for=, every= and times= cannot be set here: they apply only to faults</source>
+        <translation>此处不能设置 for=、every= 和 times=：它们只适用于故障</translation>
+    </message>
+    <message>
+        <source>“%1” can never match a node in a cluster of %2.</source>
+        <translation>在 %2 个节点的集群中，“%1”不可能匹配任何节点。</translation>
+    </message>
+    <message>
+        <source>The length of each run.</source>
+        <translation>每次运行的时长。</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>A count, or a range such as 100-199.</source>
+        <translation>数量或范围（如 100-199）。</translation>
+    </message>
+    <message>
+        <source>Skip membership changes, transfers and snapshots.</source>
+        <translation>跳过成员变更、领导权转移和快照。</translation>
+    </message>
+    <message>
+        <source>Also inject faults outside Raft&apos;s fault model. Lying disks and large clock drift are examples. The violations they cause are not bugs.</source>
+        <translation>也注入 Raft 故障模型之外的故障，例如磁盘谎报和大幅时钟漂移。由此导致的违反不是缺陷。</translation>
+    </message>
+    <message>
+        <source>Wipe disks while the membership changes. This replaces the usual faults, and --for defaults to 8s. Cannot be used with --beyond-model.</source>
+        <translation>在成员变更期间清空磁盘。这会取代常规故障，且 --for 默认为 8s。不能与 --beyond-model 同用。</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>输出</translation>
+    </message>
+    <message>
+        <source>Save the run that was found as this scenario. The default is found-SEED.json.</source>
+        <translation>将找到的运行保存为此场景。默认为 found-SEED.json。</translation>
+    </message>
+    <message>
+        <source>Record the run that was found.</source>
+        <translation>记录找到的运行。</translation>
+    </message>
+    <message>
+        <source>Do not shrink the run that was found.</source>
+        <translation>不精简找到的运行。</translation>
+    </message>
+    <message>
+        <source>Do not show progress.</source>
+        <translation>不显示进度。</translation>
+    </message>
+    <message>
+        <source>there is no command “%1”; %2 --help lists them</source>
+        <translation>没有名为“%1”的命令；%2 --help 可列出所有命令</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be set here (allowed: %2): expected something like %3</source>
+        <translation>此处不能设置“%1”（允许：%2）：应类似 %3</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1= needs a value</source>
+        <translation>%1= 需要一个值</translation>
+    </message>
+    <message>
+        <source>%1= needs a name</source>
+        <translation>%1= 需要一个名称</translation>
+    </message>
+    <message>
+        <source>“%1” is not a clock rate: expected 50% to 200%</source>
+        <translation>“%1”不是时钟速率：应为 50% 到 200%</translation>
+    </message>
+    <message>
+        <source>“%1” is not a whole number of packets per second from 1 to 1000000</source>
+        <translation>“%1”不是有效的每秒数据包数：应为 1 到 1000000 的整数</translation>
+    </message>
+    <message>
+        <source>session=%1: expected on, off, or how many sessions may be open</source>
+        <translation>session=%1：应为 on、off 或允许打开的会话数</translation>
+    </message>
+    <message>
+        <source>“%1” does not name a packet: expected something like %2</source>
+        <translation>“%1”未指定数据包：应类似 %2</translation>
     </message>
 </context>
 <context>
@@ -4686,10 +7117,6 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
     <message>
         <source>line %1: </source>
         <translation>第 %1 行：</translation>
-    </message>
-    <message>
-        <source>What to do.</source>
-        <translation>要做什么。</translation>
     </message>
     <message>
         <source>expected “scenario list”, “scenario run NAME” or “scenario check FILE”</source>
@@ -4719,139 +7146,36 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>  违反：%1（%2）</translation>
     </message>
     <message>
-        <source>A scenario is a scripted run. It serves as a lesson and as a test.
-  list            list the built-in lessons
-  run NAME…       run scenarios, given by name, lesson number or file, or “all”
-  check FILE…     check files for errors without running them
-Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
-        <translation>场景是按脚本进行的运行，既是课程，也是测试。
-  list            列出内置课程
-  run 名称…       运行场景，可指定名称、课程编号、文件或“all”
-  check 文件…     只检查文件中的错误，不运行
-退出码：0 = 全部通过，1 = 有预期未满足，2 = 参数或文件无效，3 = 运行失败。</translation>
+        <source>expected one name or file; --help shows examples</source>
+        <translation>应指定一个名称或文件；示例见 --help</translation>
     </message>
     <message>
-        <source>Run only this variant: standard, or one that the scenario defines. Can be repeated.</source>
-        <translation>只运行此变体：standard 或场景定义的变体。可多次指定。</translation>
+        <source>name the file to write with --out</source>
+        <translation>请用 --out 指定要写入的文件</translation>
     </message>
     <message>
-        <source>Print the reports as JSON.</source>
-        <translation>以 JSON 输出报告。</translation>
+        <source>there are no texts in the language “%1”; try en, de or zh_CN</source>
+        <translation>没有语言为“%1”的文本；请尝试 en、de 或 zh_CN</translation>
     </message>
     <message>
-        <source>Write the reports to this file as JUnit XML.</source>
-        <translation>将报告以 JUnit XML 格式写入此文件。</translation>
+        <source>Exporting</source>
+        <translation>正在导出</translation>
     </message>
     <message>
-        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
-        <translation>将运行记录到文件（.raftlog 或 .raftlog.gz）。若有多次运行，则记录最后一次。</translation>
+        <source>Wrote %1 (%2 kB).</source>
+        <translation>已写入 %1（%2 kB）。</translation>
     </message>
     <message>
-        <source>Run over real sockets instead of in the Lab.</source>
-        <translation>通过真实套接字运行，而非在实验室中。</translation>
+        <source>--student needs --solution; all students get the same copy</source>
+        <translation>--student 需要 --solution；所有学生拿到的版本相同</translation>
     </message>
     <message>
-        <source>Print only results and failures.</source>
-        <translation>只输出结果和失败信息。</translation>
-    </message>
-</context>
-<context>
-    <name>cli::schedule</name>
-    <message>
-        <source>“%1” does not say what to write: expected something like set x 3@1s</source>
-        <translation>“%1”没有说明写入什么：应类似 set x 3@1s</translation>
-    </message>
-    <message>
-        <source>“%1” does not say what to read: expected something like %2</source>
-        <translation>“%1”没有说明读取什么：应类似 %2</translation>
-    </message>
-    <message>
-        <source>%1 is set twice</source>
-        <translation>%1 设置了两次</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be set here: expected something like %2</source>
-        <translation>此处不能设置“%1”：应类似 %2</translation>
-    </message>
-    <message>
-        <source>“%1”: expected something like %2</source>
-        <translation>“%1”：应类似 %2</translation>
-    </message>
-    <message>
-        <source>session=%1: expected on, off, or how many sessions may be open</source>
-        <translation>session=%1：应为 on、off 或允许打开的会话数</translation>
-    </message>
-    <message>
-        <source>“%1” is not a link: expected something like S1-&gt;S2</source>
-        <translation>“%1”不是链路：应类似 S1-&gt;S2</translation>
-    </message>
-    <message>
-        <source>“%1” is not a delay distribution: expected uniform, exponential or normal</source>
-        <translation>“%1”不是延迟分布：应为 uniform、exponential 或 normal</translation>
-    </message>
-    <message>
-        <source>“%1” is not a whole number of packets per second from 1 to 1000000</source>
-        <translation>“%1”不是有效的每秒数据包数：应为 1 到 1000000 的整数</translation>
-    </message>
-    <message>
-        <source>“%1” is not an action of a packet rule: expected drop, delay, duplicate, corrupt, reorder or hold</source>
-        <translation>“%1”不是数据包规则的动作：应为 drop、delay、duplicate、corrupt、reorder 或 hold</translation>
-    </message>
-    <message>
-        <source>“%1” is not an action on a packet: expected drop, deliver, duplicate, hold, release, reorder or replay, then the packet&apos;s number, as in hold:42</source>
-        <translation>“%1”不是对数据包的操作：应为 drop、deliver、duplicate、hold、release、reorder 或 replay，后接数据包编号，如 hold:42</translation>
-    </message>
-    <message>
-        <source>“%1” is not a crash point: expected one of %2</source>
-        <translation>“%1”不是崩溃点：应为 %2 之一</translation>
-    </message>
-    <message>
-        <source>“%1” is not a clock rate: expected 50% to 200%</source>
-        <translation>“%1”不是时钟速率：应为 50% 到 200%</translation>
-    </message>
-    <message>
-        <source>“%1” has more than one “+”: expected the voters, a “+” and the learners, such as S1,S2,S3+S4</source>
-        <translation>“%1”含有多个“+”：应依次为投票成员、“+”和学习者，如 S1,S2,S3+S4</translation>
-    </message>
-    <message>
-        <source>%1 cannot be both voter and learner</source>
-        <translation>%1 不能既是投票成员又是学习者</translation>
-    </message>
-    <message>
-        <source>client= needs a name</source>
-        <translation>client= 需要名称</translation>
-    </message>
-    <message>
-        <source>“%1” does not name a client: expected something like %2</source>
-        <translation>“%1”未指定客户端：应类似 %2</translation>
-    </message>
-    <message>
-        <source>“%1” is not a read mode: expected log, read-index, lease or local</source>
-        <translation>“%1”不是读取模式：应为 log、read-index、lease 或 local</translation>
-    </message>
-    <message>
-        <source>“%1” does not name a request: expected a client and a serial number, such as %2</source>
-        <translation>“%1”未指定请求：应为客户端和序列号，如 %2</translation>
-    </message>
-    <message>
-        <source>for=, every= and times= cannot be set here: they apply only to faults</source>
-        <translation>此处不能设置 for=、every= 和 times=：它们只适用于故障</translation>
-    </message>
-    <message>
-        <source>“%1” needs =on or =off, as in preVote=off@2s</source>
-        <translation>“%1”需要 =on 或 =off，如 preVote=off@2s</translation>
+        <source>Wrote %1.</source>
+        <translation>已写入 %1。</translation>
     </message>
 </context>
 <context>
     <name>cli::soak</name>
-    <message>
-        <source>What to look for, in quotes.</source>
-        <translation>要查找的目标，加引号。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 seeds, %3 times real time</source>
-        <translation>种子 %1 / %2，为真实时间的 %3 倍</translation>
-    </message>
     <message>
         <source>Seed %1: %2 at %3, event %4 (operations: %5, nodes: %6)</source>
         <translation>种子 %1：%2，位于 %3，事件 %4（%5 个操作，%6 个节点）</translation>
@@ -4877,46 +7201,8 @@ Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments
         <translation>应为种子数量或范围（如 100-199），实际为“%1”</translation>
     </message>
     <message>
-        <source>Do not request membership changes, leadership transfers or snapshots.</source>
-        <translation>不请求成员变更、领导权转移或快照。</translation>
-    </message>
-    <message>
-        <source>Also inject faults outside Raft&apos;s fault model, such as lying disks and large clock drift. The violations they cause are not bugs.</source>
-        <translation>也注入 Raft 故障模型之外的故障，如磁盘谎报和大幅时钟漂移。由此导致的性质违反不是缺陷。</translation>
-    </message>
-    <message>
-        <source>Wipe disks and change members together, instead of the usual faults. --for then defaults to 8s.</source>
-        <translation>同时清空磁盘和变更成员，代替常规故障。此时 --for 默认为 8s。</translation>
-    </message>
-    <message>
-        <source>Do not shrink the run that was found.</source>
-        <translation>不精简找到的运行。</translation>
-    </message>
-    <message>
-        <source>Runs seeds with random faults until one reaches the goal, then shrinks that run.
-Exit code: 0 = found, 1 = not found, 2 = invalid arguments.
-Example goals:</source>
-        <translation>用随机故障逐个运行种子，直到达到目标，然后精简该运行。
-退出码：0 = 已找到，1 = 未找到，2 = 参数无效。
-目标示例：</translation>
-    </message>
-    <message>
-        <source>Runs seeds in the Lab, each with its own random faults, and checks every property after every event.
-Each run then heals a random majority, which must elect a leader, commit, converge and become stable.
-The soak stops at the first seed that fails and shrinks that run.
-Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments.</source>
-        <translation>在实验室中逐个运行种子，各自注入随机故障，并在每个事件后检查所有性质。
-随后随机恢复一个多数派，它必须选出领导者、提交、收敛并保持稳定。
-测试在首个失败的种子处停止，并精简该运行。
-退出码：0 = 所有性质均成立，1 = 有性质被违反，2 = 参数无效。</translation>
-    </message>
-    <message>
         <source>expected one goal, in quotes; raftarium-cli search --help shows examples</source>
         <translation>应为一个加引号的目标；示例见 raftarium-cli search --help</translation>
-    </message>
-    <message>
-        <source>unexpected argument “%1”; see --help</source>
-        <translation>多余的参数“%1”；参见 --help</translation>
     </message>
     <message>
         <source>--lost-disks cannot be combined with --beyond-model</source>
@@ -4925,10 +7211,6 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
     <message>
         <source>%1 seeds, %2 cluster seconds, %3 events, hash %4, in %5 s: %6 times real time, %7 events per second</source>
         <translation>%1 个种子，集群时间 %2 秒，%3 个事件，哈希 %4，用时 %5 s：为真实时间的 %6 倍，每秒 %7 个事件</translation>
-    </message>
-    <message>
-        <source>Shrinking: %1 of at most %2 runs, operations left: %3</source>
-        <translation>正在精简：已运行 %1 次（最多 %2 次），剩余 %3 个操作</translation>
     </message>
     <message>
         <source>Shrunk in %1 runs (operations: %2, nodes: %3, cluster time: %4):</source>
@@ -4945,6 +7227,14 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
     <message>
         <source>Open it in the window, or run: raftarium-cli scenario run %1</source>
         <translation>可在窗口中打开，或运行：raftarium-cli scenario run %1</translation>
+    </message>
+    <message>
+        <source>Seeds</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>Shrinking, run</source>
+        <translation>正在精简，运行</translation>
     </message>
 </context>
 <context>
@@ -5123,6 +7413,14 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <source>%1 completed, %2 canceled, %3 rejected</source>
         <translation>完成 %1，取消 %2，拒绝 %3</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Unable to commit</source>
+        <translation>无法提交</translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>
@@ -5163,20 +7461,12 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         </translation>
     </message>
     <message>
-        <source>check, stats, export, import or replay</source>
-        <translation>check、stats、export、import 或 replay</translation>
-    </message>
-    <message>
         <source>Clients: %1 operations on %2 keys, %3 answered; %4 linearizability checks</source>
         <translation>客户端：对 %2 个键执行 %1 次操作，%3 次已响应；线性一致性检查 %4 次</translation>
     </message>
     <message>
         <source>Keys for which the linearizability check reached its limit without a result: %1</source>
         <translation>线性一致性检查达到上限仍无结果的键：%1</translation>
-    </message>
-    <message>
-        <source>Imported from %1: the log has too little detail for most properties. Only Election Safety is checked.</source>
-        <translation>导入自 %1：日志信息不足以检查多数性质，只检查选举安全性。</translation>
     </message>
     <message>
         <source>The recording has no end line, so it may be incomplete.</source>
@@ -5199,36 +7489,28 @@ Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arg
         <translation>重放完成：全新节点根据记录的 %1 个输入重现了全部 %2 个事件。</translation>
     </message>
     <message>
-        <source>Checks, analyzes and converts recordings.
-
-trace check FILE   runs the safety monitor; exit code 1 for a violation that no broken assumption explains
-trace stats FILE   reports elections, packets, commits and latencies for the cluster and for each node
-trace export --format NAME FILE -o OUT   converts it for another tool; see trace export --help
-trace import --format NAME FILE -o OUT.raftlog   converts another program&apos;s log to a recording
-trace replay FILE  gives the recorded inputs to fresh nodes; exit code 1 if they behave differently, 2 if replay is impossible</source>
-        <translation>检查、分析和转换运行记录。
-
-trace check 文件   运行安全性监视器；若有无法归因于假设被打破的违反，退出码为 1
-trace stats 文件   报告集群及各节点的选举、数据包、提交和延迟
-trace export --format 名称 文件 -o 输出   转换为其他工具的格式；参见 trace export --help
-trace import --format 名称 文件 -o 输出.raftlog   将其他程序的日志转换为运行记录
-trace replay 文件  将记录的输入交给全新节点；行为不同时退出码为 1，无法重放时为 2</translation>
+        <source>Reading events</source>
+        <translation>正在读取事件</translation>
     </message>
     <message>
-        <source>The recording; - is standard input.</source>
-        <translation>运行记录；- 表示标准输入。</translation>
+        <source>Imported from %1.</source>
+        <translation>导入自 %1。</translation>
     </message>
     <message>
-        <source>With stats: print one JSON object.</source>
-        <translation>与 stats 同用：输出一个 JSON 对象。</translation>
+        <source>Every property that could be checked held.</source>
+        <translation>所有可检查的性质均成立。</translation>
     </message>
     <message>
-        <source>expected check, stats, export, import or replay, and a file; see trace --help</source>
-        <translation>应为 check、stats、export、import 或 replay，后接文件；参见 trace --help</translation>
+        <source>only one of the recordings can come from standard input</source>
+        <translation>只能有一份运行记录来自标准输入</translation>
     </message>
     <message>
-        <source>--json works only with “trace stats”</source>
-        <translation>--json 只适用于“trace stats”</translation>
+        <source>expected one recording; see %1 --help</source>
+        <translation>应指定一份运行记录；见 %1 --help</translation>
+    </message>
+    <message>
+        <source>expected two recordings; see %1 --help</source>
+        <translation>应指定两份运行记录；见 %1 --help</translation>
     </message>
 </context>
 <context>
@@ -5242,14 +7524,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>没有规则“%1”；规则有 %2</translation>
     </message>
     <message>
-        <source>“%1” does not say when: expected something like %2</source>
-        <translation>“%1”没有说明何时：应类似 %2</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>无</translation>
-    </message>
-    <message>
         <source>“%1” is not a whole number from %2 to %3</source>
         <translation>“%1”不是 %2 到 %3 之间的整数</translation>
     </message>
@@ -5258,12 +7532,8 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>“%1”不是节点名称：应类似 S3 或 leader</translation>
     </message>
     <message>
-        <source>“%1” has an invalid time: %2</source>
-        <translation>“%1”中的时间无效：%2</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be set here (allowed: %2): expected something like %3</source>
-        <translation>此处不能设置“%1”（允许：%2）：应类似 %3</translation>
+        <source>there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.</source>
+        <translation>没有名为“%1”的规则。是指“%2”吗？raftarium-cli help rules 可列出所有规则。</translation>
     </message>
 </context>
 <context>
@@ -5829,10 +8099,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
         <translation>时间 t 从 %1 倒退到 %2</translation>
     </message>
     <message>
-        <source>The file ends in the middle of a line; it was read up to event %1.</source>
-        <translation>文件在某行中途结束；已读取到事件 %1。</translation>
-    </message>
-    <message>
         <source>The file has no end line, so it may be incomplete. Its last event is %1.</source>
         <translation>文件没有结束行，可能不完整。最后一个事件是 %1。</translation>
     </message>
@@ -5851,10 +8117,6 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
     <message>
         <source>%1: saving was canceled</source>
         <translation>%1：保存已取消</translation>
-    </message>
-    <message>
-        <source>%1: no line looks like “008258 VOTE S1 …”</source>
-        <translation>%1：没有形如“008258 VOTE S1 …”的行</translation>
     </message>
     <message>
         <source>%1: the file has more than %2 lines</source>
@@ -6067,6 +8329,619 @@ trace replay 文件  将记录的输入交给全新节点；行为不同时退�
     <message>
         <source>%1: the vector clock of “%2” does not increase by 1 with each of its events</source>
         <translation>%1：“%2”的向量时钟没有随自身的每个事件加 1</translation>
+    </message>
+    <message>
+        <source>%1. Did you mean “%2”?</source>
+        <extracomment>%1 is an error message without its final period.</extracomment>
+        <translation>%1。是指“%2”吗？</translation>
+    </message>
+    <message>
+        <source>The log of %1 has the terms %2</source>
+        <translation>%1 的日志中各条目的任期为 %2</translation>
+    </message>
+    <message>
+        <source>%1 has applied %2 = %3</source>
+        <translation>%1 已应用 %2 = %3</translation>
+    </message>
+    <message>
+        <source>The voters are %1</source>
+        <translation>投票成员为 %1</translation>
+    </message>
+    <message>
+        <source>The property “%1” is violated</source>
+        <translation>性质“%1”被违反</translation>
+    </message>
+    <message>
+        <source>There is no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>%1 nodes are leaders at the same time</source>
+        <translation>%1 个节点同时是领导者</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 是领导者</translation>
+    </message>
+    <message>
+        <source>Entry %1 is committed</source>
+        <translation>条目 %1 已提交</translation>
+    </message>
+    <message>
+        <source>A node has reached term %1</source>
+        <translation>有节点达到任期 %1</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 is a candidate</source>
+        <translation>%1 是候选者</translation>
+    </message>
+    <message>
+        <source>%1 is a follower</source>
+        <translation>%1 是跟随者</translation>
+    </message>
+    <message>
+        <source>the goal is reached without any move</source>
+        <translation>无需任何操作即可达成目标</translation>
+    </message>
+    <message>
+        <source>the solution fails (%1)</source>
+        <translation>解法未通过（%1）</translation>
+    </message>
+    <message>
+        <source>that would overwrite a lesson or a lecturer&apos;s copy; choose another name</source>
+        <translation>这会覆盖课程或教师版；请换个名称</translation>
+    </message>
+    <message>
+        <source>this is not a course: expected a JSON object with the member “course”</source>
+        <translation>这不是课程集：应为含有“course”成员的 JSON 对象</translation>
+    </message>
+    <message>
+        <source>should contain names of files or of built-in lessons</source>
+        <translation>应包含文件名或内置课程名</translation>
+    </message>
+    <message>
+        <source>“%1” has more than %2 lessons</source>
+        <translation>“%1”中的课程超过 %2 节</translation>
+    </message>
+    <message>
+        <source>“%1” contains no lessons</source>
+        <translation>“%1”中没有课程</translation>
+    </message>
+    <message>
+        <source>the exercise cannot be prepared: %1</source>
+        <translation>无法准备练习：%1</translation>
+    </message>
+    <message>
+        <source>preparing the exercise takes more than %1 events</source>
+        <translation>准备练习所需的事件超过 %1 个</translation>
+    </message>
+    <message>
+        <source>“%1” is a lesson, not an exercise: it has no goal</source>
+        <translation>“%1”是课程而非练习：它没有目标</translation>
+    </message>
+    <message>
+        <source>not met: %1</source>
+        <translation>未满足：%1</translation>
+    </message>
+    <message>
+        <source>this copy of the exercise has no solution</source>
+        <translation>此版本的练习不含解法</translation>
+    </message>
+    <message>
+        <source>it is for another exercise, “%1”</source>
+        <translation>它属于另一个练习“%1”</translation>
+    </message>
+    <message>
+        <source>the student&apos;s exercise differs from the lecturer&apos;s copy</source>
+        <translation>学生的练习与教师版不一致</translation>
+    </message>
+    <message>
+        <source>it takes %1 moves, but the budget is %2</source>
+        <translation>用了 %1 步，但上限为 %2 步</translation>
+    </message>
+    <message>
+        <source>the move at %1 comes before the start or before the previous move</source>
+        <translation>%1 处的操作早于起点或上一步</translation>
+    </message>
+    <message>
+        <source>the run exceeds the limit of %1 or %2 events</source>
+        <translation>运行超出了 %1 或 %2 个事件的限制</translation>
+    </message>
+    <message>
+        <source>is missing or invalid</source>
+        <translation>缺失或无效</translation>
+    </message>
+    <message>
+        <source>this is not a submission; “Hand in” in the window saves one</source>
+        <translation>这不是作业文件；可用窗口中的“交作业”生成</translation>
+    </message>
+    <message>
+        <source>%1.%2 ms</source>
+        <extracomment>A decimal number of milliseconds. Use your language&apos;s decimal separator.</extracomment>
+        <translation>%1.%2 ms</translation>
+    </message>
+    <message>
+        <source>%1.%2 s</source>
+        <extracomment>A decimal number of seconds. Use your language&apos;s decimal separator.</extracomment>
+        <translation>%1.%2 s</translation>
+    </message>
+    <message>
+        <source>violated</source>
+        <translation>被违反</translation>
+    </message>
+    <message>
+        <source>assumption broken</source>
+        <translation>假设被打破</translation>
+    </message>
+    <message>
+        <source>checking…</source>
+        <translation>检查中…</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>成立</translation>
+    </message>
+    <message>
+        <source>partly checked</source>
+        <translation>已部分检查</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Safety</source>
+        <translation>安全性</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>Violations</source>
+        <translation>违反</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>Entries committed</source>
+        <translation>已提交的条目</translation>
+    </message>
+    <message>
+        <source>Elections started</source>
+        <translation>发起的选举</translation>
+    </message>
+    <message>
+        <source>Elections won</source>
+        <translation>获胜的选举</translation>
+    </message>
+    <message>
+        <source>Time without a leader</source>
+        <translation>没有领导者的时间</translation>
+    </message>
+    <message>
+        <source>Time unable to commit</source>
+        <translation>无法提交的时间</translation>
+    </message>
+    <message>
+        <source>Requests accepted</source>
+        <translation>已接受的请求</translation>
+    </message>
+    <message>
+        <source>Requests rejected</source>
+        <translation>已拒绝的请求</translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
+    <message>
+        <source>Commit latency, p50</source>
+        <translation>提交延迟，p50</translation>
+    </message>
+    <message>
+        <source>Commit latency, p99</source>
+        <translation>提交延迟，p99</translation>
+    </message>
+    <message>
+        <source>Request latency, p50</source>
+        <translation>请求延迟，p50</translation>
+    </message>
+    <message>
+        <source>Request latency, p99</source>
+        <translation>请求延迟，p99</translation>
+    </message>
+    <message>
+        <source>this exercise does not allow “%1”</source>
+        <translation>本练习不允许“%1”</translation>
+    </message>
+    <message>
+        <source>this exercise does not allow faults that end or repeat by themselves</source>
+        <translation>本练习不允许自动结束或重复的故障</translation>
+    </message>
+    <message>
+        <source>no moves are left; the budget is %1</source>
+        <translation>步数已用完；上限为 %1 步</translation>
+    </message>
+    <message>
+        <source>accepts only these names: %1</source>
+        <translation>只接受以下名称：%1</translation>
+    </message>
+    <message>
+        <source>cannot be used in an exercise</source>
+        <translation>不能用于练习</translation>
+    </message>
+    <message>
+        <source>contains “%1”, which is neither a command nor a fault</source>
+        <translation>含有“%1”，它既不是命令也不是故障</translation>
+    </message>
+    <message>
+        <source>should contain nodes or selectors</source>
+        <translation>应包含节点或选择器</translation>
+    </message>
+    <message>
+        <source>needs a caption and a command in the same step</source>
+        <translation>要求同一步骤中既有解说又有命令</translation>
+    </message>
+    <message>
+        <source>The file ends in the middle of a line; it was read up to line %1 (event %2).</source>
+        <translation>文件在行中间结束；已读到第 %1 行（事件 %2）。</translation>
+    </message>
+    <message>
+        <source>The recording is damaged, so it was read up to line %1. %2</source>
+        <translation>运行记录已损坏，只读到第 %1 行。%2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 seem to name different leaders for term %3. This does not count as a violation, because the lines may be ambiguous or come from different clusters.</source>
+        <translation>%1 和 %2 所指的任期 %3 的领导者似乎不同。这不算违反，因为这些行可能有歧义或来自不同集群。</translation>
+    </message>
+    <message>
+        <source>%1 is already a recording</source>
+        <translation>%1 已经是运行记录</translation>
+    </message>
+    <message>
+        <source>Together, the logs exceed the limit of %1 lines or %2.</source>
+        <translation>日志总量超出了 %1 行或 %2 的限制。</translation>
+    </message>
+    <message>
+        <source>%1: the log has only test results. Turn on your nodes&apos; debug output.</source>
+        <translation>%1：日志中只有测试结果。请开启节点的调试输出。</translation>
+    </message>
+    <message>
+        <source>%1: too few lines were understood (%2 of %3). A line should name a node and what happened, such as “S1 becomes leader in term 3”. Add a pattern for other wording.</source>
+        <translation>%1：识别出的行过少（%2 / %3）。每行应写明节点和发生的事，如“S1 becomes leader in term 3”。其他写法请添加模式。</translation>
+    </message>
+    <message>
+        <source>No log file was given.</source>
+        <translation>未指定日志文件。</translation>
+    </message>
+    <message>
+        <source>%1: the folder has no .log, .txt, .out or .err files</source>
+        <translation>%1：文件夹中没有 .log、.txt、.out 或 .err 文件</translation>
+    </message>
+    <message>
+        <source>“%1” is not a pattern. Write a meaning (%2), a colon and the text of the line.</source>
+        <translation>“%1”不是模式。请依次写出含义（%2）、半角冒号和该行的文本。</translation>
+    </message>
+    <message>
+        <source>The pattern “%1” is not valid: %2</source>
+        <translation>模式“%1”无效：%2</translation>
+    </message>
+    <message>
+        <source>The pattern “%1” needs {%2}.</source>
+        <translation>模式“%1”需要 {%2}。</translation>
+    </message>
+    <message>
+        <source>The pattern “%1” takes too long on line %2.</source>
+        <translation>模式“%1”在第 %2 行耗时过长。</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader</source>
+        <translation>%1 成为领导者</translation>
+    </message>
+    <message>
+        <source>%1 becomes a candidate</source>
+        <translation>%1 成为候选者</translation>
+    </message>
+    <message>
+        <source>%1 becomes a pre-candidate</source>
+        <translation>%1 成为预候选者</translation>
+    </message>
+    <message>
+        <source>%1 becomes a follower</source>
+        <translation>%1 成为跟随者</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2</source>
+        <translation>%1 投票给 %2</translation>
+    </message>
+    <message>
+        <source>%1 denies %2 its vote</source>
+        <translation>%1 拒绝投票给 %2</translation>
+    </message>
+    <message>
+        <source>%1 sends to %2</source>
+        <translation>%1 向 %2 发送消息</translation>
+    </message>
+    <message>
+        <source>%1 receives from %2</source>
+        <translation>%1 收到 %2 的消息</translation>
+    </message>
+    <message>
+        <source>%1 misses a message from %2</source>
+        <translation>%1 未收到 %2 的一条消息</translation>
+    </message>
+    <message>
+        <source>%1 starts</source>
+        <translation>%1 启动</translation>
+    </message>
+    <message>
+        <source>%1 stops</source>
+        <translation>%1 停止</translation>
+    </message>
+    <message>
+        <source>%1 changes its log</source>
+        <translation>%1 更改日志</translation>
+    </message>
+    <message>
+        <source>A run begins</source>
+        <translation>运行开始</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Ignored</source>
+        <translation>已忽略</translation>
+    </message>
+    <message>
+        <source>%1 (term %2)</source>
+        <translation>%1（任期 %2）</translation>
+    </message>
+    <message>
+        <source>Lines understood: %1 of %2. Format: %3.</source>
+        <translation>已识别的行：%1 / %2。格式：%3。</translation>
+    </message>
+    <message>
+        <source>Run from line %1</source>
+        <translation>从第 %1 行开始的运行</translation>
+    </message>
+    <message>
+        <source>%1:%2: the regular expression is not valid: %3</source>
+        <translation>%1:%2：正则表达式无效：%3</translation>
+    </message>
+    <message>
+        <source>%1: the regular expression at the top matches no event with a host and its clock</source>
+        <translation>%1：开头的正则表达式未匹配到带有主机及其时钟的事件</translation>
+    </message>
+    <message>
+        <source>%1 is not a recording of an embedded node</source>
+        <translation>%1 不是嵌入式节点的运行记录</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster</source>
+        <translation>%1 属于另一个集群</translation>
+    </message>
+    <message>
+        <source>the recordings contradict each other about the order of messages</source>
+        <translation>各运行记录中的消息顺序相互矛盾</translation>
+    </message>
+    <message>
+        <source>there are no recordings to merge</source>
+        <translation>没有可合并的运行记录</translation>
+    </message>
+</context>
+<context>
+    <name>raft::outside::OutsideText</name>
+    <message>
+        <source>The test controls its nodes. Use --play to control them yourself.</source>
+        <translation>节点由测试控制。要自行控制，请使用 --play。</translation>
+    </message>
+    <message>
+        <source>A node without a disk would forget its vote and its log. Use --disks if your nodes persist them.</source>
+        <translation>没有磁盘的节点会忘记投票和日志。若你的节点会将其持久化，请使用 --disks。</translation>
+    </message>
+    <message>
+        <source>A lab&apos;s node cannot be paused. Isolate it instead.</source>
+        <translation>课程实验的节点无法暂停。请改为隔离。</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s messages cannot be corrupted. Drop them instead.</source>
+        <translation>无法损坏其他程序的消息。请改为丢弃。</translation>
+    </message>
+    <message>
+        <source>This program&apos;s transport cannot duplicate messages.</source>
+        <translation>此程序的传输层不支持消息重复。</translation>
+    </message>
+    <message>
+        <source>This program&apos;s transport cannot reorder messages.</source>
+        <translation>此程序的传输层不支持消息乱序。</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot reach another program&apos;s disks, clocks or timers.</source>
+        <translation>Raftarium 无法访问其他程序的磁盘、时钟或定时器。</translation>
+    </message>
+    <message>
+        <source>Another program runs in real time. Only the picture can be paused or slowed down.</source>
+        <translation>其他程序实时运行。只能暂停或放慢画面。</translation>
+    </message>
+    <message>
+        <source>A lab&apos;s Raft has no state machine to read from.</source>
+        <translation>课程实验的 Raft 没有可供读取的状态机。</translation>
+    </message>
+    <message>
+        <source>Another program accepts one command per request, without conditions.</source>
+        <translation>其他程序的每个请求只接受一条命令，且不能带条件。</translation>
+    </message>
+    <message>
+        <source>Only Raftarium&apos;s own nodes support this command.</source>
+        <translation>只有 Raftarium 自己的节点支持此命令。</translation>
+    </message>
+    <message>
+        <source>“%1” is not on the PATH. To run the file in this directory, write ./%1</source>
+        <translation>“%1”不在 PATH 中。要运行当前目录中的文件，请写成 ./%1</translation>
+    </message>
+    <message>
+        <source>“%1” is not installed, or not on the PATH.</source>
+        <translation>“%1”未安装，或不在 PATH 中。</translation>
+    </message>
+    <message>
+        <source>There is no program at “%1”.</source>
+        <translation>“%1”处没有程序。</translation>
+    </message>
+    <message>
+        <source>“%1” is not executable. Use chmod +x, or name its interpreter first.</source>
+        <translation>“%1”不可执行。请使用 chmod +x，或在前面指定解释器。</translation>
+    </message>
+    <message>
+        <source>“%1” could not start. If it is a script, check its #! line.</source>
+        <translation>“%1”无法启动。如果是脚本，请检查其 #! 行。</translation>
+    </message>
+    <message>
+        <source>“%1” was ended by SIG%2.</source>
+        <translation>“%1”被 SIG%2 终止。</translation>
+    </message>
+    <message>
+        <source>“%1” exited with code %2.</source>
+        <translation>“%1”已退出，退出码为 %2。</translation>
+    </message>
+    <message>
+        <source>“%1” could not start: %2</source>
+        <translation>“%1”无法启动：%2</translation>
+    </message>
+    <message>
+        <source>Its output ends with:</source>
+        <translation>其输出的末尾为：</translation>
+    </message>
+    <message>
+        <source>Its standard error ends with:</source>
+        <translation>其标准错误的末尾为：</translation>
+    </message>
+    <message>
+        <source>A message was not recognized, so fewer properties are judged. You can name it with --field, as in --field Sync=AppendEntries. The message: %1</source>
+        <translation>有消息无法识别，可判定的性质因此减少。可用 --field 指定其名称，如 --field Sync=AppendEntries。该消息：%1</translation>
+    </message>
+    <message>
+        <source>The field %1 is missing or unclear in a message, so fewer properties are judged. If it has another name, use --field NAME=%1. The message: %2</source>
+        <translation>消息中的字段 %1 缺失或不明确，可判定的性质因此减少。若它另有名称，请使用 --field NAME=%1。该消息：%2</translation>
+    </message>
+    <message>
+        <source>%1 stopped: %2</source>
+        <translation>%1 已停止：%2</translation>
+    </message>
+    <message>
+        <source>Every node has failed.</source>
+        <translation>所有节点均已失效。</translation>
+    </message>
+    <message>
+        <source>%1 was stopped because it does not read its standard input.</source>
+        <translation>%1 不读取标准输入，已被停止。</translation>
+    </message>
+    <message>
+        <source>%1 did not answer init within %2 s. It must print init_ok on one line and flush its standard output.</source>
+        <translation>%1 未在 %2 秒内响应 init。它必须在一行中输出 init_ok 并刷新标准输出。</translation>
+    </message>
+    <message>
+        <source>%1 was stopped because it hangs: it has answered nothing for %2 s.</source>
+        <translation>%1 因卡住而被停止：已有 %2 秒没有任何响应。</translation>
+    </message>
+    <message>
+        <source>%1 was stopped because it floods its standard output with thousands of lines a second.</source>
+        <translation>%1 每秒向标准输出写入数千行，已被停止。</translation>
+    </message>
+    <message>
+        <source>%1 printed a line that is not a Maelstrom message: “%2”. Print debug output to standard error.</source>
+        <translation>%1 输出的一行不是 Maelstrom 消息：“%2”。请将调试信息输出到标准错误。</translation>
+    </message>
+    <message>
+        <source>%1 sent a message to “%2”, which is neither a node nor a client. Maelstrom&apos;s services are not available.</source>
+        <translation>%1 向“%2”发送了消息，但后者既不是节点也不是客户端。Maelstrom 的服务不可用。</translation>
+    </message>
+    <message>
+        <source>Cannot tap %1, because it has no “%2”. Restore the course&apos;s version of this file.</source>
+        <translation>无法接入 %1，因为其中没有“%2”。请将此文件还原为课程提供的版本。</translation>
+    </message>
+    <message>
+        <source>--play must run in the directory with your Raft&apos;s Make function, such as src/raft or src/raft1.</source>
+        <translation>--play 必须在你的 Raft 的 Make 函数所在目录中运行，如 src/raft 或 src/raft1。</translation>
+    </message>
+    <message>
+        <source>There is no labrpc/labrpc.go in or above %1. Run this in your lab&apos;s src/raft or src/raft1 directory.</source>
+        <translation>%1 及其上级目录中没有 labrpc/labrpc.go。请在实验的 src/raft 或 src/raft1 目录中运行。</translation>
+    </message>
+    <message>
+        <source>This run has ended.</source>
+        <translation>这次运行已结束。</translation>
+    </message>
+    <message>
+        <source>The test injected this fault, and only the test can heal it.</source>
+        <translation>此故障由测试注入，只能由测试消除。</translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary directory: %1</source>
+        <translation>无法创建临时目录：%1</translation>
+    </message>
+    <message>
+        <source>The program prints faster than its output can be shown. Some lines are left out.</source>
+        <translation>程序输出过快，来不及显示。已省略部分行。</translation>
+    </message>
+    <message>
+        <source>The lab has sent no message for %1 s. It may be compiling, or deadlocked. To find a deadlock, use go test -timeout 30s.</source>
+        <translation>实验程序已有 %1 秒未发送消息，可能正在编译或已死锁。可用 go test -timeout 30s 排查死锁。</translation>
+    </message>
+    <message>
+        <source>Cannot listen on the loopback address: %1</source>
+        <translation>无法监听环回地址：%1</translation>
+    </message>
+    <message>
+        <source>No test started a cluster. %1</source>
+        <translation>没有测试启动集群。%1</translation>
+    </message>
+    <message>
+        <source>Nothing failed. Runs: %1</source>
+        <translation>没有失败。运行次数：%1</translation>
+    </message>
+    <message>
+        <source>Run %1 of %2 failed.</source>
+        <translation>第 %1 次运行失败（共 %2 次）。</translation>
+    </message>
+    <message>
+        <source>Tests are running in parallel, and only one at a time is recorded. Use go test -p 1 -parallel 1.</source>
+        <translation>测试正在并行运行，但同一时间只记录一个。请使用 go test -p 1 -parallel 1。</translation>
+    </message>
+    <message>
+        <source>This test connects its nodes in an unfamiliar way, so the rest of it is not recorded.</source>
+        <translation>无法识别此测试连接节点的方式，因此不记录其余部分。</translation>
+    </message>
+</context>
+<context>
+    <name>raft::outside::etcd::EtcdAdapter</name>
+    <message>
+        <source>etcd is not on the PATH. On Debian and Ubuntu, install the package etcd-server.</source>
+        <translation>etcd 不在 PATH 中。在 Debian 和 Ubuntu 上请安装 etcd-server 软件包。</translation>
+    </message>
+    <message>
+        <source>Cannot open a port on 127.0.0.1 for etcd.</source>
+        <translation>无法在 127.0.0.1 上为 etcd 打开端口。</translation>
+    </message>
+    <message>
+        <source>To query the members: %1</source>
+        <translation>查询成员的方法：%1</translation>
+    </message>
+    <message>
+        <source>etcd did not start in time.</source>
+        <translation>etcd 启动超时。</translation>
     </message>
 </context>
 <context>
@@ -6524,6 +9399,10 @@ forked from %2 at %3, ends at %4</source>
         <source>When a term reaches…</source>
         <translation>当任期达到…</translation>
     </message>
+    <message>
+        <source>Another program runs in real time and cannot stop at a breakpoint.</source>
+        <translation>其他程序实时运行，无法在断点处停下。</translation>
+    </message>
 </context>
 <context>
     <name>ui::BreakpointEditor</name>
@@ -6742,13 +9621,17 @@ forked from %2 at %3, ends at %4</source>
         <translation>未选择图表。点击“选择”添加。</translation>
     </message>
     <message>
-        <source>Reading the run: %1%</source>
-        <translation>正在读取运行：%1%</translation>
-    </message>
-    <message>
         <source>Selecting from %1: extend with the arrow keys, then press Return</source>
         <comment>an instant</comment>
         <translation>从 %1 开始选择：用方向键扩展，然后按回车键</translation>
+    </message>
+    <message>
+        <source>Request latency</source>
+        <translation>请求延迟</translation>
+    </message>
+    <message>
+        <source>Unknown: this run does not record it.</source>
+        <translation>未知：这次运行未记录此项。</translation>
     </message>
 </context>
 <context>
@@ -6894,6 +9777,10 @@ forked from %2 at %3, ends at %4</source>
         <source>Send the selected request to another node with the same serial number</source>
         <translation>以相同的序列号将所选请求发往另一个节点</translation>
     </message>
+    <message>
+        <source>Requests are unknown.</source>
+        <translation>请求未知。</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterPainter</name>
@@ -7016,6 +9903,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>recovering</source>
         <translation>恢复中</translation>
+    </message>
+    <message>
+        <source>Timers and disks are unknown</source>
+        <translation>定时器和磁盘未知</translation>
     </message>
 </context>
 <context>
@@ -7240,6 +10131,22 @@ forked from %2 at %3, ends at %4</source>
         <source>It lost its disk and cannot vote until a leader readmits it.</source>
         <translation>它丢失了磁盘，在领导者重新接纳之前不能投票。</translation>
     </message>
+    <message>
+        <source>%1 is down. What its disk holds is unknown.</source>
+        <translation>%1 已宕机。其磁盘内容未知。</translation>
+    </message>
+    <message>
+        <source>%1 has not revealed its term yet.</source>
+        <translation>尚未观察到 %1 的任期。</translation>
+    </message>
+    <message>
+        <source>Last known index %1, last known commit index %2.</source>
+        <translation>最后已知索引 %1，最后已知提交索引 %2。</translation>
+    </message>
+    <message>
+        <source>Its timers are unknown.</source>
+        <translation>其定时器未知。</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -7315,6 +10222,61 @@ forked from %2 at %3, ends at %4</source>
     </message>
 </context>
 <context>
+    <name>ui::DiagnosisText</name>
+    <message>
+        <source>This run reveals enough to judge %1 of %2 properties: %3.</source>
+        <translation>这次运行的信息足以判定 %2 项性质中的 %1 项：%3。</translation>
+    </message>
+    <message>
+        <source>voted for two candidates in term %1. Figure 2, RequestVote rule 2: grant a vote only if votedFor is null or this candidate</source>
+        <translation>在任期 %1 投票给了两个候选者。图 2，RequestVote 规则 2：仅当 votedFor 为空或为该候选者时才投票</translation>
+    </message>
+    <message>
+        <source>voted twice in term %1: as a candidate for itself, and then for another node. Figure 2, RequestVote rule 2: grant a vote only if votedFor is null or this candidate</source>
+        <translation>在任期 %1 投了两次票：先作为候选者投给自己，又投给其他节点。图 2，RequestVote 规则 2：仅当 votedFor 为空或为该候选者时才投票</translation>
+    </message>
+    <message>
+        <source>voted for a stale log in term %1: it had entry %2 (term %3), which the candidate lacks. Figure 2, RequestVote rule 2: the candidate&apos;s log must be at least as up to date</source>
+        <translation>在任期 %1 投票给了日志落后的候选者：自己有条目 %2（任期 %3），而候选者没有。图 2，RequestVote 规则 2：候选者的日志必须至少与自己的一样新</translation>
+    </message>
+    <message>
+        <source>acted as leader of term %1 without a majority (votes: at most %2, needed: %3). Figure 2, Candidates: become leader only with votes from a majority</source>
+        <translation>未获多数票就充当任期 %1 的领导者（至多 %2 票，需要 %3 票）。图 2，候选者：获得多数派的选票才能成为领导者</translation>
+    </message>
+    <message>
+        <source>accepted a request of term %1 after it had seen term %2. Figure 2, All Servers and rule 1 of both requests: adopt a higher term, and reject a lower one</source>
+        <translation>在见到任期 %2 后仍接受了任期 %1 的请求。图 2，所有服务器及两种请求的规则 1：采用更高的任期，拒绝更低的任期</translation>
+    </message>
+    <message>
+        <source>ignored a higher term: it replied with term %1 after it had seen term %2. Figure 2, All Servers: adopt a higher term and become a follower</source>
+        <translation>忽略了更高的任期：见到任期 %2 后仍以任期 %1 响应。图 2，所有服务器：采用更高的任期并成为跟随者</translation>
+    </message>
+    <message>
+        <source>ignored a higher term: it kept leading term %1 although replies kept reporting term %2 or later. Figure 2, All Servers: adopt a higher term and become a follower</source>
+        <translation>忽略了更高的任期：响应一再报告任期 %2 或更高，却仍担任任期 %1 的领导者。图 2，所有服务器：采用更高的任期并成为跟随者</translation>
+    </message>
+    <message>
+        <source>accepted entries despite a mismatch: it never had entry %1 of term %2. Figure 2, AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm</source>
+        <translation>在不匹配时仍接受了条目：它从未有过任期 %2 的条目 %1。图 2，AppendEntries 规则 2：prevLogIndex 处条目的任期不是 prevLogTerm 就拒绝</translation>
+    </message>
+    <message>
+        <source>committed entry %1 in term %2 without a majority (confirmed replicas: %3, needed: %4). Figure 2, Leaders: commit N only if a majority has matchIndex ≥ N</source>
+        <translation>未获多数派确认就在任期 %2 提交了条目 %1（已确认副本：%3，需要：%4）。图 2，领导者：仅当多数派的 matchIndex ≥ N 时才提交 N</translation>
+    </message>
+    <message>
+        <source>committed entry %1 in term %2 by counting replicas, but the entry is from an earlier term. Figure 2, Leaders: commit N only if log[N].term is the current term</source>
+        <translation>在任期 %2 凭副本数提交了条目 %1，但该条目来自更早的任期。图 2，领导者：仅当 log[N].term 为当前任期时才提交 N</translation>
+    </message>
+    <message>
+        <source>leads term %1 without the committed entry %2 (term %3). Figure 2, State and RequestVote rule 2: persist the log, and vote only for an up-to-date log</source>
+        <translation>担任任期 %1 的领导者，却缺少已提交的条目 %2（任期 %3）。图 2，状态及 RequestVote 规则 2：持久化日志，且只投票给日志足够新的候选者</translation>
+    </message>
+    <message>
+        <source>event %1 at %2</source>
+        <translation>%2 时的事件 %1</translation>
+    </message>
+</context>
+<context>
     <name>ui::EventList</name>
     <message>
         <source>Events</source>
@@ -7370,6 +10332,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Similar events are folded into this row. Right-click to unfold them.</source>
         <translation>类似事件已折叠到此行。右键点击可展开。</translation>
+    </message>
+    <message>
+        <source>Show source line</source>
+        <translation>显示原始日志行</translation>
     </message>
 </context>
 <context>
@@ -7462,20 +10428,12 @@ forked from %2 at %3, ends at %4</source>
         <translation>重复间隔</translation>
     </message>
     <message>
-        <source>no repeat</source>
-        <translation>不重复</translation>
-    </message>
-    <message>
         <source>Rounds</source>
         <translation>轮数</translation>
     </message>
     <message>
         <source>until healed</source>
         <translation>直到恢复</translation>
-    </message>
-    <message>
-        <source>To inject faults into a recording, fork it first.</source>
-        <translation>要向运行记录注入故障，请先分叉。</translation>
     </message>
     <message>
         <source>Inject</source>
@@ -7535,10 +10493,6 @@ Click to heal it.</source>
         <translation>无。可在上方切断链路，或按 L 终止领导者。</translation>
     </message>
     <message>
-        <source>None. This log was imported from another program and is read-only.</source>
-        <translation>无。此日志导入自其他程序，是只读的。</translation>
-    </message>
-    <message>
         <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
         <translation>无。要向运行记录注入故障，请按 Ctrl+B 分叉。</translation>
     </message>
@@ -7584,6 +10538,18 @@ Click to restart it.</source>
     <message>
         <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
         <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
+    </message>
+    <message>
+        <source>Unknown. This run does not record its faults.</source>
+        <translation>未知。这次运行未记录故障。</translation>
+    </message>
+    <message>
+        <source>There are no active faults.</source>
+        <translation>当前没有故障。</translation>
+    </message>
+    <message>
+        <source>Not every command is available in this run. Press Ctrl+K to see which are.</source>
+        <translation>部分命令在这次运行中不可用。按 Ctrl+K 查看可用命令。</translation>
     </message>
 </context>
 <context>
@@ -7757,6 +10723,10 @@ Click to restart it.</source>
         <source>This must never happen in Raft. The Inspector shows the events that led to it.</source>
         <translation>这在 Raft 中绝不应发生。导致它的事件见检查器。</translation>
     </message>
+    <message>
+        <source>No leader is known.</source>
+        <translation>没有已知的领导者。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistoryView</name>
@@ -7822,6 +10792,10 @@ Click to restart it.</source>
         <comment>client, serial, request, instant, duration, outcome</comment>
         <translation>%1，请求 %2：%3。发送于 %4，耗时 %5，%6</translation>
     </message>
+    <message>
+        <source>This run does not record its clients&apos; requests.</source>
+        <translation>这次运行未记录客户端请求。</translation>
+    </message>
 </context>
 <context>
     <name>ui::InspectorView</name>
@@ -7855,6 +10829,22 @@ Click to restart it.</source>
     <message>
         <source>Click a node, message, entry or event to inspect it.</source>
         <translation>点击节点、消息、条目或事件以查看详情。</translation>
+    </message>
+    <message>
+        <source>END OF STANDARD ERROR</source>
+        <translation>标准错误的末尾</translation>
+    </message>
+    <message>
+        <source>VIOLATION</source>
+        <translation>违反</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1，第 %2 行</translation>
+    </message>
+    <message>
+        <source>SOURCE</source>
+        <translation>来源</translation>
     </message>
 </context>
 <context>
@@ -7929,6 +10919,22 @@ Click to restart it.</source>
         <source>durable at %1, took %2</source>
         <translation>于 %1 持久化，耗时 %2</translation>
     </message>
+    <message>
+        <source>Request latency (ms)</source>
+        <translation>请求延迟（ms）</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>Nothing is committed yet. Append an entry.</source>
+        <translation>尚未提交任何内容。请追加一个条目。</translation>
+    </message>
+    <message>
+        <source>committed at %1, took %2</source>
+        <translation>提交于 %1，耗时 %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::LeaderPlot</name>
@@ -7941,17 +10947,25 @@ Click to restart it.</source>
         <translation>没有中断</translation>
     </message>
     <message>
-        <source>unavailable for %1 of %2 (%3%)</source>
-        <comment>unavailability</comment>
-        <translation>%2 中有 %1 不可用（%3%）</translation>
-    </message>
-    <message>
         <source>%1 is the leader in term %2 and can reach a majority (%3)</source>
         <translation>%1 是任期 %2 的领导者，能联系到多数派（%3）</translation>
     </message>
     <message>
         <source>Unavailable for %1: no leader can reach a majority of nodes with working disks</source>
         <translation>不可用 %1：没有领导者能联系到磁盘正常的多数派</translation>
+    </message>
+    <message>
+        <source>unable to commit for %1 of %2 (%3%)</source>
+        <comment>unavailability</comment>
+        <translation>%2 中有 %1 无法提交（%3%）</translation>
+    </message>
+    <message>
+        <source>%1 claims to lead in term %2 (%3). Whether it can commit is unknown.</source>
+        <translation>%1 自认为是任期 %2 的领导者（%3）。能否提交未知。</translation>
+    </message>
+    <message>
+        <source>No known leader for %1</source>
+        <translation>没有已知的领导者，持续 %1</translation>
     </message>
 </context>
 <context>
@@ -8131,10 +11145,6 @@ Click to restart it.</source>
         <translation>还没有条目。选出领导者后，按 A 追加一个。</translation>
     </message>
     <message>
-        <source>No log entries were recognized in the imported file.</source>
-        <translation>导入的文件中未识别出日志条目。</translation>
-    </message>
-    <message>
         <source>No entries at this time.</source>
         <translation>此时没有条目。</translation>
     </message>
@@ -8169,6 +11179,14 @@ Click to restart it.</source>
     <message>
         <source>Log of %1: last index %2, last term %3, durable up to %4, committed up to %5</source>
         <translation>%1 的日志：最后索引 %2，最后任期 %3，已持久化到 %4，已提交到 %5</translation>
+    </message>
+    <message>
+        <source>The logs are unknown: this run does not reveal their entries.</source>
+        <translation>日志未知：这次运行未提供日志条目。</translation>
+    </message>
+    <message>
+        <source>Log of %1, as far as known: last index %2, last term %3, committed up to %4</source>
+        <translation>%1 的日志（已知部分）：最后索引 %2，最后任期 %3，已提交至 %4</translation>
     </message>
 </context>
 <context>
@@ -10014,6 +13032,111 @@ Click to restart it.</source>
         <source>cannot vote after losing a disk, so the cluster has stopped. Force recovery (--force-recovery) restarts it, but may lose committed entries</source>
         <translation>丢失磁盘后无法投票，集群因此停滞。强制恢复（--force-recovery）可使其重新运转，但可能丢失已提交的条目</translation>
     </message>
+    <message>
+        <source>unrecognized message · %1</source>
+        <translation>无法识别的消息 · %1</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · up to index %3 (term %4)</source>
+        <translation>%1 · 任期 %2 · 截至索引 %3（任期 %4）</translation>
+    </message>
+    <message>
+        <source>%1 · accepted</source>
+        <translation>%1 · 已接受</translation>
+    </message>
+    <message>
+        <source>restarts; its disk is not visible</source>
+        <translation>重启；其磁盘不可见</translation>
+    </message>
+    <message>
+        <source>is now in term %1</source>
+        <translation>进入任期 %1</translation>
+    </message>
+    <message>
+        <source>truncates its log from index %1</source>
+        <translation>从索引 %1 起截断日志</translation>
+    </message>
+    <message>
+        <source>commits up to index %1</source>
+        <translation>提交至索引 %1</translation>
+    </message>
+    <message>
+        <source>installs a snapshot from %1, up to index %2</source>
+        <translation>安装来自 %1 的快照，截至索引 %2</translation>
+    </message>
+    <message>
+        <source>grants %1 a pre-vote</source>
+        <translation>同意 %1 的预投票请求</translation>
+    </message>
+    <message>
+        <source>denies %1 a pre-vote</source>
+        <translation>拒绝 %1 的预投票请求</translation>
+    </message>
+    <message>
+        <source>denies %1 its vote</source>
+        <translation>拒绝投票给 %1</translation>
+    </message>
+    <message>
+        <source>votes for %1</source>
+        <translation>投票给 %1</translation>
+    </message>
+    <message>
+        <source>votes for %1 in term %2</source>
+        <translation>在任期 %2 投票给 %1</translation>
+    </message>
+    <message>
+        <source>starts an election</source>
+        <translation>发起选举</translation>
+    </message>
+    <message>
+        <source>starts an election for term %1</source>
+        <translation>发起任期 %1 的选举</translation>
+    </message>
+    <message>
+        <source>becomes leader of an unknown term</source>
+        <translation>成为领导者，任期未知</translation>
+    </message>
+    <message>
+        <source>becomes leader of term %1</source>
+        <translation>成为任期 %1 的领导者</translation>
+    </message>
+    <message>
+        <source>requests pre-votes</source>
+        <translation>请求预投票</translation>
+    </message>
+    <message>
+        <source>steps down</source>
+        <translation>退位</translation>
+    </message>
+    <message>
+        <source>becomes a follower</source>
+        <translation>成为跟随者</translation>
+    </message>
+    <message>
+        <source>becomes a learner</source>
+        <translation>成为学习者</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>receives a read from “%1”: %2</source>
+        <translation>收到“%1”的读请求：%2</translation>
+    </message>
+    <message>
+        <source>replies to “%1”: %2</source>
+        <translation>响应“%1”：%2</translation>
+    </message>
+    <message>
+        <source>the test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>injects a fault: %1</source>
+        <comment>the test …</comment>
+        <translation>注入故障：%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -10268,20 +13391,29 @@ Click to restart it.</source>
         <source>%1 without a leader so far</source>
         <translation>至今共 %1 没有领导者</translation>
     </message>
-    <message>
-        <source>Total time without a leader (s)</source>
-        <translation>累计无领导者时长（s）</translation>
-    </message>
-    <message>
-        <source>rises while no leader can commit</source>
-        <translation>没有领导者能提交时上升</translation>
-    </message>
     <message numerus="yes">
         <source>%1 in %Ln outage(s), longest %2</source>
         <comment>a duration; how often; a duration</comment>
         <translation>
             <numerusform>中断 %Ln 次，共 %1，最长 %2</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 without a leader, %2 unable to commit</source>
+        <comment>two durations</comment>
+        <translation>%1 没有领导者，%2 无法提交</translation>
+    </message>
+    <message>
+        <source>Total outage time (s)</source>
+        <translation>累计不可用时间（s）</translation>
+    </message>
+    <message>
+        <source>without a leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>unable to commit</source>
+        <translation>无法提交</translation>
     </message>
 </context>
 <context>
@@ -10493,6 +13625,10 @@ Click to restart it.</source>
         <source>No breakpoints yet. Add one to pause the cluster when its condition is met.</source>
         <translation>还没有断点。添加后，集群会在条件满足时暂停。</translation>
     </message>
+    <message>
+        <source>The bytes of another program&apos;s messages are not recorded.</source>
+        <translation>未记录其他程序消息的原始字节。</translation>
+    </message>
 </context>
 <context>
     <name>ui::PageView</name>
@@ -10544,10 +13680,6 @@ Click to restart it.</source>
         <translation>请启动集群或打开运行记录。节点用到某条规则时，它会在此亮起。</translation>
     </message>
     <message>
-        <source>Reading the run: %1%</source>
-        <translation>正在读取运行：%1%</translation>
-    </message>
-    <message>
         <source>The rules of the paper&apos;s Figure 2, plus extensions. A rule lights up in the term&apos;s color when a node uses it. Click a rule to see its latest uses.</source>
         <translation>论文图 2 中的规则及其扩展。节点用到某条规则时，它会以任期的颜色亮起。点击规则可查看最近的使用情况。</translation>
     </message>
@@ -10564,6 +13696,15 @@ Click to restart it.</source>
     <message>
         <source>in use now, term %1</source>
         <translation>正在使用，任期 %1</translation>
+    </message>
+    <message>
+        <source>This run does not record why its nodes acted. A rule lights up only when an event shows it, so a dark rule may still have been used.</source>
+        <translation>这次运行未记录节点行为的原因。规则只在有事件佐证时才亮起，因此未亮起的规则也可能用到过。</translation>
+    </message>
+    <message>
+        <source>%1 · use unknown</source>
+        <comment>section of the paper</comment>
+        <translation>%1 · 使用情况未知</translation>
     </message>
 </context>
 <context>
@@ -10906,10 +14047,6 @@ Without it: %2</source>
 若没有它：%2</translation>
     </message>
     <message>
-        <source>Lesson %1</source>
-        <translation>第 %1 课</translation>
-    </message>
-    <message>
         <source>Play it without this rule</source>
         <translation>关闭此规则后播放</translation>
     </message>
@@ -10932,6 +14069,10 @@ Without it: %2</source>
     <message>
         <source>Space turns the selected rule on or off.</source>
         <translation>按空格键启用或关闭所选规则。</translation>
+    </message>
+    <message>
+        <source>Play the lesson</source>
+        <translation>播放课程</translation>
     </message>
 </context>
 <context>
@@ -11008,10 +14149,6 @@ Without it: %2
         <translation>Raft 论文 %1</translation>
     </message>
     <message>
-        <source>Lesson %1</source>
-        <translation>第 %1 课</translation>
-    </message>
-    <message>
         <source>Open scenario file…</source>
         <translation>打开场景文件…</translation>
     </message>
@@ -11047,6 +14184,26 @@ Without it: %2
     <message>
         <source>Rules off: %1</source>
         <translation>已关闭规则：%1</translation>
+    </message>
+    <message>
+        <source>Open course folder…</source>
+        <translation>打开课程集文件夹…</translation>
+    </message>
+    <message>
+        <source>Built-in course</source>
+        <translation>内置课程集</translation>
+    </message>
+    <message>
+        <source>%1 of %2 completed</source>
+        <translation>已完成 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Completed</source>
+        <translation>已完成</translation>
     </message>
 </context>
 <context>
@@ -11130,6 +14287,14 @@ Without it: %2
     <message>
         <source>Reached the present without finding another event of that kind.</source>
         <translation>已到当前时刻，未再找到此类事件。</translation>
+    </message>
+    <message>
+        <source>This cluster runs in real time, so only its past can be shown faster.</source>
+        <translation>此集群实时运行，只能加速播放已发生的部分。</translation>
+    </message>
+    <message>
+        <source>Nothing found so far. The recording is still being read.</source>
+        <translation>暂未找到。运行记录仍在读取中。</translation>
     </message>
 </context>
 <context>
@@ -11386,6 +14551,17 @@ Sent at %4</source>
     <message>
         <source>Each node has a lane. Messages are arrows and events are marks. The arrow keys move between events and lanes. Hold Shift to scroll instead. Plus and Minus zoom, and 0 shows the whole run. Return goes to the selected event. End returns to the present.</source>
         <translation>每个节点一条泳道，箭头表示消息，标记表示事件。方向键在事件和泳道间移动，按住 Shift 则滚动。加减号缩放，0 显示整个运行。回车键前往所选事件，End 回到现在。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Standing</name>
+    <message>
+        <source>committed; durability unknown</source>
+        <translation>已提交；是否持久化未知</translation>
+    </message>
+    <message>
+        <source>not known to be committed; durability unknown</source>
+        <translation>是否提交未知；是否持久化未知</translation>
     </message>
 </context>
 <context>
@@ -11969,6 +15145,13 @@ since %2</source>
     <message>
         <source>Apply to</source>
         <translation>应用于</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Unread</name>
+    <message>
+        <source>not read yet</source>
+        <translation>尚未读取</translation>
     </message>
 </context>
 <context>
@@ -12833,14 +16016,6 @@ since %2</source>
         <translation>节点数为偶数时，两边都没有多数派。</translation>
     </message>
     <message>
-        <source>From</source>
-        <translation>从</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>到</translation>
-    </message>
-    <message>
         <source>uniform</source>
         <translation>均匀</translation>
     </message>
@@ -12853,128 +16028,12 @@ since %2</source>
         <translation>正态</translation>
     </message>
     <message>
-        <source>Delay</source>
-        <translation>延迟</translation>
-    </message>
-    <message>
-        <source>Jitter</source>
-        <translation>抖动</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>消息</translation>
-    </message>
-    <message>
         <source>any</source>
         <translation>任意</translation>
     </message>
     <message>
-        <source>all</source>
-        <translation>全部</translation>
-    </message>
-    <message>
         <source>%1 has stopped: %2</source>
         <translation>%1 已停止：%2</translation>
-    </message>
-    <message>
-        <source>Distribution</source>
-        <translation>分布</translation>
-    </message>
-    <message>
-        <source>Link delay</source>
-        <translation>链路延迟</translation>
-    </message>
-    <message>
-        <source>Replaces the usual delay of these links with a fixed delay and random jitter.</source>
-        <translation>用固定延迟加随机抖动取代这些链路原有的延迟。</translation>
-    </message>
-    <message>
-        <source>Extra delay</source>
-        <translation>额外延迟</translation>
-    </message>
-    <message>
-        <source>Adds to the delay that these links already have.</source>
-        <translation>在这些链路现有的延迟上叠加。</translation>
-    </message>
-    <message>
-        <source>Packet loss</source>
-        <translation>丢包</translation>
-    </message>
-    <message>
-        <source>Drops each packet independently with this probability.</source>
-        <translation>以此概率独立丢弃每个数据包。</translation>
-    </message>
-    <message>
-        <source>Probability</source>
-        <translation>概率</translation>
-    </message>
-    <message>
-        <source>Burst loss</source>
-        <translation>突发丢包</translation>
-    </message>
-    <message>
-        <source>Drops packets in bursts. Each packet may start or end a burst (the Gilbert–Elliott model).</source>
-        <translation>成串丢弃数据包。每个数据包都可能开始或结束一次突发（Gilbert–Elliott 模型）。</translation>
-    </message>
-    <message>
-        <source>Loss in a burst</source>
-        <translation>突发时丢包率</translation>
-    </message>
-    <message>
-        <source>Packet duplication</source>
-        <translation>数据包重复</translation>
-    </message>
-    <message>
-        <source>Duplicates each packet with this probability. A duplicate can be duplicated again.</source>
-        <translation>以此概率重复每个数据包。重复包还可能再次重复。</translation>
-    </message>
-    <message>
-        <source>Packet reordering</source>
-        <translation>数据包乱序</translation>
-    </message>
-    <message>
-        <source>Delays some packets until later ones overtake them or the maximum wait is over.</source>
-        <translation>延迟部分数据包，直到被后来的数据包超越或达到最长等待时间。</translation>
-    </message>
-    <message>
-        <source>Overtaken by</source>
-        <translation>超越包数</translation>
-    </message>
-    <message>
-        <source>Maximum wait</source>
-        <translation>最长等待</translation>
-    </message>
-    <message>
-        <source>Rate limit</source>
-        <translation>限速</translation>
-    </message>
-    <message>
-        <source>Queues the packets that exceed the rate, and drops them when the queue is full.</source>
-        <translation>超出速率的数据包进入队列，队列满时则被丢弃。</translation>
-    </message>
-    <message>
-        <source>Packets per second</source>
-        <translation>每秒数据包数</translation>
-    </message>
-    <message>
-        <source>Burst size</source>
-        <translation>突发容量</translation>
-    </message>
-    <message>
-        <source>Queue length</source>
-        <translation>队列长度</translation>
-    </message>
-    <message>
-        <source>Packet corruption</source>
-        <translation>数据包损坏</translation>
-    </message>
-    <message>
-        <source>Flips bits in packets. The receiver finds a wrong checksum and drops the packet.</source>
-        <translation>翻转数据包中的比特。接收方发现校验和有误后将其丢弃。</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>操作</translation>
     </message>
     <message>
         <source>drop</source>
@@ -13001,94 +16060,6 @@ since %2</source>
         <translation>暂扣</translation>
     </message>
     <message>
-        <source>Packet rule</source>
-        <translation>数据包规则</translation>
-    </message>
-    <message>
-        <source>Acts on matching packets, such as the next AppendEntries to S3. The first matching rule applies.</source>
-        <translation>作用于匹配的数据包，例如发往 S3 的下一条 AppendEntries。以首条匹配的规则为准。</translation>
-    </message>
-    <message>
-        <source>Packets</source>
-        <translation>数据包</translation>
-    </message>
-    <message>
-        <source>Every nth packet</source>
-        <translation>每 n 个包一次</translation>
-    </message>
-    <message>
-        <source>Delay or maximum wait</source>
-        <translation>延迟或最长等待</translation>
-    </message>
-    <message>
-        <source>Duplicates or overtaking packets</source>
-        <translation>重复或超越包数</translation>
-    </message>
-    <message>
-        <source>First node</source>
-        <translation>第一个节点</translation>
-    </message>
-    <message>
-        <source>Second node</source>
-        <translation>第二个节点</translation>
-    </message>
-    <message>
-        <source>Cut link, one way</source>
-        <translation>单向切断链路</translation>
-    </message>
-    <message>
-        <source>Drops every packet in one direction. Repeat it to make the link flap.</source>
-        <translation>丢弃一个方向的所有数据包。设为重复可使链路时断时续。</translation>
-    </message>
-    <message>
-        <source>Cut link, both ways</source>
-        <translation>双向切断链路</translation>
-    </message>
-    <message>
-        <source>Drops every packet between two nodes.</source>
-        <translation>丢弃两个节点间的所有数据包。</translation>
-    </message>
-    <message>
-        <source>Isolated node</source>
-        <translation>节点隔离</translation>
-    </message>
-    <message>
-        <source>Cuts a node off from all others.</source>
-        <translation>切断一个节点与其他所有节点的联系。</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Puts the chosen nodes on one side and all other nodes on the other.</source>
-        <translation>将所选节点分到一侧，其余节点分到另一侧。</translation>
-    </message>
-    <message>
-        <source>Together with</source>
-        <translation>同侧节点</translation>
-    </message>
-    <message>
-        <source>Held packets</source>
-        <translation>暂扣数据包</translation>
-    </message>
-    <message>
-        <source>Holds every packet, and releases them all when the fault ends.</source>
-        <translation>暂扣每个数据包，故障结束时全部放行。</translation>
-    </message>
-    <message>
-        <source>When</source>
-        <translation>时机</translation>
-    </message>
-    <message>
-        <source>Direction</source>
-        <translation>方向</translation>
-    </message>
-    <message>
         <source>ahead</source>
         <comment>a clock</comment>
         <translation>拨快</translation>
@@ -13097,166 +16068,6 @@ since %2</source>
         <source>behind</source>
         <comment>a clock</comment>
         <translation>拨慢</translation>
-    </message>
-    <message>
-        <source>Killed node</source>
-        <translation>节点终止</translation>
-    </message>
-    <message>
-        <source>Kills a node. It restarts from its disk when the fault ends.</source>
-        <translation>终止一个节点。故障结束时它从磁盘重启。</translation>
-    </message>
-    <message>
-        <source>Paused node</source>
-        <translation>节点暂停</translation>
-    </message>
-    <message>
-        <source>Freezes a node, like a long garbage collection. Its packets wait.</source>
-        <translation>冻结一个节点，如同长时间的垃圾回收。其数据包排队等待。</translation>
-    </message>
-    <message>
-        <source>Crash point</source>
-        <translation>崩溃点</translation>
-    </message>
-    <message>
-        <source>Crashes a node the next time it reaches this point.</source>
-        <translation>使节点在下次执行到此处时崩溃。</translation>
-    </message>
-    <message>
-        <source>Slow node</source>
-        <translation>慢节点</translation>
-    </message>
-    <message>
-        <source>Makes a node slow to handle each message and timer.</source>
-        <translation>减慢节点处理每条消息和定时器的速度。</translation>
-    </message>
-    <message>
-        <source>Time per input</source>
-        <translation>每个输入耗时</translation>
-    </message>
-    <message>
-        <source>Held election timer</source>
-        <translation>选举定时器冻结</translation>
-    </message>
-    <message>
-        <source>Keeps a node&apos;s election timer from expiring.</source>
-        <translation>使节点的选举定时器不会超时。</translation>
-    </message>
-    <message>
-        <source>Clock drift</source>
-        <translation>时钟漂移</translation>
-    </message>
-    <message>
-        <source>Runs a node&apos;s clock too fast or too slow.</source>
-        <translation>使节点的时钟走得过快或过慢。</translation>
-    </message>
-    <message>
-        <source>Clock rate</source>
-        <translation>时钟速率</translation>
-    </message>
-    <message>
-        <source>Clock skew</source>
-        <translation>时钟偏移</translation>
-    </message>
-    <message>
-        <source>Offsets a node&apos;s wall clock, which Raft does not use.</source>
-        <translation>偏移节点的墙上时钟。Raft 并不使用它。</translation>
-    </message>
-    <message>
-        <source>Offset</source>
-        <translation>偏移量</translation>
-    </message>
-    <message>
-        <source>Slow disk</source>
-        <translation>慢磁盘</translation>
-    </message>
-    <message>
-        <source>Makes every fsync take at least this long.</source>
-        <translation>使每次 fsync 至少耗时这么久。</translation>
-    </message>
-    <message>
-        <source>Time per write</source>
-        <translation>每次写入耗时</translation>
-    </message>
-    <message>
-        <source>Stalled disk</source>
-        <translation>磁盘卡住</translation>
-    </message>
-    <message>
-        <source>No write becomes durable until the fault ends.</source>
-        <translation>故障结束前，任何写入都无法持久化。</translation>
-    </message>
-    <message>
-        <source>Full disk</source>
-        <translation>磁盘已满</translation>
-    </message>
-    <message>
-        <source>The next write fails for lack of space, and the node stops.</source>
-        <translation>下一次写入因空间不足而失败，节点随即停止。</translation>
-    </message>
-    <message>
-        <source>Broken disk</source>
-        <translation>磁盘出错</translation>
-    </message>
-    <message>
-        <source>The next write fails with an I/O error, and the node stops.</source>
-        <translation>下一次写入因 I/O 错误而失败，节点随即停止。</translation>
-    </message>
-    <message>
-        <source>Lost writes</source>
-        <translation>写入丢失</translation>
-    </message>
-    <message>
-        <source>A crash loses the writes that are not durable yet.</source>
-        <translation>崩溃时丢失尚未持久化的写入。</translation>
-    </message>
-    <message>
-        <source>Wiped disk</source>
-        <translation>清空磁盘</translation>
-    </message>
-    <message>
-        <source>Kills a node and erases its disk. It restarts empty when the fault ends.</source>
-        <translation>终止节点并清空其磁盘。故障结束时它以空磁盘重启。</translation>
-    </message>
-    <message>
-        <source>Torn writes (Lab)</source>
-        <translation>部分写入（实验室）</translation>
-    </message>
-    <message>
-        <source>A crash keeps only part of the write in progress.</source>
-        <translation>崩溃时，正在进行的写入只保留一部分。</translation>
-    </message>
-    <message>
-        <source>Lying disk (Lab)</source>
-        <translation>磁盘谎报（实验室）</translation>
-    </message>
-    <message>
-        <source>Reports writes as durable too early. Raft cannot tolerate this.</source>
-        <translation>提前报告写入已持久化。Raft 无法容忍此故障。</translation>
-    </message>
-    <message>
-        <source>Too early by</source>
-        <translation>提前量</translation>
-    </message>
-    <message>
-        <source>Rolled-back disk (Lab)</source>
-        <translation>磁盘回滚（实验室）</translation>
-    </message>
-    <message>
-        <source>Kills a node and undoes its last writes. Raft cannot tolerate this.</source>
-        <translation>终止节点并撤销其最近的写入。Raft 无法容忍此故障。</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>写入次数</translation>
-    </message>
-    <message>
-        <source>Corrupt disk (Lab)</source>
-        <translation>磁盘数据损坏（实验室）</translation>
-    </message>
-    <message>
-        <source>The node detects the damage when it next starts, and stays down.</source>
-        <translation>节点下次启动时会发现数据损坏，并保持宕机。</translation>
     </message>
     <message>
         <source>Put the leader in a minority</source>
@@ -13291,14 +16102,6 @@ since %2</source>
         <translation>
             <numerusform>此分区至少需要 %n 个节点。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Burst start probability</source>
-        <translation>突发开始概率</translation>
-    </message>
-    <message>
-        <source>Burst end probability</source>
-        <translation>突发结束概率</translation>
     </message>
     <message>
         <source>Every node reaches a majority, but no two nodes reach the same majority.</source>
@@ -13888,6 +16691,26 @@ since %2</source>
     <message>
         <source>FROM THE IMPORTED LOG</source>
         <translation>来自导入的日志</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>in its log</source>
+        <translation>在其日志中</translation>
+    </message>
+    <message>
+        <source>AS LAST SEEN</source>
+        <translation>最后观察到的状态</translation>
+    </message>
+    <message>
+        <source>durable state</source>
+        <translation>持久化状态</translation>
+    </message>
+    <message>
+        <source>PROOF OF THE VIOLATION</source>
+        <translation>违反的证据</translation>
     </message>
 </context>
 <context>
@@ -14967,6 +17790,51 @@ since %2</source>
         <source>Other</source>
         <translation>其他</translation>
     </message>
+    <message>
+        <source>%1: %2, completed. %3</source>
+        <comment>a group, a scenario, what it shows</comment>
+        <translation>%1：%2，已完成。%3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::scenarios::ExercisePanel</name>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Questions</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Correct. %1</source>
+        <comment>the explanation</comment>
+        <translation>回答正确。%1</translation>
+    </message>
+    <message>
+        <source>Not quite. %1</source>
+        <comment>the explanation</comment>
+        <translation>不太对。%1</translation>
+    </message>
+    <message>
+        <source>Holds: %1</source>
+        <translation>成立：%1</translation>
+    </message>
+    <message>
+        <source>Does not hold: %1</source>
+        <translation>不成立：%1</translation>
+    </message>
+    <message>
+        <source>Hint %1 of %2: %3</source>
+        <translation>提示 %1 / %2：%3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::scenarios::LessonBar</name>
+    <message>
+        <source>Close and keep the cluster</source>
+        <translation>关闭并保留集群</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::ScenarioList</name>
@@ -15007,10 +17875,6 @@ since %2</source>
     <message>
         <source>End the scenario and keep the cluster</source>
         <translation>结束场景并保留集群</translation>
-    </message>
-    <message>
-        <source>You are viewing your own branch. The scenario is in another branch.</source>
-        <translation>你正在查看自己的分支。场景位于另一个分支。</translation>
     </message>
     <message>
         <source>You changed the run, so the captions no longer apply.</source>
@@ -15067,6 +17931,24 @@ since %2</source>
     <message>
         <source>Pause at each caption</source>
         <translation>每条解说处暂停</translation>
+    </message>
+    <message>
+        <source>You are experimenting on your own. Click Next to continue the lesson.</source>
+        <translation>你正在自由实验。点击“下一条”继续课程。</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Your turn: %1</source>
+        <comment>a command</comment>
+        <translation>轮到你了：%1</translation>
+    </message>
+    <message>
+        <source>The answer is “%1”. %2</source>
+        <comment>the right answer, its explanation</comment>
+        <translation>答案是“%1”。%2</translation>
     </message>
 </context>
 <context>
@@ -15998,10 +18880,6 @@ since %2</source>
         <translation>其选举定时器被手动触发</translation>
     </message>
     <message>
-        <source>This answer covers only the last %1 events before the playhead.</source>
-        <translation>此回答只涵盖播放位置之前最近的 %1 个事件。</translation>
-    </message>
-    <message>
         <source>the link %1 → %2 has been held since %3</source>
         <translation>链路 %1 → %2 自 %3 起被暂扣</translation>
     </message>
@@ -16628,6 +19506,23 @@ since %2</source>
     <message>
         <source>%1 was the leader of term %2 until %3: %4.</source>
         <translation>%1 在 %3 之前是任期 %2 的领导者：%4。</translation>
+    </message>
+    <message>
+        <source>The cause is unknown. These are the active faults and the latest election events.</source>
+        <translation>原因未知。以下是当前故障和最近的选举事件。</translation>
+    </message>
+    <message>
+        <source>No election or fault has been recorded yet.</source>
+        <translation>尚未记录到选举或故障。</translation>
+    </message>
+    <message>
+        <source>This run does not record its nodes&apos; timers and rules.</source>
+        <translation>这次运行未记录节点的定时器和规则。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>a number</comment>
+        <translation>未知</translation>
     </message>
 </context>
 </TS>
