@@ -297,6 +297,167 @@
     </message>
 </context>
 <context>
+    <name>ExportTr</name>
+    <message>
+        <source>Convert a recording to a web page or for another tool.</source>
+        <translation>Eine Aufzeichnung als Webseite oder für andere Tools exportieren.</translation>
+    </message>
+    <message>
+        <source>Formats: %1.
+A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
+        <translation>Formate: %1.
+Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist die Standardeingabe. docs/exports.md beschreibt die Formate.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>The format.</source>
+        <translation>Das Format.</translation>
+    </message>
+    <message>
+        <source>Omit events before this time, such as 2s.</source>
+        <translation>Ereignisse vor dieser Zeit auslassen, etwa 2s.</translation>
+    </message>
+    <message>
+        <source>Omit events after this time.</source>
+        <translation>Ereignisse nach dieser Zeit auslassen.</translation>
+    </message>
+    <message>
+        <source>The file to write; - is standard output.</source>
+        <translation>Die Zieldatei; - ist die Standardausgabe.</translation>
+    </message>
+</context>
+<context>
+    <name>FilmTr</name>
+    <message>
+        <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
+        <translation>der Lauf ist zu lang für eine Webseite: Er hat %1 Ereignisse, eine Seite fasst %2. Wählen Sie einen kürzeren Bereich, etwa %3 bis %4 (--from %3 --to %4)</translation>
+    </message>
+</context>
+<context>
+    <name>GradeTr</name>
+    <message>
+        <source>Grade the submissions for an exercise.</source>
+        <translation>Die Abgaben zu einer Übung bewerten.</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
+        <translation>Spielt jede Abgabe mit der Lehrendenfassung der Übung nach. Ein Ordner steht für alle Dateien darin, auch in Unterordnern. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
+Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3 = Tabelle nicht schreibbar.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Also write the table to this file as CSV.</source>
+        <translation>Die Tabelle auch als CSV in diese Datei schreiben.</translation>
+    </message>
+    <message>
+        <source>Print the table as JSON.</source>
+        <translation>Die Tabelle als JSON ausgeben.</translation>
+    </message>
+</context>
+<context>
+    <name>ImportCommand</name>
+    <message>
+        <source>Convert another program&apos;s log to a recording.</source>
+        <translation>Ein fremdes Log in eine Aufzeichnung umwandeln.</translation>
+    </message>
+    <message>
+        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
+        <translation>Liest Logs aus Praktika, etcd, hashicorp/raft und ShiViz. Dateien einzelner Knoten werden zeitlich zusammengeführt. Ohne -o werden die Läufe im Log nur aufgelistet.
+Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu wenige Zeilen erkannt, ist der Exit-Code 3. docs/logs.md beschreibt Zeilen und Muster.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>The recording to write; - is standard output.</source>
+        <translation>Die Zielaufzeichnung; - ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>A run&apos;s number, or part of its name. The default is the first failed test, or else the first run.</source>
+        <translation>Nummer oder Namensteil eines Laufs. Standard ist der erste fehlgeschlagene Test, sonst der erste Lauf.</translation>
+    </message>
+    <message>
+        <source>Show how each line of the run was read.</source>
+        <translation>Zeigen, wie jede Zeile des Laufs gelesen wurde.</translation>
+    </message>
+    <message>
+        <source>Say what a kind of line means. You can repeat this option.</source>
+        <translation>Die Bedeutung einer Zeilenart angeben. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Keep each --pattern for later imports.</source>
+        <translation>Jedes --pattern für spätere Importe speichern.</translation>
+    </message>
+    <message>
+        <source>Use these patterns instead of the saved ones.</source>
+        <translation>Diese Muster statt der gespeicherten verwenden.</translation>
+    </message>
+    <message>
+        <source>Use this format instead of detecting it.</source>
+        <translation>Das Format vorgeben, statt es zu erkennen.</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>Ein JSON-Objekt ausgeben.</translation>
+    </message>
+</context>
+<context>
+    <name>PublishTr</name>
+    <message>
+        <source>Write to this file. “-” is standard output.</source>
+        <translation>In diese Datei schreiben. „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Write a lesson or a course as a web page.</source>
+        <translation>Eine Lektion oder einen Kurs als Webseite speichern.</translation>
+    </message>
+    <message>
+        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
+        <translation>Die Seite ist eine einzelne HTML-Datei und läuft offline. Geben Sie eine Lektion, einen Ordner mit Lektionen, eine Kursdatei oder „all“ für den mitgelieferten Kurs an. Übungen erscheinen ohne Antwortschlüssel und Lösungen.
+Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nicht schreibbar.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>The page&apos;s language, such as de or zh_CN.</source>
+        <translation>Die Sprache der Seite, etwa de oder zh_CN.</translation>
+    </message>
+    <message>
+        <source>The only format is html.</source>
+        <translation>Das einzige Format ist html.</translation>
+    </message>
+    <message>
+        <source>Write the students&apos; copy of an exercise.</source>
+        <translation>Die Studierendenfassung einer Übung schreiben.</translation>
+    </message>
+    <message>
+        <source>The copy has no answer keys, explanations or solution. Its translations go into folders beside it.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not be written.</source>
+        <translation>Sie enthält weder Antwortschlüssel noch Erklärungen oder Lösung. Übersetzungen kommen in Ordner daneben.
+Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Fassung nicht schreibbar.</translation>
+    </message>
+    <message>
+        <source>Write the solution instead, as a submission. Students can open it in the window.</source>
+        <translation>Stattdessen die Lösung als Abgabe schreiben. Studierende können sie im Fenster öffnen.</translation>
+    </message>
+    <message>
+        <source>With --solution, solve it for this student.</source>
+        <translation>Mit --solution: für diese Person lösen.</translation>
+    </message>
+</context>
+<context>
     <name>RaftNode</name>
     <message>
         <source>The node&apos;s own id must be among the members.</source>
@@ -380,6 +541,367 @@
     </message>
 </context>
 <context>
+    <name>ScenarioTr</name>
+    <message>
+        <source>List the built-in lessons or exercises.</source>
+        <translation>Mitgelieferte Lektionen oder Übungen auflisten.</translation>
+    </message>
+    <message>
+        <source>Each line shows a name, a title and the variants.</source>
+        <translation>Jede Zeile zeigt Name, Titel und Varianten.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>List the exercises instead of the lessons.</source>
+        <translation>Übungen statt Lektionen auflisten.</translation>
+    </message>
+    <message>
+        <source>Check scenario files for errors.</source>
+        <translation>Szenariodateien auf Fehler prüfen.</translation>
+    </message>
+    <message>
+        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
+Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
+        <translation>Prüft auch die Übersetzungen neben jeder Datei. Die Lösung einer Übung muss zum Ziel führen, Nichtstun darf es nicht.
+Exit-Code: 0 = keine Fehler, 2 = ungültige Argumente oder Dateien.</translation>
+    </message>
+    <message>
+        <source>Run lessons and other scenarios.</source>
+        <translation>Lektionen und andere Szenarien ausführen.</translation>
+    </message>
+    <message>
+        <source>A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.
+Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
+        <translation>Ein Szenario ist ein Lauf nach Skript, der als Lektion und als Test dient. Geben Sie seinen Namen, seine Lektionsnummer, eine Datei oder „all“ an.
+Exit-Code: 0 = alle bestanden, 1 = Erwartung nicht erfüllt, 2 = ungültige Argumente oder Dateien, 3 = Lauf fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Run only this variant. It is “standard” or one that the scenario defines. Can be repeated.</source>
+        <translation>Nur diese Variante ausführen. Möglich sind „standard“ und die Varianten des Szenarios, auch mehrfach.</translation>
+    </message>
+    <message>
+        <source>Print the reports as JSON.</source>
+        <translation>Die Berichte als JSON ausgeben.</translation>
+    </message>
+    <message>
+        <source>Write the reports to this file as JUnit XML.</source>
+        <translation>Die Berichte als JUnit-XML in diese Datei schreiben.</translation>
+    </message>
+    <message>
+        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
+        <translation>Den Lauf in eine Datei aufzeichnen (.raftlog oder .raftlog.gz), bei mehreren Läufen den letzten.</translation>
+    </message>
+    <message>
+        <source>Run over real sockets instead of in the Lab.</source>
+        <translation>Über echte Sockets statt im Labor ausführen.</translation>
+    </message>
+    <message>
+        <source>Print only results and failures.</source>
+        <translation>Nur Ergebnisse und Fehlschläge ausgeben.</translation>
+    </message>
+</context>
+<context>
+    <name>Tr</name>
+    <message>
+        <source>The same arguments give the same results.</source>
+        <translation>Gleiche Argumente liefern gleiche Ergebnisse.</translation>
+    </message>
+    <message>
+        <source>“%1” measures %2.</source>
+        <translation>„%1“ misst: %2.</translation>
+    </message>
+    <message>
+        <source>The number of runs per group.</source>
+        <translation>Die Anzahl der Läufe pro Gruppe.</translation>
+    </message>
+    <message>
+        <source>The seed for all random choices.</source>
+        <translation>Der Seed für alle Zufallsentscheidungen.</translation>
+    </message>
+    <message>
+        <source>Run only this group, such as 150-200. Can be repeated.</source>
+        <translation>Nur diese Gruppe ausführen, etwa 150-200. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Write all measurements to this file. “-” is standard output.</source>
+        <translation>Alle Messwerte in diese Datei schreiben. „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Vary one setting over many runs in the Lab.</source>
+        <translation>Eine Einstellung über viele Läufe im Labor variieren.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Write the man pages and shell completion of both programs to DIR/man and DIR/completion.</source>
+        <translation>Manpages und Shell-Vervollständigung beider Programme nach DIR/man und DIR/completion schreiben.</translation>
+    </message>
+    <message>
+        <source>Explain a topic or a command.</source>
+        <translation>Ein Thema oder einen Befehl erklären.</translation>
+    </message>
+    <message>
+        <source>The topics are %1.</source>
+        <translation>Die Themen sind %1.</translation>
+    </message>
+    <message>
+        <source>Stop after this much cluster time.</source>
+        <translation>Nach dieser Clusterzeit beenden.</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network.</source>
+        <translation>Der Seed für Timeouts und Netz.</translation>
+    </message>
+    <message>
+        <source>Inject random faults. They are the ones that “soak” uses for this seed, all within Raft&apos;s fault model.</source>
+        <translation>Zufällige Störungen auslösen. Es sind dieselben, die „soak“ für diesen Seed nutzt; alle liegen im Fehlermodell von Raft.</translation>
+    </message>
+    <message>
+        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
+        <translation>Mit --chaos: auch Störungen außerhalb des Fehlermodells von Raft auslösen.</translation>
+    </message>
+    <message>
+        <source>Run the timed commands in this file (docs/scenarios.md).</source>
+        <translation>Die zeitgesteuerten Befehle dieser Datei ausführen (docs/scenarios.md).</translation>
+    </message>
+    <message>
+        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
+        <translation>Alle Befehle in dieser Datei speichern, damit --schedule den Lauf wiederholen kann.</translation>
+    </message>
+    <message>
+        <source>Run a cluster in virtual time, as fast as possible.</source>
+        <translation>Einen Cluster in virtueller Zeit mit vollem Tempo ausführen.</translation>
+    </message>
+    <message>
+        <source>The same arguments always give the same run. The exit code is 1 if a property was violated.</source>
+        <translation>Gleiche Argumente ergeben stets denselben Lauf. Wurde eine Eigenschaft verletzt, ist der Exit-Code 1.</translation>
+    </message>
+    <message>
+        <source>The speed, 0.001 to 10 times real time.</source>
+        <translation>Das Tempo, 0.001- bis 10-fache Echtzeit.</translation>
+    </message>
+    <message>
+        <source>Keep the disks in this directory. A cluster already there is reopened with its own nodes, timers, limits and rules. By default, disks are temporary.</source>
+        <translation>Die Platten in diesem Verzeichnis ablegen. Ein vorhandener Cluster wird mit seinen Knoten, Timern, Limits und Regeln geöffnet. Standardmäßig sind Platten temporär.</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network. The default is random.</source>
+        <translation>Der Seed für Timeouts und Netz. Standardmäßig zufällig.</translation>
+    </message>
+    <message>
+        <source>Inject random faults, drawn from this seed.</source>
+        <translation>Zufällige Störungen mit diesem Seed auslösen.</translation>
+    </message>
+    <message>
+        <source>Keep the disks in memory: nothing is durable.</source>
+        <translation>Die Platten im Speicher halten: nichts ist persistent.</translation>
+    </message>
+    <message>
+        <source>Bind to this address instead of loopback; needs --key-file.</source>
+        <translation>An diese Adresse statt an Loopback binden; braucht --key-file.</translation>
+    </message>
+    <message>
+        <source>A file with the key that authenticates every datagram (at least 16 bytes).</source>
+        <translation>Eine Datei mit dem Schlüssel, der jedes Datagramm authentifiziert (mindestens 16 Bytes).</translation>
+    </message>
+    <message>
+        <source>Run a real cluster over UDP and describe what happens.</source>
+        <translation>Einen echten Cluster über UDP ausführen und kommentieren.</translation>
+    </message>
+    <message>
+        <source>Ctrl+C ends the run with a summary. The exit code is 1 if a property was violated.</source>
+        <translation>Strg+C beendet den Lauf mit einer Zusammenfassung. Wurde eine Eigenschaft verletzt, ist der Exit-Code 1.</translation>
+    </message>
+    <message>
+        <source>The recording to write; “-” is standard output.</source>
+        <translation>Die Zielaufzeichnung; „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Join the recordings of embedded nodes into one run.</source>
+        <translation>Aufzeichnungen eingebetteter Knoten zu einem Lauf vereinen.</translation>
+    </message>
+    <message>
+        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
+        <translation>Ereignisse werden nach der Zeit und den Nachrichten zwischen den Knoten geordnet. Wie ein Knoten aufzeichnet, steht in docs/embedding.md.</translation>
+    </message>
+    <message>
+        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
+        <translation>Ihr Lab aus MIT 6.5840 (6.824) während der Tests prüfen.</translation>
+    </message>
+    <message>
+        <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
+Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
+        <translation>Im Verzeichnis raft Ihres Labs ausführen. Der Standardbefehl ist „go test“. Ihre Dateien bleiben unverändert.
+Jeder Test ist ein eigener Lauf mit den Knoten S0, S1 usw. --trace speichert den ersten fehlgeschlagenen Lauf, sonst den letzten.</translation>
+    </message>
+    <message>
+        <source>Run and check nodes that speak Maelstrom&apos;s protocol.</source>
+        <translation>Knoten mit Maelstrom-Protokoll ausführen und prüfen.</translation>
+    </message>
+    <message>
+        <source>Starts the program once for each node (n1, n2 and so on), sends it lin-kv requests, and checks its messages and linearizability.</source>
+        <translation>Startet das Programm einmal pro Knoten (n1, n2 usw.), sendet ihm lin-kv-Anfragen und prüft Nachrichten und Linearisierbarkeit.</translation>
+    </message>
+    <message>
+        <source>Run and check a real etcd cluster.</source>
+        <translation>Einen echten etcd-Cluster ausführen und prüfen.</translation>
+    </message>
+    <message>
+        <source>Starts etcd members on loopback, behind a proxy that reads their messages and injects faults. The default program is the etcd on the PATH.</source>
+        <translation>Startet etcd-Mitglieder auf Loopback hinter einem Proxy, der ihre Nachrichten liest und Störungen auslöst. Standard ist das etcd im PATH.</translation>
+    </message>
+    <message>
+        <source>The number of nodes, 1 to 50.</source>
+        <translation>Die Anzahl der Knoten, 1 bis 50.</translation>
+    </message>
+    <message>
+        <source>Turn off a rule of Raft; see “help rules”. Can be repeated.</source>
+        <translation>Eine Raft-Regel ausschalten; siehe „help rules“. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
+        <translation>Der Regelsatz: figure-2 (Abbildung 2 des Raft-Papers) oder production (zusätzlich PreVote, CheckQuorum und Leader-Stickiness).</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>The one-way delay of every link.</source>
+        <translation>Die Latenz jeder Verbindung pro Richtung.</translation>
+    </message>
+    <message>
+        <source>The delay varies by up to this much in either direction.</source>
+        <translation>Die Latenz schwankt höchstens so weit nach oben und unten.</translation>
+    </message>
+    <message>
+        <source>The minimum time that a disk write takes.</source>
+        <translation>Die Mindestdauer eines Schreibzugriffs auf die Platte.</translation>
+    </message>
+    <message>
+        <source>Delays, timers and limits</source>
+        <translation>Latenzen, Timer und Limits</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>Ausgabe</translation>
+    </message>
+    <message>
+        <source>Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.</source>
+        <translation>Den Lauf als .raftlog oder .raftlog.gz aufzeichnen. „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Print only the final summary.</source>
+        <translation>Nur die Zusammenfassung ausgeben.</translation>
+    </message>
+    <message>
+        <source>Print one line of JSON per event.</source>
+        <translation>Eine JSON-Zeile pro Ereignis ausgeben.</translation>
+    </message>
+    <message>
+        <source>Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.</source>
+        <translation>Alle Ereignisse ausgeben, auch Pakete und Timer. Sonst erscheint ein wiederholtes Ereignis nur einmal, und am Ende der Serie folgt die Anzahl.</translation>
+    </message>
+    <message>
+        <source>Do not use colors. The NO_COLOR environment variable has the same effect.</source>
+        <translation>Keine Farben verwenden. Die Umgebungsvariable NO_COLOR wirkt ebenso.</translation>
+    </message>
+    <message>
+        <source>The number of parallel runs. The default is one per core.</source>
+        <translation>Die Anzahl paralleler Läufe. Standard ist einer pro Kern.</translation>
+    </message>
+    <message>
+        <source>Test many seeds with random faults.</source>
+        <translation>Viele Seeds mit zufälligen Störungen testen.</translation>
+    </message>
+    <message>
+        <source>Every property is checked after every event. The soak stops at the first seed that fails, shrinks that run, saves it as a scenario, and exits with code 1.
+Each run ends by healing a random majority, which must elect a leader, commit, converge and become stable.</source>
+        <translation>Nach jedem Ereignis werden alle Eigenschaften geprüft. Der Dauertest stoppt beim ersten fehlgeschlagenen Seed, minimiert den Lauf, speichert ihn als Szenario und endet mit Code 1.
+Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Leader wählen, committen, konvergieren und stabil werden.</translation>
+    </message>
+    <message>
+        <source>Find a run that reaches a goal.</source>
+        <translation>Einen Lauf finden, der ein Ziel erreicht.</translation>
+    </message>
+    <message>
+        <source>Seeds with random faults run until one does; that run is shrunk and saved as a scenario. The exit code is 1 if none does. Example goals: %1.</source>
+        <translation>Seeds mit zufälligen Störungen laufen, bis einer es erreicht; dieser Lauf wird minimiert und als Szenario gespeichert. Gelingt es keinem, ist der Exit-Code 1. Beispielziele: %1.</translation>
+    </message>
+    <message>
+        <source>“%1” does not say when: expected something like %2</source>
+        <translation>„%1“ sagt nicht, wann: erwartet wird etwas wie %2</translation>
+    </message>
+    <message>
+        <source>“%1” has an invalid time: %2</source>
+        <translation>„%1“ enthält eine ungültige Zeit: %2</translation>
+    </message>
+    <message>
+        <source>“%1” has more than one “%2”: expected something like %3</source>
+        <translation>„%1“ enthält „%2“ mehrfach: erwartet wird etwas wie %3</translation>
+    </message>
+    <message>
+        <source>Settings: %1.</source>
+        <translation>Einstellungen: %1.</translation>
+    </message>
+    <message>
+        <source>Lab only.</source>
+        <translation>Nur im Labor.</translation>
+    </message>
+</context>
+<context>
+    <name>TraceTr</name>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>Ein JSON-Objekt ausgeben.</translation>
+    </message>
+    <message>
+        <source>Check a recording for violations of Raft&apos;s properties.</source>
+        <translation>Eine Aufzeichnung auf verletzte Raft-Eigenschaften prüfen.</translation>
+    </message>
+    <message>
+        <source>Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. Use - to read standard input.</source>
+        <translation>Führt den Safety-Monitor aus. Der Exit-Code ist 1 bei einer Verletzung, die keine verletzte Annahme erklärt. - liest die Standardeingabe.</translation>
+    </message>
+    <message>
+        <source>Print statistics about a recording.</source>
+        <translation>Statistiken zu einer Aufzeichnung ausgeben.</translation>
+    </message>
+    <message>
+        <source>Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.
+“Without a leader” is the time in which no node claims to lead. “Unable to commit” also counts the time in which the leader is paused or has no working majority.</source>
+        <translation>Zeigt Wahlen, Pakete, Commits und Latenzen für den Cluster und jeden Knoten. - liest die Standardeingabe.
+„Ohne Leader“ ist die Zeit, in der sich kein Knoten für den Leader hält. „Kein Commit möglich“ zählt auch die Zeit, in der der Leader angehalten ist oder keine arbeitsfähige Mehrheit hat.</translation>
+    </message>
+    <message>
+        <source>Compare the outcomes of two recordings.</source>
+        <translation>Die Ergebnisse zweier Aufzeichnungen vergleichen.</translation>
+    </message>
+    <message>
+        <source>Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. The exit code is 0 if both can be read, whatever their outcomes.
+In JSON, the runs are “a” and “b”, times are in microseconds, and a figure that is unknown or was never measured is null.</source>
+        <translation>Stellt Safety, Commits, Wahlen, Zeit ohne Leader, Client-Ergebnisse und Latenz gegenüber. Sind beide lesbar, ist der Exit-Code unabhängig vom Ergebnis 0.
+In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, und unbekannte oder nie gemessene Werte sind „null“.</translation>
+    </message>
+    <message>
+        <source>Replay a recording on fresh nodes.</source>
+        <translation>Eine Aufzeichnung auf frischen Knoten nachspielen.</translation>
+    </message>
+    <message>
+        <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
+        <translation>Gibt frischen Knoten die aufgezeichneten Eingaben und meldet die erste Abweichung. Der Exit-Code ist 1 bei einer Abweichung und 2, wenn das Nachspielen unmöglich ist. - liest die Standardeingabe.</translation>
+    </message>
+</context>
+<context>
     <name>UdpPort</name>
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
@@ -387,10 +909,905 @@
     </message>
 </context>
 <context>
+    <name>Verb</name>
+    <message>
+        <source>Start election</source>
+        <translation>Wahl starten</translation>
+    </message>
+    <message>
+        <source>Start an election on %1</source>
+        <translation>Wahl auf %1 starten</translation>
+    </message>
+    <message>
+        <source>Makes the node&apos;s election timer expire now.</source>
+        <translation>Lässt den Wahl-Timer des Knotens sofort ablaufen.</translation>
+    </message>
+    <message>
+        <source>Set next election timeout</source>
+        <translation>Nächsten Wahl-Timeout festlegen</translation>
+    </message>
+    <message>
+        <source>Set the next election timeout of %1…</source>
+        <translation>Nächsten Wahl-Timeout von %1 festlegen…</translation>
+    </message>
+    <message>
+        <source>Replaces the node&apos;s next random timeout with a value that you choose.</source>
+        <translation>Ersetzt den nächsten zufälligen Timeout des Knotens durch Ihren Wert.</translation>
+    </message>
+    <message>
+        <source>Restart all nodes</source>
+        <translation>Alle Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>Heal a fault</source>
+        <translation>Störung beheben</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>Alles beheben</translation>
+    </message>
+    <message>
+        <source>Ends all faults, and restarts or resumes every member of the cluster.</source>
+        <translation>Beendet alle Störungen und bringt alle Mitglieder wieder zum Laufen.</translation>
+    </message>
+    <message>
+        <source>Control a packet</source>
+        <translation>Paket steuern</translation>
+    </message>
+    <message>
+        <source>Resend a packet</source>
+        <translation>Paket erneut senden</translation>
+    </message>
+    <message>
+        <source>Send a stream of writes</source>
+        <translation>Laufend Schreibzugriffe senden</translation>
+    </message>
+    <message>
+        <source>Send a write</source>
+        <translation>Schreibzugriff senden</translation>
+    </message>
+    <message>
+        <source>Send a read</source>
+        <translation>Lesezugriff senden</translation>
+    </message>
+    <message>
+        <source>Read log entries</source>
+        <translation>Log-Einträge lesen</translation>
+    </message>
+    <message>
+        <source>Set up a client</source>
+        <translation>Client einrichten</translation>
+    </message>
+    <message>
+        <source>Retry a request</source>
+        <translation>Anfrage wiederholen</translation>
+    </message>
+    <message>
+        <source>Stop waiting for a reply</source>
+        <translation>Nicht mehr auf Antwort warten</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>Knoten hinzufügen</translation>
+    </message>
+    <message>
+        <source>Starts a new node with an empty log. Make it a voter or learner to add it to the configuration.</source>
+        <translation>Startet einen Knoten mit leerem Log. Machen Sie ihn zum Voter oder Learner, um ihn in die Konfiguration aufzunehmen.</translation>
+    </message>
+    <message>
+        <source>Change membership</source>
+        <translation>Konfiguration ändern</translation>
+    </message>
+    <message>
+        <source>Add or remove one voter</source>
+        <translation>Einen Voter hinzufügen oder entfernen</translation>
+    </message>
+    <message>
+        <source>Cancel membership change</source>
+        <translation>Konfigurationsänderung abbrechen</translation>
+    </message>
+    <message>
+        <source>You can cancel a change until the leader appends the new configuration.</source>
+        <translation>Eine Änderung lässt sich abbrechen, bis der Leader die neue Konfiguration anhängt.</translation>
+    </message>
+    <message>
+        <source>Transfer leadership</source>
+        <translation>Leader-Rolle übergeben</translation>
+    </message>
+    <message>
+        <source>Transfer leadership to %1</source>
+        <translation>Leader-Rolle an %1 übergeben</translation>
+    </message>
+    <message>
+        <source>The leader brings the node up to date, then tells it to start an election.</source>
+        <translation>Der Leader bringt den Knoten auf den aktuellen Stand und lässt ihn dann eine Wahl starten.</translation>
+    </message>
+    <message>
+        <source>Cancel leadership transfer</source>
+        <translation>Leader-Übergabe abbrechen</translation>
+    </message>
+    <message>
+        <source>The current leader remains the leader.</source>
+        <translation>Der aktuelle Leader bleibt Leader.</translation>
+    </message>
+    <message>
+        <source>Force recovery</source>
+        <translation>Wiederherstellung erzwingen</translation>
+    </message>
+    <message>
+        <source>Elects a leader after too many disks were lost. Committed entries may be lost.</source>
+        <translation>Wählt nach dem Verlust zu vieler Festplatten einen Leader. Committete Einträge können verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Take a snapshot</source>
+        <translation>Snapshot erstellen</translation>
+    </message>
+    <message>
+        <source>Take a snapshot on %1</source>
+        <translation>Snapshot auf %1 erstellen</translation>
+    </message>
+    <message>
+        <source>Saves the node&apos;s state machine and compacts its log.</source>
+        <translation>Sichert die Zustandsmaschine des Knotens und kompaktiert sein Log.</translation>
+    </message>
+    <message>
+        <source>Forget the leader</source>
+        <translation>Leader vergessen</translation>
+    </message>
+    <message>
+        <source>Make %1 forget the leader</source>
+        <translation>%1 den Leader vergessen lassen</translation>
+    </message>
+    <message>
+        <source>The node can then vote for a candidate without waiting for an election timeout.</source>
+        <translation>Der Knoten kann dann für einen Kandidaten stimmen, ohne einen Wahl-Timeout abzuwarten.</translation>
+    </message>
+    <message>
+        <source>Change timers and limits</source>
+        <translation>Timer und Limits ändern</translation>
+    </message>
+    <message>
+        <source>Turn a rule on or off</source>
+        <translation>Regel ein- oder ausschalten</translation>
+    </message>
+    <message>
+        <source>Add a note</source>
+        <translation>Notiz hinzufügen</translation>
+    </message>
+    <message>
+        <source>Set the speed</source>
+        <translation>Tempo festlegen</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Abspielen</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Nach</translation>
+    </message>
+    <message>
+        <source>Cut link</source>
+        <translation>Verbindung trennen</translation>
+    </message>
+    <message>
+        <source>Drops every packet. A cut from S1 to S2 leaves the way back open.</source>
+        <translation>Verwirft alle Pakete. Eine Trennung von S1 nach S2 lässt den Rückweg offen.</translation>
+    </message>
+    <message>
+        <source>Cut link, both ways</source>
+        <translation>Trennung, beidseitig</translation>
+    </message>
+    <message>
+        <source>Drops every packet between two nodes.</source>
+        <translation>Verwirft alle Pakete zwischen zwei Knoten.</translation>
+    </message>
+    <message>
+        <source>First node</source>
+        <translation>Erster Knoten</translation>
+    </message>
+    <message>
+        <source>Second node</source>
+        <translation>Zweiter Knoten</translation>
+    </message>
+    <message>
+        <source>Flap link</source>
+        <translation>Verbindung flattern lassen</translation>
+    </message>
+    <message>
+        <source>Cuts and restores a link repeatedly. The default is “for 500ms every 1s”.</source>
+        <translation>Trennt eine Verbindung immer wieder kurz. Standard ist „for 500ms every 1s“.</translation>
+    </message>
+    <message>
+        <source>Isolate node</source>
+        <translation>Knoten isolieren</translation>
+    </message>
+    <message>
+        <source>Isolate %1</source>
+        <translation>%1 isolieren</translation>
+    </message>
+    <message>
+        <source>Cuts all links to and from the node.</source>
+        <translation>Trennt alle Verbindungen vom und zum Knoten.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Cut incoming links</source>
+        <translation>Eingehende Verbindungen trennen</translation>
+    </message>
+    <message>
+        <source>Cut links to %1</source>
+        <translation>Verbindungen zu %1 trennen</translation>
+    </message>
+    <message>
+        <source>The node can send messages but receives none.</source>
+        <translation>Der Knoten kann senden, empfängt aber nichts.</translation>
+    </message>
+    <message>
+        <source>Cut outgoing links</source>
+        <translation>Ausgehende Verbindungen trennen</translation>
+    </message>
+    <message>
+        <source>Cut links from %1</source>
+        <translation>Verbindungen von %1 trennen</translation>
+    </message>
+    <message>
+        <source>The node receives messages, but its own messages are dropped.</source>
+        <translation>Der Knoten empfängt Nachrichten, seine eigenen werden aber verworfen.</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Splits the nodes into groups that cannot reach each other.</source>
+        <translation>Teilt die Knoten in Gruppen, die einander nicht erreichen.</translation>
+    </message>
+    <message>
+        <source>Together with</source>
+        <translation>Zusammen mit</translation>
+    </message>
+    <message>
+        <source>Hold link</source>
+        <translation>Pakete einer Verbindung zurückhalten</translation>
+    </message>
+    <message>
+        <source>Packets between two nodes wait until you release the link.</source>
+        <translation>Pakete zwischen zwei Knoten warten, bis Sie die Verbindung freigeben.</translation>
+    </message>
+    <message>
+        <source>Set network delay</source>
+        <translation>Netzlatenz festlegen</translation>
+    </message>
+    <message>
+        <source>Replaces the usual delay of these links with a fixed delay and random jitter.</source>
+        <translation>Ersetzt die übliche Latenz dieser Verbindungen durch eine feste Verzögerung mit zufälligem Jitter.</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>Verzögerung</translation>
+    </message>
+    <message>
+        <source>Jitter</source>
+        <translation>Jitter</translation>
+    </message>
+    <message>
+        <source>Distribution</source>
+        <translation>Verteilung</translation>
+    </message>
+    <message>
+        <source>Set jitter</source>
+        <translation>Jitter festlegen</translation>
+    </message>
+    <message>
+        <source>How much the delay varies from packet to packet.</source>
+        <translation>Wie stark die Verzögerung von Paket zu Paket schwankt.</translation>
+    </message>
+    <message>
+        <source>Add extra delay</source>
+        <translation>Zusätzlich verzögern</translation>
+    </message>
+    <message>
+        <source>Adds a fixed time to the current delay.</source>
+        <translation>Erhöht die aktuelle Verzögerung um eine feste Zeit.</translation>
+    </message>
+    <message>
+        <source>Set packet loss</source>
+        <translation>Paketverlust festlegen</translation>
+    </message>
+    <message>
+        <source>Drops each packet independently with this probability.</source>
+        <translation>Verwirft jedes Paket unabhängig mit dieser Wahrscheinlichkeit.</translation>
+    </message>
+    <message>
+        <source>Probability</source>
+        <translation>Wahrscheinlichkeit</translation>
+    </message>
+    <message>
+        <source>Set burst loss</source>
+        <translation>Burst-Verlust festlegen</translation>
+    </message>
+    <message>
+        <source>Drops packets in bursts. Each packet may start or end a burst (the Gilbert–Elliott model).</source>
+        <translation>Verwirft Pakete in Bursts. Jedes Paket kann einen Burst beginnen oder beenden (Gilbert-Elliott-Modell).</translation>
+    </message>
+    <message>
+        <source>Burst start probability</source>
+        <translation>Wahrsch. Burst-Beginn</translation>
+    </message>
+    <message>
+        <source>Burst end probability</source>
+        <translation>Wahrsch. Burst-Ende</translation>
+    </message>
+    <message>
+        <source>Loss in a burst</source>
+        <translation>Verlust im Burst</translation>
+    </message>
+    <message>
+        <source>Duplicate packets</source>
+        <translation>Pakete duplizieren</translation>
+    </message>
+    <message>
+        <source>Duplicates each packet with this probability. A duplicate can be duplicated again.</source>
+        <translation>Dupliziert jedes Paket mit dieser Wahrscheinlichkeit, auch Duplikate.</translation>
+    </message>
+    <message>
+        <source>Reorder packets</source>
+        <translation>Pakete umordnen</translation>
+    </message>
+    <message>
+        <source>Delays some packets until later ones overtake them or the maximum wait is over.</source>
+        <translation>Verzögert manche Pakete, bis spätere sie überholen oder die maximale Wartezeit endet.</translation>
+    </message>
+    <message>
+        <source>Overtaken by</source>
+        <translation>Überholt von</translation>
+    </message>
+    <message>
+        <source>Maximum wait</source>
+        <translation>Max. Wartezeit</translation>
+    </message>
+    <message>
+        <source>Corrupt packets</source>
+        <translation>Pakete beschädigen</translation>
+    </message>
+    <message>
+        <source>Flips bits in packets. The receiver finds a wrong checksum and drops the packet.</source>
+        <translation>Kippt Bits in Paketen. Der Empfänger erkennt die falsche Prüfsumme und verwirft das Paket.</translation>
+    </message>
+    <message>
+        <source>Limit bandwidth</source>
+        <translation>Bandbreite begrenzen</translation>
+    </message>
+    <message>
+        <source>Queues the packets that exceed the rate, and drops them when the queue is full.</source>
+        <translation>Puffert Pakete oberhalb der Rate und verwirft sie bei voller Warteschlange.</translation>
+    </message>
+    <message>
+        <source>Packets per second</source>
+        <translation>Pakete pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Burst size</source>
+        <translation>Burst-Größe</translation>
+    </message>
+    <message>
+        <source>Queue length</source>
+        <translation>Warteschlange</translation>
+    </message>
+    <message>
+        <source>Packet rule</source>
+        <translation>Paketregel</translation>
+    </message>
+    <message>
+        <source>Acts on matching packets, such as the next AppendEntries to S3. The first matching rule applies.</source>
+        <translation>Wirkt auf passende Pakete, etwa das nächste AppendEntries an S3. Die erste passende Regel gilt.</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>Packets</source>
+        <translation>Pakete</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>Every nth packet</source>
+        <translation>Jedes n-te Paket</translation>
+    </message>
+    <message>
+        <source>Delay or maximum wait</source>
+        <translation>Verzögerung/Wartezeit</translation>
+    </message>
+    <message>
+        <source>Duplicates or overtaking packets</source>
+        <translation>Duplikate/überholende Pakete</translation>
+    </message>
+    <message>
+        <source>Kill node</source>
+        <translation>Knoten abstürzen lassen</translation>
+    </message>
+    <message>
+        <source>Kill %1</source>
+        <translation>%1 abstürzen lassen</translation>
+    </message>
+    <message>
+        <source>Crashes the node. It loses its volatile state and keeps its disk.</source>
+        <translation>Der Knoten stürzt ab. Er verliert seinen flüchtigen Zustand und behält seine Festplatte.</translation>
+    </message>
+    <message>
+        <source>Kill leader</source>
+        <translation>Leader abstürzen lassen</translation>
+    </message>
+    <message>
+        <source>Restart node</source>
+        <translation>Knoten neu starten</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>Restarts a node that is down, using the state on its disk.</source>
+        <translation>Startet einen ausgefallenen Knoten mit dem Zustand seiner Festplatte neu.</translation>
+    </message>
+    <message>
+        <source>Pause node</source>
+        <translation>Knoten anhalten</translation>
+    </message>
+    <message>
+        <source>Pause %1</source>
+        <translation>%1 anhalten</translation>
+    </message>
+    <message>
+        <source>Freezes the node. Incoming packets wait until it resumes.</source>
+        <translation>Friert den Knoten ein. Eingehende Pakete warten, bis er weiterläuft.</translation>
+    </message>
+    <message>
+        <source>Resume node</source>
+        <translation>Knoten fortsetzen</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>%1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>The node continues and handles the packets that arrived during the pause.</source>
+        <translation>Der Knoten läuft weiter und verarbeitet die inzwischen eingetroffenen Pakete.</translation>
+    </message>
+    <message>
+        <source>Crash point</source>
+        <translation>Absturzpunkt</translation>
+    </message>
+    <message>
+        <source>The node crashes the next time it reaches this point.</source>
+        <translation>Der Knoten stürzt ab, sobald er diesen Punkt erreicht.</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Wann</translation>
+    </message>
+    <message>
+        <source>Slow down node</source>
+        <translation>Knoten verlangsamen</translation>
+    </message>
+    <message>
+        <source>Slow down %1</source>
+        <translation>%1 verlangsamen</translation>
+    </message>
+    <message>
+        <source>Makes a node slow to handle each message and timer.</source>
+        <translation>Der Knoten verarbeitet Nachrichten und Timer nur langsam.</translation>
+    </message>
+    <message>
+        <source>Time per input</source>
+        <translation>Zeit pro Eingabe</translation>
+    </message>
+    <message>
+        <source>Hold election timer</source>
+        <translation>Wahl-Timer anhalten</translation>
+    </message>
+    <message>
+        <source>Hold the election timer of %1</source>
+        <translation>Wahl-Timer von %1 anhalten</translation>
+    </message>
+    <message>
+        <source>The timer does not expire until you heal the fault.</source>
+        <translation>Der Timer läuft erst ab, wenn Sie die Störung beheben.</translation>
+    </message>
+    <message>
+        <source>Clock drift</source>
+        <translation>Uhrendrift</translation>
+    </message>
+    <message>
+        <source>Runs a node&apos;s clock too fast or too slow.</source>
+        <translation>Lässt die Uhr eines Knotens zu schnell oder zu langsam laufen.</translation>
+    </message>
+    <message>
+        <source>Clock rate</source>
+        <translation>Uhrtempo</translation>
+    </message>
+    <message>
+        <source>Speed up clock</source>
+        <translation>Uhr beschleunigen</translation>
+    </message>
+    <message>
+        <source>Speed up the clock of %1</source>
+        <translation>Uhr von %1 beschleunigen</translation>
+    </message>
+    <message>
+        <source>Clock drift: the node&apos;s timers expire early.</source>
+        <translation>Uhrendrift: Die Timer des Knotens laufen zu früh ab.</translation>
+    </message>
+    <message>
+        <source>Slow down clock</source>
+        <translation>Uhr verlangsamen</translation>
+    </message>
+    <message>
+        <source>Slow down the clock of %1</source>
+        <translation>Uhr von %1 verlangsamen</translation>
+    </message>
+    <message>
+        <source>Clock drift: the node&apos;s timers and its lease expire late.</source>
+        <translation>Uhrendrift: Timer und Lease des Knotens laufen zu spät ab.</translation>
+    </message>
+    <message>
+        <source>Skew clock</source>
+        <translation>Uhr verstellen</translation>
+    </message>
+    <message>
+        <source>Skew the clock of %1</source>
+        <translation>Uhr von %1 verstellen</translation>
+    </message>
+    <message>
+        <source>Offsets a node&apos;s wall clock, which Raft does not use.</source>
+        <translation>Verstellt die Uhrzeit eines Knotens. Raft nutzt sie nicht.</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>Versatz</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>Richtung</translation>
+    </message>
+    <message>
+        <source>Slow down disk</source>
+        <translation>Platte verlangsamen</translation>
+    </message>
+    <message>
+        <source>Slow down the disk of %1</source>
+        <translation>Platte von %1 verlangsamen</translation>
+    </message>
+    <message>
+        <source>Makes every fsync take at least this long.</source>
+        <translation>Jedes fsync dauert mindestens so lange.</translation>
+    </message>
+    <message>
+        <source>Time per write</source>
+        <translation>Schreibdauer</translation>
+    </message>
+    <message>
+        <source>Stall disk</source>
+        <translation>Platte blockieren</translation>
+    </message>
+    <message>
+        <source>Stall the disk of %1</source>
+        <translation>Platte von %1 blockieren</translation>
+    </message>
+    <message>
+        <source>No write becomes durable until the fault ends.</source>
+        <translation>Bis zum Ende der Störung wird nichts persistent.</translation>
+    </message>
+    <message>
+        <source>Lose writes on crash</source>
+        <translation>Schreibverlust bei Absturz</translation>
+    </message>
+    <message>
+        <source>Lose writes when %1 crashes</source>
+        <translation>Schreibverlust bei Absturz von %1</translation>
+    </message>
+    <message>
+        <source>When the node is killed, it loses all writes that are not yet durable.</source>
+        <translation>Beim Absturz verliert der Knoten alles, was noch nicht persistent ist.</translation>
+    </message>
+    <message>
+        <source>Torn write on crash</source>
+        <translation>Torn Write bei Absturz</translation>
+    </message>
+    <message>
+        <source>Torn write when %1 crashes</source>
+        <translation>Torn Write bei Absturz von %1</translation>
+    </message>
+    <message>
+        <source>When the node is killed, only part of its current write reaches the disk.</source>
+        <translation>Beim Absturz erreicht nur ein Teil des laufenden Schreibvorgangs die Festplatte.</translation>
+    </message>
+    <message>
+        <source>Fill disk</source>
+        <translation>Platte füllen</translation>
+    </message>
+    <message>
+        <source>Fill the disk of %1</source>
+        <translation>Platte von %1 füllen</translation>
+    </message>
+    <message>
+        <source>The next write fails because the disk is full, and the node stops.</source>
+        <translation>Der nächste Schreibvorgang scheitert an der vollen Festplatte, und der Knoten stoppt.</translation>
+    </message>
+    <message>
+        <source>Break disk</source>
+        <translation>Platte ausfallen lassen</translation>
+    </message>
+    <message>
+        <source>Break the disk of %1</source>
+        <translation>Platte von %1 ausfallen lassen</translation>
+    </message>
+    <message>
+        <source>The next write fails with an I/O error, and the node stops.</source>
+        <translation>Der nächste Schreibvorgang scheitert mit einem E/A-Fehler, und der Knoten stoppt.</translation>
+    </message>
+    <message>
+        <source>Corrupt disk</source>
+        <translation>Platte beschädigen</translation>
+    </message>
+    <message>
+        <source>Corrupt the disk of %1</source>
+        <translation>Platte von %1 beschädigen</translation>
+    </message>
+    <message>
+        <source>The node detects the damage when it restarts, and stays down.</source>
+        <translation>Der Knoten erkennt den Schaden beim Neustart und bleibt aus.</translation>
+    </message>
+    <message>
+        <source>Make disk lie</source>
+        <translation>Platte lügen lassen</translation>
+    </message>
+    <message>
+        <source>Make the disk of %1 lie</source>
+        <translation>Platte von %1 lügen lassen</translation>
+    </message>
+    <message>
+        <source>Reports writes as durable too early. Raft cannot tolerate this.</source>
+        <translation>Meldet Daten zu früh als persistent. Das toleriert Raft nicht.</translation>
+    </message>
+    <message>
+        <source>Too early by</source>
+        <translation>Zu früh um</translation>
+    </message>
+    <message>
+        <source>Roll back disk</source>
+        <translation>Platte zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Roll back the disk of %1</source>
+        <translation>Platte von %1 zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Kills a node and undoes its last writes. Raft cannot tolerate this.</source>
+        <translation>Lässt einen Knoten abstürzen und nimmt seine letzten Schreibvorgänge zurück. Das toleriert Raft nicht.</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>Schreibvorgänge</translation>
+    </message>
+    <message>
+        <source>Wipe disk</source>
+        <translation>Festplatte löschen</translation>
+    </message>
+    <message>
+        <source>Wipe the disk of %1</source>
+        <translation>Platte von %1 löschen</translation>
+    </message>
+    <message>
+        <source>Kills the node and erases its disk. After a restart, it cannot vote until it has recovered.</source>
+        <translation>Lässt den Knoten abstürzen und löscht seine Festplatte. Nach dem Neustart stimmt er erst ab, wenn er wiederhergestellt ist.</translation>
+    </message>
+</context>
+<context>
     <name>app::BackgroundWork</name>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+</context>
+<context>
+    <name>app::BookmarkController</name>
+    <message>
+        <source>Bookmark %1</source>
+        <translation>Lesezeichen %1</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>who, what</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>Bookmark: %1</source>
+        <translation>Lesezeichen: %1</translation>
+    </message>
+    <message>
+        <source>There is no later bookmark.</source>
+        <translation>Es gibt kein späteres Lesezeichen.</translation>
+    </message>
+    <message>
+        <source>There is no earlier bookmark.</source>
+        <translation>Es gibt kein früheres Lesezeichen.</translation>
+    </message>
+    <message>
+        <source>Go to bookmark</source>
+        <translation>Zum Lesezeichen</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen…</translation>
+    </message>
+    <message>
+        <source>Rename bookmark</source>
+        <translation>Lesezeichen umbenennen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+</context>
+<context>
+    <name>app::BranchController</name>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>Es gibt noch keinen Lauf.</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet.</source>
+        <translation>Noch ist nichts geschehen.</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s run cannot be forked, because its timers, disks and code are not recorded.</source>
+        <translation>Vom Lauf eines fremden Programms lässt sich nicht abzweigen, da Timer, Platten und Code nicht aufgezeichnet werden.</translation>
+    </message>
+    <message>
+        <source>Stopped recording to %1.</source>
+        <translation>Aufzeichnung in %1 beendet.</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2. The original branch is kept.</source>
+        <comment>a branch, an instant</comment>
+        <translation>%1 beginnt bei %2. Der ursprüngliche Zweig bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2 in the Lab. The live cluster is paused and kept as the branch “%3”.</source>
+        <comment>a branch, an instant, a branch</comment>
+        <translation>%1 beginnt bei %2 im Labor. Der Live-Cluster ist angehalten und bleibt als Zweig „%3“ erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.</source>
+        <comment>a branch, an instant, a branch</comment>
+        <translation>%1 beginnt bei %2 im Labor. Die Aufzeichnung bleibt als Zweig „%3“ erhalten.</translation>
+    </message>
+    <message>
+        <source>Moved the nodes back.</source>
+        <translation>Knoten zurückverschoben.</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo in this run.</source>
+        <translation>In diesem Lauf lässt sich nichts rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Undid your command at %1. Redo returns to the original branch.</source>
+        <comment>an instant</comment>
+        <translation>Befehl bei %1 rückgängig gemacht. „Wiederholen“ führt zum ursprünglichen Zweig zurück.</translation>
+    </message>
+    <message>
+        <source>Redid your command.</source>
+        <translation>Befehl wiederholt.</translation>
+    </message>
+    <message>
+        <source>Moved the nodes again.</source>
+        <translation>Knoten erneut verschoben.</translation>
+    </message>
+    <message>
+        <source>The playhead is in the past</source>
+        <translation>Die Abspielposition liegt in der Vergangenheit</translation>
+    </message>
+    <message>
+        <source>The picture shows an earlier point in the run. Apply this command to the cluster as it is now?</source>
+        <translation>Das Bild zeigt einen früheren Zeitpunkt. Den Befehl auf den jetzigen Cluster anwenden?</translation>
+    </message>
+    <message>
+        <source>You can also fork the run at the playhead and apply the command in the Lab. This pauses the live cluster.</source>
+        <translation>Sie können auch an der Abspielposition abzweigen und den Befehl im Labor anwenden. Das hält den Live-Cluster an.</translation>
+    </message>
+    <message>
+        <source>Apply now</source>
+        <translation>Jetzt anwenden</translation>
+    </message>
+    <message>
+        <source>Apply in a fork</source>
+        <translation>In neuem Zweig anwenden</translation>
+    </message>
+    <message>
+        <source>Rename branch</source>
+        <translation>Zweig umbenennen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Delete the branch “%1”? This also closes the live cluster.</source>
+        <translation>Zweig „%1“ löschen? Das schließt auch den Live-Cluster.</translation>
+    </message>
+    <message>
+        <source>Delete the branch “%1”?</source>
+        <translation>Zweig „%1“ löschen?</translation>
+    </message>
+    <message>
+        <source>Delete branch</source>
+        <translation>Zweig löschen</translation>
+    </message>
+    <message>
+        <source>Show this branch</source>
+        <translation>Diesen Zweig zeigen</translation>
+    </message>
+    <message>
+        <source>Compare with current branch</source>
+        <translation>Mit aktuellem Zweig vergleichen</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen…</translation>
+    </message>
+    <message>
+        <source>In the Lab</source>
+        <translation>Im Labor</translation>
+    </message>
+    <message>
+        <source>The run on the right has one change (%1).</source>
+        <comment>a difference</comment>
+        <translation>Der rechte Lauf enthält eine Änderung (%1).</translation>
+    </message>
+    <message>
+        <source>Your commands on individual packets are skipped, because that run has different packets.</source>
+        <translation>Ihre Befehle für einzelne Pakete entfallen dort, weil seine Pakete andere sind.</translation>
+    </message>
+    <message>
+        <source>Compare with a recording</source>
+        <translation>Mit einer Aufzeichnung vergleichen</translation>
+    </message>
+    <message>
+        <source>Recordings (*.raftlog *.raftlog.gz);;All files (*)</source>
+        <translation>Aufzeichnungen (*.raftlog *.raftlog.gz);;Alle Dateien (*)</translation>
     </message>
 </context>
 <context>
@@ -483,6 +1900,10 @@
         <source>The states are the same now.</source>
         <translation>Die Zustände sind jetzt gleich.</translation>
     </message>
+    <message>
+        <source>Commands reach both sides</source>
+        <translation>Befehle gelten für beide Seiten</translation>
+    </message>
 </context>
 <context>
     <name>app::DockTabs</name>
@@ -493,6 +1914,137 @@
     <message>
         <source>Close %1</source>
         <translation>%1 schließen</translation>
+    </message>
+</context>
+<context>
+    <name>app::ExercisePlayer</name>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>Neu beginnen</translation>
+    </message>
+    <message>
+        <source>Hand in…</source>
+        <translation>Abgeben…</translation>
+    </message>
+    <message>
+        <source>Back to the editor</source>
+        <translation>Zurück zum Editor</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>Nächste Lektion</translation>
+    </message>
+    <message>
+        <source>%1 (at some point)</source>
+        <comment>a part of a goal</comment>
+        <translation>%1 (irgendwann)</translation>
+    </message>
+    <message>
+        <source>%1 (the whole time)</source>
+        <comment>a part of a goal</comment>
+        <translation>%1 (durchgehend)</translation>
+    </message>
+    <message>
+        <source>This run is not part of the exercise. Return to your own branch, or start over.</source>
+        <translation>Dieser Lauf gehört nicht zur Übung. Kehren Sie zu Ihrem Zweig zurück oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>This submission does not solve the exercise (%1).</source>
+        <translation>Diese Abgabe löst die Übung nicht (%1).</translation>
+    </message>
+    <message>
+        <source>Solved at %1. %2</source>
+        <comment>an instant, the takeaway</comment>
+        <translation>Gelöst bei %1. %2</translation>
+    </message>
+    <message>
+        <source>The goal holds, but this run does not count: %1</source>
+        <translation>Das Ziel ist erreicht, aber dieser Lauf zählt nicht: %1</translation>
+    </message>
+    <message>
+        <source>The run is too long for this exercise. Undo a move, or start over.</source>
+        <translation>Der Lauf ist zu lang für diese Übung. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
+        <translation>Ein Teilziel, das durchgehend gelten muss, ist verletzt. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>This is the solution. Press Space to play it.</source>
+        <translation>Dies ist die Lösung. Die Leertaste spielt sie ab.</translation>
+    </message>
+    <message>
+        <source>Space runs and pauses the cluster. Allowed: %1</source>
+        <translation>Die Leertaste startet den Cluster und hält ihn an. Erlaubt: %1</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <comment>an exercise, a student</comment>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>Züge: %1</translation>
+    </message>
+    <message>
+        <source>Moves left: %1 of %2</source>
+        <translation>Züge übrig: %1 von %2</translation>
+    </message>
+    <message>
+        <source>No moves are left. Undo one first.</source>
+        <translation>Keine Züge mehr übrig. Nehmen Sie erst einen zurück.</translation>
+    </message>
+    <message>
+        <source>This exercise does not allow timed faults.</source>
+        <translation>Diese Übung erlaubt keine zeitgesteuerten Störungen.</translation>
+    </message>
+    <message>
+        <source>Not allowed in this exercise.</source>
+        <translation>In dieser Übung nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>The exercise starts at %1. Move the playhead past that point first.</source>
+        <translation>Die Übung beginnt bei %1. Setzen Sie die Abspielposition erst dahinter.</translation>
+    </message>
+    <message>
+        <source>Student ID</source>
+        <translation>Matrikelnummer</translation>
+    </message>
+    <message>
+        <source>Enter your student ID or your name:</source>
+        <translation>Geben Sie Ihre Matrikelnummer oder Ihren Namen ein:</translation>
+    </message>
+    <message>
+        <source>The exercise is not solved (%1).</source>
+        <translation>Die Übung ist nicht gelöst (%1).</translation>
+    </message>
+    <message>
+        <source>You have not answered every question.</source>
+        <translation>Sie haben nicht alle Fragen beantwortet.</translation>
+    </message>
+    <message>
+        <source>Hand in anyway?</source>
+        <translation>Trotzdem abgeben?</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>Abgeben</translation>
+    </message>
+    <message>
+        <source>Submissions (*.json)</source>
+        <translation>Abgaben (*.json)</translation>
+    </message>
+    <message>
+        <source>Saved %1. Send this file to your lecturer.</source>
+        <translation>%1 gespeichert. Senden Sie diese Datei an Ihre Lehrperson.</translation>
+    </message>
+    <message>
+        <source>The submission was not saved: %1</source>
+        <translation>Die Abgabe wurde nicht gespeichert: %1</translation>
     </message>
 </context>
 <context>
@@ -695,25 +2247,6 @@
         <translation>Das Transkript wurde nicht exportiert</translation>
     </message>
     <message>
-        <source>There is nothing to save yet</source>
-        <translation>Es gibt noch nichts zu speichern</translation>
-    </message>
-    <message numerus="yes">
-        <source>… and %n more.</source>
-        <translation>
-            <numerusform>… und %n weiteres.</numerusform>
-            <numerusform>… und %n weitere.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Scenarios (*.json)</source>
-        <translation>Szenarien (*.json)</translation>
-    </message>
-    <message>
-        <source>The scenario was not saved</source>
-        <translation>Das Szenario wurde nicht gespeichert</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -754,38 +2287,6 @@
         <translation>Mit Warnung exportiert</translation>
     </message>
     <message>
-        <source>Save as scenario</source>
-        <translation>Als Szenario speichern</translation>
-    </message>
-    <message>
-        <source>Replaying the run…</source>
-        <translation>Lauf wird nachgespielt…</translation>
-    </message>
-    <message>
-        <source>A scenario stores your commands. First append an entry, kill a node or cut a link.</source>
-        <translation>Ein Szenario speichert Ihre Befehle. Hängen Sie zuerst einen Eintrag an, lassen Sie einen Knoten abstürzen oder trennen Sie eine Verbindung.</translation>
-    </message>
-    <message>
-        <source>A scenario cannot express these commands, so they are left out:</source>
-        <translation>Diese Befehle sind in einem Szenario nicht möglich und entfallen:</translation>
-    </message>
-    <message>
-        <source>The scenario ends differently when it runs in the Lab:</source>
-        <translation>Im Labor endet das Szenario anders:</translation>
-    </message>
-    <message>
-        <source>The scenario differs from the run</source>
-        <translation>Das Szenario weicht vom Lauf ab</translation>
-    </message>
-    <message>
-        <source>Save anyway…</source>
-        <translation>Trotzdem speichern…</translation>
-    </message>
-    <message>
-        <source>Saved the scenario to %1. Press Ctrl+E to open it.</source>
-        <translation>Szenario in %1 gespeichert. Mit Strg+E öffnen Sie es.</translation>
-    </message>
-    <message>
         <source>Another export is running</source>
         <translation>Ein anderer Export läuft</translation>
     </message>
@@ -821,6 +2322,57 @@
         <source>The video was not exported</source>
         <translation>Das Video wurde nicht exportiert</translation>
     </message>
+    <message>
+        <source>Export web page</source>
+        <translation>Webseite exportieren</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Web pages (*.html)</source>
+        <translation>Webseiten (*.html)</translation>
+    </message>
+</context>
+<context>
+    <name>app::FileOpener</name>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>All files (*);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
+        <translation>Alle Dateien (*);;Aufzeichnungen (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lektionen, Übungen und Abgaben (*.json)</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 existiert nicht.</translation>
+    </message>
+    <message>
+        <source>%1 holds a saved cluster. To start it, enter it under “Store disks in” in New cluster, or use --data.</source>
+        <translation>%1 enthält einen gespeicherten Cluster. Tragen Sie den Ordner zum Starten in „Neuer Cluster“ unter „Platten ablegen in“ ein oder verwenden Sie --data.</translation>
+    </message>
+    <message>
+        <source>Recordings, logs and lessons cannot be opened together.</source>
+        <translation>Aufzeichnungen, Logs und Lektionen lassen sich nicht zusammen öffnen.</translation>
+    </message>
+    <message>
+        <source>These recordings are not all from members of one cluster. Open one run, or two to compare them.</source>
+        <translation>Diese Aufzeichnungen stammen nicht alle von Mitgliedern desselben Clusters. Öffnen Sie einen Lauf oder zwei zum Vergleich.</translation>
+    </message>
+    <message>
+        <source>Merging the members&apos; recordings…</source>
+        <translation>Aufzeichnungen der Mitglieder werden zusammengeführt…</translation>
+    </message>
 </context>
 <context>
     <name>app::Forker</name>
@@ -841,39 +2393,599 @@
     </message>
 </context>
 <context>
+    <name>app::LessonController</name>
+    <message>
+        <source>No lesson is open.</source>
+        <translation>Keine Lektion ist geöffnet.</translation>
+    </message>
+    <message>
+        <source>Close the lesson editor first.</source>
+        <translation>Schließen Sie zuerst den Lektionseditor.</translation>
+    </message>
+    <message>
+        <source>There is no run yet. Start a cluster or open a recording.</source>
+        <translation>Noch kein Lauf. Starten Sie einen Cluster oder öffnen Sie eine Aufzeichnung.</translation>
+    </message>
+    <message>
+        <source>This is the students&apos; copy. Open the lecturer&apos;s copy to edit it.</source>
+        <translation>Dies ist die Studierendenfassung. Öffnen Sie zum Bearbeiten die Lehrendenfassung.</translation>
+    </message>
+    <message>
+        <source>The lesson editor is not open.</source>
+        <translation>Der Lektionseditor ist nicht geöffnet.</translation>
+    </message>
+    <message>
+        <source>New lesson</source>
+        <translation>Neue Lektion</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>Lektion</translation>
+    </message>
+    <message>
+        <source>Your commands were repeated in the Lab, so details of the run may differ.</source>
+        <translation>Ihre Befehle wurden im Labor wiederholt; der Lauf kann daher im Detail abweichen.</translation>
+    </message>
+    <message>
+        <source>A scenario cannot express these commands, so they are left out:</source>
+        <translation>Diese Befehle sind in einem Szenario nicht möglich und entfallen:</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>Lauf wird nachgespielt…</translation>
+    </message>
+    <message>
+        <source>These files are left out of the course:</source>
+        <translation>Diese Dateien werden nicht in den Kurs aufgenommen:</translation>
+    </message>
+    <message>
+        <source>Export web page</source>
+        <translation>Webseite exportieren</translation>
+    </message>
+    <message>
+        <source>Web pages (*.html)</source>
+        <translation>Webseiten (*.html)</translation>
+    </message>
+    <message>
+        <source>Writing the page…</source>
+        <translation>Seite wird geschrieben…</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>%1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>The page was not saved: %1</source>
+        <translation>Die Seite wurde nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Reset progress</source>
+        <translation>Fortschritt zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Mark all lessons and exercises as not completed?</source>
+        <translation>Alle Lektionen und Übungen als nicht abgeschlossen markieren?</translation>
+    </message>
+    <message>
+        <source>No exercise is open.</source>
+        <translation>Es ist keine Übung geöffnet.</translation>
+    </message>
+    <message>
+        <source>This copy has no solution.</source>
+        <translation>Diese Fassung enthält keine Lösung.</translation>
+    </message>
+    <message>
+        <source>Back to the editor</source>
+        <translation>Zurück zum Editor</translation>
+    </message>
+    <message>
+        <source>All lessons</source>
+        <translation>Alle Lektionen</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>Nächste Lektion</translation>
+    </message>
+    <message>
+        <source>Open scenario</source>
+        <translation>Szenario öffnen</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.json);;All files (*)</source>
+        <translation>Szenarien (*.json);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>Szenario</translation>
+    </message>
+    <message>
+        <source>Preparing “%1”…</source>
+        <translation>„%1“ wird vorbereitet…</translation>
+    </message>
+    <message>
+        <source>This uses the student&apos;s copy of the exercise. To check against yours, open both files together.</source>
+        <translation>Verwendet wird die abgegebene Fassung der Übung. Um mit Ihrer zu prüfen, öffnen Sie beide Dateien zusammen.</translation>
+    </message>
+    <message>
+        <source>Open course</source>
+        <translation>Kurs öffnen</translation>
+    </message>
+    <message>
+        <source>This course cannot be opened: %1</source>
+        <translation>Dieser Kurs lässt sich nicht öffnen: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>… and %n more.</source>
+        <translation>
+            <numerusform>… und %n weiteres.</numerusform>
+            <numerusform>… und %n weitere.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>app::LessonEditor</name>
+    <message>
+        <source>Add caption…</source>
+        <translation>Neue Erläuterung…</translation>
+    </message>
+    <message>
+        <source>Add question…</source>
+        <translation>Neue Frage…</translation>
+    </message>
+    <message>
+        <source>Student starts here</source>
+        <translation>Übung beginnt hier</translation>
+    </message>
+    <message>
+        <source>Goal…</source>
+        <translation>Ziel…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Details…</source>
+        <translation>Details…</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vorschau</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Save students&apos; copy…</source>
+        <translation>Studierendenfassung speichern…</translation>
+    </message>
+    <message>
+        <source>Lesson editor</source>
+        <translation>Lektionseditor</translation>
+    </message>
+    <message>
+        <source>Save the changes to your lesson?</source>
+        <translation>Änderungen an Ihrer Lektion speichern?</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>Lauf wird nachgespielt…</translation>
+    </message>
+    <message>
+        <source>Captions and questions</source>
+        <translation>Erläuterungen und Fragen</translation>
+    </message>
+    <message>
+        <source>Not saved, because it follows the start: %1</source>
+        <translation>Nicht gespeichert, da nach dem Übungsbeginn: %1</translation>
+    </message>
+    <message>
+        <source>The student starts here</source>
+        <translation>Hier beginnt die Übung</translation>
+    </message>
+    <message>
+        <source>Now solve the exercise yourself, then click Goal.</source>
+        <translation>Lösen Sie die Übung nun selbst und klicken Sie dann auf „Ziel“.</translation>
+    </message>
+    <message>
+        <source>Goal: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
+    <message>
+        <source>Run the cluster with Space, give commands, and add captions at the playhead.</source>
+        <translation>Starten Sie den Cluster mit der Leertaste, geben Sie Befehle und fügen Sie an der Abspielposition Erläuterungen ein.</translation>
+    </message>
+    <message>
+        <source>New lesson</source>
+        <translation>Neue Lektion</translation>
+    </message>
+    <message>
+        <source>A lesson needs a run that started in the Lab. Choose Lessons › Edit lesson to return to yours.</source>
+        <translation>Eine Lektion braucht einen im Labor begonnenen Lauf. Mit Lektionen › Lektion bearbeiten kehren Sie zu Ihrem zurück.</translation>
+    </message>
+    <message>
+        <source>Captions must come before the student starts. Move the playhead back, or add a hint under Goal.</source>
+        <translation>Erläuterungen müssen vor dem Übungsbeginn stehen. Spulen Sie zurück oder ergänzen Sie unter „Ziel“ einen Tipp.</translation>
+    </message>
+    <message>
+        <source>The exercise has no goal yet. Solve it yourself, then click Goal.</source>
+        <translation>Die Übung hat noch kein Ziel. Lösen Sie sie selbst und klicken Sie dann auf „Ziel“.</translation>
+    </message>
+    <message>
+        <source>The lesson does not fit in a scenario file: %1</source>
+        <translation>Die Lektion passt nicht in eine Szenariodatei: %1</translation>
+    </message>
+    <message>
+        <source>The exercise has problems:
+%1
+
+Save it anyway?</source>
+        <translation>Die Übung hat Mängel:
+%1
+
+Trotzdem speichern?</translation>
+    </message>
+    <message>
+        <source>After your changes, the lesson is saved as one fixed run, without its variants and conditions. Choose a new name to keep the original.</source>
+        <translation>Nach Ihren Änderungen wird die Lektion als fester Lauf ohne Varianten und Bedingungen gespeichert. Wählen Sie einen neuen Namen, um das Original zu behalten.</translation>
+    </message>
+    <message>
+        <source>Save lesson</source>
+        <translation>Lektion speichern</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.json)</source>
+        <translation>Szenarien (*.json)</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>%1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>The file was not saved: %1</source>
+        <translation>Die Datei wurde nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Save students&apos; copy</source>
+        <translation>Studierendenfassung speichern</translation>
+    </message>
+    <message>
+        <source>Saved %1, without the solution and the answers.</source>
+        <translation>%1 ohne Lösung und Antworten gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>app::LessonForms</name>
+    <message>
+        <source>Question</source>
+        <translation>Frage</translation>
+    </message>
+    <message>
+        <source>Answer %1</source>
+        <translation>Antwort %1</translation>
+    </message>
+    <message>
+        <source>Feedback (optional)</source>
+        <translation>Rückmeldung (optional)</translation>
+    </message>
+    <message>
+        <source>Correct</source>
+        <translation>Richtig</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>Antworten</translation>
+    </message>
+    <message>
+        <source>Explanation</source>
+        <translation>Erklärung</translation>
+    </message>
+    <message>
+        <source>Shown with the correct answer (optional)</source>
+        <translation>Erscheint mit der richtigen Antwort (optional)</translation>
+    </message>
+    <message>
+        <source>At the end</source>
+        <translation>Am Ende</translation>
+    </message>
+    <message>
+        <source>At some point</source>
+        <translation>Irgendwann</translation>
+    </message>
+    <message>
+        <source>The whole time</source>
+        <translation>Durchgehend</translation>
+    </message>
+    <message>
+        <source>When it must hold</source>
+        <translation>Wann es gelten muss</translation>
+    </message>
+    <message>
+        <source>Caption</source>
+        <translation>Erläuterung</translation>
+    </message>
+    <message>
+        <source>What is on the screen at this point</source>
+        <translation>Was an dieser Stelle zu sehen ist</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Shown in smaller type (optional)</source>
+        <translation>Erscheint in kleinerer Schrift (optional)</translation>
+    </message>
+    <message>
+        <source>Enter a caption.</source>
+        <translation>Geben Sie eine Erläuterung ein.</translation>
+    </message>
+    <message>
+        <source>Enter the question and at least two answers.</source>
+        <translation>Geben Sie die Frage und mindestens zwei Antworten ein.</translation>
+    </message>
+    <message>
+        <source>Mark the correct answer.</source>
+        <translation>Markieren Sie die richtige Antwort.</translation>
+    </message>
+    <message>
+        <source>Lesson details</source>
+        <translation>Details der Lektion</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>The topic of a lesson, or the task of an exercise</source>
+        <translation>Das Thema der Lektion oder die Aufgabe der Übung</translation>
+    </message>
+    <message>
+        <source>Takeaway</source>
+        <translation>Fazit</translation>
+    </message>
+    <message>
+        <source>Shown at the end (optional)</source>
+        <translation>Erscheint am Ende (optional)</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>Bereiche</translation>
+    </message>
+    <message>
+        <source>Enter a title.</source>
+        <translation>Geben Sie einen Titel ein.</translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Check the facts that the student must bring about. You can reword them.</source>
+        <translation>Kreuzen Sie an, was die Studierenden erreichen müssen. Sie können die Texte umformulieren.</translation>
+    </message>
+    <message>
+        <source>Allowed commands</source>
+        <translation>Erlaubte Befehle</translation>
+    </message>
+    <message>
+        <source>Budget of moves</source>
+        <translation>Zuglimit</translation>
+    </message>
+    <message>
+        <source>No budget</source>
+        <translation>Unbegrenzt</translation>
+    </message>
+    <message>
+        <source>Hints</source>
+        <translation>Tipps</translation>
+    </message>
+    <message>
+        <source>One hint per line</source>
+        <translation>Ein Tipp pro Zeile</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>Seed</translation>
+    </message>
+    <message>
+        <source>Vary by student ID</source>
+        <translation>Nach Matrikelnummer variieren</translation>
+    </message>
+    <message>
+        <source>Check at least one part of the goal.</source>
+        <translation>Kreuzen Sie mindestens ein Teilziel an.</translation>
+    </message>
+    <message>
+        <source>Allow at least one command.</source>
+        <translation>Erlauben Sie mindestens einen Befehl.</translation>
+    </message>
+</context>
+<context>
+    <name>app::Lockstep</name>
+    <message>
+        <source>The command reached only the left side.</source>
+        <translation>Der Befehl wirkte nur links.</translation>
+    </message>
+    <message>
+        <source>The command reached only the left side, because the right side has different packets and faults.</source>
+        <translation>Der Befehl wirkte nur links, da es rechts andere Pakete und Störungen gibt.</translation>
+    </message>
+    <message>
+        <source>On the right: %1</source>
+        <translation>Rechts: %1</translation>
+    </message>
+    <message>
+        <source>The command reached only the left side: %1</source>
+        <translation>Der Befehl wirkte nur links: %1</translation>
+    </message>
+</context>
+<context>
+    <name>app::LogPreview</name>
+    <message>
+        <source>Open log</source>
+        <translation>Log öffnen</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>%1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Line</source>
+        <translation>Zeile</translation>
+    </message>
+    <message>
+        <source>Read as</source>
+        <translation>Gelesen als</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Lauf</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Leaders (terms)</source>
+        <translation>Leader (Terms)</translation>
+    </message>
+    <message>
+        <source>Lines to show</source>
+        <translation>Angezeigte Zeilen</translation>
+    </message>
+    <message>
+        <source>All lines</source>
+        <translation>Alle Zeilen</translation>
+    </message>
+    <message>
+        <source>New leaders</source>
+        <translation>Neue Leader</translation>
+    </message>
+    <message>
+        <source>Lines understood</source>
+        <translation>Erkannte Zeilen</translation>
+    </message>
+    <message>
+        <source>Lines not understood</source>
+        <translation>Nicht erkannte Zeilen</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Patterns</source>
+        <translation>Muster</translation>
+    </message>
+    <message>
+        <source>To explain a line, double-click it, and replace the parts that vary with {node}, {term}, {peer} or *.</source>
+        <translation>Um eine Zeile zu erklären, doppelklicken Sie darauf und ersetzen Sie die variablen Teile durch {node}, {term}, {peer} oder *.</translation>
+    </message>
+    <message>
+        <source>Meaning</source>
+        <translation>Bedeutung</translation>
+    </message>
+    <message>
+        <source>Becomes leader</source>
+        <translation>Wird Leader</translation>
+    </message>
+    <message>
+        <source>Becomes a candidate</source>
+        <translation>Wird Kandidat</translation>
+    </message>
+    <message>
+        <source>Becomes a follower</source>
+        <translation>Wird Follower</translation>
+    </message>
+    <message>
+        <source>Is in a term</source>
+        <translation>Ist in einem Term</translation>
+    </message>
+    <message>
+        <source>Votes for a peer</source>
+        <translation>Stimmt für einen Knoten</translation>
+    </message>
+    <message>
+        <source>Sends to a peer</source>
+        <translation>Sendet an einen Knoten</translation>
+    </message>
+    <message>
+        <source>Receives from a peer</source>
+        <translation>Empfängt von einem Knoten</translation>
+    </message>
+    <message>
+        <source>Starts</source>
+        <translation>Startet</translation>
+    </message>
+    <message>
+        <source>Stops</source>
+        <translation>Stoppt</translation>
+    </message>
+    <message>
+        <source>A run begins</source>
+        <translation>Ein Lauf beginnt</translation>
+    </message>
+    <message>
+        <source>Ignore the line</source>
+        <translation>Zeile ignorieren</translation>
+    </message>
+    <message>
+        <source>Pattern</source>
+        <translation>Muster</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>&amp;Hinzufügen</translation>
+    </message>
+    <message>
+        <source>&amp;Remove</source>
+        <translation>&amp;Entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Save patterns</source>
+        <translation>Muster &amp;speichern</translation>
+    </message>
+    <message>
+        <source>Saved in %1 for later imports.</source>
+        <translation>Für spätere Importe in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>The pattern applies to this log. Save it to use it for other logs too.</source>
+        <translation>Das Muster gilt für dieses Log. Speichern Sie es, um es auch für andere zu nutzen.</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>Wird gelesen…</translation>
+    </message>
+</context>
+<context>
     <name>app::MainWindow</name>
-    <message>
-        <source>Elections</source>
-        <translation>Wahlen</translation>
-    </message>
-    <message>
-        <source>Replication</source>
-        <translation>Replikation</translation>
-    </message>
-    <message>
-        <source>Heartbeats</source>
-        <translation>Heartbeats</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Clients</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>Logs</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspektor</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>Diagramme</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>Zeitleiste</translation>
-    </message>
     <message numerus="yes">
         <source>%n nodes</source>
         <translation>
@@ -888,58 +3000,6 @@
     <message>
         <source>● recording to %1</source>
         <translation>● Aufzeichnung in %1</translation>
-    </message>
-    <message>
-        <source>Open recording</source>
-        <translation>Aufzeichnung öffnen</translation>
-    </message>
-    <message>
-        <source>Recordings (*.raftlog *.raftlog.gz);;All files (*)</source>
-        <translation>Aufzeichnungen (*.raftlog *.raftlog.gz);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Recorded to %1.</source>
-        <translation>Aufgezeichnet in %1.</translation>
-    </message>
-    <message>
-        <source>Recordings (*.raftlog *.raftlog.gz)</source>
-        <translation>Aufzeichnungen (*.raftlog *.raftlog.gz)</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>Tastenkürzel</translation>
-    </message>
-    <message>
-        <source>Point at a node, a message, a link or an entry, and press F1.</source>
-        <translation>Zeigen Sie auf einen Knoten, eine Nachricht, eine Verbindung oder einen Eintrag und drücken Sie F1.</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>Speichern…</translation>
-    </message>
-    <message>
-        <source>Do not save</source>
-        <translation>Nicht speichern</translation>
-    </message>
-    <message>
-        <source>Snapshots</source>
-        <translation>Snapshots</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>Mitglieder</translation>
-    </message>
-    <message>
-        <source>Timers</source>
-        <translation>Timer</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>Regeln</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
     </message>
     <message>
         <source>simulated disks</source>
@@ -962,126 +3022,12 @@
         <translation>Live – Raftarium</translation>
     </message>
     <message>
-        <source>Recording – Raftarium</source>
-        <translation>Aufzeichnung – Raftarium</translation>
-    </message>
-    <message>
-        <source>There is no run yet.</source>
-        <translation>Es gibt noch keinen Lauf.</translation>
-    </message>
-    <message>
-        <source>Nothing has happened yet.</source>
-        <translation>Noch ist nichts geschehen.</translation>
-    </message>
-    <message>
-        <source>Rename branch</source>
-        <translation>Zweig umbenennen</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Delete branch</source>
-        <translation>Zweig löschen</translation>
-    </message>
-    <message>
-        <source>Show this branch</source>
-        <translation>Diesen Zweig zeigen</translation>
-    </message>
-    <message>
-        <source>Rename…</source>
-        <translation>Umbenennen…</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>Löschen…</translation>
-    </message>
-    <message>
-        <source>Bookmark %1</source>
-        <translation>Lesezeichen %1</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>who, what</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>Bookmark: %1</source>
-        <translation>Lesezeichen: %1</translation>
-    </message>
-    <message>
-        <source>Rename bookmark</source>
-        <translation>Lesezeichen umbenennen</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>Next election timeout</source>
-        <translation>Nächster Wahl-Timeout</translation>
-    </message>
-    <message>
-        <source>Open scenario</source>
-        <translation>Szenario öffnen</translation>
-    </message>
-    <message>
-        <source>Scenarios (*.json);;All files (*)</source>
-        <translation>Szenarien (*.json);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Scenario</source>
-        <translation>Szenario</translation>
-    </message>
-    <message>
-        <source>Space-time</source>
-        <translation>Raumzeit</translation>
-    </message>
-    <message>
         <source>Lab, forked from a live run – Raftarium</source>
         <translation>Labor, abgezweigt von einem Live-Lauf – Raftarium</translation>
     </message>
     <message>
-        <source>Why</source>
-        <translation>Warum</translation>
-    </message>
-    <message>
-        <source>Packets</source>
-        <translation>Pakete</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Zustand</translation>
-    </message>
-    <message>
-        <source>Raft on a page</source>
-        <translation>Raft auf einer Seite</translation>
-    </message>
-    <message>
-        <source>In the Lab</source>
-        <translation>Im Labor</translation>
-    </message>
-    <message>
-        <source>Compare with a recording</source>
-        <translation>Mit einer Aufzeichnung vergleichen</translation>
-    </message>
-    <message>
-        <source>Save cluster</source>
-        <translation>Cluster speichern</translation>
-    </message>
-    <message>
-        <source>Open cluster</source>
-        <translation>Cluster öffnen</translation>
-    </message>
-    <message>
         <source>The cluster is running until the next such event. Space stops it.</source>
         <translation>Der Cluster läuft bis zum nächsten solchen Ereignis. Die Leertaste hält ihn an.</translation>
-    </message>
-    <message>
-        <source>Use %1 rules</source>
-        <comment>a rule set</comment>
-        <translation>Regelsatz „%1“ verwenden</translation>
     </message>
     <message>
         <source>link delay %1 ± %2</source>
@@ -1104,161 +3050,25 @@
         <translation>Ein Export läuft. Warten Sie oder brechen Sie ihn ab, bevor Sie das Fenster schließen.</translation>
     </message>
     <message>
-        <source>Reading the logs in %1…</source>
-        <translation>Logs in %1 werden gelesen…</translation>
+        <source>%1 – Raftarium</source>
+        <comment>the name of a run</comment>
+        <translation>%1 – Raftarium</translation>
     </message>
     <message>
-        <source>Unsaved cluster</source>
-        <translation>Cluster nicht gespeichert</translation>
+        <source>Reading the recording… %1%</source>
+        <translation>Aufzeichnung wird gelesen… %1 %</translation>
     </message>
     <message>
-        <source>This cluster has temporary disks, so its entries will be lost. Save it first?</source>
-        <translation>Dieser Cluster hat temporäre Festplatten; seine Einträge gehen verloren. Vorher speichern?</translation>
+        <source>Another program&apos;s timers are unknown and cannot be changed here.</source>
+        <translation>Die Timer eines fremden Programms sind unbekannt und hier nicht änderbar.</translation>
     </message>
     <message>
-        <source>The cluster is already being saved.</source>
-        <translation>Der Cluster wird bereits gespeichert.</translation>
+        <source>The state machines of this run are unknown.</source>
+        <translation>Die Zustandsmaschinen dieses Laufs sind unbekannt.</translation>
     </message>
     <message>
-        <source>Save cluster to a new directory</source>
-        <translation>Cluster in neuem Ordner speichern</translation>
-    </message>
-    <message>
-        <source>Copying the nodes&apos; disks…</source>
-        <translation>Festplatten werden kopiert…</translation>
-    </message>
-    <message>
-        <source>Saved the cluster to %1.</source>
-        <translation>Cluster in %1 gespeichert.</translation>
-    </message>
-    <message>
-        <source>Record to a file</source>
-        <translation>In Datei aufzeichnen</translation>
-    </message>
-    <message>
-        <source>Next election timeout of %1, in milliseconds:</source>
-        <translation>Nächster Wahl-Timeout von %1 in Millisekunden:</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>Störungen</translation>
-    </message>
-    <message>
-        <source>Legend</source>
-        <translation>Legende</translation>
-    </message>
-    <message>
-        <source>That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons.</source>
-        <translation>Das war die Tour. Blicken Sie mit der Zeitleiste zurück oder öffnen Sie mit Strg+E die Lektionen.</translation>
-    </message>
-    <message>
-        <source>End the lesson first.</source>
-        <translation>Beenden Sie zuerst die Lektion.</translation>
-    </message>
-    <message>
-        <source>Preparing “%1”…</source>
-        <translation>„%1“ wird vorbereitet…</translation>
-    </message>
-    <message>
-        <source>An imported log has too little detail to continue the run.</source>
-        <translation>Ein importiertes Log enthält zu wenig Details, um den Lauf fortzusetzen.</translation>
-    </message>
-    <message>
-        <source>Stopped recording to %1.</source>
-        <translation>Aufzeichnung in %1 beendet.</translation>
-    </message>
-    <message>
-        <source>%1 starts at %2. The original branch is kept.</source>
-        <comment>a branch, an instant</comment>
-        <translation>%1 beginnt bei %2. Der ursprüngliche Zweig bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 starts at %2 in the Lab. The live cluster is paused and kept as the branch “%3”.</source>
-        <comment>a branch, an instant, a branch</comment>
-        <translation>%1 beginnt bei %2 im Labor. Der Live-Cluster ist angehalten und bleibt als Zweig „%3“ erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.</source>
-        <comment>a branch, an instant, a branch</comment>
-        <translation>%1 beginnt bei %2 im Labor. Die Aufzeichnung bleibt als Zweig „%3“ erhalten.</translation>
-    </message>
-    <message>
-        <source>Moved the nodes back.</source>
-        <translation>Knoten zurückverschoben.</translation>
-    </message>
-    <message>
-        <source>There is nothing to undo in this run.</source>
-        <translation>In diesem Lauf lässt sich nichts rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>Undid your command at %1. Redo returns to the original branch.</source>
-        <comment>an instant</comment>
-        <translation>Befehl bei %1 rückgängig gemacht. „Wiederholen“ führt zum ursprünglichen Zweig zurück.</translation>
-    </message>
-    <message>
-        <source>Redid your command.</source>
-        <translation>Befehl wiederholt.</translation>
-    </message>
-    <message>
-        <source>Moved the nodes again.</source>
-        <translation>Knoten erneut verschoben.</translation>
-    </message>
-    <message>
-        <source>The playhead is in the past</source>
-        <translation>Die Abspielposition liegt in der Vergangenheit</translation>
-    </message>
-    <message>
-        <source>The picture shows an earlier point in the run. Apply this command to the cluster as it is now?</source>
-        <translation>Das Bild zeigt einen früheren Zeitpunkt. Den Befehl auf den jetzigen Cluster anwenden?</translation>
-    </message>
-    <message>
-        <source>You can also fork the run at the playhead and apply the command in the Lab. This pauses the live cluster.</source>
-        <translation>Sie können auch an der Abspielposition abzweigen und den Befehl im Labor anwenden. Das hält den Live-Cluster an.</translation>
-    </message>
-    <message>
-        <source>Apply now</source>
-        <translation>Jetzt anwenden</translation>
-    </message>
-    <message>
-        <source>Apply in a fork</source>
-        <translation>In neuem Zweig anwenden</translation>
-    </message>
-    <message>
-        <source>Delete the branch “%1”? This also closes the live cluster.</source>
-        <translation>Zweig „%1“ löschen? Das schließt auch den Live-Cluster.</translation>
-    </message>
-    <message>
-        <source>Delete the branch “%1”?</source>
-        <translation>Zweig „%1“ löschen?</translation>
-    </message>
-    <message>
-        <source>Compare with current branch</source>
-        <translation>Mit aktuellem Zweig vergleichen</translation>
-    </message>
-    <message>
-        <source>There is no later bookmark.</source>
-        <translation>Es gibt kein späteres Lesezeichen.</translation>
-    </message>
-    <message>
-        <source>There is no earlier bookmark.</source>
-        <translation>Es gibt kein früheres Lesezeichen.</translation>
-    </message>
-    <message>
-        <source>Go to bookmark</source>
-        <translation>Zum Lesezeichen</translation>
-    </message>
-    <message>
-        <source>The run on the right has one change (%1).</source>
-        <comment>a difference</comment>
-        <translation>Der rechte Lauf enthält eine Änderung (%1).</translation>
-    </message>
-    <message>
-        <source>Your commands on individual packets are skipped, because that run has different packets.</source>
-        <translation>Ihre Befehle für einzelne Pakete entfallen dort, weil seine Pakete andere sind.</translation>
-    </message>
-    <message>
-        <source>Leave presenter mode first.</source>
-        <translation>Verlassen Sie zuerst den Präsentationsmodus.</translation>
+        <source>Another program&apos;s rules are unknown and cannot be changed here.</source>
+        <translation>Die Regeln eines fremden Programms sind unbekannt und hier nicht änderbar.</translation>
     </message>
 </context>
 <context>
@@ -1266,6 +3076,106 @@
     <message>
         <source>Rules</source>
         <translation>Regeln</translation>
+    </message>
+</context>
+<context>
+    <name>app::OutcomesPanel</name>
+    <message>
+        <source>Outcomes</source>
+        <translation>Ergebnisse</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <comment>an instant</comment>
+        <translation>Bis %1</translation>
+    </message>
+    <message>
+        <source>Left</source>
+        <translation>Links</translation>
+    </message>
+    <message>
+        <source>This run</source>
+        <translation>Dieser Lauf</translation>
+    </message>
+    <message>
+        <source>Right</source>
+        <translation>Rechts</translation>
+    </message>
+</context>
+<context>
+    <name>app::OutsideController</name>
+    <message>
+        <source>Violation: %1</source>
+        <comment>a test or program</comment>
+        <translation>Verletzung: %1</translation>
+    </message>
+    <message>
+        <source>Running: %1</source>
+        <comment>a test or program</comment>
+        <translation>Läuft: %1</translation>
+    </message>
+    <message>
+        <source>Passed: %1</source>
+        <comment>a test</comment>
+        <translation>Bestanden: %1</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <comment>a test</comment>
+        <translation>Ausgefallen: %1</translation>
+    </message>
+    <message>
+        <source>Ended: %1</source>
+        <comment>a test or program</comment>
+        <translation>Beendet: %1</translation>
+    </message>
+    <message>
+        <source>The program was stopped.</source>
+        <translation>Das Programm wurde gestoppt.</translation>
+    </message>
+    <message>
+        <source>The program runs in real time. Pausing and slowing down affect only the picture.</source>
+        <translation>Das Programm läuft in Echtzeit. Anhalten und Verlangsamen wirken nur auf die Anzeige.</translation>
+    </message>
+    <message>
+        <source>The program has ended.</source>
+        <translation>Das Programm ist beendet.</translation>
+    </message>
+    <message>
+        <source>Recorded to %1.</source>
+        <translation>Aufgezeichnet in %1.</translation>
+    </message>
+    <message>
+        <source>Record to a file</source>
+        <translation>In Datei aufzeichnen</translation>
+    </message>
+    <message>
+        <source>Saving the failed run…</source>
+        <translation>Fehlgeschlagener Lauf wird gespeichert…</translation>
+    </message>
+    <message>
+        <source>Starting the program…</source>
+        <translation>Programm wird gestartet…</translation>
+    </message>
+    <message>
+        <source>No run</source>
+        <translation>Kein Lauf</translation>
+    </message>
+    <message>
+        <source>Run to show</source>
+        <translation>Angezeigter Lauf</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>Ausgabe</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>Erneut ausführen</translation>
     </message>
 </context>
 <context>
@@ -1277,6 +3187,77 @@
     <message>
         <source>Paused at a breakpoint: %1</source>
         <translation>Haltepunkt erreicht: %1</translation>
+    </message>
+</context>
+<context>
+    <name>app::Panels</name>
+    <message>
+        <source>Faults</source>
+        <translation>Störungen</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>Timers</source>
+        <translation>Timer</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Inspector</source>
+        <translation>Inspektor</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Warum</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Outcomes</source>
+        <translation>Ergebnisse</translation>
+    </message>
+    <message>
+        <source>Packets</source>
+        <translation>Pakete</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Clients</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Raft on a page</source>
+        <translation>Raft auf einer Seite</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Space-time</source>
+        <translation>Raumzeit</translation>
     </message>
 </context>
 <context>
@@ -1305,6 +3286,82 @@ Esc  Beenden</translation>
     <message>
         <source>Reading %1…</source>
         <translation>%1 wird gelesen…</translation>
+    </message>
+</context>
+<context>
+    <name>app::RunController</name>
+    <message>
+        <source>Open cluster</source>
+        <translation>Cluster öffnen</translation>
+    </message>
+    <message>
+        <source>Reading the logs in %1…</source>
+        <translation>Logs in %1 werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Unsaved cluster</source>
+        <translation>Cluster nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>This cluster has temporary disks, so its entries will be lost. Save it first?</source>
+        <translation>Dieser Cluster hat temporäre Festplatten; seine Einträge gehen verloren. Vorher speichern?</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Speichern…</translation>
+    </message>
+    <message>
+        <source>Do not save</source>
+        <translation>Nicht speichern</translation>
+    </message>
+    <message>
+        <source>The cluster is already being saved.</source>
+        <translation>Der Cluster wird bereits gespeichert.</translation>
+    </message>
+    <message>
+        <source>Save cluster to a new directory</source>
+        <translation>Cluster in neuem Ordner speichern</translation>
+    </message>
+    <message>
+        <source>Save cluster</source>
+        <translation>Cluster speichern</translation>
+    </message>
+    <message>
+        <source>Copying the nodes&apos; disks…</source>
+        <translation>Festplatten werden kopiert…</translation>
+    </message>
+    <message>
+        <source>Saved the cluster to %1.</source>
+        <translation>Cluster in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Record to a file</source>
+        <translation>In Datei aufzeichnen</translation>
+    </message>
+    <message>
+        <source>Recordings (*.raftlog *.raftlog.gz)</source>
+        <translation>Aufzeichnungen (*.raftlog *.raftlog.gz)</translation>
+    </message>
+    <message>
+        <source>Recorded to %1.</source>
+        <translation>Aufgezeichnet in %1.</translation>
+    </message>
+</context>
+<context>
+    <name>app::SourceViewer</name>
+    <message>
+        <source>Source lines</source>
+        <translation>Quellzeilen</translation>
+    </message>
+    <message>
+        <source>Reading…</source>
+        <translation>Wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Cannot read line %1 of %2.
+The file may have been moved or changed since the import.</source>
+        <translation>Zeile %1 von %2 ist nicht lesbar.
+Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translation>
     </message>
 </context>
 <context>
@@ -1420,10 +3477,6 @@ Esc  Beenden</translation>
         <translation>Der Safety-Monitor prüft diese Aufzeichnung.</translation>
     </message>
     <message>
-        <source>An imported log has too little detail for a full check. It only shows that no term had two leaders.</source>
-        <translation>Ein importiertes Log reicht für eine vollständige Prüfung nicht aus. Es zeigt nur, dass kein Term zwei Leader hatte.</translation>
-    </message>
-    <message>
         <source>Lab · rewound</source>
         <translation>Labor · Rückblick</translation>
     </message>
@@ -1454,6 +3507,46 @@ Esc  Beenden</translation>
     <message>
         <source>A live cluster uses real UDP sockets, real disks and the system clock.</source>
         <translation>Ein Live-Cluster nutzt echte UDP-Sockets, echte Festplatten und die Systemuhr.</translation>
+    </message>
+    <message>
+        <source>SAFETY, LEFT</source>
+        <translation>SAFETY, LINKS</translation>
+    </message>
+    <message>
+        <source>SAFETY, RIGHT</source>
+        <translation>SAFETY, RECHTS</translation>
+    </message>
+    <message>
+        <source>Imported log</source>
+        <translation>Importiertes Log</translation>
+    </message>
+    <message>
+        <source>External · rewound</source>
+        <translation>Extern · zurückgespult</translation>
+    </message>
+    <message>
+        <source>External</source>
+        <translation>Extern</translation>
+    </message>
+    <message>
+        <source>This run belongs to another program. Only what it revealed is shown.</source>
+        <translation>Dieser Lauf stammt von einem fremden Programm. Zu sehen ist nur, was es offengelegt hat.</translation>
+    </message>
+    <message>
+        <source>Linearizability could not be decided for every key. All other properties hold.</source>
+        <translation>Die Linearisierbarkeit ließ sich nicht für jeden Schlüssel entscheiden. Alle anderen Eigenschaften sind gewahrt.</translation>
+    </message>
+    <message>
+        <source>checking…</source>
+        <translation>wird geprüft…</translation>
+    </message>
+    <message>
+        <source>No violation was found, but only the messages that Raftarium recognizes can be judged.</source>
+        <translation>Keine Verletzung gefunden. Beurteilen lassen sich aber nur Nachrichten, die Raftarium erkennt.</translation>
+    </message>
+    <message>
+        <source>partly checked</source>
+        <translation>teils geprüft</translation>
     </message>
 </context>
 <context>
@@ -1586,6 +3679,32 @@ Esc  Beenden</translation>
         <source>Close the tour. You can restart it from the Help menu.</source>
         <translation>Tour schließen. Im Menü „Hilfe“ lässt sie sich neu starten.</translation>
     </message>
+    <message>
+        <source>New to Raft? Start here</source>
+        <translation>Neu bei Raft? Hier starten</translation>
+    </message>
+</context>
+<context>
+    <name>app::TourController</name>
+    <message>
+        <source>That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons.</source>
+        <translation>Das war die Tour. Blicken Sie mit der Zeitleiste zurück oder öffnen Sie mit Strg+E die Lektionen.</translation>
+    </message>
+    <message>
+        <source>End the lesson first.</source>
+        <translation>Beenden Sie zuerst die Lektion.</translation>
+    </message>
+    <message>
+        <source>The tour needs one of Raftarium&apos;s own clusters (Ctrl+N).</source>
+        <translation>Die Tour braucht einen Raftarium-eigenen Cluster (Strg+N).</translation>
+    </message>
+</context>
+<context>
+    <name>app::Workspaces</name>
+    <message>
+        <source>Leave presenter mode first.</source>
+        <translation>Verlassen Sie zuerst den Präsentationsmodus.</translation>
+    </message>
 </context>
 <context>
     <name>app::actions</name>
@@ -1596,10 +3715,6 @@ Esc  Beenden</translation>
     <message>
         <source>New cluster…</source>
         <translation>Neuer Cluster…</translation>
-    </message>
-    <message>
-        <source>Open recording…</source>
-        <translation>Aufzeichnung öffnen…</translation>
     </message>
     <message>
         <source>Save cluster…</source>
@@ -1634,10 +3749,6 @@ Esc  Beenden</translation>
         <translation>Partition…</translation>
     </message>
     <message>
-        <source>Heal all</source>
-        <translation>Alles beheben</translation>
-    </message>
-    <message>
         <source>%1 is down.</source>
         <translation>%1 ist ausgefallen.</translation>
     </message>
@@ -1660,34 +3771,6 @@ Esc  Beenden</translation>
     <message>
         <source>Append at %1</source>
         <translation>Bei %1 anhängen</translation>
-    </message>
-    <message>
-        <source>Kill node</source>
-        <translation>Knoten abstürzen lassen</translation>
-    </message>
-    <message>
-        <source>Kill %1</source>
-        <translation>%1 abstürzen lassen</translation>
-    </message>
-    <message>
-        <source>Pause node</source>
-        <translation>Knoten anhalten</translation>
-    </message>
-    <message>
-        <source>Pause %1</source>
-        <translation>%1 anhalten</translation>
-    </message>
-    <message>
-        <source>Resume node</source>
-        <translation>Knoten fortsetzen</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>%1 fortsetzen</translation>
-    </message>
-    <message>
-        <source>Isolate node</source>
-        <translation>Knoten isolieren</translation>
     </message>
     <message>
         <source>Inspect</source>
@@ -1794,30 +3877,6 @@ Esc  Beenden</translation>
         <translation>%1 aus dem Cluster entfernen</translation>
     </message>
     <message>
-        <source>Take a snapshot</source>
-        <translation>Snapshot erstellen</translation>
-    </message>
-    <message>
-        <source>Forget the leader</source>
-        <translation>Leader vergessen</translation>
-    </message>
-    <message>
-        <source>Hold the election timer of %1</source>
-        <translation>Wahl-Timer von %1 anhalten</translation>
-    </message>
-    <message>
-        <source>Stall the disk of %1</source>
-        <translation>Platte von %1 blockieren</translation>
-    </message>
-    <message>
-        <source>Fill the disk of %1</source>
-        <translation>Platte von %1 füllen</translation>
-    </message>
-    <message>
-        <source>Wipe the disk of %1</source>
-        <translation>Platte von %1 löschen</translation>
-    </message>
-    <message>
         <source>Crash: %1</source>
         <translation>Absturz: %1</translation>
     </message>
@@ -1884,10 +3943,6 @@ Esc  Beenden</translation>
     <message>
         <source>Next caption</source>
         <translation>Nächste Erläuterung</translation>
-    </message>
-    <message>
-        <source>Set the next election timeout of %1…</source>
-        <translation>Nächsten Wahl-Timeout von %1 festlegen…</translation>
     </message>
     <message>
         <source>Experiments…</source>
@@ -2006,10 +4061,6 @@ Esc  Beenden</translation>
         <translation>Es gibt noch keinen Cluster.</translation>
     </message>
     <message>
-        <source>No lesson is open.</source>
-        <translation>Keine Lektion ist geöffnet.</translation>
-    </message>
-    <message>
         <source>Lessons…</source>
         <translation>Lektionen…</translation>
     </message>
@@ -2044,10 +4095,6 @@ Esc  Beenden</translation>
     <message>
         <source>Varies one setting over many Lab runs and plots the results, as in the paper&apos;s Figure 16.</source>
         <translation>Variiert eine Einstellung über viele Laborläufe und zeigt die Ergebnisse wie in Abbildung 16 des Papers.</translation>
-    </message>
-    <message>
-        <source>Opens a recorded run from a .raftlog file.</source>
-        <translation>Öffnet einen Lauf aus einer .raftlog-Datei.</translation>
     </message>
     <message>
         <source>Copies the disks of all nodes to a directory that you can open later.</source>
@@ -2098,14 +4145,6 @@ Esc  Beenden</translation>
         <translation>Speichert eine Beschreibung des Laufs mit Zeitstempeln als Text oder Markdown.</translation>
     </message>
     <message>
-        <source>Save as scenario…</source>
-        <translation>Als Szenario speichern…</translation>
-    </message>
-    <message>
-        <source>Saves your commands and their timing as a scenario that you can replay.</source>
-        <translation>Speichert Ihre Befehle samt Zeitpunkten als abspielbares Szenario.</translation>
-    </message>
-    <message>
         <source>Export etcd TLA+ trace…</source>
         <translation>etcd-TLA+-Trace exportieren…</translation>
     </message>
@@ -2146,14 +4185,6 @@ Esc  Beenden</translation>
         <translation>Für andere Werkzeuge exportieren</translation>
     </message>
     <message>
-        <source>Splits the nodes into groups that cannot reach each other.</source>
-        <translation>Teilt die Knoten in Gruppen, die einander nicht erreichen.</translation>
-    </message>
-    <message>
-        <source>Ends all faults, and restarts or resumes every member of the cluster.</source>
-        <translation>Beendet alle Störungen und bringt alle Mitglieder wieder zum Laufen.</translation>
-    </message>
-    <message>
         <source>There are no active faults.</source>
         <translation>Es gibt keine aktiven Störungen.</translation>
     </message>
@@ -2184,18 +4215,6 @@ Esc  Beenden</translation>
     <message>
         <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently.</source>
         <translation>Der laufende Knoten mit dem aktuellsten Log wird Leader. Committete Einträge, die dort fehlen, gehen endgültig verloren.</translation>
-    </message>
-    <message>
-        <source>Transfer leadership</source>
-        <translation>Leader-Rolle übergeben</translation>
-    </message>
-    <message>
-        <source>Transfer leadership to %1</source>
-        <translation>Leader-Rolle an %1 übergeben</translation>
-    </message>
-    <message>
-        <source>The leader brings the node up to date, then tells it to start an election.</source>
-        <translation>Der Leader bringt den Knoten auf den aktuellen Stand und lässt ihn dann eine Wahl starten.</translation>
     </message>
     <message>
         <source>%1 is already the leader.</source>
@@ -2230,38 +4249,6 @@ Esc  Beenden</translation>
         <translation>Entfernt den Knoten per Einzelserver-Änderung aus der Konfiguration. Er läuft weiter.</translation>
     </message>
     <message>
-        <source>Take a snapshot on %1</source>
-        <translation>Snapshot auf %1 erstellen</translation>
-    </message>
-    <message>
-        <source>Saves the node&apos;s state machine and compacts its log.</source>
-        <translation>Sichert die Zustandsmaschine des Knotens und kompaktiert sein Log.</translation>
-    </message>
-    <message>
-        <source>Make %1 forget the leader</source>
-        <translation>%1 den Leader vergessen lassen</translation>
-    </message>
-    <message>
-        <source>The node can then vote for a candidate without waiting for an election timeout.</source>
-        <translation>Der Knoten kann dann für einen Kandidaten stimmen, ohne einen Wahl-Timeout abzuwarten.</translation>
-    </message>
-    <message>
-        <source>Add node</source>
-        <translation>Knoten hinzufügen</translation>
-    </message>
-    <message>
-        <source>Starts a new node with an empty log. Make it a voter or learner to add it to the configuration.</source>
-        <translation>Startet einen Knoten mit leerem Log. Machen Sie ihn zum Voter oder Learner, um ihn in die Konfiguration aufzunehmen.</translation>
-    </message>
-    <message>
-        <source>Cancel membership change</source>
-        <translation>Konfigurationsänderung abbrechen</translation>
-    </message>
-    <message>
-        <source>You can cancel a change until the leader appends the new configuration.</source>
-        <translation>Eine Änderung lässt sich abbrechen, bis der Leader die neue Konfiguration anhängt.</translation>
-    </message>
-    <message>
         <source>The leader has already appended the new configuration.</source>
         <translation>Der Leader hat die neue Konfiguration bereits angehängt.</translation>
     </message>
@@ -2270,24 +4257,12 @@ Esc  Beenden</translation>
         <translation>Es läuft keine Konfigurationsänderung.</translation>
     </message>
     <message>
-        <source>Cancel leadership transfer</source>
-        <translation>Leader-Übergabe abbrechen</translation>
-    </message>
-    <message>
-        <source>The current leader remains the leader.</source>
-        <translation>Der aktuelle Leader bleibt Leader.</translation>
-    </message>
-    <message>
         <source>No leadership transfer is in progress.</source>
         <translation>Es läuft keine Leader-Übergabe.</translation>
     </message>
     <message>
         <source>Force recovery…</source>
         <translation>Wiederherstellung erzwingen…</translation>
-    </message>
-    <message>
-        <source>Elects a leader after too many disks were lost. Committed entries may be lost.</source>
-        <translation>Wählt nach dem Verlust zu vieler Festplatten einen Leader. Committete Einträge können verloren gehen.</translation>
     </message>
     <message>
         <source>%1 is already up.</source>
@@ -2304,42 +4279,6 @@ Esc  Beenden</translation>
     <message>
         <source>Sends the command to this node. A follower forwards it to the leader.</source>
         <translation>Sendet den Befehl an diesen Knoten. Ein Follower leitet ihn an den Leader weiter.</translation>
-    </message>
-    <message>
-        <source>Crashes the node. It loses its volatile state and keeps its disk.</source>
-        <translation>Der Knoten stürzt ab. Er verliert seinen flüchtigen Zustand und behält seine Festplatte.</translation>
-    </message>
-    <message>
-        <source>Restart node</source>
-        <translation>Knoten neu starten</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>%1 neu starten</translation>
-    </message>
-    <message>
-        <source>Restarts a node that is down, using the state on its disk.</source>
-        <translation>Startet einen ausgefallenen Knoten mit dem Zustand seiner Festplatte neu.</translation>
-    </message>
-    <message>
-        <source>Freezes the node. Incoming packets wait until it resumes.</source>
-        <translation>Friert den Knoten ein. Eingehende Pakete warten, bis er weiterläuft.</translation>
-    </message>
-    <message>
-        <source>The node continues and handles the packets that arrived during the pause.</source>
-        <translation>Der Knoten läuft weiter und verarbeitet die inzwischen eingetroffenen Pakete.</translation>
-    </message>
-    <message>
-        <source>Start election</source>
-        <translation>Wahl starten</translation>
-    </message>
-    <message>
-        <source>Start an election on %1</source>
-        <translation>Wahl auf %1 starten</translation>
-    </message>
-    <message>
-        <source>Makes the node&apos;s election timer expire now.</source>
-        <translation>Lässt den Wahl-Timer des Knotens sofort ablaufen.</translation>
     </message>
     <message>
         <source>Shows the node&apos;s full state in the Inspector.</source>
@@ -2374,212 +4313,12 @@ Esc  Beenden</translation>
         <translation>Diese Störung ist bereits aktiv.</translation>
     </message>
     <message>
-        <source>Isolate %1</source>
-        <translation>%1 isolieren</translation>
-    </message>
-    <message>
-        <source>Cuts all links to and from the node.</source>
-        <translation>Trennt alle Verbindungen vom und zum Knoten.</translation>
-    </message>
-    <message>
-        <source>Cut incoming links</source>
-        <translation>Eingehende Verbindungen trennen</translation>
-    </message>
-    <message>
-        <source>Cut links to %1</source>
-        <translation>Verbindungen zu %1 trennen</translation>
-    </message>
-    <message>
-        <source>The node can send messages but receives none.</source>
-        <translation>Der Knoten kann senden, empfängt aber nichts.</translation>
-    </message>
-    <message>
-        <source>Cut outgoing links</source>
-        <translation>Ausgehende Verbindungen trennen</translation>
-    </message>
-    <message>
-        <source>Cut links from %1</source>
-        <translation>Verbindungen von %1 trennen</translation>
-    </message>
-    <message>
-        <source>The node receives messages, but its own messages are dropped.</source>
-        <translation>Der Knoten empfängt Nachrichten, seine eigenen werden aber verworfen.</translation>
-    </message>
-    <message>
-        <source>Slow down disk</source>
-        <translation>Platte verlangsamen</translation>
-    </message>
-    <message>
-        <source>Slow down the disk of %1</source>
-        <translation>Platte von %1 verlangsamen</translation>
-    </message>
-    <message>
-        <source>Sets how long each write and its fsync take (default: %1).</source>
-        <translation>Legt die Dauer jedes Schreibvorgangs samt fsync fest (Standard: %1).</translation>
-    </message>
-    <message>
-        <source>Slow down node</source>
-        <translation>Knoten verlangsamen</translation>
-    </message>
-    <message>
-        <source>Slow down %1</source>
-        <translation>%1 verlangsamen</translation>
-    </message>
-    <message>
-        <source>Sets how long the node takes to handle each message, timer or request (default: %1).</source>
-        <translation>Legt fest, wie lange der Knoten pro Nachricht, Timer oder Anfrage braucht (Standard: %1).</translation>
-    </message>
-    <message>
-        <source>Hold election timer</source>
-        <translation>Wahl-Timer anhalten</translation>
-    </message>
-    <message>
-        <source>The timer does not expire until you heal the fault.</source>
-        <translation>Der Timer läuft erst ab, wenn Sie die Störung beheben.</translation>
-    </message>
-    <message>
-        <source>Speed up clock</source>
-        <translation>Uhr beschleunigen</translation>
-    </message>
-    <message>
-        <source>Speed up the clock of %1</source>
-        <translation>Uhr von %1 beschleunigen</translation>
-    </message>
-    <message>
-        <source>Clock drift: the node&apos;s timers expire early (default speed: %1).</source>
-        <translation>Uhrendrift: Die Timer des Knotens laufen zu früh ab (Standardtempo: %1).</translation>
-    </message>
-    <message>
-        <source>Slow down clock</source>
-        <translation>Uhr verlangsamen</translation>
-    </message>
-    <message>
-        <source>Slow down the clock of %1</source>
-        <translation>Uhr von %1 verlangsamen</translation>
-    </message>
-    <message>
-        <source>Clock drift: the node&apos;s timers and its lease expire late (default speed: %1).</source>
-        <translation>Uhrendrift: Timer und Lease des Knotens laufen zu spät ab (Standardtempo: %1).</translation>
-    </message>
-    <message>
-        <source>Skew clock</source>
-        <translation>Uhr verstellen</translation>
-    </message>
-    <message>
-        <source>Skew the clock of %1</source>
-        <translation>Uhr von %1 verstellen</translation>
-    </message>
-    <message>
-        <source>Sets the node&apos;s wall clock ahead (default: %1). Raft does not depend on wall clocks.</source>
-        <translation>Stellt die Uhrzeit des Knotens vor (Standard: %1). Raft hängt nicht von der Uhrzeit ab.</translation>
-    </message>
-    <message>
-        <source>Stall disk</source>
-        <translation>Platte blockieren</translation>
-    </message>
-    <message>
-        <source>No write becomes durable until you heal the fault.</source>
-        <translation>Nichts wird persistent, bis Sie die Störung beheben.</translation>
-    </message>
-    <message>
-        <source>Lose writes on crash</source>
-        <translation>Schreibverlust bei Absturz</translation>
-    </message>
-    <message>
-        <source>Lose writes when %1 crashes</source>
-        <translation>Schreibverlust bei Absturz von %1</translation>
-    </message>
-    <message>
-        <source>When the node is killed, it loses all writes that are not yet durable.</source>
-        <translation>Beim Absturz verliert der Knoten alles, was noch nicht persistent ist.</translation>
-    </message>
-    <message>
-        <source>Torn write on crash</source>
-        <translation>Torn Write bei Absturz</translation>
-    </message>
-    <message>
-        <source>Torn write when %1 crashes</source>
-        <translation>Torn Write bei Absturz von %1</translation>
-    </message>
-    <message>
-        <source>When the node is killed, only part of its current write reaches the disk.</source>
-        <translation>Beim Absturz erreicht nur ein Teil des laufenden Schreibvorgangs die Festplatte.</translation>
-    </message>
-    <message>
-        <source>Fill disk</source>
-        <translation>Platte füllen</translation>
-    </message>
-    <message>
-        <source>The next write fails because the disk is full, and the node stops.</source>
-        <translation>Der nächste Schreibvorgang scheitert an der vollen Festplatte, und der Knoten stoppt.</translation>
-    </message>
-    <message>
-        <source>Break disk</source>
-        <translation>Platte ausfallen lassen</translation>
-    </message>
-    <message>
-        <source>Break the disk of %1</source>
-        <translation>Platte von %1 ausfallen lassen</translation>
-    </message>
-    <message>
-        <source>The next write fails with an I/O error, and the node stops.</source>
-        <translation>Der nächste Schreibvorgang scheitert mit einem E/A-Fehler, und der Knoten stoppt.</translation>
-    </message>
-    <message>
-        <source>Corrupt disk</source>
-        <translation>Platte beschädigen</translation>
-    </message>
-    <message>
-        <source>Corrupt the disk of %1</source>
-        <translation>Platte von %1 beschädigen</translation>
-    </message>
-    <message>
-        <source>The node detects the damage when it restarts, and stays down.</source>
-        <translation>Der Knoten erkennt den Schaden beim Neustart und bleibt aus.</translation>
-    </message>
-    <message>
-        <source>Make disk lie</source>
-        <translation>Platte lügen lassen</translation>
-    </message>
-    <message>
-        <source>Make the disk of %1 lie</source>
-        <translation>Platte von %1 lügen lassen</translation>
-    </message>
-    <message>
-        <source>The disk reports writes as durable too early (default: %1). Raft assumes that this never happens.</source>
-        <translation>Die Festplatte meldet Daten zu früh als persistent (Standard: %1). Raft nimmt an, dass das nie passiert.</translation>
-    </message>
-    <message>
-        <source>Roll back disk</source>
-        <translation>Platte zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Roll back the disk of %1</source>
-        <translation>Platte von %1 zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Kills the node and undoes its last writes (default: %1). Raft assumes that this never happens.</source>
-        <translation>Lässt den Knoten abstürzen und nimmt seine letzten Schreibvorgänge zurück (Standard: %1). Raft nimmt an, dass das nie passiert.</translation>
-    </message>
-    <message>
-        <source>Wipe disk</source>
-        <translation>Festplatte löschen</translation>
-    </message>
-    <message>
-        <source>Kills the node and erases its disk. After a restart, it cannot vote until it has recovered.</source>
-        <translation>Lässt den Knoten abstürzen und löscht seine Festplatte. Nach dem Neustart stimmt er erst ab, wenn er wiederhergestellt ist.</translation>
-    </message>
-    <message>
         <source>More faults</source>
         <translation>Weitere Störungen</translation>
     </message>
     <message>
         <source>Set next election timeout…</source>
         <translation>Nächsten Wahl-Timeout festlegen…</translation>
-    </message>
-    <message>
-        <source>Replaces the node&apos;s next random timeout with a value that you choose.</source>
-        <translation>Ersetzt den nächsten zufälligen Timeout des Knotens durch Ihren Wert.</translation>
     </message>
     <message>
         <source>Crash points</source>
@@ -2589,10 +4328,6 @@ Esc  Beenden</translation>
         <source>Crash %1: %2</source>
         <comment>node, when</comment>
         <translation>Absturz von %1: %2</translation>
-    </message>
-    <message>
-        <source>The node crashes the next time it reaches this point.</source>
-        <translation>Der Knoten stürzt ab, sobald er diesen Punkt erreicht.</translation>
     </message>
     <message>
         <source>“%1” is not a valid value.</source>
@@ -2614,102 +4349,6 @@ Esc  Beenden</translation>
         <source>Heal “%1” on %2</source>
         <comment>fault, nodes</comment>
         <translation>„%1“ auf %2 beheben</translation>
-    </message>
-    <message>
-        <source>Cut link</source>
-        <translation>Verbindung trennen</translation>
-    </message>
-    <message>
-        <source>Drops all packets between two nodes. “S1 -&gt; S2” cuts one direction only.</source>
-        <translation>Verwirft alle Pakete zwischen zwei Knoten. „S1 -&gt; S2“ trennt nur eine Richtung.</translation>
-    </message>
-    <message>
-        <source>Flap link</source>
-        <translation>Verbindung flattern lassen</translation>
-    </message>
-    <message>
-        <source>Cuts and restores a link repeatedly. The default is “for 500ms every 1s”.</source>
-        <translation>Trennt eine Verbindung immer wieder kurz. Standard ist „for 500ms every 1s“.</translation>
-    </message>
-    <message>
-        <source>Hold link</source>
-        <translation>Pakete einer Verbindung zurückhalten</translation>
-    </message>
-    <message>
-        <source>Packets between two nodes wait until you release the link.</source>
-        <translation>Pakete zwischen zwei Knoten warten, bis Sie die Verbindung freigeben.</translation>
-    </message>
-    <message>
-        <source>Set network delay</source>
-        <translation>Netzlatenz festlegen</translation>
-    </message>
-    <message>
-        <source>The time that a packet takes to arrive. Name nodes to change only their links.</source>
-        <translation>Die Laufzeit eines Pakets. Nennen Sie Knoten, um nur deren Verbindungen zu ändern.</translation>
-    </message>
-    <message>
-        <source>Set jitter</source>
-        <translation>Jitter festlegen</translation>
-    </message>
-    <message>
-        <source>How much the delay varies from packet to packet.</source>
-        <translation>Wie stark die Verzögerung von Paket zu Paket schwankt.</translation>
-    </message>
-    <message>
-        <source>Add extra delay</source>
-        <translation>Zusätzlich verzögern</translation>
-    </message>
-    <message>
-        <source>Adds a fixed time to the current delay.</source>
-        <translation>Erhöht die aktuelle Verzögerung um eine feste Zeit.</translation>
-    </message>
-    <message>
-        <source>Set packet loss</source>
-        <translation>Paketverlust festlegen</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is dropped.</source>
-        <translation>Die Wahrscheinlichkeit, dass ein Paket verworfen wird.</translation>
-    </message>
-    <message>
-        <source>Set burst loss</source>
-        <translation>Burst-Verlust festlegen</translation>
-    </message>
-    <message>
-        <source>The probability that a packet starts a burst of about five dropped packets.</source>
-        <translation>Die Wahrscheinlichkeit, dass mit einem Paket eine Serie von etwa fünf Verlusten beginnt.</translation>
-    </message>
-    <message>
-        <source>Duplicate packets</source>
-        <translation>Pakete duplizieren</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is duplicated.</source>
-        <translation>Die Wahrscheinlichkeit, dass ein Paket dupliziert wird.</translation>
-    </message>
-    <message>
-        <source>Reorder packets</source>
-        <translation>Pakete umordnen</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is overtaken by the next one.</source>
-        <translation>Die Wahrscheinlichkeit, dass ein Paket vom nächsten überholt wird.</translation>
-    </message>
-    <message>
-        <source>Corrupt packets</source>
-        <translation>Pakete beschädigen</translation>
-    </message>
-    <message>
-        <source>The probability that a packet is damaged and fails its checksum.</source>
-        <translation>Die Wahrscheinlichkeit, dass ein Paket beschädigt wird und seine Prüfsumme nicht stimmt.</translation>
-    </message>
-    <message>
-        <source>Limit bandwidth</source>
-        <translation>Bandbreite begrenzen</translation>
-    </message>
-    <message>
-        <source>The number of packets per second that a link can carry.</source>
-        <translation>Wie viele Pakete pro Sekunde eine Verbindung übertragen kann.</translation>
     </message>
     <message>
         <source>A probability cannot exceed 100%.</source>
@@ -2866,10 +4505,6 @@ Esc  Beenden</translation>
     <message>
         <source>Lessons</source>
         <translation>Lektionen</translation>
-    </message>
-    <message>
-        <source>Lesson %1: %2</source>
-        <translation>Lektion %1: %2</translation>
     </message>
     <message>
         <source>Dark theme</source>
@@ -3392,10 +5027,6 @@ Esc  Beenden</translation>
         <translation>Präsentationsmodus</translation>
     </message>
     <message>
-        <source>Show the cluster, caption and timeline full screen in large type. Works with a presentation remote; Esc exits.</source>
-        <translation>Zeigt Cluster, Erläuterung und Zeitleiste im Vollbild mit großer Schrift. Per Presenter bedienbar; Esc beendet.</translation>
-    </message>
-    <message>
         <source>Workspace</source>
         <translation>Arbeitsbereich</translation>
     </message>
@@ -3426,6 +5057,188 @@ Esc  Beenden</translation>
     <message>
         <source>Before you continue, restart and reconnect all nodes, including the wiped ones.</source>
         <translation>Zuvor alle Knoten neu starten und verbinden, auch die mit gelöschter Platte.</translation>
+    </message>
+    <message>
+        <source>Use %1 rules</source>
+        <comment>a rule set</comment>
+        <translation>Regelsatz „%1“ verwenden</translation>
+    </message>
+    <message>
+        <source>Next election timeout</source>
+        <translation>Nächster Wahl-Timeout</translation>
+    </message>
+    <message>
+        <source>Next election timeout of %1, in milliseconds:</source>
+        <translation>Nächster Wahl-Timeout von %1 in Millisekunden:</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>Öffnen…</translation>
+    </message>
+    <message>
+        <source>Opens recordings, other programs&apos; logs, a lesson, an exercise or a submission.</source>
+        <translation>Öffnet Aufzeichnungen, Logs fremder Programme, eine Lektion, eine Übung oder eine Abgabe.</translation>
+    </message>
+    <message>
+        <source>Choose another run…</source>
+        <translation>Anderen Lauf wählen…</translation>
+    </message>
+    <message>
+        <source>Reads the imported log again and lists its tests.</source>
+        <translation>Liest das importierte Log erneut und listet seine Tests auf.</translation>
+    </message>
+    <message>
+        <source>No imported log is open.</source>
+        <translation>Es ist kein importiertes Log geöffnet.</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s disks cannot be saved. Record the run instead.</source>
+        <translation>Die Platten eines fremden Programms lassen sich nicht speichern. Zeichnen Sie stattdessen den Lauf auf.</translation>
+    </message>
+    <message>
+        <source>Wait until the recording has been read.</source>
+        <translation>Warten Sie, bis die Aufzeichnung gelesen ist.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+    <message>
+        <source>Export run as web page…</source>
+        <translation>Lauf als Webseite exportieren…</translation>
+    </message>
+    <message>
+        <source>Saves the run as one HTML file that plays offline in any browser.</source>
+        <translation>Speichert den Lauf als einzelne HTML-Datei, die offline in jedem Browser läuft.</translation>
+    </message>
+    <message>
+        <source>Lesson: %1</source>
+        <translation>Lektion: %1</translation>
+    </message>
+    <message>
+        <source>%1 Default: %2.</source>
+        <comment>a description, a value</comment>
+        <translation>%1 Standard: %2.</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>Tastenkürzel</translation>
+    </message>
+    <message>
+        <source>Point at a node, a message, a link or an entry, and press F1.</source>
+        <translation>Zeigen Sie auf einen Knoten, eine Nachricht, eine Verbindung oder einen Eintrag und drücken Sie F1.</translation>
+    </message>
+    <message>
+        <source>New lesson</source>
+        <translation>Neue Lektion</translation>
+    </message>
+    <message>
+        <source>Starts five nodes in the Lab and opens the editor for lessons and exercises.</source>
+        <translation>Startet fünf Knoten im Labor und öffnet den Editor für Lektionen und Übungen.</translation>
+    </message>
+    <message>
+        <source>New lesson from this run</source>
+        <translation>Neue Lektion aus diesem Lauf</translation>
+    </message>
+    <message>
+        <source>Opens your commands in the lesson editor, where you can add captions and save them as a scenario.</source>
+        <translation>Öffnet Ihre Befehle im Lektionseditor, wo Sie sie erläutern und als Szenario speichern können.</translation>
+    </message>
+    <message>
+        <source>Edit lesson</source>
+        <translation>Lektion bearbeiten</translation>
+    </message>
+    <message>
+        <source>Opens the current lesson or exercise in the editor.</source>
+        <translation>Öffnet die aktuelle Lektion oder Übung im Editor.</translation>
+    </message>
+    <message>
+        <source>Save lesson as…</source>
+        <translation>Lektion speichern unter…</translation>
+    </message>
+    <message>
+        <source>Saves the lesson in the editor under a new name.</source>
+        <translation>Speichert die Lektion im Editor unter neuem Namen.</translation>
+    </message>
+    <message>
+        <source>Export lesson as web page…</source>
+        <translation>Lektion als Webseite exportieren…</translation>
+    </message>
+    <message>
+        <source>Saves the current lesson as one file that plays in a browser.</source>
+        <translation>Speichert die aktuelle Lektion als einzelne Datei, die im Browser läuft.</translation>
+    </message>
+    <message>
+        <source>Export course as web page…</source>
+        <translation>Kurs als Webseite exportieren…</translation>
+    </message>
+    <message>
+        <source>Saves all lessons of the current course as one file that plays in a browser.</source>
+        <translation>Speichert alle Lektionen des aktuellen Kurses in einer Datei, die im Browser läuft.</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons</source>
+        <translation>&amp;Lektionen</translation>
+    </message>
+    <message>
+        <source>Introduction to Raft</source>
+        <translation>Einführung in Raft</translation>
+    </message>
+    <message>
+        <source>Explains Raft from the beginning, in about ten minutes.</source>
+        <translation>Erklärt Raft von Grund auf in etwa zehn Minuten.</translation>
+    </message>
+    <message>
+        <source>Open lesson file…</source>
+        <translation>Lektionsdatei öffnen…</translation>
+    </message>
+    <message>
+        <source>Opens a lesson, an exercise or a student&apos;s submission.</source>
+        <translation>Öffnet eine Lektion, eine Übung oder eine Abgabe.</translation>
+    </message>
+    <message>
+        <source>Reset progress…</source>
+        <translation>Fortschritt zurücksetzen…</translation>
+    </message>
+    <message>
+        <source>Marks all lessons and exercises as not completed.</source>
+        <translation>Markiert alle Lektionen und Übungen als nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Hand in…</source>
+        <translation>Abgeben…</translation>
+    </message>
+    <message>
+        <source>Saves your moves and answers as a file for your lecturer.</source>
+        <translation>Speichert Ihre Züge und Antworten als Datei für Ihre Lehrperson.</translation>
+    </message>
+    <message>
+        <source>Show solution</source>
+        <translation>Lösung zeigen</translation>
+    </message>
+    <message>
+        <source>Replaces your attempt with the author&apos;s solution.</source>
+        <translation>Ersetzt Ihren Versuch durch die Musterlösung.</translation>
+    </message>
+    <message>
+        <source>Shows the cluster, logs and caption full screen in large type. Works with a presentation remote; Esc exits.</source>
+        <translation>Zeigt Cluster, Logs und Erläuterung im Vollbild mit großer Schrift. Per Presenter bedienbar; Esc beendet.</translation>
+    </message>
+    <message>
+        <source>Elections</source>
+        <translation>Wahlen</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>Replikation</translation>
+    </message>
+    <message>
+        <source>Heartbeats</source>
+        <translation>Heartbeats</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <translation>Snapshots</translation>
     </message>
 </context>
 <context>
@@ -3509,6 +5322,14 @@ Esc  Beenden</translation>
     <message>
         <source>Reason: %1</source>
         <translation>Grund: %1</translation>
+    </message>
+    <message>
+        <source>Nothing was opened.</source>
+        <translation>Es wurde nichts geöffnet.</translation>
+    </message>
+    <message>
+        <source>Choose a recording, a log, a lesson, an exercise or a submission.</source>
+        <translation>Wählen Sie eine Aufzeichnung, ein Log, eine Lektion, eine Übung oder eine Abgabe.</translation>
     </message>
 </context>
 <context>
@@ -3655,6 +5476,230 @@ Esc  Beenden</translation>
     <message>
         <source>without PreVote</source>
         <translation>ohne PreVote</translation>
+    </message>
+</context>
+<context>
+    <name>app::page</name>
+    <message>
+        <source>down</source>
+        <translation>ausgefallen</translation>
+    </message>
+    <message>
+        <source>role unknown</source>
+        <translation>Rolle unbekannt</translation>
+    </message>
+    <message>
+        <source>%1, paused</source>
+        <comment>a role</comment>
+        <translation>%1, angehalten</translation>
+    </message>
+    <message>
+        <source>there is nothing in this range; the run ends at %1</source>
+        <translation>dieser Bereich ist leer; der Lauf endet bei %1</translation>
+    </message>
+    <message>
+        <source>the export was canceled</source>
+        <translation>der Export wurde abgebrochen</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>Committet</translation>
+    </message>
+    <message>
+        <source>Uncommitted</source>
+        <translation>Nicht committet</translation>
+    </message>
+    <message>
+        <source>Not yet on disk</source>
+        <translation>Nicht persistent</translation>
+    </message>
+    <message>
+        <source>Violations</source>
+        <translation>Verletzungen</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>This recording does not contain the nodes&apos; logs.</source>
+        <translation>Diese Aufzeichnung enthält die Logs der Knoten nicht.</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
+    </message>
+    <message>
+        <source>Numbers and colors show the term. A node&apos;s outer ring is its election timer.</source>
+        <translation>Zahlen und Farben zeigen den Term. Der äußere Ring ist der Wahl-Timer.</translation>
+    </message>
+    <message>
+        <source>Keys: Space plays, the arrow keys go back and forward, and comma and period step through events.</source>
+        <translation>Tasten: Die Leertaste spielt ab, die Pfeiltasten gehen zurück und vor, Komma und Punkt von Ereignis zu Ereignis.</translation>
+    </message>
+    <message>
+        <source>Vote granted</source>
+        <translation>Stimme gegeben</translation>
+    </message>
+    <message>
+        <source>Vote denied</source>
+        <translation>Stimme verweigert</translation>
+    </message>
+    <message>
+        <source>Entries accepted</source>
+        <translation>Einträge bestätigt</translation>
+    </message>
+    <message>
+        <source>Entries rejected</source>
+        <translation>Einträge abgelehnt</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>Heartbeat</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>Client request</source>
+        <translation>Client-Anfrage</translation>
+    </message>
+    <message>
+        <source>Lost message</source>
+        <translation>Verlorene Nachricht</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Abspielen</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Previous event</source>
+        <translation>Vorheriges Ereignis</translation>
+    </message>
+    <message>
+        <source>Next event</source>
+        <translation>Nächstes Ereignis</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Show answer</source>
+        <translation>Antwort zeigen</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>Nächste Lektion</translation>
+    </message>
+    <message>
+        <source>Next variant</source>
+        <translation>Nächste Variante</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>Neu beginnen</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>Tempo</translation>
+    </message>
+    <message>
+        <source>Variant</source>
+        <translation>Variante</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Switch between light and dark</source>
+        <translation>Zwischen Hell und Dunkel wechseln</translation>
+    </message>
+    <message>
+        <source>Copy a link to this instant</source>
+        <translation>Link zu diesem Zeitpunkt kopieren</translation>
+    </message>
+    <message>
+        <source>Link copied</source>
+        <translation>Link kopiert</translation>
+    </message>
+    <message>
+        <source>Correct.</source>
+        <translation>Richtig.</translation>
+    </message>
+    <message>
+        <source>Not quite.</source>
+        <translation>Nicht ganz.</translation>
+    </message>
+    <message>
+        <source>Takeaway</source>
+        <translation>Fazit</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>Übung</translation>
+    </message>
+    <message>
+        <source>Hint %1</source>
+        <translation>Tipp %1</translation>
+    </message>
+    <message>
+        <source>Moves allowed: %1</source>
+        <translation>Erlaubte Züge: %1</translation>
+    </message>
+    <message>
+        <source>Save this exercise to solve it in Raftarium</source>
+        <translation>Übung speichern, um sie in Raftarium zu lösen</translation>
+    </message>
+    <message>
+        <source>This page needs a current browser with JavaScript.</source>
+        <translation>Diese Seite braucht einen aktuellen Browser mit JavaScript.</translation>
+    </message>
+    <message>
+        <source>Standard</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>the lesson is too long for a web page; shorten it, or record it and export a range of the recording</source>
+        <translation>die Lektion ist zu lang für eine Webseite; kürzen Sie sie, oder zeichnen Sie sie auf und exportieren Sie einen Ausschnitt</translation>
+    </message>
+    <message>
+        <source>A Raft run</source>
+        <translation>Ein Raft-Lauf</translation>
     </message>
 </context>
 <context>
@@ -3841,10 +5886,6 @@ Esc  Beenden</translation>
         <translation>Ein echter Raft-Cluster in einem Fenster: zusehen, stören, verstehen.</translation>
     </message>
     <message>
-        <source>A .raftlog file to open instead of a live cluster.</source>
-        <translation>Eine .raftlog-Datei, die statt eines laufenden Clusters geöffnet wird.</translation>
-    </message>
-    <message>
         <source>Bind to this address instead of loopback; needs --key-file.</source>
         <translation>An diese Adresse statt an Loopback binden; braucht --key-file.</translation>
     </message>
@@ -3881,10 +5922,6 @@ Esc  Beenden</translation>
         <translation>--size: erwartet wird etwas wie 1440x900</translation>
     </message>
     <message>
-        <source>Only one recording can be opened at a time.</source>
-        <translation>Es lässt sich nur eine Aufzeichnung auf einmal öffnen.</translation>
-    </message>
-    <message>
         <source>--rate: expected a number from 0.001 to 100000, or max</source>
         <translation>--rate: erwartet wird eine Zahl von 0.001 bis 100000 oder max</translation>
     </message>
@@ -3905,40 +5942,16 @@ Esc  Beenden</translation>
         <translation>Es gibt kein Display für das Fenster. Mit raftarium-cli live läuft derselbe Cluster im Terminal.</translation>
     </message>
     <message>
-        <source>Run in the Lab, with virtual time and simulated disks. The same seed gives the same run.</source>
-        <translation>Im Labor starten, mit virtueller Zeit und simulierten Festplatten. Derselbe Seed ergibt denselben Lauf.</translation>
-    </message>
-    <message>
-        <source>Number of nodes, 1 to 50.</source>
-        <translation>Anzahl der Knoten, 1 bis 50.</translation>
-    </message>
-    <message>
         <source>Store the nodes&apos; disks in this directory. If it contains a cluster, reopen that cluster.</source>
         <translation>Die Festplatten in diesem Ordner ablegen. Enthält er einen Cluster, wird dieser geöffnet.</translation>
-    </message>
-    <message>
-        <source>Speed relative to real time, 0.001 to 10. The Lab also accepts higher speeds, or max.</source>
-        <translation>Tempo relativ zur Echtzeit, 0.001 bis 10. Im Labor auch mehr oder max.</translation>
     </message>
     <message>
         <source>Random seed for timeouts and the network. The default is random, or 1 in the Lab.</source>
         <translation>Seed für Timeouts und Netz. Standard: zufällig, im Labor 1.</translation>
     </message>
     <message>
-        <source>Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed.</source>
-        <translation>Regelsatz: figure-2 oder production. Standard ist Ihre letzte Wahl im Fenster (anfangs figure-2), mit --seed production.</translation>
-    </message>
-    <message>
-        <source>Start paused.</source>
-        <translation>Angehalten starten.</translation>
-    </message>
-    <message>
         <source>File with the key that authenticates every packet (at least 16 bytes).</source>
         <translation>Datei mit dem Schlüssel, der jedes Paket authentifiziert (mindestens 16 Bytes).</translation>
-    </message>
-    <message>
-        <source>Play a scenario in the Lab: a file, or the name or number of a lesson.</source>
-        <translation>Ein Szenario im Labor abspielen: eine Datei oder Name bzw. Nummer einer Lektion.</translation>
     </message>
     <message>
         <source>Color theme: dark, light, high-contrast or system.</source>
@@ -3975,6 +5988,82 @@ Esc  Beenden</translation>
     <message>
         <source>--scenario: expected a file or the name of a lesson</source>
         <translation>--scenario: erwartet wird eine Datei oder der Name einer Lektion</translation>
+    </message>
+    <message>
+        <source>New cluster</source>
+        <translation>Neuer Cluster</translation>
+    </message>
+    <message>
+        <source>Number of nodes, 1 to 50. With --exec and --etcd, the default is 3.</source>
+        <translation>Anzahl der Knoten, 1 bis 50. Mit --exec und --etcd ist der Standard 3.</translation>
+    </message>
+    <message>
+        <source>Run in the Lab, in virtual time. The same seed gives the same run.</source>
+        <translation>Im Labor in virtueller Zeit ausführen. Derselbe Seed ergibt denselben Lauf.</translation>
+    </message>
+    <message>
+        <source>Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed. A saved cluster keeps its rules unless you give this option.</source>
+        <translation>Regelsatz: figure-2 oder production. Standard ist Ihre letzte Wahl im Fenster (anfangs figure-2), mit --seed production. Ohne diese Option behält ein gespeicherter Cluster seine Regeln.</translation>
+    </message>
+    <message>
+        <source>Speed, 0.001 to 10 times real time. The Lab accepts up to 100000, or max.</source>
+        <translation>Tempo, 0.001- bis 10-fache Echtzeit. Das Labor erlaubt bis zu 100000 oder max.</translation>
+    </message>
+    <message>
+        <source>Start paused. Until you finish or close the tour, this is the default unless you give --lab, --data, --rate, --seed or --listen.</source>
+        <translation>Angehalten starten. Bis Sie die Tour beenden oder schließen, ist das der Standard, außer mit --lab, --data, --rate, --seed oder --listen.</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>Lektionen</translation>
+    </message>
+    <message>
+        <source>Play a scenario file, or a lesson by name or number.</source>
+        <translation>Eine Szenariodatei oder Lektion (Name oder Nummer) abspielen.</translation>
+    </message>
+    <message>
+        <source>Your own Raft</source>
+        <translation>Ihr eigenes Raft</translation>
+    </message>
+    <message>
+        <source>Watch the tests of an MIT 6.5840 lab. The command follows --.</source>
+        <translation>Die Tests eines Labs aus MIT 6.5840 beobachten. Der Befehl folgt auf --.</translation>
+    </message>
+    <message>
+        <source>Run nodes that speak Maelstrom&apos;s protocol. The program&apos;s arguments follow --.</source>
+        <translation>Knoten mit Maelstrom-Protokoll ausführen. Die Programmargumente folgen auf --.</translation>
+    </message>
+    <message>
+        <source>Run real etcd members. Another etcd program and its options may follow --.</source>
+        <translation>Echte etcd-Mitglieder ausführen. Auf -- kann ein anderes etcd-Programm samt Optionen folgen.</translation>
+    </message>
+    <message>
+        <source>Window</source>
+        <translation>Fenster</translation>
+    </message>
+    <message>
+        <source>Show the version.</source>
+        <translation>Die Version anzeigen.</translation>
+    </message>
+    <message>
+        <source>A FILE is a recording, a log, a lesson, an exercise, a submission or a folder.
+In the window, Space plays or pauses, Ctrl+K finds any action, and Ctrl+F1 lists the shortcuts.
+The exit status is 0 when the window is closed, 1 if there is no display, and 2 for invalid arguments.</source>
+        <translation>FILE ist eine Aufzeichnung, ein Log, eine Lektion, eine Übung, eine Abgabe oder ein Ordner.
+Im Fenster spielt die Leertaste ab oder hält an, Strg+K findet jede Aktion, und Strg+F1 zeigt die Tastenkürzel.
+Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.</translation>
+    </message>
+    <message>
+        <source>--%1: needs --tap, --exec or --etcd</source>
+        <translation>--%1: braucht --tap, --exec oder --etcd</translation>
+    </message>
+    <message>
+        <source>--%1: cannot be used with --%2</source>
+        <translation>--%1: nicht mit --%2 kombinierbar</translation>
+    </message>
+    <message>
+        <source>--nodes: a lab&apos;s tests choose their own number of nodes; add --play</source>
+        <translation>--nodes: Die Tests eines Labs wählen ihre Knotenzahl selbst; ergänzen Sie --play</translation>
     </message>
 </context>
 <context>
@@ -4067,6 +6156,94 @@ Esc  Beenden</translation>
     <message>
         <source>late or replayed</source>
         <translation>verspätet oder wiederholt</translation>
+    </message>
+    <message>
+        <source>Unknown option &apos;%1&apos;.</source>
+        <translation>Unbekannte Option „%1“.</translation>
+    </message>
+    <message>
+        <source>unexpected argument “%1”; see %2 --help</source>
+        <translation>unerwartetes Argument „%1“; siehe %2 --help</translation>
+    </message>
+    <message>
+        <source>--%1: expected one of %2</source>
+        <translation>--%1: erwartet wird einer der Werte %2</translation>
+    </message>
+    <message>
+        <source>--%1: expected a number from %2 to %3</source>
+        <translation>--%1: erwartet wird eine Zahl von %2 bis %3</translation>
+    </message>
+    <message>
+        <source>--field %1: expected your name, “=”, and one of %2.</source>
+        <translation>--field %1: erwartet werden Ihr Bezeichner, „=“ und einer der Werte %2.</translation>
+    </message>
+    <message>
+        <source>--%1 does not apply to this kind of cluster</source>
+        <translation>--%1 gilt nicht für diese Art von Cluster</translation>
+    </message>
+    <message>
+        <source>Your Raft</source>
+        <translation>Ihr Raft</translation>
+    </message>
+    <message>
+        <source>Run the lab&apos;s Raft without tests, for your faults.</source>
+        <translation>Das Raft des Labs ohne Tests ausführen, für eigene Störungen.</translation>
+    </message>
+    <message>
+        <source>Repeat the tests, and keep the run that fails.</source>
+        <translation>Die Tests wiederholen und den fehlgeschlagenen Lauf behalten.</translation>
+    </message>
+    <message>
+        <source>The limit for --until-failure.</source>
+        <translation>Das Limit für --until-failure.</translation>
+    </message>
+    <message>
+        <source>The nodes persist their state: allow kills. Each node finds a directory of its own in $RAFTARIUM_DATA.</source>
+        <translation>Die Knoten persistieren ihren Zustand: Abstürze erlauben. Jeder Knoten findet in $RAFTARIUM_DATA ein eigenes Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>Random client requests per second, or 0 for none.</source>
+        <translation>Zufällige Client-Anfragen pro Sekunde, 0 für keine.</translation>
+    </message>
+    <message>
+        <source>Give the Figure 2 name of a field or message. Example: --field Epoch=term. May be repeated.</source>
+        <translation>Angeben, wie ein Feld oder eine Nachricht in Abbildung 2 heißt. Beispiel: --field Epoch=term. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>--play and --until-failure cannot be used together</source>
+        <translation>--play und --until-failure sind nicht kombinierbar</translation>
+    </message>
+    <message>
+        <source>%1 s left</source>
+        <translation>noch %1 s</translation>
+    </message>
+    <message>
+        <source>%1 min left</source>
+        <translation>noch %1 min</translation>
+    </message>
+    <message>
+        <source>Default: %1.</source>
+        <translation>Standard: %1.</translation>
+    </message>
+    <message>
+        <source>Usage: %1 %2</source>
+        <translation>Aufruf: %1 %2</translation>
+    </message>
+    <message>
+        <source>Usage: %1 [options] %2</source>
+        <translation>Aufruf: %1 [Optionen] %2</translation>
+    </message>
+    <message>
+        <source>Examples:</source>
+        <translation>Beispiele:</translation>
+    </message>
+    <message>
+        <source>More: %1 --help-all</source>
+        <translation>Mehr: %1 --help-all</translation>
+    </message>
+    <message>
+        <source>More: --help-all, or raftarium-cli help %1</source>
+        <translation>Mehr: --help-all oder raftarium-cli help %1</translation>
     </message>
 </context>
 <context>
@@ -4246,65 +6423,52 @@ Esc  Beenden</translation>
 <context>
     <name>cli</name>
     <message>
-        <source>there is no command “%1”; raftarium-cli --help lists them</source>
-        <translation>es gibt keinen Befehl „%1“; raftarium-cli --help zählt sie auf</translation>
-    </message>
-    <message>
         <source>standard output cannot be written: %1</source>
         <translation>die Standardausgabe lässt sich nicht schreiben: %1</translation>
-    </message>
-    <message>
-        <source>Show this help.</source>
-        <translation>Diese Hilfe anzeigen.</translation>
-    </message>
-    <message>
-        <source>Usage: raftarium-cli COMMAND [options]
-
-  live           run a real Raft cluster over UDP and describe what happens
-  lab            run a cluster in virtual time: fast, and repeatable from a seed
-  soak           test many seeds with random faults and shrink the first failure
-  search GOAL    find a run that reaches a goal, such as &quot;two leaders at once&quot;
-  scenario       list, run or check lessons and other scenarios
-  experiment     measure many runs, as in the paper&apos;s Figure 16
-  trace check    check a recording for violations of Raft&apos;s properties
-  trace stats    print statistics about a recording
-  trace export   convert a recording for another tool: Wireshark, ShiViz, TLA+ …
-  trace import   convert another program&apos;s log to a recording
-  trace replay   replay a recording on fresh nodes and compare the results
-
-  --help         show this help; COMMAND --help describes a command
-  --version      show the version
-
-Examples:
-  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
-  raftarium-cli trace check run.raftlog
-</source>
-        <translation>Aufruf: raftarium-cli BEFEHL [Optionen]
-
-  live           einen echten Raft-Cluster über UDP ausführen und beschreiben
-  lab            einen Cluster in virtueller Zeit ausführen: schnell, reproduzierbar
-  soak           viele Seeds mit Störungen testen, den ersten Fehlschlag minimieren
-  search ZIEL    einen Lauf finden, der ein Ziel wie &quot;two leaders at once&quot; erreicht
-  scenario       Lektionen und andere Szenarien auflisten, ausführen oder prüfen
-  experiment     viele Läufe messen, wie in Abbildung 16 des Papers
-  trace check    eine Aufzeichnung auf verletzte Raft-Eigenschaften prüfen
-  trace stats    die Statistik einer Aufzeichnung ausgeben
-  trace export   eine Aufzeichnung umwandeln: Wireshark, ShiViz, TLA+ …
-  trace import   das Log eines anderen Programms in eine Aufzeichnung umwandeln
-  trace replay   eine Aufzeichnung auf neuen Knoten nachspielen und vergleichen
-
-  --help         diese Hilfe anzeigen; BEFEHL --help beschreibt einen Befehl
-  --version      die Version anzeigen
-
-Beispiele:
-  raftarium-cli live --nodes 5 --for 10s --append 20/s --kill-leader-at 3s --trace run.raftlog
-  raftarium-cli trace check run.raftlog
-</translation>
     </message>
     <message>
         <source>[%1 more like this since %2] %3</source>
         <comment>count, time, an event</comment>
         <translation>[%1 weitere dieser Art seit %2] %3</translation>
+    </message>
+</context>
+<context>
+    <name>cli::ImportCommand</name>
+    <message>
+        <source>Reading</source>
+        <translation>Lesen</translation>
+    </message>
+    <message>
+        <source>expected “trace import FILE -o OUT.raftlog”</source>
+        <translation>erwartet wird „trace import FILE -o OUT.raftlog“</translation>
+    </message>
+    <message>
+        <source>--run: no run matches “%1”. Give a number from 1 to %2, or part of a test&apos;s name.</source>
+        <translation>--run: Kein Lauf passt zu „%1“. Geben Sie eine Zahl von 1 bis %2 oder einen Teil eines Testnamens an.</translation>
+    </message>
+    <message>
+        <source>lines shortened to the limit of %1: %2</source>
+        <translation>auf das Limit von %1 gekürzte Zeilen: %2</translation>
+    </message>
+    <message>
+        <source>none found</source>
+        <translation>keine gefunden</translation>
+    </message>
+    <message>
+        <source>Nodes: %1. Leaders (terms): %2</source>
+        <translation>Knoten: %1. Leader (Terms): %2</translation>
+    </message>
+    <message>
+        <source>Imported run %1.</source>
+        <translation>Lauf %1 importiert.</translation>
+    </message>
+    <message>
+        <source>Add -o OUT.raftlog to import run %1.</source>
+        <translation>Ergänzen Sie -o OUT.raftlog, um Lauf %1 zu importieren.</translation>
+    </message>
+    <message>
+        <source>Choose another with --run.</source>
+        <translation>Einen anderen wählen Sie mit --run.</translation>
     </message>
 </context>
 <context>
@@ -4349,22 +6513,8 @@ Beispiele:
         <translation>Geschrieben in %1</translation>
     </message>
     <message>
-        <source>Varies one setting over many runs in the Lab and measures each run. The same arguments give the same results.
-Experiments:</source>
-        <translation>Variiert eine Einstellung über viele Laborläufe und misst jeden Lauf. Gleiche Argumente liefern gleiche Ergebnisse.
-Experimente:</translation>
-    </message>
-    <message>
-        <source>The experiment to run.</source>
-        <translation>Das auszuführende Experiment.</translation>
-    </message>
-    <message>
         <source>expected one of these experiments:</source>
         <translation>erwartet wird eines dieser Experimente:</translation>
-    </message>
-    <message>
-        <source>there is no experiment “%1”. Choose one of:</source>
-        <translation>es gibt kein Experiment „%1“. Zur Wahl stehen:</translation>
     </message>
     <message>
         <source>“%1” is not a group of this experiment</source>
@@ -4386,6 +6536,18 @@ Experimente:</translation>
         <source>Measured %2 in %3 s; runs per group: %1</source>
         <translation>%2 in %3 s gemessen; Läufe pro Gruppe: %1</translation>
     </message>
+    <message>
+        <source>there is no experiment “%1”.</source>
+        <translation>es gibt kein Experiment „%1“.</translation>
+    </message>
+    <message>
+        <source>Choose one of:</source>
+        <translation>Zur Auswahl stehen:</translation>
+    </message>
+    <message>
+        <source>Measuring</source>
+        <translation>Messen</translation>
+    </message>
 </context>
 <context>
     <name>cli::exports</name>
@@ -4394,76 +6556,67 @@ Experimente:</translation>
         <translation>--to liegt vor --from</translation>
     </message>
     <message>
-        <source>The format.</source>
-        <translation>Das Format.</translation>
-    </message>
-    <message>
-        <source>name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>time</source>
-        <translation>Zeit</translation>
-    </message>
-    <message>
-        <source>file</source>
-        <translation>Datei</translation>
-    </message>
-    <message>
         <source>expected “trace export --format NAME FILE -o OUT”</source>
         <translation>erwartet wird „trace export --format NAME DATEI -o AUSGABE“</translation>
     </message>
     <message>
-        <source>--format: expected one of %1</source>
-        <translation>--format: erwartet wird eines von %1</translation>
+        <source>Exporting</source>
+        <translation>Exportieren</translation>
+    </message>
+</context>
+<context>
+    <name>cli::grade</name>
+    <message>
+        <source>Grading</source>
+        <translation>Bewerten</translation>
     </message>
     <message>
-        <source>expected “trace import --format NAME FILE -o OUT.raftlog”</source>
-        <translation>erwartet wird „trace import --format NAME DATEI -o AUSGABE.raftlog“</translation>
+        <source>File</source>
+        <translation>Datei</translation>
     </message>
     <message>
-        <source>Converts a recording for another tool. Formats: %1.
-docs/exports.md describes each format.</source>
-        <translation>Wandelt eine Aufzeichnung für ein anderes Werkzeug um. Formate: %1.
-docs/exports.md beschreibt jedes Format.</translation>
+        <source>Student</source>
+        <translation>Person</translation>
     </message>
     <message>
-        <source>The recording; - is standard input.</source>
-        <translation>Die Aufzeichnung; - ist die Standardeingabe.</translation>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Omit events before this time, such as 2s.</source>
-        <translation>Ereignisse vor dieser Zeit auslassen, etwa 2s.</translation>
+        <source>Goals</source>
+        <translation>Ziele</translation>
     </message>
     <message>
-        <source>Omit events after this time.</source>
-        <translation>Ereignisse nach dieser Zeit auslassen.</translation>
+        <source>Moves</source>
+        <translation>Züge</translation>
     </message>
     <message>
-        <source>The file to write; - is standard output (the default).</source>
-        <translation>Die Ausgabedatei; - ist die Standardausgabe (Vorgabe).</translation>
+        <source>Answers</source>
+        <translation>Antworten</translation>
     </message>
     <message>
-        <source>Converts another program&apos;s log to a recording. Formats: %1.
-docs/exports.md lists the lines that are recognized.</source>
-        <translation>Wandelt das Log eines anderen Programms in eine Aufzeichnung um. Formate: %1.
-docs/exports.md nennt die erkannten Zeilen.</translation>
+        <source>Reason</source>
+        <translation>Grund</translation>
     </message>
     <message>
-        <source>The log; - is standard input.</source>
-        <translation>Das Log; - ist die Standardeingabe.</translation>
+        <source>%1 (duplicate)</source>
+        <translation>%1 (doppelt)</translation>
     </message>
     <message>
-        <source>The .raftlog or .raftlog.gz file to write; - is standard output.</source>
-        <translation>Die Ausgabedatei (.raftlog oder .raftlog.gz); - ist die Standardausgabe.</translation>
+        <source>Solved: %1 of %2</source>
+        <translation>Gelöst: %1 von %2</translation>
     </message>
     <message>
-        <source>lines shortened to the limit of %1: %2</source>
-        <translation>auf das Limit von %1 gekürzte Zeilen: %2</translation>
+        <source>expected an exercise, followed by submissions or folders</source>
+        <translation>erwartet wird eine Übung, gefolgt von Abgaben oder Ordnern</translation>
     </message>
     <message>
-        <source>lines skipped because they do not match the format: %1</source>
-        <translation>wegen falschen Formats übersprungene Zeilen: %1</translation>
+        <source>“%1” is the students&apos; copy; grading needs the lecturer&apos;s copy</source>
+        <translation>„%1“ ist die Studierendenfassung; zum Bewerten ist die Lehrendenfassung nötig</translation>
+    </message>
+    <message>
+        <source>there are no submissions in “%1”</source>
+        <translation>„%1“ enthält keine Abgaben</translation>
     </message>
 </context>
 <context>
@@ -4475,34 +6628,6 @@ docs/exports.md nennt die erkannten Zeilen.</translation>
     <message>
         <source>Recorded to %1</source>
         <translation>Aufgezeichnet in %1</translation>
-    </message>
-    <message>
-        <source>Runs a Raft cluster in virtual time, as fast as possible. The same arguments always give the same run
-and the same event hash.
-Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the run failed.</source>
-        <translation>Führt einen Raft-Cluster so schnell wie möglich in virtueller Zeit aus. Gleiche Argumente ergeben stets denselben Lauf
-und denselben Ereignis-Hash.
-Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungültige Argumente, 3 = Lauf fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>Inject the random faults that “soak” uses for this seed. All are within Raft&apos;s fault model.</source>
-        <translation>Die zufälligen Störungen auslösen, die „soak“ für diesen Seed nutzt. Alle liegen im Fehlermodell von Raft.</translation>
-    </message>
-    <message>
-        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
-        <translation>Mit --chaos: auch Störungen außerhalb des Fehlermodells von Raft auslösen.</translation>
-    </message>
-    <message>
-        <source>Run the timed commands in this file (docs/scenarios.md).</source>
-        <translation>Die zeitgesteuerten Befehle dieser Datei ausführen (docs/scenarios.md).</translation>
-    </message>
-    <message>
-        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
-        <translation>Alle Befehle in dieser Datei speichern, damit --schedule den Lauf wiederholen kann.</translation>
-    </message>
-    <message>
-        <source>unexpected argument “%1”; see raftarium-cli lab --help</source>
-        <translation>unerwartetes Argument „%1“; siehe raftarium-cli lab --help</translation>
     </message>
     <message>
         <source>--beyond-model requires --chaos</source>
@@ -4525,6 +6650,10 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
             <numerusform>%n geplanter Befehl wurde abgelehnt: %1</numerusform>
             <numerusform>%n geplante Befehle wurden abgelehnt; letzter Grund: %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Läuft</translation>
     </message>
 </context>
 <context>
@@ -4564,10 +6693,6 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
         <translation>Aufgezeichnet in %1</translation>
     </message>
     <message>
-        <source>Keep the disks in memory: nothing is durable.</source>
-        <translation>Die Platten im Speicher halten: nichts ist persistent.</translation>
-    </message>
-    <message>
         <source>Safety: no bug.</source>
         <translation>Safety: kein Fehler.</translation>
     </message>
@@ -4599,22 +6724,12 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
         <translation>Abgelehnte Pakete: %1 (%2)</translation>
     </message>
     <message>
-        <source>Runs a real Raft cluster over UDP, narrates it, and checks its safety.
-Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments, 3 = the cluster could not run.</source>
-        <translation>Führt einen echten Raft-Cluster über UDP aus, beschreibt den Ablauf und prüft die Safety.
-Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungültige Argumente, 3 = Cluster nicht lauffähig.</translation>
-    </message>
-    <message>
         <source>“%1” is not a rate from 0.001 to 10</source>
         <translation>„%1“ ist kein Tempo von 0.001 bis 10</translation>
     </message>
     <message>
         <source>“%1” is not an IPv4 or IPv6 address</source>
         <translation>„%1“ ist keine IPv4- oder IPv6-Adresse</translation>
-    </message>
-    <message>
-        <source>unexpected argument “%1”; see raftarium-cli live --help</source>
-        <translation>unerwartetes Argument „%1“; siehe raftarium-cli live --help</translation>
     </message>
     <message>
         <source>--memory and --data cannot be used together</source>
@@ -4645,22 +6760,6 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
         <translation>„%1“ ist kein Regelsatz: erwartet wird figure-2 oder production</translation>
     </message>
     <message>
-        <source>Print only the final summary.</source>
-        <translation>Nur die Zusammenfassung ausgeben.</translation>
-    </message>
-    <message>
-        <source>Print one JSON line per event instead of sentences.</source>
-        <translation>Statt Sätzen eine JSON-Zeile pro Ereignis ausgeben.</translation>
-    </message>
-    <message>
-        <source>Do not use colors, even on a terminal.</source>
-        <translation>Auch im Terminal keine Farben verwenden.</translation>
-    </message>
-    <message>
-        <source>Print every event, including packets, timers and repeats.</source>
-        <translation>Jedes Ereignis ausgeben, auch Pakete, Timer und Wiederholungen.</translation>
-    </message>
-    <message>
         <source>--heartbeat must be greater than 0 and less than the shortest --election timeout</source>
         <translation>--heartbeat muss größer als 0 und kleiner als der kürzeste Timeout von --election sein</translation>
     </message>
@@ -4674,6 +6773,338 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
     <message>
         <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
         <translation>Pakete: %1 gesendet + %2 dupliziert = %3 zugestellt + %4 verloren + %5 unterwegs</translation>
+    </message>
+    <message>
+        <source>Usage: raftarium-cli %1 COMMAND [options]</source>
+        <translation>Aufruf: raftarium-cli %1 BEFEHL [Optionen]</translation>
+    </message>
+    <message>
+        <source>Examples:</source>
+        <translation>Beispiele:</translation>
+    </message>
+    <message>
+        <source>COMMAND --help describes a command, and --version shows the version.</source>
+        <translation>BEFEHL --help beschreibt einen Befehl, --version zeigt die Version.</translation>
+    </message>
+    <message>
+        <source>Topics for “help”: %1.</source>
+        <translation>Themen für „help“: %1.</translation>
+    </message>
+    <message>
+        <source>there is no command or topic “%1”; the topics are %2</source>
+        <translation>„%1“ ist weder Befehl noch Thema; die Themen sind %2</translation>
+    </message>
+    <message>
+        <source>Turn a rule off from the start with --rule-off NAME, or switch it later with --rule NAME=off@2s. Letter case does not matter. See docs/rules.md for what goes wrong without each rule.</source>
+        <translation>--rule-off NAME schaltet eine Regel von Anfang an aus, --rule NAME=off@2s schaltet sie später um. Groß- und Kleinschreibung spielt keine Rolle. Was ohne die einzelnen Regeln schiefgeht, steht in docs/rules.md.</translation>
+    </message>
+    <message>
+        <source>%1 (%2). %3 Off by default.</source>
+        <translation>%1 (%2). %3 Standardmäßig aus.</translation>
+    </message>
+    <message>
+        <source>Quote values that contain blanks, &gt; or | to protect them from the shell.</source>
+        <translation>Schützen Sie Werte mit Leerzeichen, &gt; oder | durch Anführungszeichen vor der Shell.</translation>
+    </message>
+    <message>
+        <source>Cluster time with a unit: 250us, 12ms, 3s, 2min or 1h.</source>
+        <translation>Clusterzeit mit Einheit: 250us, 12ms, 3s, 2min oder 1h.</translation>
+    </message>
+    <message>
+        <source>A number with an optional unit: 64KiB, 16MiB or 1GiB.</source>
+        <translation>Eine Zahl mit optionaler Einheit: 64KiB, 16MiB oder 1GiB.</translation>
+    </message>
+    <message>
+        <source>A percentage such as 5%. A probability can also be written as 0.05.</source>
+        <translation>Ein Prozentwert wie 5%. Eine Wahrscheinlichkeit lässt sich auch als 0.05 schreiben.</translation>
+    </message>
+    <message>
+        <source>A number per second of cluster time: 20/s.</source>
+        <translation>Eine Anzahl pro Sekunde Clusterzeit: 20/s.</translation>
+    </message>
+    <message>
+        <source>A path, or “-” for standard input or output. An output cannot also be an input or another output.</source>
+        <translation>Ein Pfad oder „-“ für die Standardein- oder -ausgabe. Eine Ausgabe darf nicht zugleich Eingabe oder eine weitere Ausgabe sein.</translation>
+    </message>
+    <message>
+        <source>A name such as S2, in any letter case, or a selector: leader, candidate, follower-N, followers, minority, majority, random-N, up, all or others. A command goes to every matching node, and fails only if all refuse it. Client commands, --transfer and --force-recovery need exactly one match.</source>
+        <translation>Ein Name wie S2, groß oder klein geschrieben, oder ein Selektor: leader, candidate, follower-N, followers, minority, majority, random-N, up, all oder others. Ein Befehl geht an alle passenden Knoten und scheitert nur, wenn alle ihn ablehnen. Client-Befehle, --transfer und --force-recovery brauchen genau einen Treffer.</translation>
+    </message>
+    <message>
+        <source>Names or selectors, joined by plus signs: S1+S2.</source>
+        <translation>Namen oder Selektoren, durch Pluszeichen verbunden: S1+S2.</translation>
+    </message>
+    <message>
+        <source>A command&apos;s own help mentions any exceptions to these codes.</source>
+        <translation>Ausnahmen von diesen Codes nennt die Hilfe des jeweiligen Befehls.</translation>
+    </message>
+    <message>
+        <source>Success. Violations that follow from a broken assumption, such as a lying disk, do not count as failures.</source>
+        <translation>Erfolg. Verletzungen infolge einer verletzten Annahme, etwa einer lügenden Festplatte, zählen nicht als Fehlschlag.</translation>
+    </message>
+    <message>
+        <source>A property was violated, a scenario failed, a replay differed, or a search found nothing.</source>
+        <translation>Eine Eigenschaft wurde verletzt, ein Szenario schlug fehl, das Nachspielen wich ab oder eine Suche blieb erfolglos.</translation>
+    </message>
+    <message>
+        <source>The arguments or a scenario are invalid, an output would overwrite a protected file, or the recording cannot be replayed.</source>
+        <translation>Argumente oder Szenario sind ungültig, eine Ausgabe würde eine geschützte Datei überschreiben oder die Aufzeichnung lässt sich nicht nachspielen.</translation>
+    </message>
+    <message>
+        <source>The command could not run, for example because a directory is in use or a file cannot be written.</source>
+        <translation>Der Befehl ließ sich nicht ausführen, etwa weil ein Verzeichnis belegt oder eine Datei nicht schreibbar ist.</translation>
+    </message>
+    <message>
+        <source>These options can be repeated. Those with the same time run in the order given; without a time, they run at the start. One that can never work is an invalid argument. One that fails during the run is reported on standard error, and the run continues.</source>
+        <translation>Diese Optionen sind mehrfach möglich. Bei gleicher Zeit gilt die angegebene Reihenfolge; ohne Zeit wirken sie beim Start. Was nie gelingen kann, ist ein ungültiges Argument. Was erst im Lauf scheitert, wird auf der Standardfehlerausgabe gemeldet, und der Lauf geht weiter.</translation>
+    </message>
+    <message>
+        <source>Every fault accepts for=TIME to end by itself, every=TIME to repeat, and times=N to limit the rounds. Settings follow commas, before or after the time: --kill leader,for=200ms,every=1s@3s. A node is a name or a selector; see “help values”. docs/faults.md has the exact effects.</source>
+        <translation>Jede Störung endet mit for=TIME von selbst und wiederholt sich mit every=TIME; times=N begrenzt die Runden. Einstellungen folgen nach Kommas, vor oder nach der Zeit: --kill leader,for=200ms,every=1s@3s. Ein Knoten ist ein Name oder Selektor; siehe „help values“. Die genaue Wirkung steht in docs/faults.md.</translation>
+    </message>
+    <message>
+        <source>Processes</source>
+        <translation>Prozesse</translation>
+    </message>
+    <message>
+        <source>Connectivity</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message>
+        <source>Link quality (all links, unless from= or to= is set)</source>
+        <translation>Verbindungsqualität (ohne from= oder to= für alle Verbindungen)</translation>
+    </message>
+    <message>
+        <source>Timers and clocks</source>
+        <translation>Timer und Uhren</translation>
+    </message>
+    <message>
+        <source>Disks</source>
+        <translation>Platten</translation>
+    </message>
+    <message>
+        <source>Settings follow the time: --write &apos;set x 3@1s,client=bob&apos;.</source>
+        <translation>Einstellungen folgen auf die Zeit: --write &apos;set x 3@1s,client=bob&apos;.</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Clients</translation>
+    </message>
+    <message>
+        <source>Administration</source>
+        <translation>Verwaltung</translation>
+    </message>
+    <message>
+        <source>These options apply to live, lab, soak and search. The last two default to a delay of 5ms, a jitter of 4ms, a disk latency of 2ms and a snapshot every 200 entries. --tune changes timers and limits during a run.</source>
+        <translation>Diese Optionen gelten für live, lab, soak und search. Standard der letzten beiden: 5ms Latenz, 4ms Jitter, 2ms Plattenlatenz und ein Snapshot alle 200 Einträge. --tune ändert Timer und Limits während des Laufs.</translation>
+    </message>
+    <message>
+        <source>expected the recordings and --output FILE; see raftarium-cli trace merge --help</source>
+        <translation>erwartet werden die Aufzeichnungen und --output FILE; siehe raftarium-cli trace merge --help</translation>
+    </message>
+    <message>
+        <source>Merging…</source>
+        <translation>Wird zusammengeführt…</translation>
+    </message>
+    <message>
+        <source>Written to %1</source>
+        <translation>Geschrieben in %1</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>The number of nodes for --play.</source>
+        <translation>Die Anzahl der Knoten für --play.</translation>
+    </message>
+    <message>
+        <source>The number of nodes.</source>
+        <translation>Die Anzahl der Knoten.</translation>
+    </message>
+    <message>
+        <source>Stop after this time.</source>
+        <translation>Nach dieser Zeit beenden.</translation>
+    </message>
+    <message>
+        <source>Inject random faults, drawn from this seed.</source>
+        <translation>Zufällige Störungen mit diesem Seed auslösen.</translation>
+    </message>
+    <message>
+        <source>Add this delay to every message.</source>
+        <translation>Jede Nachricht um diese Zeit verzögern.</translation>
+    </message>
+    <message>
+        <source>Vary that delay by up to this much.</source>
+        <translation>Die Verzögerung höchstens um so viel variieren.</translation>
+    </message>
+    <message>
+        <source>The seed for random loss and jitter.</source>
+        <translation>Der Seed für zufällige Verluste und Jitter.</translation>
+    </message>
+    <message>
+        <source>Exit code: 0 = nothing failed, 1 = a property was violated or a test failed, 2 = invalid arguments, 3 = the program could not run, or one of its nodes failed.</source>
+        <translation>Exit-Code: 0 = kein Fehlschlag, 1 = Eigenschaft verletzt oder Test fehlgeschlagen, 2 = ungültige Argumente, 3 = Programm nicht ausführbar oder einer seiner Knoten ausgefallen.</translation>
+    </message>
+    <message>
+        <source>If this option belongs to your program, put -- before the program&apos;s name.</source>
+        <translation>Gehört diese Option zu Ihrem Programm, setzen Sie -- vor dessen Namen.</translation>
+    </message>
+    <message>
+        <source>name the program to run, as in: raftarium-cli exec ./node</source>
+        <translation>geben Sie das Programm an, etwa: raftarium-cli exec ./node</translation>
+    </message>
+    <message>
+        <source>--nodes needs --play, because each test chooses its own number of nodes</source>
+        <translation>--nodes braucht --play, da jeder Test seine Knotenzahl selbst wählt</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+C to stop and see the verdict.</source>
+        <translation>Strg+C beendet den Lauf und zeigt das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Recorded %1 to %2</source>
+        <translation>%1 in %2 aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>no node came up before the run ended</source>
+        <translation>bis zum Ende des Laufs ist kein Knoten gestartet</translation>
+    </message>
+    <message>
+        <source>%1: time %2, term %3, leader %4, commit index %5, messages %6, violations %7</source>
+        <translation>%1: Zeit %2, Term %3, Leader %4, Commit-Index %5, Nachrichten %6, Verletzungen %7</translation>
+    </message>
+    <message>
+        <source>Clients: the history is not linearizable.</source>
+        <translation>Clients: Die Historie ist nicht linearisierbar.</translation>
+    </message>
+    <message>
+        <source>Clients: no request was accepted, so there is no history to check.</source>
+        <translation>Clients: Keine Anfrage wurde angenommen, also gibt es keine Historie zu prüfen.</translation>
+    </message>
+    <message>
+        <source>Clients: linearizability is undecided for %1 of %2 keys, because too many outcomes are unknown.</source>
+        <translation>Clients: Die Linearisierbarkeit bleibt für %1 von %2 Schlüsseln offen, da zu viele Ergebnisse unbekannt sind.</translation>
+    </message>
+    <message>
+        <source>Clients: the history is linearizable (operations: %1, outcome unknown: %2).</source>
+        <translation>Clients: Die Historie ist linearisierbar (Operationen: %1, Ergebnis unbekannt: %2).</translation>
+    </message>
+    <message>
+        <source>The nodes sent each other no messages, so Raft&apos;s rules were not judged.</source>
+        <translation>Die Knoten haben keine Nachrichten ausgetauscht, daher wurden die Raft-Regeln nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Safety: no violation was found.</source>
+        <translation>Safety: keine Verletzung gefunden.</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>Störungen</translation>
+    </message>
+    <message>
+        <source>Clients and administration</source>
+        <translation>Clients und Verwaltung</translation>
+    </message>
+    <message>
+        <source>%1 cannot be both voter and learner</source>
+        <translation>%1 kann nicht zugleich Voter und Learner sein</translation>
+    </message>
+    <message>
+        <source>%1 is set twice</source>
+        <translation>%1 ist zweimal gesetzt</translation>
+    </message>
+    <message>
+        <source>for= must be greater than 0; leave it out to keep the fault until it is healed</source>
+        <translation>for= muss größer als 0 sein; ohne die Angabe bleibt die Störung, bis sie behoben wird</translation>
+    </message>
+    <message>
+        <source>for=, every= and times= cannot be set here: they apply only to faults</source>
+        <translation>for=, every= und times= sind hier nicht möglich: sie gelten nur für Störungen</translation>
+    </message>
+    <message>
+        <source>“%1” can never match a node in a cluster of %2.</source>
+        <translation>„%1“ passt in einem Cluster der Größe %2 nie auf einen Knoten.</translation>
+    </message>
+    <message>
+        <source>The length of each run.</source>
+        <translation>Die Dauer jedes Laufs.</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>A count, or a range such as 100-199.</source>
+        <translation>Eine Anzahl oder ein Bereich wie 100-199.</translation>
+    </message>
+    <message>
+        <source>Skip membership changes, transfers and snapshots.</source>
+        <translation>Konfigurationsänderungen, Übergaben und Snapshots auslassen.</translation>
+    </message>
+    <message>
+        <source>Also inject faults outside Raft&apos;s fault model. Lying disks and large clock drift are examples. The violations they cause are not bugs.</source>
+        <translation>Auch Störungen außerhalb des Fehlermodells von Raft auslösen. Dazu zählen lügende Festplatten und starke Uhrendrift. So verursachte Verletzungen sind keine Bugs.</translation>
+    </message>
+    <message>
+        <source>Wipe disks while the membership changes. This replaces the usual faults, and --for defaults to 8s. Cannot be used with --beyond-model.</source>
+        <translation>Festplatten während Konfigurationsänderungen löschen. Ersetzt die üblichen Störungen; Standard für --for ist dann 8s. Nicht mit --beyond-model kombinierbar.</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>Ausgabe</translation>
+    </message>
+    <message>
+        <source>Save the run that was found as this scenario. The default is found-SEED.json.</source>
+        <translation>Den gefundenen Lauf als dieses Szenario speichern. Standard ist found-SEED.json.</translation>
+    </message>
+    <message>
+        <source>Record the run that was found.</source>
+        <translation>Den gefundenen Lauf aufzeichnen.</translation>
+    </message>
+    <message>
+        <source>Do not shrink the run that was found.</source>
+        <translation>Den gefundenen Lauf nicht minimieren.</translation>
+    </message>
+    <message>
+        <source>Do not show progress.</source>
+        <translation>Keinen Fortschritt anzeigen.</translation>
+    </message>
+    <message>
+        <source>there is no command “%1”; %2 --help lists them</source>
+        <translation>es gibt keinen Befehl „%1“; %2 --help listet alle auf</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be set here (allowed: %2): expected something like %3</source>
+        <translation>„%1“ lässt sich hier nicht setzen (erlaubt: %2): erwartet wird etwas wie %3</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>nichts</translation>
+    </message>
+    <message>
+        <source>%1= needs a value</source>
+        <translation>%1= braucht einen Wert</translation>
+    </message>
+    <message>
+        <source>%1= needs a name</source>
+        <translation>%1= braucht einen Namen</translation>
+    </message>
+    <message>
+        <source>“%1” is not a clock rate: expected 50% to 200%</source>
+        <translation>„%1“ ist kein Uhrtempo: erwartet wird 50% bis 200%</translation>
+    </message>
+    <message>
+        <source>“%1” is not a whole number of packets per second from 1 to 1000000</source>
+        <translation>„%1“ ist keine ganze Zahl von 1 bis 1000000 Paketen pro Sekunde</translation>
+    </message>
+    <message>
+        <source>session=%1: expected on, off, or how many sessions may be open</source>
+        <translation>session=%1: erwartet wird on, off oder wie viele Sitzungen offen sein dürfen</translation>
+    </message>
+    <message>
+        <source>“%1” does not name a packet: expected something like %2</source>
+        <translation>„%1“ bezeichnet kein Paket: erwartet wird etwas wie %2</translation>
     </message>
 </context>
 <context>
@@ -4700,10 +7131,6 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
     <message>
         <source>line %1: </source>
         <translation>Zeile %1: </translation>
-    </message>
-    <message>
-        <source>What to do.</source>
-        <translation>Was zu tun ist.</translation>
     </message>
     <message>
         <source>expected “scenario list”, “scenario run NAME” or “scenario check FILE”</source>
@@ -4734,139 +7161,36 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
         <translation>  Verletzung: %1 (%2)</translation>
     </message>
     <message>
-        <source>A scenario is a scripted run. It serves as a lesson and as a test.
-  list            list the built-in lessons
-  run NAME…       run scenarios, given by name, lesson number or file, or “all”
-  check FILE…     check files for errors without running them
-Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
-        <translation>Ein Szenario ist ein Lauf nach Skript. Es dient als Lektion und als Test.
-  list            die mitgelieferten Lektionen auflisten
-  run NAME…       Szenarien ausführen: Name, Lektionsnummer, Datei oder „all“
-  check DATEI…    Dateien auf Fehler prüfen, ohne sie auszuführen
-Exit-Code: 0 = alle bestanden, 1 = Erwartung nicht erfüllt, 2 = ungültige Argumente oder Dateien, 3 = Lauf fehlgeschlagen.</translation>
+        <source>expected one name or file; --help shows examples</source>
+        <translation>erwartet wird ein Name oder eine Datei; --help zeigt Beispiele</translation>
     </message>
     <message>
-        <source>Run only this variant: standard, or one that the scenario defines. Can be repeated.</source>
-        <translation>Nur diese Variante ausführen: standard oder eine des Szenarios. Mehrfach möglich.</translation>
+        <source>name the file to write with --out</source>
+        <translation>geben Sie die Zieldatei mit --out an</translation>
     </message>
     <message>
-        <source>Print the reports as JSON.</source>
-        <translation>Die Berichte als JSON ausgeben.</translation>
+        <source>there are no texts in the language “%1”; try en, de or zh_CN</source>
+        <translation>es gibt keine Texte in der Sprache „%1“; versuchen Sie en, de oder zh_CN</translation>
     </message>
     <message>
-        <source>Write the reports to this file as JUnit XML.</source>
-        <translation>Die Berichte als JUnit-XML in diese Datei schreiben.</translation>
+        <source>Exporting</source>
+        <translation>Exportieren</translation>
     </message>
     <message>
-        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
-        <translation>Den Lauf in eine Datei aufzeichnen (.raftlog oder .raftlog.gz), bei mehreren Läufen den letzten.</translation>
+        <source>Wrote %1 (%2 kB).</source>
+        <translation>%1 geschrieben (%2 kB).</translation>
     </message>
     <message>
-        <source>Run over real sockets instead of in the Lab.</source>
-        <translation>Über echte Sockets statt im Labor ausführen.</translation>
+        <source>--student needs --solution; all students get the same copy</source>
+        <translation>--student braucht --solution; alle Studierenden erhalten dieselbe Fassung</translation>
     </message>
     <message>
-        <source>Print only results and failures.</source>
-        <translation>Nur Ergebnisse und Fehlschläge ausgeben.</translation>
-    </message>
-</context>
-<context>
-    <name>cli::schedule</name>
-    <message>
-        <source>“%1” does not say what to write: expected something like set x 3@1s</source>
-        <translation>„%1“ sagt nicht, was zu schreiben ist: erwartet wird etwas wie set x 3@1s</translation>
-    </message>
-    <message>
-        <source>“%1” does not say what to read: expected something like %2</source>
-        <translation>„%1“ sagt nicht, was zu lesen ist: erwartet wird etwas wie %2</translation>
-    </message>
-    <message>
-        <source>%1 is set twice</source>
-        <translation>%1 ist zweimal gesetzt</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be set here: expected something like %2</source>
-        <translation>„%1“ lässt sich hier nicht setzen: erwartet wird etwas wie %2</translation>
-    </message>
-    <message>
-        <source>“%1”: expected something like %2</source>
-        <translation>„%1“: erwartet wird etwas wie %2</translation>
-    </message>
-    <message>
-        <source>session=%1: expected on, off, or how many sessions may be open</source>
-        <translation>session=%1: erwartet wird on, off oder wie viele Sitzungen offen sein dürfen</translation>
-    </message>
-    <message>
-        <source>“%1” is not a link: expected something like S1-&gt;S2</source>
-        <translation>„%1“ ist keine Verbindung: erwartet wird etwas wie S1-&gt;S2</translation>
-    </message>
-    <message>
-        <source>“%1” is not a delay distribution: expected uniform, exponential or normal</source>
-        <translation>„%1“ ist keine Verteilung: erwartet wird uniform, exponential oder normal</translation>
-    </message>
-    <message>
-        <source>“%1” is not a whole number of packets per second from 1 to 1000000</source>
-        <translation>„%1“ ist keine ganze Zahl von 1 bis 1000000 Paketen pro Sekunde</translation>
-    </message>
-    <message>
-        <source>“%1” is not an action of a packet rule: expected drop, delay, duplicate, corrupt, reorder or hold</source>
-        <translation>„%1“ ist keine Aktion einer Paketregel: erwartet wird drop, delay, duplicate, corrupt, reorder oder hold</translation>
-    </message>
-    <message>
-        <source>“%1” is not an action on a packet: expected drop, deliver, duplicate, hold, release, reorder or replay, then the packet&apos;s number, as in hold:42</source>
-        <translation>„%1“ ist keine Paketaktion: erwartet wird drop, deliver, duplicate, hold, release, reorder oder replay mit Paketnummer, etwa hold:42</translation>
-    </message>
-    <message>
-        <source>“%1” is not a crash point: expected one of %2</source>
-        <translation>„%1“ ist kein Absturzpunkt: möglich sind %2</translation>
-    </message>
-    <message>
-        <source>“%1” is not a clock rate: expected 50% to 200%</source>
-        <translation>„%1“ ist kein Uhrtempo: erwartet wird 50% bis 200%</translation>
-    </message>
-    <message>
-        <source>“%1” has more than one “+”: expected the voters, a “+” and the learners, such as S1,S2,S3+S4</source>
-        <translation>„%1“ enthält mehr als ein „+“: erwartet werden Voter, „+“ und Learner, etwa S1,S2,S3+S4</translation>
-    </message>
-    <message>
-        <source>%1 cannot be both voter and learner</source>
-        <translation>%1 kann nicht zugleich Voter und Learner sein</translation>
-    </message>
-    <message>
-        <source>“%1” needs =on or =off, as in preVote=off@2s</source>
-        <translation>„%1“ braucht =on oder =off, etwa preVote=off@2s</translation>
-    </message>
-    <message>
-        <source>client= needs a name</source>
-        <translation>client= braucht einen Namen</translation>
-    </message>
-    <message>
-        <source>“%1” does not name a client: expected something like %2</source>
-        <translation>„%1“ nennt keinen Client: erwartet wird etwas wie %2</translation>
-    </message>
-    <message>
-        <source>“%1” is not a read mode: expected log, read-index, lease or local</source>
-        <translation>„%1“ ist kein Lesemodus: erwartet wird log, read-index, lease oder local</translation>
-    </message>
-    <message>
-        <source>“%1” does not name a request: expected a client and a serial number, such as %2</source>
-        <translation>„%1“ nennt keine Anfrage: erwartet werden Client und Seriennummer, etwa %2</translation>
-    </message>
-    <message>
-        <source>for=, every= and times= cannot be set here: they apply only to faults</source>
-        <translation>for=, every= und times= sind hier nicht möglich: sie gelten nur für Störungen</translation>
+        <source>Wrote %1.</source>
+        <translation>%1 geschrieben.</translation>
     </message>
 </context>
 <context>
     <name>cli::soak</name>
-    <message>
-        <source>What to look for, in quotes.</source>
-        <translation>Wonach gesucht wird, in Anführungszeichen.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 seeds, %3 times real time</source>
-        <translation>%1 von %2 Seeds, %3-fache Echtzeit</translation>
-    </message>
     <message>
         <source>Seed %1: %2 at %3, event %4 (operations: %5, nodes: %6)</source>
         <translation>Seed %1: %2 bei %3, Ereignis %4 (Operationen: %5, Knoten: %6)</translation>
@@ -4892,46 +7216,8 @@ Exit-Code: 0 = alle bestanden, 1 = Erwartung nicht erfüllt, 2 = ungültige Argu
         <translation>erwartet wird eine Anzahl von Seeds oder ein Bereich wie 100-199, nicht „%1“</translation>
     </message>
     <message>
-        <source>Do not request membership changes, leadership transfers or snapshots.</source>
-        <translation>Keine Konfigurationsänderungen, Leader-Übergaben oder Snapshots anfordern.</translation>
-    </message>
-    <message>
-        <source>Also inject faults outside Raft&apos;s fault model, such as lying disks and large clock drift. The violations they cause are not bugs.</source>
-        <translation>Auch Störungen außerhalb des Fehlermodells von Raft auslösen, etwa lügende Festplatten und starke Uhrendrift. Dadurch verursachte Verletzungen sind keine Bugs.</translation>
-    </message>
-    <message>
-        <source>Wipe disks and change members together, instead of the usual faults. --for then defaults to 8s.</source>
-        <translation>Statt der üblichen Störungen zugleich Festplatten löschen und Mitglieder ändern. Standard für --for ist dann 8s.</translation>
-    </message>
-    <message>
-        <source>Do not shrink the run that was found.</source>
-        <translation>Den gefundenen Lauf nicht minimieren.</translation>
-    </message>
-    <message>
-        <source>Runs seeds with random faults until one reaches the goal, then shrinks that run.
-Exit code: 0 = found, 1 = not found, 2 = invalid arguments.
-Example goals:</source>
-        <translation>Führt Seeds mit zufälligen Störungen aus, bis einer das Ziel erreicht, und minimiert diesen Lauf.
-Exit-Code: 0 = gefunden, 1 = nicht gefunden, 2 = ungültige Argumente.
-Beispielziele:</translation>
-    </message>
-    <message>
-        <source>Runs seeds in the Lab, each with its own random faults, and checks every property after every event.
-Each run then heals a random majority, which must elect a leader, commit, converge and become stable.
-The soak stops at the first seed that fails and shrinks that run.
-Exit code: 0 = every property held, 1 = a property was violated, 2 = invalid arguments.</source>
-        <translation>Führt Seeds mit je eigenen zufälligen Störungen im Labor aus und prüft nach jedem Ereignis alle Eigenschaften.
-Dann wird eine zufällige Mehrheit entstört; sie muss einen Leader wählen, committen, konvergieren und stabil werden.
-Der Test stoppt beim ersten fehlgeschlagenen Seed und minimiert diesen Lauf.
-Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungültige Argumente.</translation>
-    </message>
-    <message>
         <source>expected one goal, in quotes; raftarium-cli search --help shows examples</source>
         <translation>erwartet wird ein Ziel in Anführungszeichen; raftarium-cli search --help zeigt Beispiele</translation>
-    </message>
-    <message>
-        <source>unexpected argument “%1”; see --help</source>
-        <translation>unerwartetes Argument „%1“; siehe --help</translation>
     </message>
     <message>
         <source>--lost-disks cannot be combined with --beyond-model</source>
@@ -4940,10 +7226,6 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
     <message>
         <source>%1 seeds, %2 cluster seconds, %3 events, hash %4, in %5 s: %6 times real time, %7 events per second</source>
         <translation>%1 Seeds, %2 Clustersekunden, %3 Ereignisse, Hash %4, in %5 s: %6-fache Echtzeit, %7 Ereignisse pro Sekunde</translation>
-    </message>
-    <message>
-        <source>Shrinking: %1 of at most %2 runs, operations left: %3</source>
-        <translation>Minimieren: %1 von höchstens %2 Läufen, übrige Operationen: %3</translation>
     </message>
     <message>
         <source>Shrunk in %1 runs (operations: %2, nodes: %3, cluster time: %4):</source>
@@ -4960,6 +7242,14 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
     <message>
         <source>Open it in the window, or run: raftarium-cli scenario run %1</source>
         <translation>Im Fenster öffnen oder ausführen mit: raftarium-cli scenario run %1</translation>
+    </message>
+    <message>
+        <source>Seeds</source>
+        <translation>Seeds</translation>
+    </message>
+    <message>
+        <source>Shrinking, run</source>
+        <translation>Minimieren, Lauf</translation>
     </message>
 </context>
 <context>
@@ -5141,6 +7431,14 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
         <source>  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8</source>
         <translation>  %1: Term %2, Commit-Index %3, %4 Leader, %5 ausgefallen, %6 angehalten, Wahlen %7, Starts %8</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Unable to commit</source>
+        <translation>Kein Commit möglich</translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>
@@ -5183,20 +7481,12 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
         </translation>
     </message>
     <message>
-        <source>check, stats, export, import or replay</source>
-        <translation>check, stats, export, import oder replay</translation>
-    </message>
-    <message>
         <source>Clients: %1 operations on %2 keys, %3 answered; %4 linearizability checks</source>
         <translation>Clients: %1 Operationen auf %2 Schlüsseln, %3 beantwortet; %4 Linearisierbarkeitsprüfungen</translation>
     </message>
     <message>
         <source>Keys for which the linearizability check reached its limit without a result: %1</source>
         <translation>Schlüssel, deren Linearisierbarkeitsprüfung ohne Ergebnis ihr Limit erreichte: %1</translation>
-    </message>
-    <message>
-        <source>Imported from %1: the log has too little detail for most properties. Only Election Safety is checked.</source>
-        <translation>Aus %1 importiert: Für die meisten Eigenschaften fehlen Details. Nur Election Safety wird geprüft.</translation>
     </message>
     <message>
         <source>The recording has no end line, so it may be incomplete.</source>
@@ -5219,36 +7509,28 @@ Exit-Code: 0 = alle Eigenschaften gewahrt, 1 = Eigenschaft verletzt, 2 = ungült
         <translation>Nachgespielt: Aus den %1 aufgezeichneten Eingaben haben neue Knoten alle %2 Ereignisse reproduziert.</translation>
     </message>
     <message>
-        <source>Checks, analyzes and converts recordings.
-
-trace check FILE   runs the safety monitor; exit code 1 for a violation that no broken assumption explains
-trace stats FILE   reports elections, packets, commits and latencies for the cluster and for each node
-trace export --format NAME FILE -o OUT   converts it for another tool; see trace export --help
-trace import --format NAME FILE -o OUT.raftlog   converts another program&apos;s log to a recording
-trace replay FILE  gives the recorded inputs to fresh nodes; exit code 1 if they behave differently, 2 if replay is impossible</source>
-        <translation>Prüft, analysiert und konvertiert Aufzeichnungen.
-
-trace check DATEI   führt den Safety-Monitor aus; Exit-Code 1 bei einer Verletzung, die keine verletzte Annahme erklärt
-trace stats DATEI   zeigt Wahlen, Pakete, Commits und Latenzen für den Cluster und jeden Knoten
-trace export --format NAME DATEI -o AUSGABE   konvertiert für andere Werkzeuge; siehe trace export --help
-trace import --format NAME DATEI -o AUSGABE.raftlog   macht aus einem fremden Log eine Aufzeichnung
-trace replay DATEI  gibt neuen Knoten die aufgezeichneten Eingaben; Exit-Code 1 bei Abweichung, 2 falls nicht nachspielbar</translation>
+        <source>Reading events</source>
+        <translation>Ereignisse lesen</translation>
     </message>
     <message>
-        <source>The recording; - is standard input.</source>
-        <translation>Die Aufzeichnung; - ist die Standardeingabe.</translation>
+        <source>Imported from %1.</source>
+        <translation>Importiert aus %1.</translation>
     </message>
     <message>
-        <source>With stats: print one JSON object.</source>
-        <translation>Mit stats: ein JSON-Objekt ausgeben.</translation>
+        <source>Every property that could be checked held.</source>
+        <translation>Alle prüfbaren Eigenschaften blieben gewahrt.</translation>
     </message>
     <message>
-        <source>expected check, stats, export, import or replay, and a file; see trace --help</source>
-        <translation>erwartet wird check, stats, export, import oder replay mit einer Datei; siehe trace --help</translation>
+        <source>only one of the recordings can come from standard input</source>
+        <translation>nur eine der Aufzeichnungen kann von der Standardeingabe kommen</translation>
     </message>
     <message>
-        <source>--json works only with “trace stats”</source>
-        <translation>--json gibt es nur bei „trace stats“</translation>
+        <source>expected one recording; see %1 --help</source>
+        <translation>erwartet wird eine Aufzeichnung; siehe %1 --help</translation>
+    </message>
+    <message>
+        <source>expected two recordings; see %1 --help</source>
+        <translation>erwartet werden zwei Aufzeichnungen; siehe %1 --help</translation>
     </message>
 </context>
 <context>
@@ -5262,14 +7544,6 @@ trace replay DATEI  gibt neuen Knoten die aufgezeichneten Eingaben; Exit-Code 1 
         <translation>es gibt keine Regel „%1“; die Regeln sind %2</translation>
     </message>
     <message>
-        <source>“%1” does not say when: expected something like %2</source>
-        <translation>„%1“ sagt nicht, wann: erwartet wird etwas wie %2</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>nichts</translation>
-    </message>
-    <message>
         <source>“%1” is not a whole number from %2 to %3</source>
         <translation>„%1“ ist keine ganze Zahl von %2 bis %3</translation>
     </message>
@@ -5278,12 +7552,8 @@ trace replay DATEI  gibt neuen Knoten die aufgezeichneten Eingaben; Exit-Code 1 
         <translation>„%1“ ist kein Knotenname: erwartet wird etwas wie S3 oder leader</translation>
     </message>
     <message>
-        <source>“%1” has an invalid time: %2</source>
-        <translation>„%1“ enthält eine ungültige Zeit: %2</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be set here (allowed: %2): expected something like %3</source>
-        <translation>„%1“ lässt sich hier nicht setzen (erlaubt: %2): erwartet wird etwas wie %3</translation>
+        <source>there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.</source>
+        <translation>es gibt keine Regel „%1“. Meinten Sie „%2“? raftarium-cli help rules listet alle auf.</translation>
     </message>
 </context>
 <context>
@@ -5865,10 +8135,6 @@ trace replay DATEI  gibt neuen Knoten die aufgezeichneten Eingaben; Exit-Code 1 
         <translation>die Zeit t springt von %1 auf %2 zurück</translation>
     </message>
     <message>
-        <source>The file ends in the middle of a line; it was read up to event %1.</source>
-        <translation>Die Datei endet mitten in einer Zeile; sie wurde bis Ereignis %1 gelesen.</translation>
-    </message>
-    <message>
         <source>The file has no end line, so it may be incomplete. Its last event is %1.</source>
         <translation>Die Datei hat keine Schlusszeile und ist eventuell unvollständig. Ihr letztes Ereignis ist %1.</translation>
     </message>
@@ -5887,10 +8153,6 @@ trace replay DATEI  gibt neuen Knoten die aufgezeichneten Eingaben; Exit-Code 1 
     <message>
         <source>%1: saving was canceled</source>
         <translation>%1: Speichern abgebrochen</translation>
-    </message>
-    <message>
-        <source>%1: no line looks like “008258 VOTE S1 …”</source>
-        <translation>%1: keine Zeile hat die Form „008258 VOTE S1 …“</translation>
     </message>
     <message>
         <source>%1: the file has more than %2 lines</source>
@@ -6087,6 +8349,619 @@ trace replay DATEI  gibt neuen Knoten die aufgezeichneten Eingaben; Exit-Code 1 
     <message>
         <source>event “%1”: %2</source>
         <translation>Ereignis „%1“: %2</translation>
+    </message>
+    <message>
+        <source>%1. Did you mean “%2”?</source>
+        <extracomment>%1 is an error message without its final period.</extracomment>
+        <translation>%1. Meinten Sie „%2“?</translation>
+    </message>
+    <message>
+        <source>The log of %1 has the terms %2</source>
+        <translation>Das Log von %1 hat die Terms %2</translation>
+    </message>
+    <message>
+        <source>%1 has applied %2 = %3</source>
+        <translation>%1 hat %2 = %3 angewendet</translation>
+    </message>
+    <message>
+        <source>The voters are %1</source>
+        <translation>Die Voter sind %1</translation>
+    </message>
+    <message>
+        <source>The property “%1” is violated</source>
+        <translation>Die Eigenschaft „%1“ ist verletzt</translation>
+    </message>
+    <message>
+        <source>There is no leader</source>
+        <translation>Es gibt keinen Leader</translation>
+    </message>
+    <message>
+        <source>%1 nodes are leaders at the same time</source>
+        <translation>%1 Knoten sind gleichzeitig Leader</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 ist der Leader</translation>
+    </message>
+    <message>
+        <source>Entry %1 is committed</source>
+        <translation>Eintrag %1 ist committet</translation>
+    </message>
+    <message>
+        <source>A node has reached term %1</source>
+        <translation>Ein Knoten hat Term %1 erreicht</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>%1 is a candidate</source>
+        <translation>%1 ist Kandidat</translation>
+    </message>
+    <message>
+        <source>%1 is a follower</source>
+        <translation>%1 ist Follower</translation>
+    </message>
+    <message>
+        <source>the goal is reached without any move</source>
+        <translation>das Ziel wird ohne jeden Zug erreicht</translation>
+    </message>
+    <message>
+        <source>the solution fails (%1)</source>
+        <translation>die Lösung schlägt fehl (%1)</translation>
+    </message>
+    <message>
+        <source>that would overwrite a lesson or a lecturer&apos;s copy; choose another name</source>
+        <translation>das würde eine Lektion oder Lehrendenfassung überschreiben; wählen Sie einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>this is not a course: expected a JSON object with the member “course”</source>
+        <translation>dies ist kein Kurs: erwartet wird ein JSON-Objekt mit dem Feld „course“</translation>
+    </message>
+    <message>
+        <source>should contain names of files or of built-in lessons</source>
+        <translation>sollte Namen von Dateien oder mitgelieferten Lektionen enthalten</translation>
+    </message>
+    <message>
+        <source>“%1” has more than %2 lessons</source>
+        <translation>„%1“ hat mehr als %2 Lektionen</translation>
+    </message>
+    <message>
+        <source>“%1” contains no lessons</source>
+        <translation>„%1“ enthält keine Lektionen</translation>
+    </message>
+    <message>
+        <source>the exercise cannot be prepared: %1</source>
+        <translation>die Übung lässt sich nicht vorbereiten: %1</translation>
+    </message>
+    <message>
+        <source>preparing the exercise takes more than %1 events</source>
+        <translation>die Vorbereitung der Übung braucht mehr als %1 Ereignisse</translation>
+    </message>
+    <message>
+        <source>“%1” is a lesson, not an exercise: it has no goal</source>
+        <translation>„%1“ ist eine Lektion, keine Übung: Es fehlt ein Ziel</translation>
+    </message>
+    <message>
+        <source>not met: %1</source>
+        <translation>nicht erfüllt: %1</translation>
+    </message>
+    <message>
+        <source>this copy of the exercise has no solution</source>
+        <translation>diese Fassung der Übung enthält keine Lösung</translation>
+    </message>
+    <message>
+        <source>it is for another exercise, “%1”</source>
+        <translation>sie gehört zu einer anderen Übung, „%1“</translation>
+    </message>
+    <message>
+        <source>the student&apos;s exercise differs from the lecturer&apos;s copy</source>
+        <translation>die abgegebene Übung weicht von der Lehrendenfassung ab</translation>
+    </message>
+    <message>
+        <source>it takes %1 moves, but the budget is %2</source>
+        <translation>%1 Züge überschreiten das Limit von %2</translation>
+    </message>
+    <message>
+        <source>the move at %1 comes before the start or before the previous move</source>
+        <translation>der Zug bei %1 liegt vor dem Beginn oder vor dem vorherigen Zug</translation>
+    </message>
+    <message>
+        <source>the run exceeds the limit of %1 or %2 events</source>
+        <translation>der Lauf überschreitet das Limit von %1 oder %2 Ereignissen</translation>
+    </message>
+    <message>
+        <source>is missing or invalid</source>
+        <translation>fehlt oder ist ungültig</translation>
+    </message>
+    <message>
+        <source>this is not a submission; “Hand in” in the window saves one</source>
+        <translation>dies ist keine Abgabe; „Abgeben“ im Fenster speichert eine</translation>
+    </message>
+    <message>
+        <source>%1.%2 ms</source>
+        <extracomment>A decimal number of milliseconds. Use your language&apos;s decimal separator.</extracomment>
+        <translation>%1,%2 ms</translation>
+    </message>
+    <message>
+        <source>%1.%2 s</source>
+        <extracomment>A decimal number of seconds. Use your language&apos;s decimal separator.</extracomment>
+        <translation>%1,%2 s</translation>
+    </message>
+    <message>
+        <source>violated</source>
+        <translation>verletzt</translation>
+    </message>
+    <message>
+        <source>assumption broken</source>
+        <translation>Annahme verletzt</translation>
+    </message>
+    <message>
+        <source>checking…</source>
+        <translation>wird geprüft…</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>gewahrt</translation>
+    </message>
+    <message>
+        <source>partly checked</source>
+        <translation>teils geprüft</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Safety</source>
+        <translation>Safety</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>Violations</source>
+        <translation>Verletzungen</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Entries committed</source>
+        <translation>Committete Einträge</translation>
+    </message>
+    <message>
+        <source>Elections started</source>
+        <translation>Gestartete Wahlen</translation>
+    </message>
+    <message>
+        <source>Elections won</source>
+        <translation>Gewonnene Wahlen</translation>
+    </message>
+    <message>
+        <source>Time without a leader</source>
+        <translation>Zeit ohne Leader</translation>
+    </message>
+    <message>
+        <source>Time unable to commit</source>
+        <translation>Zeit ohne Commit-Fähigkeit</translation>
+    </message>
+    <message>
+        <source>Requests accepted</source>
+        <translation>Angenommene Anfragen</translation>
+    </message>
+    <message>
+        <source>Requests rejected</source>
+        <translation>Abgelehnte Anfragen</translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation>Ergebnis unbekannt</translation>
+    </message>
+    <message>
+        <source>Commit latency, p50</source>
+        <translation>Commit-Latenz, p50</translation>
+    </message>
+    <message>
+        <source>Commit latency, p99</source>
+        <translation>Commit-Latenz, p99</translation>
+    </message>
+    <message>
+        <source>Request latency, p50</source>
+        <translation>Anfragelatenz, p50</translation>
+    </message>
+    <message>
+        <source>Request latency, p99</source>
+        <translation>Anfragelatenz, p99</translation>
+    </message>
+    <message>
+        <source>this exercise does not allow “%1”</source>
+        <translation>diese Übung erlaubt „%1“ nicht</translation>
+    </message>
+    <message>
+        <source>this exercise does not allow faults that end or repeat by themselves</source>
+        <translation>diese Übung erlaubt keine Störungen, die von selbst enden oder sich wiederholen</translation>
+    </message>
+    <message>
+        <source>no moves are left; the budget is %1</source>
+        <translation>keine Züge mehr übrig; das Limit ist %1</translation>
+    </message>
+    <message>
+        <source>accepts only these names: %1</source>
+        <translation>erlaubt nur diese Namen: %1</translation>
+    </message>
+    <message>
+        <source>cannot be used in an exercise</source>
+        <translation>ist in einer Übung nicht verwendbar</translation>
+    </message>
+    <message>
+        <source>contains “%1”, which is neither a command nor a fault</source>
+        <translation>enthält „%1“, was weder Befehl noch Störung ist</translation>
+    </message>
+    <message>
+        <source>should contain nodes or selectors</source>
+        <translation>sollte Knoten oder Selektoren enthalten</translation>
+    </message>
+    <message>
+        <source>needs a caption and a command in the same step</source>
+        <translation>braucht eine Erläuterung und einen Befehl im selben Schritt</translation>
+    </message>
+    <message>
+        <source>The file ends in the middle of a line; it was read up to line %1 (event %2).</source>
+        <translation>Die Datei endet mitten in einer Zeile; sie wurde bis Zeile %1 (Ereignis %2) gelesen.</translation>
+    </message>
+    <message>
+        <source>The recording is damaged, so it was read up to line %1. %2</source>
+        <translation>Die Aufzeichnung ist beschädigt und wurde nur bis Zeile %1 gelesen. %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 seem to name different leaders for term %3. This does not count as a violation, because the lines may be ambiguous or come from different clusters.</source>
+        <translation>%1 und %2 nennen anscheinend verschiedene Leader für Term %3. Das zählt nicht als Verletzung, da die Zeilen mehrdeutig sein oder aus verschiedenen Clustern stammen können.</translation>
+    </message>
+    <message>
+        <source>%1 is already a recording</source>
+        <translation>%1 ist bereits eine Aufzeichnung</translation>
+    </message>
+    <message>
+        <source>Together, the logs exceed the limit of %1 lines or %2.</source>
+        <translation>Zusammen überschreiten die Logs das Limit von %1 Zeilen oder %2.</translation>
+    </message>
+    <message>
+        <source>%1: the log has only test results. Turn on your nodes&apos; debug output.</source>
+        <translation>%1: Das Log enthält nur Testergebnisse. Schalten Sie die Debug-Ausgabe Ihrer Knoten ein.</translation>
+    </message>
+    <message>
+        <source>%1: too few lines were understood (%2 of %3). A line should name a node and what happened, such as “S1 becomes leader in term 3”. Add a pattern for other wording.</source>
+        <translation>%1: zu wenige Zeilen erkannt (%2 von %3). Eine Zeile sollte Knoten und Ereignis nennen, etwa „S1 becomes leader in term 3“. Ergänzen Sie für anderen Wortlaut ein Muster.</translation>
+    </message>
+    <message>
+        <source>No log file was given.</source>
+        <translation>Es wurde keine Logdatei angegeben.</translation>
+    </message>
+    <message>
+        <source>%1: the folder has no .log, .txt, .out or .err files</source>
+        <translation>%1: Der Ordner enthält keine .log-, .txt-, .out- oder .err-Dateien</translation>
+    </message>
+    <message>
+        <source>“%1” is not a pattern. Write a meaning (%2), a colon and the text of the line.</source>
+        <translation>„%1“ ist kein Muster. Schreiben Sie eine Bedeutung (%2), einen Doppelpunkt und den Text der Zeile.</translation>
+    </message>
+    <message>
+        <source>The pattern “%1” is not valid: %2</source>
+        <translation>Das Muster „%1“ ist ungültig: %2</translation>
+    </message>
+    <message>
+        <source>The pattern “%1” needs {%2}.</source>
+        <translation>Das Muster „%1“ braucht {%2}.</translation>
+    </message>
+    <message>
+        <source>The pattern “%1” takes too long on line %2.</source>
+        <translation>Das Muster „%1“ braucht für Zeile %2 zu lange.</translation>
+    </message>
+    <message>
+        <source>%1 becomes leader</source>
+        <translation>%1 wird Leader</translation>
+    </message>
+    <message>
+        <source>%1 becomes a candidate</source>
+        <translation>%1 wird Kandidat</translation>
+    </message>
+    <message>
+        <source>%1 becomes a pre-candidate</source>
+        <translation>%1 wird Pre-Kandidat</translation>
+    </message>
+    <message>
+        <source>%1 becomes a follower</source>
+        <translation>%1 wird Follower</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2</source>
+        <translation>%1 stimmt für %2</translation>
+    </message>
+    <message>
+        <source>%1 denies %2 its vote</source>
+        <translation>%1 verweigert %2 die Stimme</translation>
+    </message>
+    <message>
+        <source>%1 sends to %2</source>
+        <translation>%1 sendet an %2</translation>
+    </message>
+    <message>
+        <source>%1 receives from %2</source>
+        <translation>%1 empfängt von %2</translation>
+    </message>
+    <message>
+        <source>%1 misses a message from %2</source>
+        <translation>%1 verpasst eine Nachricht von %2</translation>
+    </message>
+    <message>
+        <source>%1 starts</source>
+        <translation>%1 startet</translation>
+    </message>
+    <message>
+        <source>%1 stops</source>
+        <translation>%1 stoppt</translation>
+    </message>
+    <message>
+        <source>%1 changes its log</source>
+        <translation>%1 ändert sein Log</translation>
+    </message>
+    <message>
+        <source>A run begins</source>
+        <translation>Ein Lauf beginnt</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>Bestanden</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Ignored</source>
+        <translation>Ignoriert</translation>
+    </message>
+    <message>
+        <source>%1 (term %2)</source>
+        <translation>%1 (Term %2)</translation>
+    </message>
+    <message>
+        <source>Lines understood: %1 of %2. Format: %3.</source>
+        <translation>Erkannte Zeilen: %1 von %2. Format: %3.</translation>
+    </message>
+    <message>
+        <source>Run from line %1</source>
+        <translation>Lauf ab Zeile %1</translation>
+    </message>
+    <message>
+        <source>%1:%2: the regular expression is not valid: %3</source>
+        <translation>%1:%2: Der reguläre Ausdruck ist ungültig: %3</translation>
+    </message>
+    <message>
+        <source>%1: the regular expression at the top matches no event with a host and its clock</source>
+        <translation>%1: Der reguläre Ausdruck am Anfang passt auf kein Ereignis mit Host und Uhr</translation>
+    </message>
+    <message>
+        <source>%1 is not a recording of an embedded node</source>
+        <translation>%1 ist keine Aufzeichnung eines eingebetteten Knotens</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster</source>
+        <translation>%1 gehört zu einem anderen Cluster</translation>
+    </message>
+    <message>
+        <source>the recordings contradict each other about the order of messages</source>
+        <translation>die Aufzeichnungen widersprechen sich in der Reihenfolge der Nachrichten</translation>
+    </message>
+    <message>
+        <source>there are no recordings to merge</source>
+        <translation>es gibt keine Aufzeichnungen zum Zusammenführen</translation>
+    </message>
+</context>
+<context>
+    <name>raft::outside::OutsideText</name>
+    <message>
+        <source>The test controls its nodes. Use --play to control them yourself.</source>
+        <translation>Der Test steuert seine Knoten. Mit --play steuern Sie sie selbst.</translation>
+    </message>
+    <message>
+        <source>A node without a disk would forget its vote and its log. Use --disks if your nodes persist them.</source>
+        <translation>Ein Knoten ohne Festplatte würde Stimme und Log vergessen. Verwenden Sie --disks, wenn Ihre Knoten beides persistieren.</translation>
+    </message>
+    <message>
+        <source>A lab&apos;s node cannot be paused. Isolate it instead.</source>
+        <translation>Ein Knoten eines Labs lässt sich nicht anhalten. Isolieren Sie ihn stattdessen.</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s messages cannot be corrupted. Drop them instead.</source>
+        <translation>Nachrichten eines fremden Programms lassen sich nicht verfälschen. Verwerfen Sie sie stattdessen.</translation>
+    </message>
+    <message>
+        <source>This program&apos;s transport cannot duplicate messages.</source>
+        <translation>Der Transport dieses Programms kann Nachrichten nicht duplizieren.</translation>
+    </message>
+    <message>
+        <source>This program&apos;s transport cannot reorder messages.</source>
+        <translation>Der Transport dieses Programms kann Nachrichten nicht umordnen.</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot reach another program&apos;s disks, clocks or timers.</source>
+        <translation>Raftarium hat keinen Zugriff auf Platten, Uhren und Timer fremder Programme.</translation>
+    </message>
+    <message>
+        <source>Another program runs in real time. Only the picture can be paused or slowed down.</source>
+        <translation>Ein fremdes Programm läuft in Echtzeit. Nur die Anzeige lässt sich anhalten oder verlangsamen.</translation>
+    </message>
+    <message>
+        <source>A lab&apos;s Raft has no state machine to read from.</source>
+        <translation>Das Raft eines Labs hat keine Zustandsmaschine, aus der sich lesen ließe.</translation>
+    </message>
+    <message>
+        <source>Another program accepts one command per request, without conditions.</source>
+        <translation>Ein fremdes Programm nimmt einen Befehl pro Anfrage an, ohne Bedingungen.</translation>
+    </message>
+    <message>
+        <source>Only Raftarium&apos;s own nodes support this command.</source>
+        <translation>Nur Raftariums eigene Knoten unterstützen diesen Befehl.</translation>
+    </message>
+    <message>
+        <source>“%1” is not on the PATH. To run the file in this directory, write ./%1</source>
+        <translation>„%1“ liegt nicht im PATH. Für die Datei in diesem Verzeichnis schreiben Sie ./%1</translation>
+    </message>
+    <message>
+        <source>“%1” is not installed, or not on the PATH.</source>
+        <translation>„%1“ ist nicht installiert oder liegt nicht im PATH.</translation>
+    </message>
+    <message>
+        <source>There is no program at “%1”.</source>
+        <translation>Unter „%1“ gibt es kein Programm.</translation>
+    </message>
+    <message>
+        <source>“%1” is not executable. Use chmod +x, or name its interpreter first.</source>
+        <translation>„%1“ ist nicht ausführbar. Verwenden Sie chmod +x oder stellen Sie den Interpreter voran.</translation>
+    </message>
+    <message>
+        <source>“%1” could not start. If it is a script, check its #! line.</source>
+        <translation>„%1“ ließ sich nicht starten. Prüfen Sie bei einem Skript die #!-Zeile.</translation>
+    </message>
+    <message>
+        <source>“%1” was ended by SIG%2.</source>
+        <translation>„%1“ wurde durch SIG%2 beendet.</translation>
+    </message>
+    <message>
+        <source>“%1” exited with code %2.</source>
+        <translation>„%1“ endete mit Code %2.</translation>
+    </message>
+    <message>
+        <source>“%1” could not start: %2</source>
+        <translation>„%1“ ließ sich nicht starten: %2</translation>
+    </message>
+    <message>
+        <source>Its output ends with:</source>
+        <translation>Die Ausgabe endet mit:</translation>
+    </message>
+    <message>
+        <source>Its standard error ends with:</source>
+        <translation>Die Standardfehlerausgabe endet mit:</translation>
+    </message>
+    <message>
+        <source>A message was not recognized, so fewer properties are judged. You can name it with --field, as in --field Sync=AppendEntries. The message: %1</source>
+        <translation>Eine Nachricht wurde nicht erkannt, daher werden weniger Eigenschaften geprüft. Sie können sie mit --field benennen, etwa --field Sync=AppendEntries. Die Nachricht: %1</translation>
+    </message>
+    <message>
+        <source>The field %1 is missing or unclear in a message, so fewer properties are judged. If it has another name, use --field NAME=%1. The message: %2</source>
+        <translation>Das Feld %1 fehlt in einer Nachricht oder ist unklar, daher werden weniger Eigenschaften geprüft. Heißt es anders, verwenden Sie --field NAME=%1. Die Nachricht: %2</translation>
+    </message>
+    <message>
+        <source>%1 stopped: %2</source>
+        <translation>%1 hat gestoppt: %2</translation>
+    </message>
+    <message>
+        <source>Every node has failed.</source>
+        <translation>Alle Knoten sind ausgefallen.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped because it does not read its standard input.</source>
+        <translation>%1 wurde gestoppt, da der Knoten seine Standardeingabe nicht liest.</translation>
+    </message>
+    <message>
+        <source>%1 did not answer init within %2 s. It must print init_ok on one line and flush its standard output.</source>
+        <translation>%1 hat init nicht binnen %2 s beantwortet. Der Knoten muss init_ok in einer Zeile ausgeben und seine Standardausgabe flushen.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped because it hangs: it has answered nothing for %2 s.</source>
+        <translation>%1 wurde gestoppt, da der Knoten hängt: seit %2 s keine Antwort.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped because it floods its standard output with thousands of lines a second.</source>
+        <translation>%1 wurde gestoppt, da der Knoten seine Standardausgabe mit Tausenden Zeilen pro Sekunde flutet.</translation>
+    </message>
+    <message>
+        <source>%1 printed a line that is not a Maelstrom message: “%2”. Print debug output to standard error.</source>
+        <translation>%1 hat eine Zeile ausgegeben, die keine Maelstrom-Nachricht ist: „%2“. Debug-Ausgaben gehören auf die Standardfehlerausgabe.</translation>
+    </message>
+    <message>
+        <source>%1 sent a message to “%2”, which is neither a node nor a client. Maelstrom&apos;s services are not available.</source>
+        <translation>%1 hat eine Nachricht an „%2“ gesendet, was weder Knoten noch Client ist. Die Dienste von Maelstrom sind nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>Cannot tap %1, because it has no “%2”. Restore the course&apos;s version of this file.</source>
+        <translation>Mitlesen in %1 ist nicht möglich, da „%2“ fehlt. Stellen Sie die Kursversion dieser Datei wieder her.</translation>
+    </message>
+    <message>
+        <source>--play must run in the directory with your Raft&apos;s Make function, such as src/raft or src/raft1.</source>
+        <translation>--play muss im Verzeichnis mit der Make-Funktion Ihres Raft laufen, etwa src/raft oder src/raft1.</translation>
+    </message>
+    <message>
+        <source>There is no labrpc/labrpc.go in or above %1. Run this in your lab&apos;s src/raft or src/raft1 directory.</source>
+        <translation>In und oberhalb von %1 gibt es kein labrpc/labrpc.go. Führen Sie den Befehl in src/raft oder src/raft1 Ihres Labs aus.</translation>
+    </message>
+    <message>
+        <source>This run has ended.</source>
+        <translation>Dieser Lauf ist beendet.</translation>
+    </message>
+    <message>
+        <source>The test injected this fault, and only the test can heal it.</source>
+        <translation>Der Test hat diese Störung ausgelöst, und nur er kann sie beheben.</translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary directory: %1</source>
+        <translation>Temporäres Verzeichnis lässt sich nicht anlegen: %1</translation>
+    </message>
+    <message>
+        <source>The program prints faster than its output can be shown. Some lines are left out.</source>
+        <translation>Das Programm schreibt schneller, als sich seine Ausgabe anzeigen lässt. Einige Zeilen fehlen.</translation>
+    </message>
+    <message>
+        <source>The lab has sent no message for %1 s. It may be compiling, or deadlocked. To find a deadlock, use go test -timeout 30s.</source>
+        <translation>Das Lab hat seit %1 s keine Nachricht gesendet. Vielleicht wird es kompiliert oder steckt in einem Deadlock. Deadlocks finden Sie mit go test -timeout 30s.</translation>
+    </message>
+    <message>
+        <source>Cannot listen on the loopback address: %1</source>
+        <translation>Lauschen auf der Loopback-Adresse nicht möglich: %1</translation>
+    </message>
+    <message>
+        <source>No test started a cluster. %1</source>
+        <translation>Kein Test hat einen Cluster gestartet. %1</translation>
+    </message>
+    <message>
+        <source>Nothing failed. Runs: %1</source>
+        <translation>Kein Fehlschlag. Läufe: %1</translation>
+    </message>
+    <message>
+        <source>Run %1 of %2 failed.</source>
+        <translation>Lauf %1 von %2 ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Tests are running in parallel, and only one at a time is recorded. Use go test -p 1 -parallel 1.</source>
+        <translation>Die Tests laufen parallel, aufgezeichnet wird aber jeweils nur einer. Verwenden Sie go test -p 1 -parallel 1.</translation>
+    </message>
+    <message>
+        <source>This test connects its nodes in an unfamiliar way, so the rest of it is not recorded.</source>
+        <translation>Dieser Test verbindet seine Knoten auf unbekannte Weise und wird daher nicht weiter aufgezeichnet.</translation>
+    </message>
+</context>
+<context>
+    <name>raft::outside::etcd::EtcdAdapter</name>
+    <message>
+        <source>etcd is not on the PATH. On Debian and Ubuntu, install the package etcd-server.</source>
+        <translation>etcd liegt nicht im PATH. Installieren Sie unter Debian und Ubuntu das Paket etcd-server.</translation>
+    </message>
+    <message>
+        <source>Cannot open a port on 127.0.0.1 for etcd.</source>
+        <translation>Auf 127.0.0.1 lässt sich kein Port für etcd öffnen.</translation>
+    </message>
+    <message>
+        <source>To query the members: %1</source>
+        <translation>So fragen Sie die Mitglieder ab: %1</translation>
+    </message>
+    <message>
+        <source>etcd did not start in time.</source>
+        <translation>etcd ist nicht rechtzeitig gestartet.</translation>
     </message>
 </context>
 <context>
@@ -6544,6 +9419,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>When a term reaches…</source>
         <translation>Bei Term…</translation>
     </message>
+    <message>
+        <source>Another program runs in real time and cannot stop at a breakpoint.</source>
+        <translation>Ein fremdes Programm läuft in Echtzeit und kann nicht an Haltepunkten stoppen.</translation>
+    </message>
 </context>
 <context>
     <name>ui::BreakpointEditor</name>
@@ -6763,13 +9642,17 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Keine Diagramme ausgewählt. Klicken Sie auf „Wählen“.</translation>
     </message>
     <message>
-        <source>Reading the run: %1%</source>
-        <translation>Lauf wird gelesen: %1 %</translation>
-    </message>
-    <message>
         <source>Selecting from %1: extend with the arrow keys, then press Return</source>
         <comment>an instant</comment>
         <translation>Auswahl ab %1: mit den Pfeiltasten erweitern, dann Enter</translation>
+    </message>
+    <message>
+        <source>Request latency</source>
+        <translation>Anfragelatenz</translation>
+    </message>
+    <message>
+        <source>Unknown: this run does not record it.</source>
+        <translation>Unbekannt: in diesem Lauf nicht aufgezeichnet.</translation>
     </message>
 </context>
 <context>
@@ -6915,6 +9798,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>Send the selected request to another node with the same serial number</source>
         <translation>Die ausgewählte Anfrage mit derselben Seriennummer an einen anderen Knoten senden</translation>
     </message>
+    <message>
+        <source>Requests are unknown.</source>
+        <translation>Die Anfragen sind unbekannt.</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterPainter</name>
@@ -7037,6 +9924,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>config</source>
         <translation>Konfig.</translation>
+    </message>
+    <message>
+        <source>Timers and disks are unknown</source>
+        <translation>Timer und Platten sind unbekannt</translation>
     </message>
 </context>
 <context>
@@ -7261,6 +10152,22 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>It lost its disk and cannot vote until a leader readmits it.</source>
         <translation>Er hat seine Platte verloren und stimmt erst wieder ab, wenn ein Leader ihn aufnimmt.</translation>
     </message>
+    <message>
+        <source>%1 is down. What its disk holds is unknown.</source>
+        <translation>%1 ist ausgefallen. Der Inhalt seiner Festplatte ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1 has not revealed its term yet.</source>
+        <translation>%1 hat seinen Term noch nicht offengelegt.</translation>
+    </message>
+    <message>
+        <source>Last known index %1, last known commit index %2.</source>
+        <translation>Letzter bekannter Index %1, letzter bekannter Commit-Index %2.</translation>
+    </message>
+    <message>
+        <source>Its timers are unknown.</source>
+        <translation>Seine Timer sind unbekannt.</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -7336,6 +10243,61 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     </message>
 </context>
 <context>
+    <name>ui::DiagnosisText</name>
+    <message>
+        <source>This run reveals enough to judge %1 of %2 properties: %3.</source>
+        <translation>Dieser Lauf zeigt genug, um %1 von %2 Eigenschaften zu beurteilen: %3.</translation>
+    </message>
+    <message>
+        <source>voted for two candidates in term %1. Figure 2, RequestVote rule 2: grant a vote only if votedFor is null or this candidate</source>
+        <translation>stimmte in Term %1 für zwei Kandidaten. Abbildung 2, RequestVote-Regel 2: nur zustimmen, wenn votedFor null oder dieser Kandidat ist</translation>
+    </message>
+    <message>
+        <source>voted twice in term %1: as a candidate for itself, and then for another node. Figure 2, RequestVote rule 2: grant a vote only if votedFor is null or this candidate</source>
+        <translation>stimmte in Term %1 zweimal ab: als Kandidat für sich, dann für einen anderen Knoten. Abbildung 2, RequestVote-Regel 2: nur zustimmen, wenn votedFor null oder dieser Kandidat ist</translation>
+    </message>
+    <message>
+        <source>voted for a stale log in term %1: it had entry %2 (term %3), which the candidate lacks. Figure 2, RequestVote rule 2: the candidate&apos;s log must be at least as up to date</source>
+        <translation>stimmte in Term %1 für ein veraltetes Log: Er hatte Eintrag %2 (Term %3), der dem Kandidaten fehlt. Abbildung 2, RequestVote-Regel 2: Das Log des Kandidaten muss mindestens so aktuell sein</translation>
+    </message>
+    <message>
+        <source>acted as leader of term %1 without a majority (votes: at most %2, needed: %3). Figure 2, Candidates: become leader only with votes from a majority</source>
+        <translation>trat ohne Mehrheit als Leader von Term %1 auf (Stimmen: höchstens %2, nötig: %3). Abbildung 2, Kandidaten: nur mit den Stimmen einer Mehrheit Leader werden</translation>
+    </message>
+    <message>
+        <source>accepted a request of term %1 after it had seen term %2. Figure 2, All Servers and rule 1 of both requests: adopt a higher term, and reject a lower one</source>
+        <translation>nahm eine Anfrage aus Term %1 an, obwohl er Term %2 kannte. Abbildung 2, Alle Server und Regel 1 beider Anfragen: höheren Term übernehmen, niedrigeren ablehnen</translation>
+    </message>
+    <message>
+        <source>ignored a higher term: it replied with term %1 after it had seen term %2. Figure 2, All Servers: adopt a higher term and become a follower</source>
+        <translation>ignorierte einen höheren Term: Er antwortete mit Term %1, obwohl er Term %2 kannte. Abbildung 2, Alle Server: höheren Term übernehmen und Follower werden</translation>
+    </message>
+    <message>
+        <source>ignored a higher term: it kept leading term %1 although replies kept reporting term %2 or later. Figure 2, All Servers: adopt a higher term and become a follower</source>
+        <translation>ignorierte einen höheren Term: Er blieb Leader von Term %1, obwohl Antworten wiederholt Term %2 oder höher meldeten. Abbildung 2, Alle Server: höheren Term übernehmen und Follower werden</translation>
+    </message>
+    <message>
+        <source>accepted entries despite a mismatch: it never had entry %1 of term %2. Figure 2, AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm</source>
+        <translation>nahm Einträge trotz Abweichung an: Er hatte Eintrag %1 aus Term %2 nie. Abbildung 2, AppendEntries-Regel 2: ablehnen, wenn der Eintrag bei prevLogIndex nicht prevLogTerm hat</translation>
+    </message>
+    <message>
+        <source>committed entry %1 in term %2 without a majority (confirmed replicas: %3, needed: %4). Figure 2, Leaders: commit N only if a majority has matchIndex ≥ N</source>
+        <translation>hat Eintrag %1 in Term %2 ohne Mehrheit committet (bestätigte Replikate: %3, nötig: %4). Abbildung 2, Leader: N nur committen, wenn eine Mehrheit matchIndex ≥ N hat</translation>
+    </message>
+    <message>
+        <source>committed entry %1 in term %2 by counting replicas, but the entry is from an earlier term. Figure 2, Leaders: commit N only if log[N].term is the current term</source>
+        <translation>hat Eintrag %1 in Term %2 durch Zählen der Replikate committet, doch der Eintrag stammt aus einem früheren Term. Abbildung 2, Leader: N nur committen, wenn log[N].term der aktuelle Term ist</translation>
+    </message>
+    <message>
+        <source>leads term %1 without the committed entry %2 (term %3). Figure 2, State and RequestVote rule 2: persist the log, and vote only for an up-to-date log</source>
+        <translation>ist Leader von Term %1 ohne den committeten Eintrag %2 (Term %3). Abbildung 2, Zustand und RequestVote-Regel 2: das Log persistieren und nur für ein aktuelles Log stimmen</translation>
+    </message>
+    <message>
+        <source>event %1 at %2</source>
+        <translation>Ereignis %1 bei %2</translation>
+    </message>
+</context>
+<context>
     <name>ui::EventList</name>
     <message>
         <source>Events</source>
@@ -7391,6 +10353,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Similar events are folded into this row. Right-click to unfold them.</source>
         <translation>Diese Zeile fasst ähnliche Ereignisse zusammen. Ausklappen per Rechtsklick.</translation>
+    </message>
+    <message>
+        <source>Show source line</source>
+        <translation>Quellzeile zeigen</translation>
     </message>
 </context>
 <context>
@@ -7483,20 +10449,12 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Intervall</translation>
     </message>
     <message>
-        <source>no repeat</source>
-        <translation>einmalig</translation>
-    </message>
-    <message>
         <source>Rounds</source>
         <translation>Runden</translation>
     </message>
     <message>
         <source>until healed</source>
         <translation>bis zum Beheben</translation>
-    </message>
-    <message>
-        <source>To inject faults into a recording, fork it first.</source>
-        <translation>Zweigen Sie von der Aufzeichnung ab, um Störungen auszulösen.</translation>
     </message>
     <message>
         <source>Inject</source>
@@ -7560,10 +10518,6 @@ Ein Klick behebt es.</translation>
         <translation>Keine. Trennen Sie oben eine Verbindung oder lassen Sie mit L den Leader abstürzen.</translation>
     </message>
     <message>
-        <source>None. This log was imported from another program and is read-only.</source>
-        <translation>Keine. Dieses Log stammt aus einem anderen Programm und ist schreibgeschützt.</translation>
-    </message>
-    <message>
         <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
         <translation>Keine. Zweigen Sie mit Strg+B von der Aufzeichnung ab, um Störungen auszulösen.</translation>
     </message>
@@ -7605,6 +10559,18 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>Open a lesson (%1)</source>
         <translation>Lektion öffnen (%1)</translation>
+    </message>
+    <message>
+        <source>Unknown. This run does not record its faults.</source>
+        <translation>Unbekannt. Dieser Lauf zeichnet keine Störungen auf.</translation>
+    </message>
+    <message>
+        <source>There are no active faults.</source>
+        <translation>Es gibt keine aktiven Störungen.</translation>
+    </message>
+    <message>
+        <source>Not every command is available in this run. Press Ctrl+K to see which are.</source>
+        <translation>In diesem Lauf sind nicht alle Befehle verfügbar. Strg+K zeigt die verfügbaren.</translation>
     </message>
 </context>
 <context>
@@ -7778,6 +10744,10 @@ Zum Neustarten klicken.</translation>
         <source>This must never happen in Raft. The Inspector shows the events that led to it.</source>
         <translation>Das darf in Raft nie passieren. Der Inspektor zeigt, wie es dazu kam.</translation>
     </message>
+    <message>
+        <source>No leader is known.</source>
+        <translation>Kein Leader bekannt.</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistoryView</name>
@@ -7844,6 +10814,10 @@ Zum Neustarten klicken.</translation>
         <comment>client, serial, request, instant, duration, outcome</comment>
         <translation>%1, Anfrage %2: %3. Gesendet bei %4, Dauer %5, %6</translation>
     </message>
+    <message>
+        <source>This run does not record its clients&apos; requests.</source>
+        <translation>Dieser Lauf zeichnet keine Client-Anfragen auf.</translation>
+    </message>
 </context>
 <context>
     <name>ui::InspectorView</name>
@@ -7877,6 +10851,22 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>Click a node, message, entry or event to inspect it.</source>
         <translation>Klicken Sie auf Knoten, Nachrichten, Einträge oder Ereignisse, um sie zu untersuchen.</translation>
+    </message>
+    <message>
+        <source>END OF STANDARD ERROR</source>
+        <translation>ENDE DER FEHLERAUSGABE</translation>
+    </message>
+    <message>
+        <source>VIOLATION</source>
+        <translation>VERLETZUNG</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>SOURCE</source>
+        <translation>QUELLE</translation>
     </message>
 </context>
 <context>
@@ -7951,6 +10941,22 @@ Zum Neustarten klicken.</translation>
         <source>durable at %1, took %2</source>
         <translation>persistent bei %1, Dauer %2</translation>
     </message>
+    <message>
+        <source>Request latency (ms)</source>
+        <translation>Anfragelatenz (ms)</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>Nothing is committed yet. Append an entry.</source>
+        <translation>Noch nichts committet. Hängen Sie einen Eintrag an.</translation>
+    </message>
+    <message>
+        <source>committed at %1, took %2</source>
+        <translation>committet bei %1, Dauer %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::LeaderPlot</name>
@@ -7963,17 +10969,25 @@ Zum Neustarten klicken.</translation>
         <translation>keine Ausfälle</translation>
     </message>
     <message>
-        <source>unavailable for %1 of %2 (%3%)</source>
-        <comment>unavailability</comment>
-        <translation>%1 von %2 nicht verfügbar (%3 %)</translation>
-    </message>
-    <message>
         <source>%1 is the leader in term %2 and can reach a majority (%3)</source>
         <translation>%1 ist Leader in Term %2 und erreicht eine Mehrheit (%3)</translation>
     </message>
     <message>
         <source>Unavailable for %1: no leader can reach a majority of nodes with working disks</source>
         <translation>%1 lang nicht verfügbar: Kein Leader erreicht eine Mehrheit mit intakten Festplatten</translation>
+    </message>
+    <message>
+        <source>unable to commit for %1 of %2 (%3%)</source>
+        <comment>unavailability</comment>
+        <translation>%1 von %2 kein Commit möglich (%3 %)</translation>
+    </message>
+    <message>
+        <source>%1 claims to lead in term %2 (%3). Whether it can commit is unknown.</source>
+        <translation>%1 hält sich für den Leader von Term %2 (%3). Ob er committen kann, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>No known leader for %1</source>
+        <translation>%1 lang kein Leader bekannt</translation>
     </message>
 </context>
 <context>
@@ -8153,10 +11167,6 @@ Zum Neustarten klicken.</translation>
         <translation>Noch keine Einträge. Sobald es einen Leader gibt, hängt A einen an.</translation>
     </message>
     <message>
-        <source>No log entries were recognized in the imported file.</source>
-        <translation>In der importierten Datei wurden keine Log-Einträge erkannt.</translation>
-    </message>
-    <message>
         <source>No entries at this time.</source>
         <translation>Keine Einträge zu diesem Zeitpunkt.</translation>
     </message>
@@ -8191,6 +11201,14 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>Log of %1: last index %2, last term %3, durable up to %4, committed up to %5</source>
         <translation>Log von %1: letzter Index %2, letzter Term %3, persistent bis %4, committet bis %5</translation>
+    </message>
+    <message>
+        <source>The logs are unknown: this run does not reveal their entries.</source>
+        <translation>Die Logs sind unbekannt: Dieser Lauf legt ihre Einträge nicht offen.</translation>
+    </message>
+    <message>
+        <source>Log of %1, as far as known: last index %2, last term %3, committed up to %4</source>
+        <translation>Log von %1, soweit bekannt: letzter Index %2, letzter Term %3, committet bis %4</translation>
     </message>
 </context>
 <context>
@@ -10043,6 +13061,111 @@ Zum Neustarten klicken.</translation>
         <source>rejects the membership change: %1</source>
         <translation>lehnt die Konfigurationsänderung ab: %1</translation>
     </message>
+    <message>
+        <source>unrecognized message · %1</source>
+        <translation>nicht erkannte Nachricht · %1</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · up to index %3 (term %4)</source>
+        <translation>%1 · Term %2 · bis Index %3 (Term %4)</translation>
+    </message>
+    <message>
+        <source>%1 · accepted</source>
+        <translation>%1 · angenommen</translation>
+    </message>
+    <message>
+        <source>restarts; its disk is not visible</source>
+        <translation>startet neu; seine Festplatte ist nicht einsehbar</translation>
+    </message>
+    <message>
+        <source>is now in term %1</source>
+        <translation>ist jetzt in Term %1</translation>
+    </message>
+    <message>
+        <source>truncates its log from index %1</source>
+        <translation>kürzt sein Log ab Index %1</translation>
+    </message>
+    <message>
+        <source>commits up to index %1</source>
+        <translation>committet bis Index %1</translation>
+    </message>
+    <message>
+        <source>installs a snapshot from %1, up to index %2</source>
+        <translation>installiert einen Snapshot von %1 bis Index %2</translation>
+    </message>
+    <message>
+        <source>grants %1 a pre-vote</source>
+        <translation>gibt %1 ein Pre-Vote</translation>
+    </message>
+    <message>
+        <source>denies %1 a pre-vote</source>
+        <translation>verweigert %1 das Pre-Vote</translation>
+    </message>
+    <message>
+        <source>denies %1 its vote</source>
+        <translation>verweigert %1 die Stimme</translation>
+    </message>
+    <message>
+        <source>votes for %1</source>
+        <translation>stimmt für %1</translation>
+    </message>
+    <message>
+        <source>votes for %1 in term %2</source>
+        <translation>stimmt in Term %2 für %1</translation>
+    </message>
+    <message>
+        <source>starts an election</source>
+        <translation>startet eine Wahl</translation>
+    </message>
+    <message>
+        <source>starts an election for term %1</source>
+        <translation>startet eine Wahl für Term %1</translation>
+    </message>
+    <message>
+        <source>becomes leader of an unknown term</source>
+        <translation>wird Leader eines unbekannten Terms</translation>
+    </message>
+    <message>
+        <source>becomes leader of term %1</source>
+        <translation>wird Leader von Term %1</translation>
+    </message>
+    <message>
+        <source>requests pre-votes</source>
+        <translation>bittet um Pre-Votes</translation>
+    </message>
+    <message>
+        <source>steps down</source>
+        <translation>tritt zurück</translation>
+    </message>
+    <message>
+        <source>becomes a follower</source>
+        <translation>wird Follower</translation>
+    </message>
+    <message>
+        <source>becomes a learner</source>
+        <translation>wird Learner</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>stoppt</translation>
+    </message>
+    <message>
+        <source>receives a read from “%1”: %2</source>
+        <translation>erhält einen Lesezugriff von „%1“: %2</translation>
+    </message>
+    <message>
+        <source>replies to “%1”: %2</source>
+        <translation>antwortet „%1“: %2</translation>
+    </message>
+    <message>
+        <source>the test</source>
+        <translation>der Test</translation>
+    </message>
+    <message>
+        <source>injects a fault: %1</source>
+        <comment>the test …</comment>
+        <translation>löst eine Störung aus: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -10297,14 +13420,6 @@ Zum Neustarten klicken.</translation>
         <source>%1 without a leader so far</source>
         <translation>bisher %1 ohne Leader</translation>
     </message>
-    <message>
-        <source>Total time without a leader (s)</source>
-        <translation>Gesamtzeit ohne Leader (s)</translation>
-    </message>
-    <message>
-        <source>rises while no leader can commit</source>
-        <translation>steigt, solange kein Leader committen kann</translation>
-    </message>
     <message numerus="yes">
         <source>%1 in %Ln outage(s), longest %2</source>
         <comment>a duration; how often; a duration</comment>
@@ -10312,6 +13427,23 @@ Zum Neustarten klicken.</translation>
             <numerusform>%1 in %Ln Ausfall, maximal %2</numerusform>
             <numerusform>%1 in %Ln Ausfällen, maximal %2</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 without a leader, %2 unable to commit</source>
+        <comment>two durations</comment>
+        <translation>%1 ohne Leader, %2 kein Commit möglich</translation>
+    </message>
+    <message>
+        <source>Total outage time (s)</source>
+        <translation>Gesamte Ausfallzeit (s)</translation>
+    </message>
+    <message>
+        <source>without a leader</source>
+        <translation>ohne Leader</translation>
+    </message>
+    <message>
+        <source>unable to commit</source>
+        <translation>kein Commit möglich</translation>
     </message>
 </context>
 <context>
@@ -10523,6 +13655,10 @@ Zum Neustarten klicken.</translation>
         <source>No breakpoints yet. Add one to pause the cluster when its condition is met.</source>
         <translation>Noch keine Haltepunkte. Ein Haltepunkt hält den Cluster an, sobald seine Bedingung eintritt.</translation>
     </message>
+    <message>
+        <source>The bytes of another program&apos;s messages are not recorded.</source>
+        <translation>Die Bytes der Nachrichten fremder Programme werden nicht aufgezeichnet.</translation>
+    </message>
 </context>
 <context>
     <name>ui::PageView</name>
@@ -10575,10 +13711,6 @@ Zum Neustarten klicken.</translation>
         <translation>Starten Sie einen Cluster oder öffnen Sie eine Aufzeichnung. Jede Regel leuchtet auf, wenn ein Knoten sie anwendet.</translation>
     </message>
     <message>
-        <source>Reading the run: %1%</source>
-        <translation>Lauf wird gelesen: %1 %</translation>
-    </message>
-    <message>
         <source>The rules of the paper&apos;s Figure 2, plus extensions. A rule lights up in the term&apos;s color when a node uses it. Click a rule to see its latest uses.</source>
         <translation>Die Regeln aus Abbildung 2 des Papers samt Erweiterungen. Wendet ein Knoten eine an, leuchtet sie in der Farbe des Terms. Ein Klick zeigt ihre letzten Anwendungen.</translation>
     </message>
@@ -10595,6 +13727,15 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>in use now, term %1</source>
         <translation>gerade angewendet, Term %1</translation>
+    </message>
+    <message>
+        <source>This run does not record why its nodes acted. A rule lights up only when an event shows it, so a dark rule may still have been used.</source>
+        <translation>Dieser Lauf zeichnet nicht auf, warum seine Knoten handeln. Eine Regel leuchtet nur, wenn ein Ereignis sie belegt; auch eine dunkle Regel kann also angewendet worden sein.</translation>
+    </message>
+    <message>
+        <source>%1 · use unknown</source>
+        <comment>section of the paper</comment>
+        <translation>%1 · Anwendung unbekannt</translation>
     </message>
 </context>
 <context>
@@ -10939,10 +14080,6 @@ Without it: %2</source>
 Ohne sie: %2</translation>
     </message>
     <message>
-        <source>Lesson %1</source>
-        <translation>Lektion %1</translation>
-    </message>
-    <message>
         <source>Play it without this rule</source>
         <translation>Ohne diese Regel abspielen</translation>
     </message>
@@ -10965,6 +14102,10 @@ Ohne sie: %2</translation>
     <message>
         <source>Space turns the selected rule on or off.</source>
         <translation>Die Leertaste schaltet die ausgewählte Regel ein oder aus.</translation>
+    </message>
+    <message>
+        <source>Play the lesson</source>
+        <translation>Lektion abspielen</translation>
     </message>
 </context>
 <context>
@@ -11042,10 +14183,6 @@ Ohne sie: %2
         <translation>Raft-Paper %1</translation>
     </message>
     <message>
-        <source>Lesson %1</source>
-        <translation>Lektion %1</translation>
-    </message>
-    <message>
         <source>Open scenario file…</source>
         <translation>Szenariodatei öffnen…</translation>
     </message>
@@ -11081,6 +14218,26 @@ Ohne sie: %2
     <message>
         <source>Rules off: %1</source>
         <translation>Regeln aus: %1</translation>
+    </message>
+    <message>
+        <source>Open course folder…</source>
+        <translation>Kursordner öffnen…</translation>
+    </message>
+    <message>
+        <source>Built-in course</source>
+        <translation>Mitgelieferter Kurs</translation>
+    </message>
+    <message>
+        <source>%1 of %2 completed</source>
+        <translation>%1 von %2 abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>Übung</translation>
+    </message>
+    <message>
+        <source>Completed</source>
+        <translation>Abgeschlossen</translation>
     </message>
 </context>
 <context>
@@ -11164,6 +14321,14 @@ Ohne sie: %2
     <message>
         <source>Reached the present without finding another event of that kind.</source>
         <translation>Bis zur Gegenwart gibt es kein weiteres Ereignis dieser Art.</translation>
+    </message>
+    <message>
+        <source>This cluster runs in real time, so only its past can be shown faster.</source>
+        <translation>Dieser Cluster läuft in Echtzeit; nur Vergangenes lässt sich schneller zeigen.</translation>
+    </message>
+    <message>
+        <source>Nothing found so far. The recording is still being read.</source>
+        <translation>Bisher nichts gefunden. Die Aufzeichnung wird noch gelesen.</translation>
     </message>
 </context>
 <context>
@@ -11423,6 +14588,17 @@ Gesendet bei %4</translation>
     <message>
         <source>Each node has a lane. Messages are arrows and events are marks. The arrow keys move between events and lanes. Hold Shift to scroll instead. Plus and Minus zoom, and 0 shows the whole run. Return goes to the selected event. End returns to the present.</source>
         <translation>Jeder Knoten hat eine Spur. Nachrichten sind Pfeile, Ereignisse Marken. Die Pfeiltasten wechseln Ereignis und Spur, mit Umschalt scrollen sie. Plus und Minus zoomen, 0 zeigt den ganzen Lauf. Enter springt zum ausgewählten Ereignis, Ende zur Gegenwart.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Standing</name>
+    <message>
+        <source>committed; durability unknown</source>
+        <translation>committet; Persistenz unbekannt</translation>
+    </message>
+    <message>
+        <source>not known to be committed; durability unknown</source>
+        <translation>kein Commit bekannt; Persistenz unbekannt</translation>
     </message>
 </context>
 <context>
@@ -12008,6 +15184,13 @@ ab %2</translation>
     <message>
         <source>Apply to</source>
         <translation>Gilt für</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Unread</name>
+    <message>
+        <source>not read yet</source>
+        <translation>noch nicht gelesen</translation>
     </message>
 </context>
 <context>
@@ -12873,14 +16056,6 @@ ab %2</translation>
         <translation>Bei gerader Knotenzahl hat keine Seite die Mehrheit.</translation>
     </message>
     <message>
-        <source>From</source>
-        <translation>Von</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>Nach</translation>
-    </message>
-    <message>
         <source>uniform</source>
         <translation>gleichverteilt</translation>
     </message>
@@ -12893,136 +16068,12 @@ ab %2</translation>
         <translation>normal</translation>
     </message>
     <message>
-        <source>Delay</source>
-        <translation>Verzögerung</translation>
-    </message>
-    <message>
-        <source>Jitter</source>
-        <translation>Jitter</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>Nachricht</translation>
-    </message>
-    <message>
         <source>any</source>
         <translation>beliebig</translation>
     </message>
     <message>
-        <source>all</source>
-        <translation>alle</translation>
-    </message>
-    <message>
         <source>%1 has stopped: %2</source>
         <translation>%1 ist stehen geblieben: %2</translation>
-    </message>
-    <message>
-        <source>Distribution</source>
-        <translation>Verteilung</translation>
-    </message>
-    <message>
-        <source>Link delay</source>
-        <translation>Netzlatenz</translation>
-    </message>
-    <message>
-        <source>Replaces the usual delay of these links with a fixed delay and random jitter.</source>
-        <translation>Ersetzt die übliche Latenz dieser Verbindungen durch eine feste Verzögerung mit zufälligem Jitter.</translation>
-    </message>
-    <message>
-        <source>Extra delay</source>
-        <translation>Zusatzverzögerung</translation>
-    </message>
-    <message>
-        <source>Adds to the delay that these links already have.</source>
-        <translation>Erhöht die bestehende Verzögerung dieser Verbindungen.</translation>
-    </message>
-    <message>
-        <source>Packet loss</source>
-        <translation>Paketverlust</translation>
-    </message>
-    <message>
-        <source>Drops each packet independently with this probability.</source>
-        <translation>Verwirft jedes Paket unabhängig mit dieser Wahrscheinlichkeit.</translation>
-    </message>
-    <message>
-        <source>Probability</source>
-        <translation>Wahrscheinlichkeit</translation>
-    </message>
-    <message>
-        <source>Burst loss</source>
-        <translation>Burst-Verlust</translation>
-    </message>
-    <message>
-        <source>Drops packets in bursts. Each packet may start or end a burst (the Gilbert–Elliott model).</source>
-        <translation>Verwirft Pakete in Bursts. Jedes Paket kann einen Burst beginnen oder beenden (Gilbert-Elliott-Modell).</translation>
-    </message>
-    <message>
-        <source>Burst start probability</source>
-        <translation>Wahrsch. Burst-Beginn</translation>
-    </message>
-    <message>
-        <source>Burst end probability</source>
-        <translation>Wahrsch. Burst-Ende</translation>
-    </message>
-    <message>
-        <source>Loss in a burst</source>
-        <translation>Verlust im Burst</translation>
-    </message>
-    <message>
-        <source>Packet duplication</source>
-        <translation>Duplizierte Pakete</translation>
-    </message>
-    <message>
-        <source>Duplicates each packet with this probability. A duplicate can be duplicated again.</source>
-        <translation>Dupliziert jedes Paket mit dieser Wahrscheinlichkeit, auch Duplikate.</translation>
-    </message>
-    <message>
-        <source>Packet reordering</source>
-        <translation>Umgeordnete Pakete</translation>
-    </message>
-    <message>
-        <source>Delays some packets until later ones overtake them or the maximum wait is over.</source>
-        <translation>Verzögert manche Pakete, bis spätere sie überholen oder die maximale Wartezeit endet.</translation>
-    </message>
-    <message>
-        <source>Overtaken by</source>
-        <translation>Überholt von</translation>
-    </message>
-    <message>
-        <source>Maximum wait</source>
-        <translation>Max. Wartezeit</translation>
-    </message>
-    <message>
-        <source>Rate limit</source>
-        <translation>Ratenlimit</translation>
-    </message>
-    <message>
-        <source>Queues the packets that exceed the rate, and drops them when the queue is full.</source>
-        <translation>Puffert Pakete oberhalb der Rate und verwirft sie bei voller Warteschlange.</translation>
-    </message>
-    <message>
-        <source>Packets per second</source>
-        <translation>Pakete pro Sekunde</translation>
-    </message>
-    <message>
-        <source>Burst size</source>
-        <translation>Burst-Größe</translation>
-    </message>
-    <message>
-        <source>Queue length</source>
-        <translation>Warteschlange</translation>
-    </message>
-    <message>
-        <source>Packet corruption</source>
-        <translation>Beschädigte Pakete</translation>
-    </message>
-    <message>
-        <source>Flips bits in packets. The receiver finds a wrong checksum and drops the packet.</source>
-        <translation>Kippt Bits in Paketen. Der Empfänger erkennt die falsche Prüfsumme und verwirft das Paket.</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
     </message>
     <message>
         <source>drop</source>
@@ -13049,94 +16100,6 @@ ab %2</translation>
         <translation>zurückhalten</translation>
     </message>
     <message>
-        <source>Packet rule</source>
-        <translation>Paketregel</translation>
-    </message>
-    <message>
-        <source>Acts on matching packets, such as the next AppendEntries to S3. The first matching rule applies.</source>
-        <translation>Wirkt auf passende Pakete, etwa das nächste AppendEntries an S3. Die erste passende Regel gilt.</translation>
-    </message>
-    <message>
-        <source>Packets</source>
-        <translation>Pakete</translation>
-    </message>
-    <message>
-        <source>Every nth packet</source>
-        <translation>Jedes n-te Paket</translation>
-    </message>
-    <message>
-        <source>Delay or maximum wait</source>
-        <translation>Verzögerung/Wartezeit</translation>
-    </message>
-    <message>
-        <source>Duplicates or overtaking packets</source>
-        <translation>Duplikate/überholende Pakete</translation>
-    </message>
-    <message>
-        <source>First node</source>
-        <translation>Erster Knoten</translation>
-    </message>
-    <message>
-        <source>Second node</source>
-        <translation>Zweiter Knoten</translation>
-    </message>
-    <message>
-        <source>Cut link, one way</source>
-        <translation>Trennung, einseitig</translation>
-    </message>
-    <message>
-        <source>Drops every packet in one direction. Repeat it to make the link flap.</source>
-        <translation>Verwirft alle Pakete einer Richtung. Mit Wiederholung flattert die Verbindung.</translation>
-    </message>
-    <message>
-        <source>Cut link, both ways</source>
-        <translation>Trennung, beidseitig</translation>
-    </message>
-    <message>
-        <source>Drops every packet between two nodes.</source>
-        <translation>Verwirft alle Pakete zwischen zwei Knoten.</translation>
-    </message>
-    <message>
-        <source>Isolated node</source>
-        <translation>Isolierter Knoten</translation>
-    </message>
-    <message>
-        <source>Cuts a node off from all others.</source>
-        <translation>Trennt einen Knoten von allen anderen.</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Puts the chosen nodes on one side and all other nodes on the other.</source>
-        <translation>Trennt die gewählten Knoten von allen übrigen.</translation>
-    </message>
-    <message>
-        <source>Together with</source>
-        <translation>Zusammen mit</translation>
-    </message>
-    <message>
-        <source>Held packets</source>
-        <translation>Zurückgehaltene Pakete</translation>
-    </message>
-    <message>
-        <source>Holds every packet, and releases them all when the fault ends.</source>
-        <translation>Hält alle Pakete bis zum Ende der Störung zurück.</translation>
-    </message>
-    <message>
-        <source>When</source>
-        <translation>Wann</translation>
-    </message>
-    <message>
-        <source>Direction</source>
-        <translation>Richtung</translation>
-    </message>
-    <message>
         <source>ahead</source>
         <comment>a clock</comment>
         <translation>geht vor</translation>
@@ -13145,166 +16108,6 @@ ab %2</translation>
         <source>behind</source>
         <comment>a clock</comment>
         <translation>geht nach</translation>
-    </message>
-    <message>
-        <source>Killed node</source>
-        <translation>Abgestürzter Knoten</translation>
-    </message>
-    <message>
-        <source>Kills a node. It restarts from its disk when the fault ends.</source>
-        <translation>Lässt einen Knoten abstürzen. Nach der Störung startet er von seiner Festplatte neu.</translation>
-    </message>
-    <message>
-        <source>Paused node</source>
-        <translation>Angehaltener Knoten</translation>
-    </message>
-    <message>
-        <source>Freezes a node, like a long garbage collection. Its packets wait.</source>
-        <translation>Friert einen Knoten ein wie eine lange Garbage Collection. Seine Pakete warten.</translation>
-    </message>
-    <message>
-        <source>Crash point</source>
-        <translation>Absturzpunkt</translation>
-    </message>
-    <message>
-        <source>Crashes a node the next time it reaches this point.</source>
-        <translation>Lässt einen Knoten abstürzen, sobald er diesen Punkt erreicht.</translation>
-    </message>
-    <message>
-        <source>Slow node</source>
-        <translation>Langsamer Knoten</translation>
-    </message>
-    <message>
-        <source>Makes a node slow to handle each message and timer.</source>
-        <translation>Der Knoten verarbeitet Nachrichten und Timer nur langsam.</translation>
-    </message>
-    <message>
-        <source>Time per input</source>
-        <translation>Zeit pro Eingabe</translation>
-    </message>
-    <message>
-        <source>Held election timer</source>
-        <translation>Angehaltener Wahl-Timer</translation>
-    </message>
-    <message>
-        <source>Keeps a node&apos;s election timer from expiring.</source>
-        <translation>Verhindert, dass der Wahl-Timer eines Knotens abläuft.</translation>
-    </message>
-    <message>
-        <source>Clock drift</source>
-        <translation>Uhrendrift</translation>
-    </message>
-    <message>
-        <source>Runs a node&apos;s clock too fast or too slow.</source>
-        <translation>Lässt die Uhr eines Knotens zu schnell oder zu langsam laufen.</translation>
-    </message>
-    <message>
-        <source>Clock rate</source>
-        <translation>Uhrtempo</translation>
-    </message>
-    <message>
-        <source>Clock skew</source>
-        <translation>Uhrenversatz</translation>
-    </message>
-    <message>
-        <source>Offsets a node&apos;s wall clock, which Raft does not use.</source>
-        <translation>Verstellt die Uhrzeit eines Knotens. Raft nutzt sie nicht.</translation>
-    </message>
-    <message>
-        <source>Offset</source>
-        <translation>Versatz</translation>
-    </message>
-    <message>
-        <source>Slow disk</source>
-        <translation>Langsame Platte</translation>
-    </message>
-    <message>
-        <source>Makes every fsync take at least this long.</source>
-        <translation>Jedes fsync dauert mindestens so lange.</translation>
-    </message>
-    <message>
-        <source>Time per write</source>
-        <translation>Schreibdauer</translation>
-    </message>
-    <message>
-        <source>Stalled disk</source>
-        <translation>Blockierte Platte</translation>
-    </message>
-    <message>
-        <source>No write becomes durable until the fault ends.</source>
-        <translation>Bis zum Ende der Störung wird nichts persistent.</translation>
-    </message>
-    <message>
-        <source>Full disk</source>
-        <translation>Volle Platte</translation>
-    </message>
-    <message>
-        <source>The next write fails for lack of space, and the node stops.</source>
-        <translation>Der nächste Schreibvorgang scheitert aus Platzmangel, und der Knoten stoppt.</translation>
-    </message>
-    <message>
-        <source>Broken disk</source>
-        <translation>Defekte Platte</translation>
-    </message>
-    <message>
-        <source>The next write fails with an I/O error, and the node stops.</source>
-        <translation>Der nächste Schreibvorgang scheitert mit einem E/A-Fehler, und der Knoten stoppt.</translation>
-    </message>
-    <message>
-        <source>Lost writes</source>
-        <translation>Schreibverlust</translation>
-    </message>
-    <message>
-        <source>A crash loses the writes that are not durable yet.</source>
-        <translation>Bei einem Absturz geht verloren, was noch nicht persistent ist.</translation>
-    </message>
-    <message>
-        <source>Wiped disk</source>
-        <translation>Gelöschte Platte</translation>
-    </message>
-    <message>
-        <source>Kills a node and erases its disk. It restarts empty when the fault ends.</source>
-        <translation>Lässt einen Knoten abstürzen und löscht seine Festplatte. Nach der Störung startet er leer neu.</translation>
-    </message>
-    <message>
-        <source>Torn writes (Lab)</source>
-        <translation>Torn Writes (Labor)</translation>
-    </message>
-    <message>
-        <source>A crash keeps only part of the write in progress.</source>
-        <translation>Bei einem Absturz bleibt nur ein Teil des laufenden Schreibvorgangs erhalten.</translation>
-    </message>
-    <message>
-        <source>Lying disk (Lab)</source>
-        <translation>Lügende Platte (Labor)</translation>
-    </message>
-    <message>
-        <source>Reports writes as durable too early. Raft cannot tolerate this.</source>
-        <translation>Meldet Daten zu früh als persistent. Das toleriert Raft nicht.</translation>
-    </message>
-    <message>
-        <source>Too early by</source>
-        <translation>Zu früh um</translation>
-    </message>
-    <message>
-        <source>Rolled-back disk (Lab)</source>
-        <translation>Platten-Rollback (Labor)</translation>
-    </message>
-    <message>
-        <source>Kills a node and undoes its last writes. Raft cannot tolerate this.</source>
-        <translation>Lässt einen Knoten abstürzen und nimmt seine letzten Schreibvorgänge zurück. Das toleriert Raft nicht.</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>Schreibvorgänge</translation>
-    </message>
-    <message>
-        <source>Corrupt disk (Lab)</source>
-        <translation>Beschädigte Platte (Labor)</translation>
-    </message>
-    <message>
-        <source>The node detects the damage when it next starts, and stays down.</source>
-        <translation>Der Knoten erkennt den Schaden beim nächsten Start und bleibt aus.</translation>
     </message>
     <message>
         <source>Put the leader in a minority</source>
@@ -13929,6 +16732,26 @@ ab %2</translation>
     <message>
         <source>FROM THE IMPORTED LOG</source>
         <translation>AUS DEM IMPORTIERTEN LOG</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>in its log</source>
+        <translation>im Log</translation>
+    </message>
+    <message>
+        <source>AS LAST SEEN</source>
+        <translation>LETZTER BEKANNTER STAND</translation>
+    </message>
+    <message>
+        <source>durable state</source>
+        <translation>persistenter Zustand</translation>
+    </message>
+    <message>
+        <source>PROOF OF THE VIOLATION</source>
+        <translation>BEWEIS DER VERLETZUNG</translation>
     </message>
 </context>
 <context>
@@ -15010,6 +17833,51 @@ ab %2</translation>
         <source>Other</source>
         <translation>Sonstiges</translation>
     </message>
+    <message>
+        <source>%1: %2, completed. %3</source>
+        <comment>a group, a scenario, what it shows</comment>
+        <translation>%1: %2, abgeschlossen. %3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::scenarios::ExercisePanel</name>
+    <message>
+        <source>Hint</source>
+        <translation>Tipp</translation>
+    </message>
+    <message>
+        <source>Questions</source>
+        <translation>Fragen</translation>
+    </message>
+    <message>
+        <source>Correct. %1</source>
+        <comment>the explanation</comment>
+        <translation>Richtig. %1</translation>
+    </message>
+    <message>
+        <source>Not quite. %1</source>
+        <comment>the explanation</comment>
+        <translation>Nicht ganz. %1</translation>
+    </message>
+    <message>
+        <source>Holds: %1</source>
+        <translation>Erfüllt: %1</translation>
+    </message>
+    <message>
+        <source>Does not hold: %1</source>
+        <translation>Nicht erfüllt: %1</translation>
+    </message>
+    <message>
+        <source>Hint %1 of %2: %3</source>
+        <translation>Tipp %1 von %2: %3</translation>
+    </message>
+</context>
+<context>
+    <name>ui::scenarios::LessonBar</name>
+    <message>
+        <source>Close and keep the cluster</source>
+        <translation>Schließen und Cluster behalten</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::ScenarioList</name>
@@ -15050,10 +17918,6 @@ ab %2</translation>
     <message>
         <source>End the scenario and keep the cluster</source>
         <translation>Szenario beenden und den Cluster behalten</translation>
-    </message>
-    <message>
-        <source>You are viewing your own branch. The scenario is in another branch.</source>
-        <translation>Sie sehen Ihren eigenen Zweig. Das Szenario liegt in einem anderen.</translation>
     </message>
     <message>
         <source>You changed the run, so the captions no longer apply.</source>
@@ -15110,6 +17974,24 @@ ab %2</translation>
     <message>
         <source>Pause at each caption</source>
         <translation>Bei jeder Erläuterung anhalten</translation>
+    </message>
+    <message>
+        <source>You are experimenting on your own. Click Next to continue the lesson.</source>
+        <translation>Sie experimentieren gerade selbst. Mit „Weiter“ setzen Sie die Lektion fort.</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>Antwort zeigen</translation>
+    </message>
+    <message>
+        <source>Your turn: %1</source>
+        <comment>a command</comment>
+        <translation>Sie sind dran: %1</translation>
+    </message>
+    <message>
+        <source>The answer is “%1”. %2</source>
+        <comment>the right answer, its explanation</comment>
+        <translation>Die Antwort lautet „%1“. %2</translation>
     </message>
 </context>
 <context>
@@ -16054,10 +18936,6 @@ ab %2</translation>
         <translation>sein Wahl-Timer wurde manuell ausgelöst</translation>
     </message>
     <message>
-        <source>This answer covers only the last %1 events before the playhead.</source>
-        <translation>Diese Antwort berücksichtigt nur die letzten %1 Ereignisse vor der Abspielposition.</translation>
-    </message>
-    <message>
         <source>the link %1 → %2 has been held since %3</source>
         <translation>die Verbindung %1 → %2 hält seit Zeitpunkt %3 Pakete zurück</translation>
     </message>
@@ -16676,6 +19554,23 @@ ab %2</translation>
     <message>
         <source>%1 was the leader of term %2 until %3: %4.</source>
         <translation>%1 war bis %3 Leader von Term %2: %4.</translation>
+    </message>
+    <message>
+        <source>The cause is unknown. These are the active faults and the latest election events.</source>
+        <translation>Die Ursache ist unbekannt. Dies sind die aktiven Störungen und die letzten Wahlereignisse.</translation>
+    </message>
+    <message>
+        <source>No election or fault has been recorded yet.</source>
+        <translation>Bisher wurde keine Wahl oder Störung aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>This run does not record its nodes&apos; timers and rules.</source>
+        <translation>Dieser Lauf zeichnet Timer und Regeln seiner Knoten nicht auf.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>a number</comment>
+        <translation>unbekannt</translation>
     </message>
 </context>
 </TS>

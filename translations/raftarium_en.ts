@@ -36,7 +36,7 @@
     </message>
 </context>
 <context>
-    <name>app::Exporter</name>
+    <name>app::LessonController</name>
     <message numerus="yes">
         <source>… and %n more.</source>
         <translation>
