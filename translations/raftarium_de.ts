@@ -297,167 +297,6 @@
     </message>
 </context>
 <context>
-    <name>ExportTr</name>
-    <message>
-        <source>Convert a recording to a web page or for another tool.</source>
-        <translation>Eine Aufzeichnung als Webseite oder für andere Tools exportieren.</translation>
-    </message>
-    <message>
-        <source>Formats: %1.
-A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
-        <translation>Formate: %1.
-Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist die Standardeingabe. docs/exports.md beschreibt die Formate.</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>The format.</source>
-        <translation>Das Format.</translation>
-    </message>
-    <message>
-        <source>Omit events before this time, such as 2s.</source>
-        <translation>Ereignisse vor dieser Zeit auslassen, etwa 2s.</translation>
-    </message>
-    <message>
-        <source>Omit events after this time.</source>
-        <translation>Ereignisse nach dieser Zeit auslassen.</translation>
-    </message>
-    <message>
-        <source>The file to write; - is standard output.</source>
-        <translation>Die Zieldatei; - ist die Standardausgabe.</translation>
-    </message>
-</context>
-<context>
-    <name>FilmTr</name>
-    <message>
-        <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
-        <translation>der Lauf ist zu lang für eine Webseite: Er hat %1 Ereignisse, eine Seite fasst %2. Wählen Sie einen kürzeren Bereich, etwa %3 bis %4 (--from %3 --to %4)</translation>
-    </message>
-</context>
-<context>
-    <name>GradeTr</name>
-    <message>
-        <source>Grade the submissions for an exercise.</source>
-        <translation>Die Abgaben zu einer Übung bewerten.</translation>
-    </message>
-    <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
-Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
-        <translation>Spielt jede Abgabe mit der Lehrendenfassung der Übung nach. Ein Ordner steht für alle Dateien darin, auch in Unterordnern. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
-Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3 = Tabelle nicht schreibbar.</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>Also write the table to this file as CSV.</source>
-        <translation>Die Tabelle auch als CSV in diese Datei schreiben.</translation>
-    </message>
-    <message>
-        <source>Print the table as JSON.</source>
-        <translation>Die Tabelle als JSON ausgeben.</translation>
-    </message>
-</context>
-<context>
-    <name>ImportCommand</name>
-    <message>
-        <source>Convert another program&apos;s log to a recording.</source>
-        <translation>Ein fremdes Log in eine Aufzeichnung umwandeln.</translation>
-    </message>
-    <message>
-        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
-A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
-        <translation>Liest Logs aus Praktika, etcd, hashicorp/raft und ShiViz. Dateien einzelner Knoten werden zeitlich zusammengeführt. Ohne -o werden die Läufe im Log nur aufgelistet.
-Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu wenige Zeilen erkannt, ist der Exit-Code 3. docs/logs.md beschreibt Zeilen und Muster.</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>The recording to write; - is standard output.</source>
-        <translation>Die Zielaufzeichnung; - ist die Standardausgabe.</translation>
-    </message>
-    <message>
-        <source>A run&apos;s number, or part of its name. The default is the first failed test, or else the first run.</source>
-        <translation>Nummer oder Namensteil eines Laufs. Standard ist der erste fehlgeschlagene Test, sonst der erste Lauf.</translation>
-    </message>
-    <message>
-        <source>Show how each line of the run was read.</source>
-        <translation>Zeigen, wie jede Zeile des Laufs gelesen wurde.</translation>
-    </message>
-    <message>
-        <source>Say what a kind of line means. You can repeat this option.</source>
-        <translation>Die Bedeutung einer Zeilenart angeben. Mehrfach möglich.</translation>
-    </message>
-    <message>
-        <source>Keep each --pattern for later imports.</source>
-        <translation>Jedes --pattern für spätere Importe speichern.</translation>
-    </message>
-    <message>
-        <source>Use these patterns instead of the saved ones.</source>
-        <translation>Diese Muster statt der gespeicherten verwenden.</translation>
-    </message>
-    <message>
-        <source>Use this format instead of detecting it.</source>
-        <translation>Das Format vorgeben, statt es zu erkennen.</translation>
-    </message>
-    <message>
-        <source>Print one JSON object.</source>
-        <translation>Ein JSON-Objekt ausgeben.</translation>
-    </message>
-</context>
-<context>
-    <name>PublishTr</name>
-    <message>
-        <source>Write to this file. “-” is standard output.</source>
-        <translation>In diese Datei schreiben. „-“ ist die Standardausgabe.</translation>
-    </message>
-    <message>
-        <source>Write a lesson or a course as a web page.</source>
-        <translation>Eine Lektion oder einen Kurs als Webseite speichern.</translation>
-    </message>
-    <message>
-        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
-Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
-        <translation>Die Seite ist eine einzelne HTML-Datei und läuft offline. Geben Sie eine Lektion, einen Ordner mit Lektionen, eine Kursdatei oder „all“ für den mitgelieferten Kurs an. Übungen erscheinen ohne Antwortschlüssel und Lösungen.
-Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nicht schreibbar.</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>The page&apos;s language, such as de or zh_CN.</source>
-        <translation>Die Sprache der Seite, etwa de oder zh_CN.</translation>
-    </message>
-    <message>
-        <source>The only format is html.</source>
-        <translation>Das einzige Format ist html.</translation>
-    </message>
-    <message>
-        <source>Write the students&apos; copy of an exercise.</source>
-        <translation>Die Studierendenfassung einer Übung schreiben.</translation>
-    </message>
-    <message>
-        <source>The copy has no answer keys, explanations or solution. Its translations go into folders beside it.
-Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not be written.</source>
-        <translation>Sie enthält weder Antwortschlüssel noch Erklärungen oder Lösung. Übersetzungen kommen in Ordner daneben.
-Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Fassung nicht schreibbar.</translation>
-    </message>
-    <message>
-        <source>Write the solution instead, as a submission. Students can open it in the window.</source>
-        <translation>Stattdessen die Lösung als Abgabe schreiben. Studierende können sie im Fenster öffnen.</translation>
-    </message>
-    <message>
-        <source>With --solution, solve it for this student.</source>
-        <translation>Mit --solution: für diese Person lösen.</translation>
-    </message>
-</context>
-<context>
     <name>RaftNode</name>
     <message>
         <source>The node&apos;s own id must be among the members.</source>
@@ -538,367 +377,6 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Fassung n
             <numerusform>Wiederholt die Befehle eines Laufs mit %n Knoten zu den ursprünglichen Zeiten. Befehle für den Leader gehen an den aktuellen Leader.</numerusform>
             <numerusform>Wiederholt die Befehle eines Laufs mit %n Knoten zu den ursprünglichen Zeiten. Befehle für den Leader gehen an den aktuellen Leader.</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>ScenarioTr</name>
-    <message>
-        <source>List the built-in lessons or exercises.</source>
-        <translation>Mitgelieferte Lektionen oder Übungen auflisten.</translation>
-    </message>
-    <message>
-        <source>Each line shows a name, a title and the variants.</source>
-        <translation>Jede Zeile zeigt Name, Titel und Varianten.</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>List the exercises instead of the lessons.</source>
-        <translation>Übungen statt Lektionen auflisten.</translation>
-    </message>
-    <message>
-        <source>Check scenario files for errors.</source>
-        <translation>Szenariodateien auf Fehler prüfen.</translation>
-    </message>
-    <message>
-        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
-Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
-        <translation>Prüft auch die Übersetzungen neben jeder Datei. Die Lösung einer Übung muss zum Ziel führen, Nichtstun darf es nicht.
-Exit-Code: 0 = keine Fehler, 2 = ungültige Argumente oder Dateien.</translation>
-    </message>
-    <message>
-        <source>Run lessons and other scenarios.</source>
-        <translation>Lektionen und andere Szenarien ausführen.</translation>
-    </message>
-    <message>
-        <source>A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.
-Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
-        <translation>Ein Szenario ist ein Lauf nach Skript, der als Lektion und als Test dient. Geben Sie seinen Namen, seine Lektionsnummer, eine Datei oder „all“ an.
-Exit-Code: 0 = alle bestanden, 1 = Erwartung nicht erfüllt, 2 = ungültige Argumente oder Dateien, 3 = Lauf fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>Run only this variant. It is “standard” or one that the scenario defines. Can be repeated.</source>
-        <translation>Nur diese Variante ausführen. Möglich sind „standard“ und die Varianten des Szenarios, auch mehrfach.</translation>
-    </message>
-    <message>
-        <source>Print the reports as JSON.</source>
-        <translation>Die Berichte als JSON ausgeben.</translation>
-    </message>
-    <message>
-        <source>Write the reports to this file as JUnit XML.</source>
-        <translation>Die Berichte als JUnit-XML in diese Datei schreiben.</translation>
-    </message>
-    <message>
-        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
-        <translation>Den Lauf in eine Datei aufzeichnen (.raftlog oder .raftlog.gz), bei mehreren Läufen den letzten.</translation>
-    </message>
-    <message>
-        <source>Run over real sockets instead of in the Lab.</source>
-        <translation>Über echte Sockets statt im Labor ausführen.</translation>
-    </message>
-    <message>
-        <source>Print only results and failures.</source>
-        <translation>Nur Ergebnisse und Fehlschläge ausgeben.</translation>
-    </message>
-</context>
-<context>
-    <name>Tr</name>
-    <message>
-        <source>The same arguments give the same results.</source>
-        <translation>Gleiche Argumente liefern gleiche Ergebnisse.</translation>
-    </message>
-    <message>
-        <source>“%1” measures %2.</source>
-        <translation>„%1“ misst: %2.</translation>
-    </message>
-    <message>
-        <source>The number of runs per group.</source>
-        <translation>Die Anzahl der Läufe pro Gruppe.</translation>
-    </message>
-    <message>
-        <source>The seed for all random choices.</source>
-        <translation>Der Seed für alle Zufallsentscheidungen.</translation>
-    </message>
-    <message>
-        <source>Run only this group, such as 150-200. Can be repeated.</source>
-        <translation>Nur diese Gruppe ausführen, etwa 150-200. Mehrfach möglich.</translation>
-    </message>
-    <message>
-        <source>Write all measurements to this file. “-” is standard output.</source>
-        <translation>Alle Messwerte in diese Datei schreiben. „-“ ist die Standardausgabe.</translation>
-    </message>
-    <message>
-        <source>Vary one setting over many runs in the Lab.</source>
-        <translation>Eine Einstellung über viele Läufe im Labor variieren.</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>Write the man pages and shell completion of both programs to DIR/man and DIR/completion.</source>
-        <translation>Manpages und Shell-Vervollständigung beider Programme nach DIR/man und DIR/completion schreiben.</translation>
-    </message>
-    <message>
-        <source>Explain a topic or a command.</source>
-        <translation>Ein Thema oder einen Befehl erklären.</translation>
-    </message>
-    <message>
-        <source>The topics are %1.</source>
-        <translation>Die Themen sind %1.</translation>
-    </message>
-    <message>
-        <source>Stop after this much cluster time.</source>
-        <translation>Nach dieser Clusterzeit beenden.</translation>
-    </message>
-    <message>
-        <source>The seed for timeouts and the network.</source>
-        <translation>Der Seed für Timeouts und Netz.</translation>
-    </message>
-    <message>
-        <source>Inject random faults. They are the ones that “soak” uses for this seed, all within Raft&apos;s fault model.</source>
-        <translation>Zufällige Störungen auslösen. Es sind dieselben, die „soak“ für diesen Seed nutzt; alle liegen im Fehlermodell von Raft.</translation>
-    </message>
-    <message>
-        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
-        <translation>Mit --chaos: auch Störungen außerhalb des Fehlermodells von Raft auslösen.</translation>
-    </message>
-    <message>
-        <source>Run the timed commands in this file (docs/scenarios.md).</source>
-        <translation>Die zeitgesteuerten Befehle dieser Datei ausführen (docs/scenarios.md).</translation>
-    </message>
-    <message>
-        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
-        <translation>Alle Befehle in dieser Datei speichern, damit --schedule den Lauf wiederholen kann.</translation>
-    </message>
-    <message>
-        <source>Run a cluster in virtual time, as fast as possible.</source>
-        <translation>Einen Cluster in virtueller Zeit mit vollem Tempo ausführen.</translation>
-    </message>
-    <message>
-        <source>The same arguments always give the same run. The exit code is 1 if a property was violated.</source>
-        <translation>Gleiche Argumente ergeben stets denselben Lauf. Wurde eine Eigenschaft verletzt, ist der Exit-Code 1.</translation>
-    </message>
-    <message>
-        <source>The speed, 0.001 to 10 times real time.</source>
-        <translation>Das Tempo, 0.001- bis 10-fache Echtzeit.</translation>
-    </message>
-    <message>
-        <source>Keep the disks in this directory. A cluster already there is reopened with its own nodes, timers, limits and rules. By default, disks are temporary.</source>
-        <translation>Die Platten in diesem Verzeichnis ablegen. Ein vorhandener Cluster wird mit seinen Knoten, Timern, Limits und Regeln geöffnet. Standardmäßig sind Platten temporär.</translation>
-    </message>
-    <message>
-        <source>The seed for timeouts and the network. The default is random.</source>
-        <translation>Der Seed für Timeouts und Netz. Standardmäßig zufällig.</translation>
-    </message>
-    <message>
-        <source>Inject random faults, drawn from this seed.</source>
-        <translation>Zufällige Störungen mit diesem Seed auslösen.</translation>
-    </message>
-    <message>
-        <source>Keep the disks in memory: nothing is durable.</source>
-        <translation>Die Platten im Speicher halten: nichts ist persistent.</translation>
-    </message>
-    <message>
-        <source>Bind to this address instead of loopback; needs --key-file.</source>
-        <translation>An diese Adresse statt an Loopback binden; braucht --key-file.</translation>
-    </message>
-    <message>
-        <source>A file with the key that authenticates every datagram (at least 16 bytes).</source>
-        <translation>Eine Datei mit dem Schlüssel, der jedes Datagramm authentifiziert (mindestens 16 Bytes).</translation>
-    </message>
-    <message>
-        <source>Run a real cluster over UDP and describe what happens.</source>
-        <translation>Einen echten Cluster über UDP ausführen und kommentieren.</translation>
-    </message>
-    <message>
-        <source>Ctrl+C ends the run with a summary. The exit code is 1 if a property was violated.</source>
-        <translation>Strg+C beendet den Lauf mit einer Zusammenfassung. Wurde eine Eigenschaft verletzt, ist der Exit-Code 1.</translation>
-    </message>
-    <message>
-        <source>The recording to write; “-” is standard output.</source>
-        <translation>Die Zielaufzeichnung; „-“ ist die Standardausgabe.</translation>
-    </message>
-    <message>
-        <source>Join the recordings of embedded nodes into one run.</source>
-        <translation>Aufzeichnungen eingebetteter Knoten zu einem Lauf vereinen.</translation>
-    </message>
-    <message>
-        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
-        <translation>Ereignisse werden nach der Zeit und den Nachrichten zwischen den Knoten geordnet. Wie ein Knoten aufzeichnet, steht in docs/embedding.md.</translation>
-    </message>
-    <message>
-        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
-        <translation>Ihr Lab aus MIT 6.5840 (6.824) während der Tests prüfen.</translation>
-    </message>
-    <message>
-        <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
-Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
-        <translation>Im Verzeichnis raft Ihres Labs ausführen. Der Standardbefehl ist „go test“. Ihre Dateien bleiben unverändert.
-Jeder Test ist ein eigener Lauf mit den Knoten S0, S1 usw. --trace speichert den ersten fehlgeschlagenen Lauf, sonst den letzten.</translation>
-    </message>
-    <message>
-        <source>Run and check nodes that speak Maelstrom&apos;s protocol.</source>
-        <translation>Knoten mit Maelstrom-Protokoll ausführen und prüfen.</translation>
-    </message>
-    <message>
-        <source>Starts the program once for each node (n1, n2 and so on), sends it lin-kv requests, and checks its messages and linearizability.</source>
-        <translation>Startet das Programm einmal pro Knoten (n1, n2 usw.), sendet ihm lin-kv-Anfragen und prüft Nachrichten und Linearisierbarkeit.</translation>
-    </message>
-    <message>
-        <source>Run and check a real etcd cluster.</source>
-        <translation>Einen echten etcd-Cluster ausführen und prüfen.</translation>
-    </message>
-    <message>
-        <source>Starts etcd members on loopback, behind a proxy that reads their messages and injects faults. The default program is the etcd on the PATH.</source>
-        <translation>Startet etcd-Mitglieder auf Loopback hinter einem Proxy, der ihre Nachrichten liest und Störungen auslöst. Standard ist das etcd im PATH.</translation>
-    </message>
-    <message>
-        <source>The number of nodes, 1 to 50.</source>
-        <translation>Die Anzahl der Knoten, 1 bis 50.</translation>
-    </message>
-    <message>
-        <source>Turn off a rule of Raft; see “help rules”. Can be repeated.</source>
-        <translation>Eine Raft-Regel ausschalten; siehe „help rules“. Mehrfach möglich.</translation>
-    </message>
-    <message>
-        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
-        <translation>Der Regelsatz: figure-2 (Abbildung 2 des Raft-Papers) oder production (zusätzlich PreVote, CheckQuorum und Leader-Stickiness).</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>The one-way delay of every link.</source>
-        <translation>Die Latenz jeder Verbindung pro Richtung.</translation>
-    </message>
-    <message>
-        <source>The delay varies by up to this much in either direction.</source>
-        <translation>Die Latenz schwankt höchstens so weit nach oben und unten.</translation>
-    </message>
-    <message>
-        <source>The minimum time that a disk write takes.</source>
-        <translation>Die Mindestdauer eines Schreibzugriffs auf die Platte.</translation>
-    </message>
-    <message>
-        <source>Delays, timers and limits</source>
-        <translation>Latenzen, Timer und Limits</translation>
-    </message>
-    <message>
-        <source>Output</source>
-        <translation>Ausgabe</translation>
-    </message>
-    <message>
-        <source>Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.</source>
-        <translation>Den Lauf als .raftlog oder .raftlog.gz aufzeichnen. „-“ ist die Standardausgabe.</translation>
-    </message>
-    <message>
-        <source>Print only the final summary.</source>
-        <translation>Nur die Zusammenfassung ausgeben.</translation>
-    </message>
-    <message>
-        <source>Print one line of JSON per event.</source>
-        <translation>Eine JSON-Zeile pro Ereignis ausgeben.</translation>
-    </message>
-    <message>
-        <source>Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.</source>
-        <translation>Alle Ereignisse ausgeben, auch Pakete und Timer. Sonst erscheint ein wiederholtes Ereignis nur einmal, und am Ende der Serie folgt die Anzahl.</translation>
-    </message>
-    <message>
-        <source>Do not use colors. The NO_COLOR environment variable has the same effect.</source>
-        <translation>Keine Farben verwenden. Die Umgebungsvariable NO_COLOR wirkt ebenso.</translation>
-    </message>
-    <message>
-        <source>The number of parallel runs. The default is one per core.</source>
-        <translation>Die Anzahl paralleler Läufe. Standard ist einer pro Kern.</translation>
-    </message>
-    <message>
-        <source>Test many seeds with random faults.</source>
-        <translation>Viele Seeds mit zufälligen Störungen testen.</translation>
-    </message>
-    <message>
-        <source>Every property is checked after every event. The soak stops at the first seed that fails, shrinks that run, saves it as a scenario, and exits with code 1.
-Each run ends by healing a random majority, which must elect a leader, commit, converge and become stable.</source>
-        <translation>Nach jedem Ereignis werden alle Eigenschaften geprüft. Der Dauertest stoppt beim ersten fehlgeschlagenen Seed, minimiert den Lauf, speichert ihn als Szenario und endet mit Code 1.
-Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Leader wählen, committen, konvergieren und stabil werden.</translation>
-    </message>
-    <message>
-        <source>Find a run that reaches a goal.</source>
-        <translation>Einen Lauf finden, der ein Ziel erreicht.</translation>
-    </message>
-    <message>
-        <source>Seeds with random faults run until one does; that run is shrunk and saved as a scenario. The exit code is 1 if none does. Example goals: %1.</source>
-        <translation>Seeds mit zufälligen Störungen laufen, bis einer es erreicht; dieser Lauf wird minimiert und als Szenario gespeichert. Gelingt es keinem, ist der Exit-Code 1. Beispielziele: %1.</translation>
-    </message>
-    <message>
-        <source>“%1” does not say when: expected something like %2</source>
-        <translation>„%1“ sagt nicht, wann: erwartet wird etwas wie %2</translation>
-    </message>
-    <message>
-        <source>“%1” has an invalid time: %2</source>
-        <translation>„%1“ enthält eine ungültige Zeit: %2</translation>
-    </message>
-    <message>
-        <source>“%1” has more than one “%2”: expected something like %3</source>
-        <translation>„%1“ enthält „%2“ mehrfach: erwartet wird etwas wie %3</translation>
-    </message>
-    <message>
-        <source>Settings: %1.</source>
-        <translation>Einstellungen: %1.</translation>
-    </message>
-    <message>
-        <source>Lab only.</source>
-        <translation>Nur im Labor.</translation>
-    </message>
-</context>
-<context>
-    <name>TraceTr</name>
-    <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
-        <source>Print one JSON object.</source>
-        <translation>Ein JSON-Objekt ausgeben.</translation>
-    </message>
-    <message>
-        <source>Check a recording for violations of Raft&apos;s properties.</source>
-        <translation>Eine Aufzeichnung auf verletzte Raft-Eigenschaften prüfen.</translation>
-    </message>
-    <message>
-        <source>Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. Use - to read standard input.</source>
-        <translation>Führt den Safety-Monitor aus. Der Exit-Code ist 1 bei einer Verletzung, die keine verletzte Annahme erklärt. - liest die Standardeingabe.</translation>
-    </message>
-    <message>
-        <source>Print statistics about a recording.</source>
-        <translation>Statistiken zu einer Aufzeichnung ausgeben.</translation>
-    </message>
-    <message>
-        <source>Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.
-“Without a leader” is the time in which no node claims to lead. “Unable to commit” also counts the time in which the leader is paused or has no working majority.</source>
-        <translation>Zeigt Wahlen, Pakete, Commits und Latenzen für den Cluster und jeden Knoten. - liest die Standardeingabe.
-„Ohne Leader“ ist die Zeit, in der sich kein Knoten für den Leader hält. „Kein Commit möglich“ zählt auch die Zeit, in der der Leader angehalten ist oder keine arbeitsfähige Mehrheit hat.</translation>
-    </message>
-    <message>
-        <source>Compare the outcomes of two recordings.</source>
-        <translation>Die Ergebnisse zweier Aufzeichnungen vergleichen.</translation>
-    </message>
-    <message>
-        <source>Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. The exit code is 0 if both can be read, whatever their outcomes.
-In JSON, the runs are “a” and “b”, times are in microseconds, and a figure that is unknown or was never measured is null.</source>
-        <translation>Stellt Safety, Commits, Wahlen, Zeit ohne Leader, Client-Ergebnisse und Latenz gegenüber. Sind beide lesbar, ist der Exit-Code unabhängig vom Ergebnis 0.
-In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, und unbekannte oder nie gemessene Werte sind „null“.</translation>
-    </message>
-    <message>
-        <source>Replay a recording on fresh nodes.</source>
-        <translation>Eine Aufzeichnung auf frischen Knoten nachspielen.</translation>
-    </message>
-    <message>
-        <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
-        <translation>Gibt frischen Knoten die aufgezeichneten Eingaben und meldet die erste Abweichung. Der Exit-Code ist 1 bei einer Abweichung und 2, wenn das Nachspielen unmöglich ist. - liest die Standardeingabe.</translation>
     </message>
 </context>
 <context>
@@ -5701,6 +5179,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>A Raft run</source>
         <translation>Ein Raft-Lauf</translation>
     </message>
+    <message>
+        <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
+        <translation>der Lauf ist zu lang für eine Webseite: Er hat %1 Ereignisse, eine Seite fasst %2. Wählen Sie einen kürzeren Bereich, etwa %3 bis %4 (--from %3 --to %4)</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -6470,6 +5952,52 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
         <source>Choose another with --run.</source>
         <translation>Einen anderen wählen Sie mit --run.</translation>
     </message>
+    <message>
+        <source>Convert another program&apos;s log to a recording.</source>
+        <translation>Ein fremdes Log in eine Aufzeichnung umwandeln.</translation>
+    </message>
+    <message>
+        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
+        <translation>Liest Logs aus Praktika, etcd, hashicorp/raft und ShiViz. Dateien einzelner Knoten werden zeitlich zusammengeführt. Ohne -o werden die Läufe im Log nur aufgelistet.
+Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu wenige Zeilen erkannt, ist der Exit-Code 3. docs/logs.md beschreibt Zeilen und Muster.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>The recording to write; - is standard output.</source>
+        <translation>Die Zielaufzeichnung; - ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>A run&apos;s number, or part of its name. The default is the first failed test, or else the first run.</source>
+        <translation>Nummer oder Namensteil eines Laufs. Standard ist der erste fehlgeschlagene Test, sonst der erste Lauf.</translation>
+    </message>
+    <message>
+        <source>Show how each line of the run was read.</source>
+        <translation>Zeigen, wie jede Zeile des Laufs gelesen wurde.</translation>
+    </message>
+    <message>
+        <source>Say what a kind of line means. You can repeat this option.</source>
+        <translation>Die Bedeutung einer Zeilenart angeben. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Keep each --pattern for later imports.</source>
+        <translation>Jedes --pattern für spätere Importe speichern.</translation>
+    </message>
+    <message>
+        <source>Use these patterns instead of the saved ones.</source>
+        <translation>Diese Muster statt der gespeicherten verwenden.</translation>
+    </message>
+    <message>
+        <source>Use this format instead of detecting it.</source>
+        <translation>Das Format vorgeben, statt es zu erkennen.</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>Ein JSON-Objekt ausgeben.</translation>
+    </message>
 </context>
 <context>
     <name>cli::banner</name>
@@ -6563,6 +6091,36 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
         <source>Exporting</source>
         <translation>Exportieren</translation>
     </message>
+    <message>
+        <source>Convert a recording to a web page or for another tool.</source>
+        <translation>Eine Aufzeichnung als Webseite oder für andere Tools exportieren.</translation>
+    </message>
+    <message>
+        <source>Formats: %1.
+A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
+        <translation>Formate: %1.
+Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist die Standardeingabe. docs/exports.md beschreibt die Formate.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>The format.</source>
+        <translation>Das Format.</translation>
+    </message>
+    <message>
+        <source>Omit events before this time, such as 2s.</source>
+        <translation>Ereignisse vor dieser Zeit auslassen, etwa 2s.</translation>
+    </message>
+    <message>
+        <source>Omit events after this time.</source>
+        <translation>Ereignisse nach dieser Zeit auslassen.</translation>
+    </message>
+    <message>
+        <source>The file to write; - is standard output.</source>
+        <translation>Die Zieldatei; - ist die Standardausgabe.</translation>
+    </message>
 </context>
 <context>
     <name>cli::grade</name>
@@ -6617,6 +6175,28 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     <message>
         <source>there are no submissions in “%1”</source>
         <translation>„%1“ enthält keine Abgaben</translation>
+    </message>
+    <message>
+        <source>Grade the submissions for an exercise.</source>
+        <translation>Die Abgaben zu einer Übung bewerten.</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
+        <translation>Spielt jede Abgabe mit der Lehrendenfassung der Übung nach. Ein Ordner steht für alle Dateien darin, auch in Unterordnern. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
+Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3 = Tabelle nicht schreibbar.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Also write the table to this file as CSV.</source>
+        <translation>Die Tabelle auch als CSV in diese Datei schreiben.</translation>
+    </message>
+    <message>
+        <source>Print the table as JSON.</source>
+        <translation>Die Tabelle als JSON ausgeben.</translation>
     </message>
 </context>
 <context>
@@ -7106,6 +6686,242 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
         <source>“%1” does not name a packet: expected something like %2</source>
         <translation>„%1“ bezeichnet kein Paket: erwartet wird etwas wie %2</translation>
     </message>
+    <message>
+        <source>The same arguments give the same results.</source>
+        <translation>Gleiche Argumente liefern gleiche Ergebnisse.</translation>
+    </message>
+    <message>
+        <source>“%1” measures %2.</source>
+        <translation>„%1“ misst: %2.</translation>
+    </message>
+    <message>
+        <source>The number of runs per group.</source>
+        <translation>Die Anzahl der Läufe pro Gruppe.</translation>
+    </message>
+    <message>
+        <source>The seed for all random choices.</source>
+        <translation>Der Seed für alle Zufallsentscheidungen.</translation>
+    </message>
+    <message>
+        <source>Run only this group, such as 150-200. Can be repeated.</source>
+        <translation>Nur diese Gruppe ausführen, etwa 150-200. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Write all measurements to this file. “-” is standard output.</source>
+        <translation>Alle Messwerte in diese Datei schreiben. „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Vary one setting over many runs in the Lab.</source>
+        <translation>Eine Einstellung über viele Läufe im Labor variieren.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Write the man pages and shell completion of both programs to DIR/man and DIR/completion.</source>
+        <translation>Manpages und Shell-Vervollständigung beider Programme nach DIR/man und DIR/completion schreiben.</translation>
+    </message>
+    <message>
+        <source>Explain a topic or a command.</source>
+        <translation>Ein Thema oder einen Befehl erklären.</translation>
+    </message>
+    <message>
+        <source>The topics are %1.</source>
+        <translation>Die Themen sind %1.</translation>
+    </message>
+    <message>
+        <source>Stop after this much cluster time.</source>
+        <translation>Nach dieser Clusterzeit beenden.</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network.</source>
+        <translation>Der Seed für Timeouts und Netz.</translation>
+    </message>
+    <message>
+        <source>Inject random faults. They are the ones that “soak” uses for this seed, all within Raft&apos;s fault model.</source>
+        <translation>Zufällige Störungen auslösen. Es sind dieselben, die „soak“ für diesen Seed nutzt; alle liegen im Fehlermodell von Raft.</translation>
+    </message>
+    <message>
+        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
+        <translation>Mit --chaos: auch Störungen außerhalb des Fehlermodells von Raft auslösen.</translation>
+    </message>
+    <message>
+        <source>Run the timed commands in this file (docs/scenarios.md).</source>
+        <translation>Die zeitgesteuerten Befehle dieser Datei ausführen (docs/scenarios.md).</translation>
+    </message>
+    <message>
+        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
+        <translation>Alle Befehle in dieser Datei speichern, damit --schedule den Lauf wiederholen kann.</translation>
+    </message>
+    <message>
+        <source>Run a cluster in virtual time, as fast as possible.</source>
+        <translation>Einen Cluster in virtueller Zeit mit vollem Tempo ausführen.</translation>
+    </message>
+    <message>
+        <source>The same arguments always give the same run. The exit code is 1 if a property was violated.</source>
+        <translation>Gleiche Argumente ergeben stets denselben Lauf. Wurde eine Eigenschaft verletzt, ist der Exit-Code 1.</translation>
+    </message>
+    <message>
+        <source>The speed, 0.001 to 10 times real time.</source>
+        <translation>Das Tempo, 0.001- bis 10-fache Echtzeit.</translation>
+    </message>
+    <message>
+        <source>Keep the disks in this directory. A cluster already there is reopened with its own nodes, timers, limits and rules. By default, disks are temporary.</source>
+        <translation>Die Platten in diesem Verzeichnis ablegen. Ein vorhandener Cluster wird mit seinen Knoten, Timern, Limits und Regeln geöffnet. Standardmäßig sind Platten temporär.</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network. The default is random.</source>
+        <translation>Der Seed für Timeouts und Netz. Standardmäßig zufällig.</translation>
+    </message>
+    <message>
+        <source>Keep the disks in memory: nothing is durable.</source>
+        <translation>Die Platten im Speicher halten: nichts ist persistent.</translation>
+    </message>
+    <message>
+        <source>Bind to this address instead of loopback; needs --key-file.</source>
+        <translation>An diese Adresse statt an Loopback binden; braucht --key-file.</translation>
+    </message>
+    <message>
+        <source>A file with the key that authenticates every datagram (at least 16 bytes).</source>
+        <translation>Eine Datei mit dem Schlüssel, der jedes Datagramm authentifiziert (mindestens 16 Bytes).</translation>
+    </message>
+    <message>
+        <source>Run a real cluster over UDP and describe what happens.</source>
+        <translation>Einen echten Cluster über UDP ausführen und kommentieren.</translation>
+    </message>
+    <message>
+        <source>Ctrl+C ends the run with a summary. The exit code is 1 if a property was violated.</source>
+        <translation>Strg+C beendet den Lauf mit einer Zusammenfassung. Wurde eine Eigenschaft verletzt, ist der Exit-Code 1.</translation>
+    </message>
+    <message>
+        <source>The recording to write; “-” is standard output.</source>
+        <translation>Die Zielaufzeichnung; „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Join the recordings of embedded nodes into one run.</source>
+        <translation>Aufzeichnungen eingebetteter Knoten zu einem Lauf vereinen.</translation>
+    </message>
+    <message>
+        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
+        <translation>Ereignisse werden nach der Zeit und den Nachrichten zwischen den Knoten geordnet. Wie ein Knoten aufzeichnet, steht in docs/embedding.md.</translation>
+    </message>
+    <message>
+        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
+        <translation>Ihr Lab aus MIT 6.5840 (6.824) während der Tests prüfen.</translation>
+    </message>
+    <message>
+        <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
+Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
+        <translation>Im Verzeichnis raft Ihres Labs ausführen. Der Standardbefehl ist „go test“. Ihre Dateien bleiben unverändert.
+Jeder Test ist ein eigener Lauf mit den Knoten S0, S1 usw. --trace speichert den ersten fehlgeschlagenen Lauf, sonst den letzten.</translation>
+    </message>
+    <message>
+        <source>Run and check nodes that speak Maelstrom&apos;s protocol.</source>
+        <translation>Knoten mit Maelstrom-Protokoll ausführen und prüfen.</translation>
+    </message>
+    <message>
+        <source>Starts the program once for each node (n1, n2 and so on), sends it lin-kv requests, and checks its messages and linearizability.</source>
+        <translation>Startet das Programm einmal pro Knoten (n1, n2 usw.), sendet ihm lin-kv-Anfragen und prüft Nachrichten und Linearisierbarkeit.</translation>
+    </message>
+    <message>
+        <source>Run and check a real etcd cluster.</source>
+        <translation>Einen echten etcd-Cluster ausführen und prüfen.</translation>
+    </message>
+    <message>
+        <source>Starts etcd members on loopback, behind a proxy that reads their messages and injects faults. The default program is the etcd on the PATH.</source>
+        <translation>Startet etcd-Mitglieder auf Loopback hinter einem Proxy, der ihre Nachrichten liest und Störungen auslöst. Standard ist das etcd im PATH.</translation>
+    </message>
+    <message>
+        <source>The number of nodes, 1 to 50.</source>
+        <translation>Die Anzahl der Knoten, 1 bis 50.</translation>
+    </message>
+    <message>
+        <source>Turn off a rule of Raft; see “help rules”. Can be repeated.</source>
+        <translation>Eine Raft-Regel ausschalten; siehe „help rules“. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
+        <translation>Der Regelsatz: figure-2 (Abbildung 2 des Raft-Papers) oder production (zusätzlich PreVote, CheckQuorum und Leader-Stickiness).</translation>
+    </message>
+    <message>
+        <source>The one-way delay of every link.</source>
+        <translation>Die Latenz jeder Verbindung pro Richtung.</translation>
+    </message>
+    <message>
+        <source>The delay varies by up to this much in either direction.</source>
+        <translation>Die Latenz schwankt höchstens so weit nach oben und unten.</translation>
+    </message>
+    <message>
+        <source>The minimum time that a disk write takes.</source>
+        <translation>Die Mindestdauer eines Schreibzugriffs auf die Platte.</translation>
+    </message>
+    <message>
+        <source>Delays, timers and limits</source>
+        <translation>Latenzen, Timer und Limits</translation>
+    </message>
+    <message>
+        <source>Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.</source>
+        <translation>Den Lauf als .raftlog oder .raftlog.gz aufzeichnen. „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Print only the final summary.</source>
+        <translation>Nur die Zusammenfassung ausgeben.</translation>
+    </message>
+    <message>
+        <source>Print one line of JSON per event.</source>
+        <translation>Eine JSON-Zeile pro Ereignis ausgeben.</translation>
+    </message>
+    <message>
+        <source>Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.</source>
+        <translation>Alle Ereignisse ausgeben, auch Pakete und Timer. Sonst erscheint ein wiederholtes Ereignis nur einmal, und am Ende der Serie folgt die Anzahl.</translation>
+    </message>
+    <message>
+        <source>Do not use colors. The NO_COLOR environment variable has the same effect.</source>
+        <translation>Keine Farben verwenden. Die Umgebungsvariable NO_COLOR wirkt ebenso.</translation>
+    </message>
+    <message>
+        <source>The number of parallel runs. The default is one per core.</source>
+        <translation>Die Anzahl paralleler Läufe. Standard ist einer pro Kern.</translation>
+    </message>
+    <message>
+        <source>Test many seeds with random faults.</source>
+        <translation>Viele Seeds mit zufälligen Störungen testen.</translation>
+    </message>
+    <message>
+        <source>Every property is checked after every event. The soak stops at the first seed that fails, shrinks that run, saves it as a scenario, and exits with code 1.
+Each run ends by healing a random majority, which must elect a leader, commit, converge and become stable.</source>
+        <translation>Nach jedem Ereignis werden alle Eigenschaften geprüft. Der Dauertest stoppt beim ersten fehlgeschlagenen Seed, minimiert den Lauf, speichert ihn als Szenario und endet mit Code 1.
+Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Leader wählen, committen, konvergieren und stabil werden.</translation>
+    </message>
+    <message>
+        <source>Find a run that reaches a goal.</source>
+        <translation>Einen Lauf finden, der ein Ziel erreicht.</translation>
+    </message>
+    <message>
+        <source>Seeds with random faults run until one does; that run is shrunk and saved as a scenario. The exit code is 1 if none does. Example goals: %1.</source>
+        <translation>Seeds mit zufälligen Störungen laufen, bis einer es erreicht; dieser Lauf wird minimiert und als Szenario gespeichert. Gelingt es keinem, ist der Exit-Code 1. Beispielziele: %1.</translation>
+    </message>
+    <message>
+        <source>“%1” does not say when: expected something like %2</source>
+        <translation>„%1“ sagt nicht, wann: erwartet wird etwas wie %2</translation>
+    </message>
+    <message>
+        <source>Settings: %1.</source>
+        <translation>Einstellungen: %1.</translation>
+    </message>
+    <message>
+        <source>Lab only.</source>
+        <translation>Nur im Labor.</translation>
+    </message>
+    <message>
+        <source>“%1” has an invalid time: %2</source>
+        <translation>„%1“ enthält eine ungültige Zeit: %2</translation>
+    </message>
+    <message>
+        <source>“%1” has more than one “%2”: expected something like %3</source>
+        <translation>„%1“ enthält „%2“ mehrfach: erwartet wird etwas wie %3</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7187,6 +7003,106 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     <message>
         <source>Wrote %1.</source>
         <translation>%1 geschrieben.</translation>
+    </message>
+    <message>
+        <source>Write to this file. “-” is standard output.</source>
+        <translation>In diese Datei schreiben. „-“ ist die Standardausgabe.</translation>
+    </message>
+    <message>
+        <source>Write a lesson or a course as a web page.</source>
+        <translation>Eine Lektion oder einen Kurs als Webseite speichern.</translation>
+    </message>
+    <message>
+        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
+        <translation>Die Seite ist eine einzelne HTML-Datei und läuft offline. Geben Sie eine Lektion, einen Ordner mit Lektionen, eine Kursdatei oder „all“ für den mitgelieferten Kurs an. Übungen erscheinen ohne Antwortschlüssel und Lösungen.
+Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nicht schreibbar.</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>The page&apos;s language, such as de or zh_CN.</source>
+        <translation>Die Sprache der Seite, etwa de oder zh_CN.</translation>
+    </message>
+    <message>
+        <source>The only format is html.</source>
+        <translation>Das einzige Format ist html.</translation>
+    </message>
+    <message>
+        <source>Write the students&apos; copy of an exercise.</source>
+        <translation>Die Studierendenfassung einer Übung schreiben.</translation>
+    </message>
+    <message>
+        <source>The copy has no answer keys, explanations or solution. Its translations go into folders beside it.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not be written.</source>
+        <translation>Sie enthält weder Antwortschlüssel noch Erklärungen oder Lösung. Übersetzungen kommen in Ordner daneben.
+Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Fassung nicht schreibbar.</translation>
+    </message>
+    <message>
+        <source>Write the solution instead, as a submission. Students can open it in the window.</source>
+        <translation>Stattdessen die Lösung als Abgabe schreiben. Studierende können sie im Fenster öffnen.</translation>
+    </message>
+    <message>
+        <source>With --solution, solve it for this student.</source>
+        <translation>Mit --solution: für diese Person lösen.</translation>
+    </message>
+    <message>
+        <source>List the built-in lessons or exercises.</source>
+        <translation>Mitgelieferte Lektionen oder Übungen auflisten.</translation>
+    </message>
+    <message>
+        <source>Each line shows a name, a title and the variants.</source>
+        <translation>Jede Zeile zeigt Name, Titel und Varianten.</translation>
+    </message>
+    <message>
+        <source>List the exercises instead of the lessons.</source>
+        <translation>Übungen statt Lektionen auflisten.</translation>
+    </message>
+    <message>
+        <source>Check scenario files for errors.</source>
+        <translation>Szenariodateien auf Fehler prüfen.</translation>
+    </message>
+    <message>
+        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
+Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
+        <translation>Prüft auch die Übersetzungen neben jeder Datei. Die Lösung einer Übung muss zum Ziel führen, Nichtstun darf es nicht.
+Exit-Code: 0 = keine Fehler, 2 = ungültige Argumente oder Dateien.</translation>
+    </message>
+    <message>
+        <source>Run lessons and other scenarios.</source>
+        <translation>Lektionen und andere Szenarien ausführen.</translation>
+    </message>
+    <message>
+        <source>A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.
+Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
+        <translation>Ein Szenario ist ein Lauf nach Skript, der als Lektion und als Test dient. Geben Sie seinen Namen, seine Lektionsnummer, eine Datei oder „all“ an.
+Exit-Code: 0 = alle bestanden, 1 = Erwartung nicht erfüllt, 2 = ungültige Argumente oder Dateien, 3 = Lauf fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Run only this variant. It is “standard” or one that the scenario defines. Can be repeated.</source>
+        <translation>Nur diese Variante ausführen. Möglich sind „standard“ und die Varianten des Szenarios, auch mehrfach.</translation>
+    </message>
+    <message>
+        <source>Print the reports as JSON.</source>
+        <translation>Die Berichte als JSON ausgeben.</translation>
+    </message>
+    <message>
+        <source>Write the reports to this file as JUnit XML.</source>
+        <translation>Die Berichte als JUnit-XML in diese Datei schreiben.</translation>
+    </message>
+    <message>
+        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
+        <translation>Den Lauf in eine Datei aufzeichnen (.raftlog oder .raftlog.gz), bei mehreren Läufen den letzten.</translation>
+    </message>
+    <message>
+        <source>Run over real sockets instead of in the Lab.</source>
+        <translation>Über echte Sockets statt im Labor ausführen.</translation>
+    </message>
+    <message>
+        <source>Print only results and failures.</source>
+        <translation>Nur Ergebnisse und Fehlschläge ausgeben.</translation>
     </message>
 </context>
 <context>
@@ -7531,6 +7447,50 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     <message>
         <source>expected two recordings; see %1 --help</source>
         <translation>erwartet werden zwei Aufzeichnungen; siehe %1 --help</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>Ein JSON-Objekt ausgeben.</translation>
+    </message>
+    <message>
+        <source>Check a recording for violations of Raft&apos;s properties.</source>
+        <translation>Eine Aufzeichnung auf verletzte Raft-Eigenschaften prüfen.</translation>
+    </message>
+    <message>
+        <source>Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. Use - to read standard input.</source>
+        <translation>Führt den Safety-Monitor aus. Der Exit-Code ist 1 bei einer Verletzung, die keine verletzte Annahme erklärt. - liest die Standardeingabe.</translation>
+    </message>
+    <message>
+        <source>Print statistics about a recording.</source>
+        <translation>Statistiken zu einer Aufzeichnung ausgeben.</translation>
+    </message>
+    <message>
+        <source>Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.
+“Without a leader” is the time in which no node claims to lead. “Unable to commit” also counts the time in which the leader is paused or has no working majority.</source>
+        <translation>Zeigt Wahlen, Pakete, Commits und Latenzen für den Cluster und jeden Knoten. - liest die Standardeingabe.
+„Ohne Leader“ ist die Zeit, in der sich kein Knoten für den Leader hält. „Kein Commit möglich“ zählt auch die Zeit, in der der Leader angehalten ist oder keine arbeitsfähige Mehrheit hat.</translation>
+    </message>
+    <message>
+        <source>Compare the outcomes of two recordings.</source>
+        <translation>Die Ergebnisse zweier Aufzeichnungen vergleichen.</translation>
+    </message>
+    <message>
+        <source>Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. The exit code is 0 if both can be read, whatever their outcomes.
+In JSON, the runs are “a” and “b”, times are in microseconds, and a figure that is unknown or was never measured is null.</source>
+        <translation>Stellt Safety, Commits, Wahlen, Zeit ohne Leader, Client-Ergebnisse und Latenz gegenüber. Sind beide lesbar, ist der Exit-Code unabhängig vom Ergebnis 0.
+In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, und unbekannte oder nie gemessene Werte sind „null“.</translation>
+    </message>
+    <message>
+        <source>Replay a recording on fresh nodes.</source>
+        <translation>Eine Aufzeichnung auf frischen Knoten nachspielen.</translation>
+    </message>
+    <message>
+        <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
+        <translation>Gibt frischen Knoten die aufgezeichneten Eingaben und meldet die erste Abweichung. Der Exit-Code ist 1 bei einer Abweichung und 2, wenn das Nachspielen unmöglich ist. - liest die Standardeingabe.</translation>
     </message>
 </context>
 <context>

@@ -297,167 +297,6 @@
     </message>
 </context>
 <context>
-    <name>ExportTr</name>
-    <message>
-        <source>Convert a recording to a web page or for another tool.</source>
-        <translation>将运行记录转换为网页或其他工具的格式。</translation>
-    </message>
-    <message>
-        <source>Formats: %1.
-A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
-        <translation>格式：%1。
-所选格式无法表示的运行会被拒绝。文件名 - 表示标准输入。各格式详见 docs/exports.md。</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>The format.</source>
-        <translation>格式。</translation>
-    </message>
-    <message>
-        <source>Omit events before this time, such as 2s.</source>
-        <translation>省略此时间（如 2s）之前的事件。</translation>
-    </message>
-    <message>
-        <source>Omit events after this time.</source>
-        <translation>省略此时间之后的事件。</translation>
-    </message>
-    <message>
-        <source>The file to write; - is standard output.</source>
-        <translation>要写入的文件；- 表示标准输出。</translation>
-    </message>
-</context>
-<context>
-    <name>FilmTr</name>
-    <message>
-        <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
-        <translation>运行过长，无法导出为网页：共有 %1 个事件，而一个网页最多容纳 %2 个。请缩小范围，例如 %3 到 %4（--from %3 --to %4）</translation>
-    </message>
-</context>
-<context>
-    <name>GradeTr</name>
-    <message>
-        <source>Grade the submissions for an exercise.</source>
-        <translation>批改某个练习的作业。</translation>
-    </message>
-    <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
-Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
-        <translation>依据教师版练习重放每份作业。文件夹代表其中及其子文件夹中的所有文件。每个文件一行结果：solved（已解出）、unsolved（未解出）、forbidden（违规）、changed（被改动）、damaged（损坏）或 over-limit（超限）。
-退出码：0 = 每个文件都有结果，2 = 参数或练习无效，3 = 无法写入表格。</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>Also write the table to this file as CSV.</source>
-        <translation>同时将表格以 CSV 格式写入此文件。</translation>
-    </message>
-    <message>
-        <source>Print the table as JSON.</source>
-        <translation>以 JSON 输出表格。</translation>
-    </message>
-</context>
-<context>
-    <name>ImportCommand</name>
-    <message>
-        <source>Convert another program&apos;s log to a recording.</source>
-        <translation>将其他程序的日志转换为运行记录。</translation>
-    </message>
-    <message>
-        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
-A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
-        <translation>可读取课程实验、etcd、hashicorp/raft 和 ShiViz 的日志。各节点的文件按时间合并。不加 -o 时只列出日志中的各次运行。
-文件夹代表其中的日志，- 表示标准输入。识别出的行过少时退出码为 3。日志行和模式详见 docs/logs.md。</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>The recording to write; - is standard output.</source>
-        <translation>要写入的运行记录；- 表示标准输出。</translation>
-    </message>
-    <message>
-        <source>A run&apos;s number, or part of its name. The default is the first failed test, or else the first run.</source>
-        <translation>运行的编号或部分名称。默认为第一个失败的测试，若没有则为第一次运行。</translation>
-    </message>
-    <message>
-        <source>Show how each line of the run was read.</source>
-        <translation>显示该运行每一行的解析结果。</translation>
-    </message>
-    <message>
-        <source>Say what a kind of line means. You can repeat this option.</source>
-        <translation>指定某类日志行的含义。可多次使用。</translation>
-    </message>
-    <message>
-        <source>Keep each --pattern for later imports.</source>
-        <translation>保存每个 --pattern 供以后导入时使用。</translation>
-    </message>
-    <message>
-        <source>Use these patterns instead of the saved ones.</source>
-        <translation>使用这些模式，而非已保存的模式。</translation>
-    </message>
-    <message>
-        <source>Use this format instead of detecting it.</source>
-        <translation>使用此格式，不自动检测。</translation>
-    </message>
-    <message>
-        <source>Print one JSON object.</source>
-        <translation>输出一个 JSON 对象。</translation>
-    </message>
-</context>
-<context>
-    <name>PublishTr</name>
-    <message>
-        <source>Write to this file. “-” is standard output.</source>
-        <translation>写入此文件。“-”表示标准输出。</translation>
-    </message>
-    <message>
-        <source>Write a lesson or a course as a web page.</source>
-        <translation>将一节或整套课程导出为网页。</translation>
-    </message>
-    <message>
-        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
-Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
-        <translation>网页是可离线播放的单个 HTML 文件。可指定一节课程、课程文件夹、课程集文件，或用“all”表示内置课程集。练习不含答案和解法。
-退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入网页。</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>The page&apos;s language, such as de or zh_CN.</source>
-        <translation>网页的语言，如 de 或 zh_CN。</translation>
-    </message>
-    <message>
-        <source>The only format is html.</source>
-        <translation>仅支持 html 格式。</translation>
-    </message>
-    <message>
-        <source>Write the students&apos; copy of an exercise.</source>
-        <translation>生成练习的学生版。</translation>
-    </message>
-    <message>
-        <source>The copy has no answer keys, explanations or solution. Its translations go into folders beside it.
-Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not be written.</source>
-        <translation>学生版不含答案、解析和解法。其译文写入同级的文件夹中。
-退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入学生版。</translation>
-    </message>
-    <message>
-        <source>Write the solution instead, as a submission. Students can open it in the window.</source>
-        <translation>改为以作业形式写出解法。学生可在窗口中打开。</translation>
-    </message>
-    <message>
-        <source>With --solution, solve it for this student.</source>
-        <translation>与 --solution 同用：为这名学生生成解法。</translation>
-    </message>
-</context>
-<context>
     <name>RaftNode</name>
     <message>
         <source>The node&apos;s own id must be among the members.</source>
@@ -535,367 +374,6 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not b
         <translation>
             <numerusform>按原来的时间重复一次运行（%n 个节点）中的命令。针对领导者的命令会发给当时的领导者。</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>ScenarioTr</name>
-    <message>
-        <source>List the built-in lessons or exercises.</source>
-        <translation>列出内置课程或练习。</translation>
-    </message>
-    <message>
-        <source>Each line shows a name, a title and the variants.</source>
-        <translation>每行显示名称、标题和变体。</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>List the exercises instead of the lessons.</source>
-        <translation>列出练习而非课程。</translation>
-    </message>
-    <message>
-        <source>Check scenario files for errors.</source>
-        <translation>检查场景文件是否有误。</translation>
-    </message>
-    <message>
-        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
-Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
-        <translation>同时检查各文件附带的译文。练习的解法必须能达成目标，且不做任何操作时不得达成目标。
-退出码：0 = 没有错误，2 = 参数或文件无效。</translation>
-    </message>
-    <message>
-        <source>Run lessons and other scenarios.</source>
-        <translation>运行课程和其他场景。</translation>
-    </message>
-    <message>
-        <source>A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.
-Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
-        <translation>场景是按脚本进行的运行，既是课程也是测试。可指定名称、课程编号、文件或“all”。
-退出码：0 = 全部通过，1 = 有预期未满足，2 = 参数或文件无效，3 = 运行失败。</translation>
-    </message>
-    <message>
-        <source>Run only this variant. It is “standard” or one that the scenario defines. Can be repeated.</source>
-        <translation>只运行此变体：“standard”或场景定义的变体。可多次使用。</translation>
-    </message>
-    <message>
-        <source>Print the reports as JSON.</source>
-        <translation>以 JSON 输出报告。</translation>
-    </message>
-    <message>
-        <source>Write the reports to this file as JUnit XML.</source>
-        <translation>将报告以 JUnit XML 格式写入此文件。</translation>
-    </message>
-    <message>
-        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
-        <translation>将运行记录到文件（.raftlog 或 .raftlog.gz）。若有多次运行，则记录最后一次。</translation>
-    </message>
-    <message>
-        <source>Run over real sockets instead of in the Lab.</source>
-        <translation>通过真实套接字运行，而非在实验室中。</translation>
-    </message>
-    <message>
-        <source>Print only results and failures.</source>
-        <translation>只输出结果和失败信息。</translation>
-    </message>
-</context>
-<context>
-    <name>Tr</name>
-    <message>
-        <source>The same arguments give the same results.</source>
-        <translation>参数相同，结果就相同。</translation>
-    </message>
-    <message>
-        <source>“%1” measures %2.</source>
-        <translation>“%1”测量%2。</translation>
-    </message>
-    <message>
-        <source>The number of runs per group.</source>
-        <translation>每组的运行次数。</translation>
-    </message>
-    <message>
-        <source>The seed for all random choices.</source>
-        <translation>所有随机选择所用的种子。</translation>
-    </message>
-    <message>
-        <source>Run only this group, such as 150-200. Can be repeated.</source>
-        <translation>只运行此组，如 150-200。可多次使用。</translation>
-    </message>
-    <message>
-        <source>Write all measurements to this file. “-” is standard output.</source>
-        <translation>将所有测量值写入此文件。“-”表示标准输出。</translation>
-    </message>
-    <message>
-        <source>Vary one setting over many runs in the Lab.</source>
-        <translation>在实验室中改变一项设置并多次运行。</translation>
-    </message>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>Write the man pages and shell completion of both programs to DIR/man and DIR/completion.</source>
-        <translation>将两个程序的手册页和 shell 补全脚本写入 DIR/man 和 DIR/completion。</translation>
-    </message>
-    <message>
-        <source>Explain a topic or a command.</source>
-        <translation>说明某个主题或命令。</translation>
-    </message>
-    <message>
-        <source>The topics are %1.</source>
-        <translation>主题有：%1。</translation>
-    </message>
-    <message>
-        <source>Stop after this much cluster time.</source>
-        <translation>经过这么长的集群时间后停止。</translation>
-    </message>
-    <message>
-        <source>The seed for timeouts and the network.</source>
-        <translation>超时和网络所用的种子。</translation>
-    </message>
-    <message>
-        <source>Inject random faults. They are the ones that “soak” uses for this seed, all within Raft&apos;s fault model.</source>
-        <translation>注入随机故障。与“soak”对此种子使用的故障相同，均在 Raft 故障模型之内。</translation>
-    </message>
-    <message>
-        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
-        <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
-    </message>
-    <message>
-        <source>Run the timed commands in this file (docs/scenarios.md).</source>
-        <translation>执行此文件中的定时命令（docs/scenarios.md）。</translation>
-    </message>
-    <message>
-        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
-        <translation>将所有命令保存到此文件，以便用 --schedule 重现运行。</translation>
-    </message>
-    <message>
-        <source>Run a cluster in virtual time, as fast as possible.</source>
-        <translation>以虚拟时间全速运行集群。</translation>
-    </message>
-    <message>
-        <source>The same arguments always give the same run. The exit code is 1 if a property was violated.</source>
-        <translation>参数相同，运行就总是相同。有性质被违反时退出码为 1。</translation>
-    </message>
-    <message>
-        <source>The speed, 0.001 to 10 times real time.</source>
-        <translation>速度，为真实时间的 0.001 到 10 倍。</translation>
-    </message>
-    <message>
-        <source>Keep the disks in this directory. A cluster already there is reopened with its own nodes, timers, limits and rules. By default, disks are temporary.</source>
-        <translation>将磁盘保存在此目录中。若其中已有集群，则按其原有的节点、定时器、限制和规则重新打开。默认使用临时磁盘。</translation>
-    </message>
-    <message>
-        <source>The seed for timeouts and the network. The default is random.</source>
-        <translation>超时和网络所用的种子。默认随机。</translation>
-    </message>
-    <message>
-        <source>Inject random faults, drawn from this seed.</source>
-        <translation>注入由此种子生成的随机故障。</translation>
-    </message>
-    <message>
-        <source>Keep the disks in memory: nothing is durable.</source>
-        <translation>将磁盘保存在内存中：不持久保存任何内容。</translation>
-    </message>
-    <message>
-        <source>Bind to this address instead of loopback; needs --key-file.</source>
-        <translation>绑定到此地址而非环回地址；需要 --key-file。</translation>
-    </message>
-    <message>
-        <source>A file with the key that authenticates every datagram (at least 16 bytes).</source>
-        <translation>密钥文件，用于认证每个数据报（至少 16 字节）。</translation>
-    </message>
-    <message>
-        <source>Run a real cluster over UDP and describe what happens.</source>
-        <translation>通过 UDP 运行真实集群并描述其过程。</translation>
-    </message>
-    <message>
-        <source>Ctrl+C ends the run with a summary. The exit code is 1 if a property was violated.</source>
-        <translation>按 Ctrl+C 结束运行并显示摘要。有性质被违反时退出码为 1。</translation>
-    </message>
-    <message>
-        <source>The recording to write; “-” is standard output.</source>
-        <translation>要写入的运行记录；“-”表示标准输出。</translation>
-    </message>
-    <message>
-        <source>Join the recordings of embedded nodes into one run.</source>
-        <translation>将各嵌入式节点的运行记录合并为一次运行。</translation>
-    </message>
-    <message>
-        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
-        <translation>事件按时间和节点间的消息排序。节点的记录方法见 docs/embedding.md。</translation>
-    </message>
-    <message>
-        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
-        <translation>在测试运行时检查你的 MIT 6.5840（6.824）实验。</translation>
-    </message>
-    <message>
-        <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
-Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
-        <translation>请在实验的 raft 目录中运行。默认命令为“go test”。不会改动你的文件。
-每个测试都是一次独立的运行，节点为 S0、S1 等。--trace 保留第一次失败的运行，若没有则保留最后一次。</translation>
-    </message>
-    <message>
-        <source>Run and check nodes that speak Maelstrom&apos;s protocol.</source>
-        <translation>运行并检查使用 Maelstrom 协议的节点。</translation>
-    </message>
-    <message>
-        <source>Starts the program once for each node (n1, n2 and so on), sends it lin-kv requests, and checks its messages and linearizability.</source>
-        <translation>为每个节点（n1、n2 等）各启动一次程序，向其发送 lin-kv 请求，并检查其消息和线性一致性。</translation>
-    </message>
-    <message>
-        <source>Run and check a real etcd cluster.</source>
-        <translation>运行并检查真实的 etcd 集群。</translation>
-    </message>
-    <message>
-        <source>Starts etcd members on loopback, behind a proxy that reads their messages and injects faults. The default program is the etcd on the PATH.</source>
-        <translation>在环回地址上启动 etcd 成员，由代理读取其消息并注入故障。默认使用 PATH 中的 etcd。</translation>
-    </message>
-    <message>
-        <source>The number of nodes, 1 to 50.</source>
-        <translation>节点数，1 到 50。</translation>
-    </message>
-    <message>
-        <source>Turn off a rule of Raft; see “help rules”. Can be repeated.</source>
-        <translation>关闭一条 Raft 规则；见“help rules”。可多次使用。</translation>
-    </message>
-    <message>
-        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
-        <translation>规则集：figure-2（Raft 论文的图 2）或 production（增加 PreVote、CheckQuorum 和领导者粘性）。</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message>
-        <source>The one-way delay of every link.</source>
-        <translation>每条链路的单向延迟。</translation>
-    </message>
-    <message>
-        <source>The delay varies by up to this much in either direction.</source>
-        <translation>延迟上下波动的最大幅度。</translation>
-    </message>
-    <message>
-        <source>The minimum time that a disk write takes.</source>
-        <translation>一次磁盘写入的最短耗时。</translation>
-    </message>
-    <message>
-        <source>Delays, timers and limits</source>
-        <translation>延迟、定时器和限制</translation>
-    </message>
-    <message>
-        <source>Output</source>
-        <translation>输出</translation>
-    </message>
-    <message>
-        <source>Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.</source>
-        <translation>将运行记录到 .raftlog 或 .raftlog.gz 文件。“-”表示标准输出。</translation>
-    </message>
-    <message>
-        <source>Print only the final summary.</source>
-        <translation>只输出最终摘要。</translation>
-    </message>
-    <message>
-        <source>Print one line of JSON per event.</source>
-        <translation>每个事件输出一行 JSON。</translation>
-    </message>
-    <message>
-        <source>Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.</source>
-        <translation>输出所有事件，包括数据包和定时器。默认情况下，重复的事件只输出一次，并在重复结束后给出次数。</translation>
-    </message>
-    <message>
-        <source>Do not use colors. The NO_COLOR environment variable has the same effect.</source>
-        <translation>不使用颜色。环境变量 NO_COLOR 效果相同。</translation>
-    </message>
-    <message>
-        <source>The number of parallel runs. The default is one per core.</source>
-        <translation>并行运行数。默认每个核心一个。</translation>
-    </message>
-    <message>
-        <source>Test many seeds with random faults.</source>
-        <translation>用随机故障测试大量种子。</translation>
-    </message>
-    <message>
-        <source>Every property is checked after every event. The soak stops at the first seed that fails, shrinks that run, saves it as a scenario, and exits with code 1.
-Each run ends by healing a random majority, which must elect a leader, commit, converge and become stable.</source>
-        <translation>每个事件之后都检查所有性质。遇到第一个失败的种子即停止，精简该运行，保存为场景，并以退出码 1 退出。
-每次运行最后都会随机恢复一个多数派，它必须能选出领导者、提交、收敛并趋于稳定。</translation>
-    </message>
-    <message>
-        <source>Find a run that reaches a goal.</source>
-        <translation>寻找能达成目标的运行。</translation>
-    </message>
-    <message>
-        <source>Seeds with random faults run until one does; that run is shrunk and saved as a scenario. The exit code is 1 if none does. Example goals: %1.</source>
-        <translation>逐个运行带随机故障的种子，直到达成目标；该运行会被精简并保存为场景。均未达成时退出码为 1。目标示例：%1。</translation>
-    </message>
-    <message>
-        <source>“%1” does not say when: expected something like %2</source>
-        <translation>“%1”没有说明何时：应类似 %2</translation>
-    </message>
-    <message>
-        <source>“%1” has an invalid time: %2</source>
-        <translation>“%1”中的时间无效：%2</translation>
-    </message>
-    <message>
-        <source>“%1” has more than one “%2”: expected something like %3</source>
-        <translation>“%1”含有多个“%2”：应类似 %3</translation>
-    </message>
-    <message>
-        <source>Settings: %1.</source>
-        <translation>设置：%1。</translation>
-    </message>
-    <message>
-        <source>Lab only.</source>
-        <translation>仅限实验室。</translation>
-    </message>
-</context>
-<context>
-    <name>TraceTr</name>
-    <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
-        <source>Print one JSON object.</source>
-        <translation>输出一个 JSON 对象。</translation>
-    </message>
-    <message>
-        <source>Check a recording for violations of Raft&apos;s properties.</source>
-        <translation>检查运行记录是否违反 Raft 的性质。</translation>
-    </message>
-    <message>
-        <source>Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. Use - to read standard input.</source>
-        <translation>运行安全性监视器。若有违反且不能归因于假设被打破，退出码为 1。用 - 读取标准输入。</translation>
-    </message>
-    <message>
-        <source>Print statistics about a recording.</source>
-        <translation>输出运行记录的统计信息。</translation>
-    </message>
-    <message>
-        <source>Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.
-“Without a leader” is the time in which no node claims to lead. “Unable to commit” also counts the time in which the leader is paused or has no working majority.</source>
-        <translation>报告集群及各节点的选举、数据包、提交和延迟。用 - 读取标准输入。
-“无领导者”指没有节点自认为是领导者的时间。“无法提交”还包括领导者暂停或缺少可用多数派的时间。</translation>
-    </message>
-    <message>
-        <source>Compare the outcomes of two recordings.</source>
-        <translation>比较两份运行记录的结果。</translation>
-    </message>
-    <message>
-        <source>Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. The exit code is 0 if both can be read, whatever their outcomes.
-In JSON, the runs are “a” and “b”, times are in microseconds, and a figure that is unknown or was never measured is null.</source>
-        <translation>并排显示安全性、提交、选举、没有领导者的时间、客户端结果和延迟。只要两份记录都能读取，无论结果如何，退出码均为 0。
-在 JSON 中，两次运行为“a”和“b”，时间单位为微秒，未知或未测量的数值为 null。</translation>
-    </message>
-    <message>
-        <source>Replay a recording on fresh nodes.</source>
-        <translation>在全新节点上重放运行记录。</translation>
-    </message>
-    <message>
-        <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
-        <translation>将记录的输入交给全新节点，并报告第一处差异。行为不同时退出码为 1，无法重放时为 2。用 - 读取标准输入。</translation>
     </message>
 </context>
 <context>
@@ -5693,6 +5171,10 @@ The file may have been moved or changed since the import.</source>
         <source>A Raft run</source>
         <translation>一次 Raft 运行</translation>
     </message>
+    <message>
+        <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
+        <translation>运行过长，无法导出为网页：共有 %1 个事件，而一个网页最多容纳 %2 个。请缩小范围，例如 %3 到 %4（--from %3 --to %4）</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -6462,6 +5944,52 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <source>Choose another with --run.</source>
         <translation>可用 --run 选择其他运行。</translation>
     </message>
+    <message>
+        <source>Convert another program&apos;s log to a recording.</source>
+        <translation>将其他程序的日志转换为运行记录。</translation>
+    </message>
+    <message>
+        <source>Reads logs of course labs, etcd, hashicorp/raft and ShiViz. Files of single nodes are merged by time. Without -o, it only lists the runs in the log.
+A folder stands for the logs in it, and - is standard input. The exit code is 3 if too few lines are understood. docs/logs.md describes lines and patterns.</source>
+        <translation>可读取课程实验、etcd、hashicorp/raft 和 ShiViz 的日志。各节点的文件按时间合并。不加 -o 时只列出日志中的各次运行。
+文件夹代表其中的日志，- 表示标准输入。识别出的行过少时退出码为 3。日志行和模式详见 docs/logs.md。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>The recording to write; - is standard output.</source>
+        <translation>要写入的运行记录；- 表示标准输出。</translation>
+    </message>
+    <message>
+        <source>A run&apos;s number, or part of its name. The default is the first failed test, or else the first run.</source>
+        <translation>运行的编号或部分名称。默认为第一个失败的测试，若没有则为第一次运行。</translation>
+    </message>
+    <message>
+        <source>Show how each line of the run was read.</source>
+        <translation>显示该运行每一行的解析结果。</translation>
+    </message>
+    <message>
+        <source>Say what a kind of line means. You can repeat this option.</source>
+        <translation>指定某类日志行的含义。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Keep each --pattern for later imports.</source>
+        <translation>保存每个 --pattern 供以后导入时使用。</translation>
+    </message>
+    <message>
+        <source>Use these patterns instead of the saved ones.</source>
+        <translation>使用这些模式，而非已保存的模式。</translation>
+    </message>
+    <message>
+        <source>Use this format instead of detecting it.</source>
+        <translation>使用此格式，不自动检测。</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>输出一个 JSON 对象。</translation>
+    </message>
 </context>
 <context>
     <name>cli::banner</name>
@@ -6555,6 +6083,36 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <source>Exporting</source>
         <translation>正在导出</translation>
     </message>
+    <message>
+        <source>Convert a recording to a web page or for another tool.</source>
+        <translation>将运行记录转换为网页或其他工具的格式。</translation>
+    </message>
+    <message>
+        <source>Formats: %1.
+A run that the format cannot express is refused. The file - is standard input. docs/exports.md describes each format.</source>
+        <translation>格式：%1。
+所选格式无法表示的运行会被拒绝。文件名 - 表示标准输入。各格式详见 docs/exports.md。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>The format.</source>
+        <translation>格式。</translation>
+    </message>
+    <message>
+        <source>Omit events before this time, such as 2s.</source>
+        <translation>省略此时间（如 2s）之前的事件。</translation>
+    </message>
+    <message>
+        <source>Omit events after this time.</source>
+        <translation>省略此时间之后的事件。</translation>
+    </message>
+    <message>
+        <source>The file to write; - is standard output.</source>
+        <translation>要写入的文件；- 表示标准输出。</translation>
+    </message>
 </context>
 <context>
     <name>cli::grade</name>
@@ -6609,6 +6167,28 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     <message>
         <source>there are no submissions in “%1”</source>
         <translation>“%1”中没有作业</translation>
+    </message>
+    <message>
+        <source>Grade the submissions for an exercise.</source>
+        <translation>批改某个练习的作业。</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
+        <translation>依据教师版练习重放每份作业。文件夹代表其中及其子文件夹中的所有文件。每个文件一行结果：solved（已解出）、unsolved（未解出）、forbidden（违规）、changed（被改动）、damaged（损坏）或 over-limit（超限）。
+退出码：0 = 每个文件都有结果，2 = 参数或练习无效，3 = 无法写入表格。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>Also write the table to this file as CSV.</source>
+        <translation>同时将表格以 CSV 格式写入此文件。</translation>
+    </message>
+    <message>
+        <source>Print the table as JSON.</source>
+        <translation>以 JSON 输出表格。</translation>
     </message>
 </context>
 <context>
@@ -7093,6 +6673,242 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <source>“%1” does not name a packet: expected something like %2</source>
         <translation>“%1”未指定数据包：应类似 %2</translation>
     </message>
+    <message>
+        <source>The same arguments give the same results.</source>
+        <translation>参数相同，结果就相同。</translation>
+    </message>
+    <message>
+        <source>“%1” measures %2.</source>
+        <translation>“%1”测量%2。</translation>
+    </message>
+    <message>
+        <source>The number of runs per group.</source>
+        <translation>每组的运行次数。</translation>
+    </message>
+    <message>
+        <source>The seed for all random choices.</source>
+        <translation>所有随机选择所用的种子。</translation>
+    </message>
+    <message>
+        <source>Run only this group, such as 150-200. Can be repeated.</source>
+        <translation>只运行此组，如 150-200。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Write all measurements to this file. “-” is standard output.</source>
+        <translation>将所有测量值写入此文件。“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Vary one setting over many runs in the Lab.</source>
+        <translation>在实验室中改变一项设置并多次运行。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>Write the man pages and shell completion of both programs to DIR/man and DIR/completion.</source>
+        <translation>将两个程序的手册页和 shell 补全脚本写入 DIR/man 和 DIR/completion。</translation>
+    </message>
+    <message>
+        <source>Explain a topic or a command.</source>
+        <translation>说明某个主题或命令。</translation>
+    </message>
+    <message>
+        <source>The topics are %1.</source>
+        <translation>主题有：%1。</translation>
+    </message>
+    <message>
+        <source>Stop after this much cluster time.</source>
+        <translation>经过这么长的集群时间后停止。</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network.</source>
+        <translation>超时和网络所用的种子。</translation>
+    </message>
+    <message>
+        <source>Inject random faults. They are the ones that “soak” uses for this seed, all within Raft&apos;s fault model.</source>
+        <translation>注入随机故障。与“soak”对此种子使用的故障相同，均在 Raft 故障模型之内。</translation>
+    </message>
+    <message>
+        <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
+        <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
+    </message>
+    <message>
+        <source>Run the timed commands in this file (docs/scenarios.md).</source>
+        <translation>执行此文件中的定时命令（docs/scenarios.md）。</translation>
+    </message>
+    <message>
+        <source>Save all commands to this file, so that --schedule can repeat the run.</source>
+        <translation>将所有命令保存到此文件，以便用 --schedule 重现运行。</translation>
+    </message>
+    <message>
+        <source>Run a cluster in virtual time, as fast as possible.</source>
+        <translation>以虚拟时间全速运行集群。</translation>
+    </message>
+    <message>
+        <source>The same arguments always give the same run. The exit code is 1 if a property was violated.</source>
+        <translation>参数相同，运行就总是相同。有性质被违反时退出码为 1。</translation>
+    </message>
+    <message>
+        <source>The speed, 0.001 to 10 times real time.</source>
+        <translation>速度，为真实时间的 0.001 到 10 倍。</translation>
+    </message>
+    <message>
+        <source>Keep the disks in this directory. A cluster already there is reopened with its own nodes, timers, limits and rules. By default, disks are temporary.</source>
+        <translation>将磁盘保存在此目录中。若其中已有集群，则按其原有的节点、定时器、限制和规则重新打开。默认使用临时磁盘。</translation>
+    </message>
+    <message>
+        <source>The seed for timeouts and the network. The default is random.</source>
+        <translation>超时和网络所用的种子。默认随机。</translation>
+    </message>
+    <message>
+        <source>Keep the disks in memory: nothing is durable.</source>
+        <translation>将磁盘保存在内存中：不持久保存任何内容。</translation>
+    </message>
+    <message>
+        <source>Bind to this address instead of loopback; needs --key-file.</source>
+        <translation>绑定到此地址而非环回地址；需要 --key-file。</translation>
+    </message>
+    <message>
+        <source>A file with the key that authenticates every datagram (at least 16 bytes).</source>
+        <translation>密钥文件，用于认证每个数据报（至少 16 字节）。</translation>
+    </message>
+    <message>
+        <source>Run a real cluster over UDP and describe what happens.</source>
+        <translation>通过 UDP 运行真实集群并描述其过程。</translation>
+    </message>
+    <message>
+        <source>Ctrl+C ends the run with a summary. The exit code is 1 if a property was violated.</source>
+        <translation>按 Ctrl+C 结束运行并显示摘要。有性质被违反时退出码为 1。</translation>
+    </message>
+    <message>
+        <source>The recording to write; “-” is standard output.</source>
+        <translation>要写入的运行记录；“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Join the recordings of embedded nodes into one run.</source>
+        <translation>将各嵌入式节点的运行记录合并为一次运行。</translation>
+    </message>
+    <message>
+        <source>Events are ordered by time and by the messages between the nodes. See docs/embedding.md for how a node records.</source>
+        <translation>事件按时间和节点间的消息排序。节点的记录方法见 docs/embedding.md。</translation>
+    </message>
+    <message>
+        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
+        <translation>在测试运行时检查你的 MIT 6.5840（6.824）实验。</translation>
+    </message>
+    <message>
+        <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
+Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
+        <translation>请在实验的 raft 目录中运行。默认命令为“go test”。不会改动你的文件。
+每个测试都是一次独立的运行，节点为 S0、S1 等。--trace 保留第一次失败的运行，若没有则保留最后一次。</translation>
+    </message>
+    <message>
+        <source>Run and check nodes that speak Maelstrom&apos;s protocol.</source>
+        <translation>运行并检查使用 Maelstrom 协议的节点。</translation>
+    </message>
+    <message>
+        <source>Starts the program once for each node (n1, n2 and so on), sends it lin-kv requests, and checks its messages and linearizability.</source>
+        <translation>为每个节点（n1、n2 等）各启动一次程序，向其发送 lin-kv 请求，并检查其消息和线性一致性。</translation>
+    </message>
+    <message>
+        <source>Run and check a real etcd cluster.</source>
+        <translation>运行并检查真实的 etcd 集群。</translation>
+    </message>
+    <message>
+        <source>Starts etcd members on loopback, behind a proxy that reads their messages and injects faults. The default program is the etcd on the PATH.</source>
+        <translation>在环回地址上启动 etcd 成员，由代理读取其消息并注入故障。默认使用 PATH 中的 etcd。</translation>
+    </message>
+    <message>
+        <source>The number of nodes, 1 to 50.</source>
+        <translation>节点数，1 到 50。</translation>
+    </message>
+    <message>
+        <source>Turn off a rule of Raft; see “help rules”. Can be repeated.</source>
+        <translation>关闭一条 Raft 规则；见“help rules”。可多次使用。</translation>
+    </message>
+    <message>
+        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
+        <translation>规则集：figure-2（Raft 论文的图 2）或 production（增加 PreVote、CheckQuorum 和领导者粘性）。</translation>
+    </message>
+    <message>
+        <source>The one-way delay of every link.</source>
+        <translation>每条链路的单向延迟。</translation>
+    </message>
+    <message>
+        <source>The delay varies by up to this much in either direction.</source>
+        <translation>延迟上下波动的最大幅度。</translation>
+    </message>
+    <message>
+        <source>The minimum time that a disk write takes.</source>
+        <translation>一次磁盘写入的最短耗时。</translation>
+    </message>
+    <message>
+        <source>Delays, timers and limits</source>
+        <translation>延迟、定时器和限制</translation>
+    </message>
+    <message>
+        <source>Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.</source>
+        <translation>将运行记录到 .raftlog 或 .raftlog.gz 文件。“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Print only the final summary.</source>
+        <translation>只输出最终摘要。</translation>
+    </message>
+    <message>
+        <source>Print one line of JSON per event.</source>
+        <translation>每个事件输出一行 JSON。</translation>
+    </message>
+    <message>
+        <source>Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.</source>
+        <translation>输出所有事件，包括数据包和定时器。默认情况下，重复的事件只输出一次，并在重复结束后给出次数。</translation>
+    </message>
+    <message>
+        <source>Do not use colors. The NO_COLOR environment variable has the same effect.</source>
+        <translation>不使用颜色。环境变量 NO_COLOR 效果相同。</translation>
+    </message>
+    <message>
+        <source>The number of parallel runs. The default is one per core.</source>
+        <translation>并行运行数。默认每个核心一个。</translation>
+    </message>
+    <message>
+        <source>Test many seeds with random faults.</source>
+        <translation>用随机故障测试大量种子。</translation>
+    </message>
+    <message>
+        <source>Every property is checked after every event. The soak stops at the first seed that fails, shrinks that run, saves it as a scenario, and exits with code 1.
+Each run ends by healing a random majority, which must elect a leader, commit, converge and become stable.</source>
+        <translation>每个事件之后都检查所有性质。遇到第一个失败的种子即停止，精简该运行，保存为场景，并以退出码 1 退出。
+每次运行最后都会随机恢复一个多数派，它必须能选出领导者、提交、收敛并趋于稳定。</translation>
+    </message>
+    <message>
+        <source>Find a run that reaches a goal.</source>
+        <translation>寻找能达成目标的运行。</translation>
+    </message>
+    <message>
+        <source>Seeds with random faults run until one does; that run is shrunk and saved as a scenario. The exit code is 1 if none does. Example goals: %1.</source>
+        <translation>逐个运行带随机故障的种子，直到达成目标；该运行会被精简并保存为场景。均未达成时退出码为 1。目标示例：%1。</translation>
+    </message>
+    <message>
+        <source>“%1” does not say when: expected something like %2</source>
+        <translation>“%1”没有说明何时：应类似 %2</translation>
+    </message>
+    <message>
+        <source>Settings: %1.</source>
+        <translation>设置：%1。</translation>
+    </message>
+    <message>
+        <source>Lab only.</source>
+        <translation>仅限实验室。</translation>
+    </message>
+    <message>
+        <source>“%1” has an invalid time: %2</source>
+        <translation>“%1”中的时间无效：%2</translation>
+    </message>
+    <message>
+        <source>“%1” has more than one “%2”: expected something like %3</source>
+        <translation>“%1”含有多个“%2”：应类似 %3</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7172,6 +6988,106 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     <message>
         <source>Wrote %1.</source>
         <translation>已写入 %1。</translation>
+    </message>
+    <message>
+        <source>Write to this file. “-” is standard output.</source>
+        <translation>写入此文件。“-”表示标准输出。</translation>
+    </message>
+    <message>
+        <source>Write a lesson or a course as a web page.</source>
+        <translation>将一节或整套课程导出为网页。</translation>
+    </message>
+    <message>
+        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
+        <translation>网页是可离线播放的单个 HTML 文件。可指定一节课程、课程文件夹、课程集文件，或用“all”表示内置课程集。练习不含答案和解法。
+退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入网页。</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>The page&apos;s language, such as de or zh_CN.</source>
+        <translation>网页的语言，如 de 或 zh_CN。</translation>
+    </message>
+    <message>
+        <source>The only format is html.</source>
+        <translation>仅支持 html 格式。</translation>
+    </message>
+    <message>
+        <source>Write the students&apos; copy of an exercise.</source>
+        <translation>生成练习的学生版。</translation>
+    </message>
+    <message>
+        <source>The copy has no answer keys, explanations or solution. Its translations go into folders beside it.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not be written.</source>
+        <translation>学生版不含答案、解析和解法。其译文写入同级的文件夹中。
+退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入学生版。</translation>
+    </message>
+    <message>
+        <source>Write the solution instead, as a submission. Students can open it in the window.</source>
+        <translation>改为以作业形式写出解法。学生可在窗口中打开。</translation>
+    </message>
+    <message>
+        <source>With --solution, solve it for this student.</source>
+        <translation>与 --solution 同用：为这名学生生成解法。</translation>
+    </message>
+    <message>
+        <source>List the built-in lessons or exercises.</source>
+        <translation>列出内置课程或练习。</translation>
+    </message>
+    <message>
+        <source>Each line shows a name, a title and the variants.</source>
+        <translation>每行显示名称、标题和变体。</translation>
+    </message>
+    <message>
+        <source>List the exercises instead of the lessons.</source>
+        <translation>列出练习而非课程。</translation>
+    </message>
+    <message>
+        <source>Check scenario files for errors.</source>
+        <translation>检查场景文件是否有误。</translation>
+    </message>
+    <message>
+        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
+Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
+        <translation>同时检查各文件附带的译文。练习的解法必须能达成目标，且不做任何操作时不得达成目标。
+退出码：0 = 没有错误，2 = 参数或文件无效。</translation>
+    </message>
+    <message>
+        <source>Run lessons and other scenarios.</source>
+        <translation>运行课程和其他场景。</translation>
+    </message>
+    <message>
+        <source>A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.
+Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments or files, 3 = the run failed.</source>
+        <translation>场景是按脚本进行的运行，既是课程也是测试。可指定名称、课程编号、文件或“all”。
+退出码：0 = 全部通过，1 = 有预期未满足，2 = 参数或文件无效，3 = 运行失败。</translation>
+    </message>
+    <message>
+        <source>Run only this variant. It is “standard” or one that the scenario defines. Can be repeated.</source>
+        <translation>只运行此变体：“standard”或场景定义的变体。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Print the reports as JSON.</source>
+        <translation>以 JSON 输出报告。</translation>
+    </message>
+    <message>
+        <source>Write the reports to this file as JUnit XML.</source>
+        <translation>将报告以 JUnit XML 格式写入此文件。</translation>
+    </message>
+    <message>
+        <source>Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.</source>
+        <translation>将运行记录到文件（.raftlog 或 .raftlog.gz）。若有多次运行，则记录最后一次。</translation>
+    </message>
+    <message>
+        <source>Run over real sockets instead of in the Lab.</source>
+        <translation>通过真实套接字运行，而非在实验室中。</translation>
+    </message>
+    <message>
+        <source>Print only results and failures.</source>
+        <translation>只输出结果和失败信息。</translation>
     </message>
 </context>
 <context>
@@ -7511,6 +7427,50 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     <message>
         <source>expected two recordings; see %1 --help</source>
         <translation>应指定两份运行记录；见 %1 --help</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Check a recording for violations of Raft&apos;s properties.</source>
+        <translation>检查运行记录是否违反 Raft 的性质。</translation>
+    </message>
+    <message>
+        <source>Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. Use - to read standard input.</source>
+        <translation>运行安全性监视器。若有违反且不能归因于假设被打破，退出码为 1。用 - 读取标准输入。</translation>
+    </message>
+    <message>
+        <source>Print statistics about a recording.</source>
+        <translation>输出运行记录的统计信息。</translation>
+    </message>
+    <message>
+        <source>Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.
+“Without a leader” is the time in which no node claims to lead. “Unable to commit” also counts the time in which the leader is paused or has no working majority.</source>
+        <translation>报告集群及各节点的选举、数据包、提交和延迟。用 - 读取标准输入。
+“无领导者”指没有节点自认为是领导者的时间。“无法提交”还包括领导者暂停或缺少可用多数派的时间。</translation>
+    </message>
+    <message>
+        <source>Compare the outcomes of two recordings.</source>
+        <translation>比较两份运行记录的结果。</translation>
+    </message>
+    <message>
+        <source>Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. The exit code is 0 if both can be read, whatever their outcomes.
+In JSON, the runs are “a” and “b”, times are in microseconds, and a figure that is unknown or was never measured is null.</source>
+        <translation>并排显示安全性、提交、选举、没有领导者的时间、客户端结果和延迟。只要两份记录都能读取，无论结果如何，退出码均为 0。
+在 JSON 中，两次运行为“a”和“b”，时间单位为微秒，未知或未测量的数值为 null。</translation>
+    </message>
+    <message>
+        <source>Replay a recording on fresh nodes.</source>
+        <translation>在全新节点上重放运行记录。</translation>
+    </message>
+    <message>
+        <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
+        <translation>将记录的输入交给全新节点，并报告第一处差异。行为不同时退出码为 1，无法重放时为 2。用 - 读取标准输入。</translation>
     </message>
 </context>
 <context>

@@ -19,6 +19,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 using raft::Result;
 namespace soak = raft::soak;
 
@@ -78,7 +80,7 @@ QString inTable(std::optional<double> value)
 
 } // namespace
 
-app::Usage experimentUsage()
+Usage experimentUsage()
 {
     QStringList names;
     QString details = Tr::tr("The same arguments give the same results.");

@@ -19,6 +19,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 namespace {
 
 struct ExportTr {
@@ -122,7 +124,7 @@ private:
 
 } // namespace
 
-app::Usage traceExportUsage()
+Usage traceExportUsage()
 {
     return {QStringLiteral("raftarium-cli trace export"),
             QStringLiteral("FILE"),

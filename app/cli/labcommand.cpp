@@ -29,6 +29,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 using raft::NodeId;
 using raft::Result;
 using raft::cluster::Command;
@@ -183,7 +185,7 @@ void summarize(const Lab& lab, Follower& follower, std::int64_t nanoseconds)
 
 } // namespace
 
-app::Usage labUsage()
+Usage labUsage()
 {
     const app::OptionGroup cluster =
         clusterGroup({{QStringLiteral("for"), QStringLiteral("TIME"),

@@ -10,6 +10,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 using raft::Error;
 using raft::Result;
 
@@ -37,7 +39,7 @@ void readCluster(OptionReader& reader, raft::cluster::LiveOptions& cluster)
 
 } // namespace
 
-app::Usage liveUsage()
+Usage liveUsage()
 {
     const app::OptionGroup cluster = clusterGroup(
         {{QStringLiteral("for"), QStringLiteral("TIME"), Tr::tr("Stop after this much cluster time.")},

@@ -10,7 +10,9 @@
 
 namespace cli {
 
-app::Usage traceMergeUsage()
+using app::Usage;
+
+Usage traceMergeUsage()
 {
     const app::Option output{QStringLiteral("output|out|o"), QStringLiteral("FILE"),
                              Tr::tr("The recording to write; “-” is standard output.")};

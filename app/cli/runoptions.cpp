@@ -12,6 +12,9 @@
 
 namespace cli {
 
+using app::Option;
+using app::OptionGroup;
+
 using raft::cluster::Verb;
 
 OptionReader::OptionReader(const QCommandLineParser& parser) : m_parser(parser)
@@ -66,7 +69,7 @@ void readRules(OptionReader& reader, raft::RuleBook& rules)
     reader.read(QStringLiteral("rule-off"), rules, [&rules](const QString& name) { return withoutRule(rules, name); });
 }
 
-app::OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Option> more)
+OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Option> more)
 {
     common.insert(common.begin(), {QStringLiteral("nodes"), QStringLiteral("N"), Tr::tr("The number of nodes, 1 to 50."), QStringLiteral("5")});
     common.push_back({QStringLiteral("rule-off"), QStringLiteral("RULE"),
@@ -77,7 +80,7 @@ app::OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::
     return {Tr::tr("Cluster"), std::move(common), std::move(more)};
 }
 
-app::OptionGroup tuningGroup()
+OptionGroup tuningGroup()
 {
     const QString time = QStringLiteral("TIME"), none = QStringLiteral("0ms");
     std::vector<app::Option> options{
@@ -89,7 +92,7 @@ app::OptionGroup tuningGroup()
     return {Tr::tr("Delays, timers and limits"), {}, options, QStringLiteral("tuning")};
 }
 
-app::OptionGroup outputGroup()
+OptionGroup outputGroup()
 {
     return {Tr::tr("Output"),
             {{QStringLiteral("trace"), QStringLiteral("FILE"), Tr::tr("Record the run to a .raftlog or .raftlog.gz file. “-” is standard output.")},
@@ -124,7 +127,7 @@ std::vector<app::OptionGroup> singleRunGroups(const app::OptionGroup& cluster)
     return groups;
 }
 
-app::Option jobsOption()
+Option jobsOption()
 {
     return {QStringLiteral("jobs"), QStringLiteral("N"), Tr::tr("The number of parallel runs. The default is one per core.")};
 }

@@ -25,6 +25,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 using raft::Result;
 using raft::scenario::Report;
 using raft::scenario::Scenario;
@@ -265,7 +267,7 @@ void addScenarioInput(CommandFiles& files, const Scenario& scenario)
         files.addInput(path.parent_path() / language / path.filename());
 }
 
-app::Usage scenarioListUsage()
+Usage scenarioListUsage()
 {
     return {QStringLiteral("raftarium-cli scenario list"), {}, ScenarioTr::tr("List the built-in lessons or exercises."),
             ScenarioTr::tr("Each line shows a name, a title and the variants."),
@@ -274,7 +276,7 @@ app::Usage scenarioListUsage()
              QStringLiteral("raftarium-cli scenario list | grep -i leader")}};
 }
 
-app::Usage scenarioCheckUsage()
+Usage scenarioCheckUsage()
 {
     return {QStringLiteral("raftarium-cli scenario check"), QStringLiteral("FILE..."), ScenarioTr::tr("Check scenario files for errors."),
             ScenarioTr::tr("Also checks the translations beside each file. An exercise's solution must reach the goal, and doing nothing must not.\n"
@@ -284,7 +286,7 @@ app::Usage scenarioCheckUsage()
              QStringLiteral("raftarium-cli scenario check e01")}};
 }
 
-app::Usage scenarioRunUsage()
+Usage scenarioRunUsage()
 {
     return {QStringLiteral("raftarium-cli scenario run"), QStringLiteral("NAME..."), ScenarioTr::tr("Run lessons and other scenarios."),
             ScenarioTr::tr("A scenario is a scripted run that serves as a lesson and as a test. Give its name, its lesson number, a file, or “all”.\n"

@@ -25,6 +25,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 using raft::Result;
 namespace soak = raft::soak;
 
@@ -343,7 +345,7 @@ int runSeeds(const QStringList& arguments, bool isSearch)
 
 } // namespace
 
-app::Usage soakUsage()
+Usage soakUsage()
 {
     return {
         QStringLiteral("raftarium-cli soak"),
@@ -358,7 +360,7 @@ app::Usage soakUsage()
          QStringLiteral("raftarium-cli soak --seeds 5 --lost-disks")}};
 }
 
-app::Usage searchUsage()
+Usage searchUsage()
 {
     QStringList goals;
     for (const std::string& example : soak::goalExamples())

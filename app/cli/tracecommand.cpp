@@ -20,6 +20,9 @@
 
 namespace cli {
 
+using app::OptionGroup;
+using app::Usage;
+
 namespace {
 
 struct TraceTr {
@@ -246,14 +249,14 @@ int runOnRecordings(const app::Usage& usage, qsizetype recordings, const QString
     return 2;
 }
 
-app::OptionGroup jsonOption()
+OptionGroup jsonOption()
 {
     return {TraceTr::tr("Options"), {{QStringLiteral("json"), {}, TraceTr::tr("Print one JSON object.")}}};
 }
 
 } // namespace
 
-app::Usage traceCheckUsage()
+Usage traceCheckUsage()
 {
     return {QStringLiteral("raftarium-cli trace check"), QStringLiteral("FILE"), TraceTr::tr("Check a recording for violations of Raft's properties."),
             TraceTr::tr("Runs the safety monitor. The exit code is 1 for a violation that no broken assumption explains. "
@@ -264,7 +267,7 @@ app::Usage traceCheckUsage()
              QStringLiteral("raftarium-cli trace check - < run.raftlog")}};
 }
 
-app::Usage traceStatsUsage()
+Usage traceStatsUsage()
 {
     return {QStringLiteral("raftarium-cli trace stats"), QStringLiteral("FILE"), TraceTr::tr("Print statistics about a recording."),
             TraceTr::tr("Reports elections, packets, commits and latencies for the cluster and for each node. Use - to read standard input.\n"
@@ -276,7 +279,7 @@ app::Usage traceStatsUsage()
              QStringLiteral("raftarium-cli trace stats - < run.raftlog")}};
 }
 
-app::Usage traceCompareUsage()
+Usage traceCompareUsage()
 {
     return {QStringLiteral("raftarium-cli trace compare"), QStringLiteral("FILE FILE"), TraceTr::tr("Compare the outcomes of two recordings."),
             TraceTr::tr("Shows safety, commits, elections, time without a leader, client outcomes and latency side by side. "
@@ -288,7 +291,7 @@ app::Usage traceCompareUsage()
              QStringLiteral("raftarium-cli trace compare run.raftlog - < other.raftlog")}};
 }
 
-app::Usage traceReplayUsage()
+Usage traceReplayUsage()
 {
     return {QStringLiteral("raftarium-cli trace replay"), QStringLiteral("FILE"), TraceTr::tr("Replay a recording on fresh nodes."),
             TraceTr::tr("Gives the recorded inputs to fresh nodes and reports the first difference. "

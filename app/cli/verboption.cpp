@@ -14,6 +14,8 @@
 
 namespace cli {
 
+using app::Option;
+
 namespace command = raft::cluster::command;
 using raft::Result;
 using raft::cluster::Parameter;
@@ -129,8 +131,9 @@ private:
     QStringList split(const QString& text)
     {
         const qsizetype at = text.lastIndexOf(u'@');
-        require(at >= 0 || m_syntax.mayOmitTime(),
-                Tr::tr("“%1” does not say when: expected something like %2").arg(text, m_syntax.example));
+        require(
+            at >= 0 || m_syntax.mayOmitTime(),
+            cli::Tr::tr("“%1” does not say when: expected something like %2").arg(text, m_syntax.example));
         // Lists of nodes and free text contain commas of their own.
         const bool headKeepsCommas = at >= 0 && !m_syntax.startsWith(Kind::Node)
             && (!m_syntax.mayOmitTime() || m_syntax.startsWith(Kind::Text));
@@ -143,7 +146,7 @@ private:
             m_value.at = *time;
         else
             require(false,
-                    Tr::tr("“%1” has an invalid time: %2")
+                    cli::Tr::tr("“%1” has an invalid time: %2")
                         .arg(text, QString::fromStdString(time.error().message)));
         return settings + behind;
     }
@@ -167,7 +170,7 @@ private:
             else if (end >= 0 && value.contains(sign))
                 require(false,
                         sign == u"->" ? malformed
-                                      : Tr::tr("“%1” has more than one “%2”: expected something like %3")
+                                      : cli::Tr::tr("“%1” has more than one “%2”: expected something like %3")
                                             .arg(m_value.head, sign, m_syntax.example));
             readValue(*parameter, value);
             if (end < 0)
@@ -342,7 +345,7 @@ QString valueSyntax(const VerbSyntax& syntax)
 
 } // namespace
 
-app::Option optionFor(const Verb& verb)
+Option optionFor(const Verb& verb)
 {
     const VerbSyntax syntax(verb);
     const bool needsQuotes =

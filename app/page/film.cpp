@@ -12,6 +12,8 @@
 
 namespace app::page {
 
+using raft::Error;
+
 using namespace Qt::StringLiterals;
 using raft::trace::Known;
 using raft::trace::NodeState;
@@ -392,8 +394,7 @@ QString optionText(raft::Time time)
     return QString::fromStdString(raft::trace::toText(time));
 }
 
-raft::Error tooLong(const raft::trace::TraceStore& run, raft::Time from, std::uint64_t first,
-                    std::uint64_t count)
+Error tooLong(const raft::trace::TraceStore& run, raft::Time from, std::uint64_t first, std::uint64_t count)
 {
     raft::trace::Event beyond;
     run.read(first + mostPageEvents, beyond);

@@ -19,6 +19,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 namespace {
 
 struct GradeTr {
@@ -170,7 +172,7 @@ void printGrades(const raft::scenario::Scenario& exercise, const std::vector<Gra
 
 } // namespace
 
-app::Usage gradeUsage()
+Usage gradeUsage()
 {
     return {QStringLiteral("raftarium-cli grade"),
             QStringLiteral("EXERCISE FILE..."),

@@ -20,6 +20,9 @@
 
 namespace cli {
 
+using app::Option;
+using app::Usage;
+
 namespace {
 
 struct PublishTr {
@@ -44,7 +47,7 @@ raft::Result<std::string> readPublishLine(app::CommandLine& line, const QStringL
     return line.words().first().toStdString();
 }
 
-app::Option publishedFileOption()
+Option publishedFileOption()
 {
     return {QStringLiteral("out|output|o"), QStringLiteral("FILE"),
             PublishTr::tr("Write to this file. “-” is standard output."), QStringLiteral("-")};
@@ -68,7 +71,7 @@ raft::Result<raft::course::Course> courseNamed(const std::string& name,
 
 } // namespace
 
-app::Usage scenarioExportUsage()
+Usage scenarioExportUsage()
 {
     return {
         QStringLiteral("raftarium-cli scenario export"),
@@ -150,7 +153,7 @@ int runScenarioExport(const QStringList& arguments)
     return 0;
 }
 
-app::Usage scenarioHandoutUsage()
+Usage scenarioHandoutUsage()
 {
     return {QStringLiteral("raftarium-cli scenario handout"),
             QStringLiteral("EXERCISE"),

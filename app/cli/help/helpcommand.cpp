@@ -16,6 +16,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 namespace {
 
 QStringList topicNames()
@@ -44,7 +46,7 @@ QString topicText(const Topic& topic)
     return text;
 }
 
-app::Usage windowUsageWithLessons()
+Usage windowUsageWithLessons()
 {
     app::Usage usage = app::windowUsage();
     for (app::OptionGroup& group : usage.groups) {
@@ -103,7 +105,7 @@ QString overview(const QString& family)
         + app::wrapped(Tr::tr("Topics for “help”: %1.").arg(topicNames().join(u", ")));
 }
 
-app::Usage helpUsage()
+Usage helpUsage()
 {
     const app::Option generate{
         QStringLiteral("generate"), QStringLiteral("DIR"),

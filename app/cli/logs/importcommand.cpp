@@ -17,6 +17,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 namespace {
 
 namespace logs = raft::trace::logs;
@@ -223,7 +225,7 @@ private:
 
 } // namespace
 
-app::Usage traceImportUsage()
+Usage traceImportUsage()
 {
     QStringList formats;
     for (const std::string& name : logs::formatNames())

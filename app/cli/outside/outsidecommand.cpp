@@ -12,6 +12,8 @@
 
 namespace cli {
 
+using app::Usage;
+
 namespace {
 
 using OutsideKind = raft::outside::Kind;
@@ -132,7 +134,7 @@ int runOutside(OutsideKind kind, const app::Usage& usage, const QStringList& arg
 
 } // namespace
 
-app::Usage tapUsage()
+Usage tapUsage()
 {
     return {
         QStringLiteral("raftarium-cli tap"),
@@ -147,7 +149,7 @@ app::Usage tapUsage()
          QStringLiteral("raftarium-cli tap --play --append 2/s --kill-leader-at 3s --for 6s")}};
 }
 
-app::Usage execUsage()
+Usage execUsage()
 {
     return {QStringLiteral("raftarium-cli exec"),
             QStringLiteral("[--] PROGRAM..."),
@@ -160,7 +162,7 @@ app::Usage execUsage()
              QStringLiteral("raftarium-cli exec ./node --disks --chaos 1 --for 30s --trace run.raftlog")}};
 }
 
-app::Usage etcdUsage()
+Usage etcdUsage()
 {
     return {
         QStringLiteral("raftarium-cli etcd"),

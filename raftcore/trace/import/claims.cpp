@@ -205,8 +205,8 @@ void dateVotes(Run& run)
     for (const std::size_t election : run.elections) {
         const Line& won = run.lines[election];
         std::set<NodeId> voters;
-        for (std::size_t i = election; i-- > first && run.lines[i].meaning != Meaning::Candidate;) {
-            Line& line = run.lines[i];
+        for (std::size_t i = election; i > first && run.lines[i - 1].meaning != Meaning::Candidate; --i) {
+            Line& line = run.lines[i - 1];
             if (line.meaning == Meaning::Vote && voters.insert(line.node).second && line.peer == won.node
                 && line.term.isZero())
                 line.term = won.term;
