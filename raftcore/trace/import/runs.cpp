@@ -153,10 +153,10 @@ void splitByGroup(Run& run, std::vector<Run>& runs)
 std::size_t startOfCluster(const Lines& lines, std::size_t election, Term term)
 {
     std::size_t start = election;
-    for (std::size_t i = election; i-- > 0 && !lines[i].isElection() && lines[i].term <= term;) {
-        if (lines[i].meaning == Meaning::Candidate || lines[i].meaning == Meaning::Vote
-            || lines[i].meaning == Meaning::Up)
-            start = i;
+    for (std::size_t i = election; i > 0 && !lines[i - 1].isElection() && lines[i - 1].term <= term; --i) {
+        if (lines[i - 1].meaning == Meaning::Candidate || lines[i - 1].meaning == Meaning::Vote
+            || lines[i - 1].meaning == Meaning::Up)
+            start = i - 1;
     }
     return start;
 }
