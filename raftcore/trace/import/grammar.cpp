@@ -143,7 +143,7 @@ private:
                  "|so |then )\\S+ ){0,4}$| no $");
         static const auto after =
             rule("^(?:(?:in |at |for |of )?TERM # )?(?:, )?(?:is |was )?"
-                 "(?:fail[a-z]*|false|aborted|denied|rejected|cancell?ed|\\?(?! true)) ");
+                 "(?:fail[a-z]*|skipped|false|aborted|denied|rejected|cancell?ed|\\?(?! true)) ");
         return clauseBefore(phrase.capturedStart()).contains(before)
             || m_text.mid(phrase.capturedEnd()).contains(after);
     }
@@ -152,7 +152,7 @@ private:
     {
         static const auto wish = rule(
             " (?:tr(?:y|ies|ied|ying)|want[a-z]*|attempt[a-z]*|hop[a-z]+|agrees?|ask[a-z]*|request[a-z]* to|"
-            "election to|compet[a-z]+|campaign[a-z]*|send[a-z]*|sent|repl(?:y|ies)(?= "
+            "(?:election|votes? needed) to|compet[a-z]+|campaign[a-z]*|send[a-z]*|sent|repl(?:y|ies)(?= "
             "back)|other|another|someone|somebody|else|"
             "sees?|saw|learn[a-z]*|hear[sd]?|knows?|believes?|notice[sd]?|observe[sd]?|finds?|found|"
             "discover[a-z]*|detect[a-z]*|acknowledg[a-z]+|recogni[a-z]+|expect[a-z]*|old|previous[a-z]*) "
@@ -162,10 +162,14 @@ private:
         static const auto object = rule("^(?:is |to )?(?:NODE )+(#) |^is (#) ");
         static const auto direct =
             rule("(?:^|#|and|has|now|i|majority|votes|election|state|role|from|@\\S+|ROLE) $");
+        // In "leader's follower" and "leader reply", the word only qualifies another noun.
+        static const auto compound =
+            rule("^(?:s (?!#)|(?:repl(?:y|ies)|response|followers?|candidate) (?!#|id ))");
         if (!phrase.hasMatch() || isDenied(phrase))
             return false;
         const QString before = clauseBefore(phrase.capturedStart());
-        if (role == Meaning::Leader && before.contains(wish))
+        if (role == Meaning::Leader
+            && (before.contains(wish) || m_text.mid(phrase.capturedEnd()).contains(compound)))
             return false;
         m_result.subject = slotAt(subject.match(m_text.left(phrase.capturedStart() + 1)).capturedStart(1));
         if (role == Meaning::Leader && m_text.mid(phrase.capturedEnd()).contains(object))

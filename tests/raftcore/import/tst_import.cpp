@@ -85,6 +85,9 @@ private Q_SLOTS:
     {
         for (const char* line : {"LEAD S2 cannot become leader T1, only 1 vote",
                                  "LEAD S2 can't become leader T1",
+                                 "LEAD S2 term 1 becomes leader's follower",
+                                 "LEAD S2 term 1 follower -> leader reply success",
+                                 "LEAD S2 term 1 becomeLeader() skipped",
                                  "LEAD S2 failed to become leader in T1",
                                  "LEAD S2 did not win the election in T1",
                                  "LEAD S2 tries to become leader in T1",
