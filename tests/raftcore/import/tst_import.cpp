@@ -40,7 +40,7 @@ QString story(const QByteArray& text, const logs::Options& options = {})
                             .arg(node, vote->candidate.toString().c_str())
                             .arg(vote->term.value());
             else if (const auto* sent = std::get_if<PacketSent>(&event.body))
-                told << toString(kindOf(sent->msg)).data();
+                told << QString::fromUtf8(toString(kindOf(sent->msg)));
         });
         runs << told.join(' ') + (checker.verdict().holds() ? "" : " VIOLATION");
     }

@@ -7,7 +7,6 @@
 using namespace raft::index;
 using namespace raft::trace;
 using raft::NodeId;
-using raft::Role;
 using raft::Term;
 using raft::Time;
 using namespace std::chrono_literals;
@@ -22,6 +21,7 @@ Timeline read(const std::shared_ptr<TraceStore>& store)
 std::vector<Standing> standings(const NodeLife& node)
 {
     std::vector<Standing> all;
+    all.reserve(node.spans.size());
     for (const Span& span : node.spans)
         all.push_back(span.standing);
     return all;

@@ -167,7 +167,7 @@ private Q_SLOTS:
         QCOMPARE(index.narrator().tell(event).sentence, QStringLiteral("ends: 6% packet loss on all links"));
     }
 
-private:
+private: // NOLINT(readability-redundant-access-specifiers): it ends the slots
     std::shared_ptr<TraceStore> trace;
 };
 
