@@ -30,10 +30,8 @@ constexpr Tables tables = makeTables();
 
 std::uint32_t fourAt(const char* bytes) // little-endian, on every machine
 {
-    std::uint32_t value = 0;
-    for (unsigned i = 0; i < 4; ++i)
-        value |= std::uint32_t{static_cast<unsigned char>(bytes[i])} << (8 * i);
-    return value;
+    const auto at = [bytes](unsigned i) { return std::uint32_t{static_cast<unsigned char>(bytes[i])} << (8 * i); };
+    return at(0) | at(1) | at(2) | at(3);
 }
 
 } // namespace

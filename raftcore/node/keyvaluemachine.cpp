@@ -146,7 +146,7 @@ void KeyValueMachine::store(const std::string& key, std::optional<std::string> v
         m_hash -= pairHash(key, it->second);
     if (value) {
         m_hash += pairHash(key, *value);
-        m_values.insert_or_assign(key, std::move(*value));
+        (it != m_values.end() ? it->second : m_values[key]) = std::move(*value);
     } else if (it != m_values.end()) {
         m_values.erase(it);
     }
@@ -173,9 +173,10 @@ ApplyResult KeyValueMachine::set(std::string_view rest)
     const std::string key(takeWord(rest));
     if (key.empty() || !hasValue)
         return failure("expected: set KEY VALUE");
-    const std::string value(rest);
-    store(key, value);
-    return ApplyResult{"ok", {StateChange{key, value}}};
+    store(key, std::string(rest));
+    ApplyResult result{"ok", {}};
+    result.changes.push_back({key, std::string(rest)}); // an initializer list would copy it
+    return result;
 }
 
 ApplyResult KeyValueMachine::fetch(std::string_view rest) const

@@ -189,8 +189,10 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
     auto impl = std::make_unique<NodeChannel::Impl>();
     impl->id = options.id;
     impl->address = options.members.at(options.id);
+    // Every entry carries this name, and a short string needs no allocation.
+    const quint64 random = QRandomGenerator::system()->generate64();
     impl->client = options.id.toString() + "-" +
-        QString::number(QRandomGenerator::system()->generate64(), 16).toStdString();
+        QByteArray(reinterpret_cast<const char*>(&random), sizeof random).toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals).toStdString();
     impl->thread.setObjectName(QStringLiteral("raft node ") + QString::fromStdString(options.id.toString()));
     impl->context.moveToThread(&impl->thread);
     impl->thread.start();

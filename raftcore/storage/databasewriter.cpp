@@ -7,14 +7,35 @@
 
 namespace raft::storage {
 
+namespace {
+
+constexpr std::size_t logColumns = 10;
+constexpr std::size_t manyRows = 8; // one statement for several rows saves SQLite from opening the table for each
+
+std::string insertionOf(std::size_t rows)
+{
+    std::string sql = "INSERT OR FAIL INTO log (idx, term, type, client, serial, more, session, acknowledged, data, sum) VALUES ";
+    for (std::size_t row = 0; row < rows; ++row)
+        sql.append(row > 0 ? ", " : "").append("(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+    return sql; // OR FAIL needs no statement journal; after a failure, the caller rolls everything back
+}
+
+std::array<Statement::Value, logColumns> logRow(Index index, const Entry& entry)
+{
+    return {index.value(), entry.term.value(), toString(entry.type), entry.client, entry.serial, entry.more,
+            entry.session.value(), entry.acknowledged, entry.data, schema::checksum(index, entry)};
+}
+
+} // namespace
+
 DatabaseWriter::DatabaseWriter(const SqliteConnection& connection)
     : m_connection(connection)
     , m_begin(connection, "BEGIN IMMEDIATE")
     , m_commit(connection, "COMMIT")
     , m_truncate(connection, "DELETE FROM log WHERE idx >= ?")
     , m_drop(connection, "DELETE FROM log WHERE idx < ?")
-    , m_insert(connection, "INSERT INTO log (idx, term, type, client, serial, more, session, acknowledged, data, sum) "
-                           "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
+    , m_insert(connection, insertionOf(1))
+    , m_insertMany(connection, insertionOf(manyRows))
     , m_setState(connection, "INSERT OR REPLACE INTO state (id, currentTerm, votedFor, commitIndex, token, lastIndex, lastTerm, "
                              "writes, snapshotIndex, firstIndex, baseTerm, sum) VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
 {
@@ -47,8 +68,21 @@ Result<Ok> DatabaseWriter::dropBefore(Index first)
 
 Result<Ok> DatabaseWriter::insert(Index index, const Entry& entry)
 {
-    return m_insert.run({index.value(), entry.term.value(), toString(entry.type), entry.client, entry.serial, entry.more,
-                         entry.session.value(), entry.acknowledged, entry.data, schema::checksum(index, entry)});
+    return m_insert.runWith(logRow(index, entry));
+}
+
+Result<Ok> DatabaseWriter::insert(Index first, std::span<const EntryPtr> entries)
+{
+    std::array<Statement::Value, manyRows * logColumns> values;
+    while (!entries.empty()) {
+        const std::size_t rows = entries.size() >= manyRows ? manyRows : 1;
+        for (std::size_t row = 0; row < rows; ++row, first = first.next())
+            std::ranges::copy(logRow(first, *entries[row]), &values[row * logColumns]);
+        if (const auto done = (rows == 1 ? m_insert : m_insertMany).runWith({values.data(), rows * logColumns}); !done)
+            return done.error();
+        entries = entries.subspan(rows);
+    }
+    return Ok{};
 }
 
 Result<Ok> DatabaseWriter::setState(const schema::State& state)

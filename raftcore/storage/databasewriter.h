@@ -19,6 +19,7 @@ public:
     Result<Ok> truncateFrom(Index from);
     Result<Ok> dropBefore(Index first);
     Result<Ok> insert(Index index, const Entry& entry);
+    Result<Ok> insert(Index first, std::span<const EntryPtr> entries);
     Result<Ok> setSnapshot(const Snapshot& snapshot); // in place of the one that is there
     Result<Ok> setState(const schema::State& state);
     Result<Ok> setMeta(const schema::Meta& meta);
@@ -26,7 +27,7 @@ public:
 
 private:
     const SqliteConnection& m_connection;
-    Statement m_begin, m_commit, m_truncate, m_drop, m_insert, m_setState;
+    Statement m_begin, m_commit, m_truncate, m_drop, m_insert, m_insertMany, m_setState;
 };
 
 // Makes a node's file, with tables and identity, at `path`: all of it or nothing, even if power fails meanwhile.

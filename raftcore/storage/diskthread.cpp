@@ -78,14 +78,16 @@ void DiskThread::end()
 
 void DiskThread::give(Order order)
 {
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (std::holds_alternative<Close>(order) && !isRunning())
         return; // never opened
     m_orders.push_back(std::move(order));
-    if (m_orders.size() == 1)
-        m_changed.notify_all();
     if (!isRunning())
         start();
+    if (m_orders.size() == 1) {
+        lock.unlock(); // or the thread would wake only to wait for the lock
+        m_changed.notify_all();
+    }
 }
 
 std::vector<DiskThread::Notice> DiskThread::takeNotices()

@@ -194,6 +194,7 @@ Result<Ok> SqliteFile::openForWriting()
             QCoreApplication::translate("raft::storage", "this file system does not support a write-ahead log"));
     QStringList statements{
         QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA wal_autocheckpoint = 0"),
+        QStringLiteral("PRAGMA secure_delete = FAST"), // by Debian's default, compaction would rewrite every freed page
         QStringLiteral("PRAGMA cache_size = -1024"), QStringLiteral("PRAGMA journal_size_limit = %1").arg(logBytes)};
     if (m_options.maxPages > 0)
         statements += QStringLiteral("PRAGMA max_page_count = %1").arg(m_options.maxPages);
@@ -316,9 +317,9 @@ Result<Ok> SqliteFile::writeLog(const Persist& persist, schema::State& state, st
     for (const EntryPtr& entry : persist.entries) {
         state.lastIndex = state.lastIndex.next();
         bytes += entry->data.size() + entry->client.size() + rowOverhead;
-        if (const auto done = m_writer->insert(state.lastIndex, *entry); !done)
-            return done.error();
     }
+    if (const auto done = m_writer->insert(persist.firstNew, persist.entries); !done)
+        return done.error();
     if (state.lastIndex != persist.lastIndex)
         return message::cannotUse(
             m_options.path,

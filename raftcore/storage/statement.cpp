@@ -47,7 +47,7 @@ bool Statement::prepare()
     return !m_failure;
 }
 
-Result<Ok> Statement::run(std::initializer_list<Value> parameters)
+Result<Ok> Statement::runWith(std::span<const Value> parameters)
 {
     m_failure.reset();
     if (prepare()) {

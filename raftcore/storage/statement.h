@@ -4,6 +4,7 @@
 #include "raftcore/storage/sqliteconnection.h"
 
 #include <optional>
+#include <span>
 #include <string_view>
 
 struct sqlite3_stmt;
@@ -26,7 +27,8 @@ public:
     ~Statement();
     Q_DISABLE_COPY_MOVE(Statement)
 
-    Result<Ok> run(std::initializer_list<Value> parameters = {});
+    Result<Ok> run(std::initializer_list<Value> parameters = {}) { return runWith(parameters); }
+    Result<Ok> runWith(std::span<const Value> parameters);
 
     bool next();
     bool isNull(int column) const;
