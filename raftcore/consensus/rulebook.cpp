@@ -73,6 +73,10 @@ std::string_view toString(Rule rule)
 
 std::optional<Rule> ruleFromString(std::string_view name)
 {
+    for (const RuleInfo& info : allRules()) { // the window looks up exact names for every frame
+        if (info.name == name)
+            return info.rule;
+    }
     const std::string folded = foldedName(name);
     for (const RuleInfo& info : allRules()) {
         if (foldedName(info.name) == folded)

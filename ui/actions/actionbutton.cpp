@@ -21,7 +21,10 @@ ActionButton::ActionButton(ActionRegistry& registry, QString id, QWidget* parent
     if (const auto* spec = registry.spec(m_id); spec && spec->harmful)
         setKind(this, "danger");
     connect(this, &QPushButton::clicked, this, [this] { m_registry.trigger(m_id); });
-    connect(&registry, &ActionRegistry::changed, this, &ActionButton::follow);
+    connect(&registry, &ActionRegistry::changed, this, [this] {
+        if (!isCurrent()) // most changes concern other actions, and follow() lays the window out again
+            follow();
+    });
     connect(&registry.themes(), &ThemeManager::changed, this, &ActionButton::follow);
     follow();
 }
@@ -38,20 +41,27 @@ void ActionButton::setShortcutVisible(bool visible)
     follow();
 }
 
+bool ActionButton::isCurrent() const
+{
+    const QAction* action = m_registry.action(m_id);
+    return action && toolTip() == action->toolTip() && testAttribute(Qt::WA_ForceDisabled) != action->isEnabled() && isChecked() == action->isChecked()
+        && accessibleName() == m_registry.title(m_id).remove(QLatin1Char('&')) && m_icon == m_registry.spec(m_id)->shownIcon();
+}
+
 void ActionButton::follow()
 {
     const QAction* action = m_registry.action(m_id);
     if (!action)
         return;
     const QString name = m_registry.title(m_id).remove(QLatin1Char('&'));
+    m_icon = m_registry.spec(m_id)->shownIcon();
     if (m_iconOnly) {
         const QString kind = property("kind").toString();
         const bool round = kind == QLatin1String("play");
         const bool onAccent = round || kind == QLatin1String("primary");
-        const QString icon = m_registry.spec(m_id)->shownIcon();
-        const QString solid = icon + QStringLiteral("-filled");
+        const QString solid = m_icon + QStringLiteral("-filled");
         const Theme& theme = m_registry.themes().theme();
-        setIcon(themedIcon(round && iconExists(solid) ? solid : icon, theme,
+        setIcon(themedIcon(round && iconExists(solid) ? solid : m_icon, theme,
                            onAccent ? ColorRole::AccentText : ColorRole::TextMuted));
         const int side = round ? static_cast<int>(theme.scaled(20)) : theme.pixels(SizeRole::Icon);
         setIconSize({side, side});

@@ -29,11 +29,13 @@ protected:
 
 private:
     void follow();
+    bool isCurrent() const;
     [[nodiscard]] QString hint() const;
     [[nodiscard]] int hintWidth() const;
 
     ActionRegistry& m_registry;
     QString m_id;
+    QString m_icon;
     bool m_iconOnly = false;
     bool m_shortcutVisible = true;
 };

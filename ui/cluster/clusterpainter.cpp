@@ -65,10 +65,13 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
         if (const auto* ref = std::get_if<LinkRef>(subject))
             drawChosenLink(painter, picture, *ref);
     }
+    const QRectF clip = painter.clipBoundingRect(); // empty without clipping
     for (const bool leads : {false, true}) { // the crown lies upon a neighbour that stands close
         for (const NodeShape& node : picture.nodes) {
             const bool isLeader = node.up && node.role == raft::Role::Leader;
-            if (isLeader == leads && picture.isInView(node.center, node.radius * 2.2 + node.label.width() * 1.5))
+            const double reach = node.radius * 2.2 + node.label.width() * 1.5;
+            const bool isNear = clip.isEmpty() || picture.contents || clip.adjusted(-reach, -reach, reach, reach).contains(node.center) || clip.intersects(node.logRect | node.counter);
+            if (isLeader == leads && isNear && picture.isInView(node.center, reach))
                 drawNode(painter, node, picture, highlight);
         }
     }

@@ -176,6 +176,8 @@ void ClusterPainter::drawFlowCounts(QPainter& painter, const Picture& picture, c
         if (!flow.faint || flow.lost > 0 || highlight.hovered == link || highlight.selected == link)
             flows.push_back(&flow);
     }
+    if (flows.empty())
+        return;
     std::stable_sort(flows.begin(), flows.end(), [](const FlowShape* a, const FlowShape* b) { return a->count > b->count; });
     painter.setFont(m_theme.font(FontRole::Caption));
     const QFontMetricsF metrics(painter.font());

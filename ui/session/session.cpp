@@ -14,7 +14,6 @@ namespace cluster = raft::cluster;
 
 namespace {
 
-constexpr int refreshMs = 100;
 constexpr int readMs = 200;
 
 const raft::trace::ClusterState& emptyState()
@@ -37,7 +36,6 @@ Session::Session(QObject* parent) : QObject(parent)
     m_frameTimer.setInterval(usualFrameMs);
     connect(&m_frameTimer, &QTimer::timeout, this, &Session::onFrame);
     m_refreshTimer.setSingleShot(true);
-    m_refreshTimer.setInterval(refreshMs);
     connect(&m_refreshTimer, &QTimer::timeout, this, &Session::onRefresh);
     m_readTimer.setInterval(readMs);
     connect(&m_readTimer, &QTimer::timeout, this, &Session::onRead);
@@ -222,7 +220,7 @@ void Session::onGrown()
 {
     wake();
     if (!m_following && !m_refreshTimer.isActive()) // the present goes on while somebody looks back
-        m_refreshTimer.start();
+        m_refreshTimer.start(refreshMs);
 }
 
 void Session::onRead()

@@ -178,6 +178,7 @@ private:
     TimeMarks m_timeMarks;
     raft::cluster::ClockReading m_clock;
     static constexpr int usualFrameMs = 16;
+    static constexpr int refreshMs = 100;
     QTimer m_frameTimer;   // runs only while something moves
     QTimer m_refreshTimer; // one shot: coalesces refreshed()
     QTimer m_readTimer;    // runs while isReading()

@@ -357,10 +357,12 @@ void Session::showState(bool force)
     m_history->indexUpTo(m_catchingUp ? shown.n : m_trace->size());
     if (!force && shown.n == m_shownEvent)
         return;
-    m_shownEvent = shown.n;
+    const bool onlyTimeMoved = std::exchange(m_shownEvent, shown.n) == shown.n;
     Q_EMIT frameChanged();
+    // In slow motion, the clock's last digit (10 ms) changes at most five times a second.
+    const int wait = onlyTimeMoved && isRunning() && rate() <= 0.05 ? 2 * refreshMs : refreshMs;
     if (!m_refreshTimer.isActive())
-        m_refreshTimer.start();
+        m_refreshTimer.start(wait);
     if (shown.violationCount > m_shownViolations)
         Q_EMIT violated();
     m_shownViolations = std::max(m_shownViolations, shown.violationCount);

@@ -31,6 +31,21 @@ QString secondsText(raft::Time time)
     return locale.toString(static_cast<double>(time.count()) / 1e6, 'f', 2);
 }
 
+// Holds a label outside any layout, so that a new text does not lay the whole window out again.
+class LabelHolder : public QWidget {
+public:
+    explicit LabelHolder(QLabel* label) : m_label(label)
+    {
+        label->setParent(this);
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    }
+
+private:
+    void resizeEvent(QResizeEvent*) override { m_label->resize(size()); }
+
+    QLabel* m_label;
+};
+
 } // namespace
 
 TransportBar::TransportBar(Session& session, ThemeManager& themes, ActionRegistry& registry, QWidget* parent)
@@ -69,14 +84,13 @@ TransportBar::TransportBar(Session& session, ThemeManager& themes, ActionRegistr
     m_stepBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     nameSteps();
     m_time->setAlignment(Qt::AlignVCenter | Qt::AlignRight);
-    m_time->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_left->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setKind(m_time, "mono");
     setKind(m_rate, "muted");
     auto* all = new QHBoxLayout(this);
     all->addWidget(m_left, 1);
     all->addWidget(m_middle);
-    all->addWidget(m_time, 1);
+    all->addWidget(new LabelHolder(m_time), 1);
     connect(m_slider, &RateSlider::rateChosen, this, [this](double rate) {
         m_session.setRate(rate);
         arrange();
@@ -161,7 +175,7 @@ void TransportBar::arrange()
     const int clock = QFontMetrics(m_time->font()).horizontalAdvance(tr("%1 s").arg(secondsText(m_session.playhead()))) + 4;
     const bool hasSteps = !isVisible() || (room - steps) / 2 >= std::max(rateAndSlider, clock);
     m_stepBy->setVisible(hasSteps);
-    m_time->setMinimumWidth(clock);
+    m_time->parentWidget()->setMinimumWidth(clock);
     const int side = (room - (hasSteps ? steps : 0)) / 2;
     m_slider->setVisible(!isVisible() || rateAndSlider <= side);
     m_short = isVisible() && words + slider > side;
@@ -221,10 +235,10 @@ void TransportBar::showTime()
     const QString full = hasTimings ? tr("%1 · %2", "timings, instant").arg(configText(), clock) : clock;
     const QFontMetrics metrics(m_time->font());
     QString shown = tr("%1 s").arg(secondsText(m_session.playhead()));
-    for (const QString& longer : {clock, full}) {
-        if (metrics.horizontalAdvance(longer) <= m_time->width())
-            shown = longer;
-    }
+    if (metrics.horizontalAdvance(full) <= m_time->width())
+        shown = full;
+    else if (metrics.horizontalAdvance(clock) <= m_time->width())
+        shown = clock;
     m_time->setText(shown);
     m_time->setToolTip(shown == full ? QString() : full);
     m_time->setAccessibleName(full);
