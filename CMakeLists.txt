@@ -7,7 +7,7 @@ option(RAFTARIUM_PROGRAMS "Build the window and the command line, and not only t
 option(RAFTARIUM_INSTALL "Add install rules" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_BENCHMARKS "Build tests/benchmarks" ON)
-option(RAFTARIUM_UNITY "Compile a folder's files a dozen at a time, and the headers that all need once" ON)
+option(RAFTARIUM_UNITY "Compile each library as one unit, and the headers that all need once" ON)
 option(RAFTARIUM_FUZZERS "Build the libFuzzer targets (needs clang)" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=…, for example address,undefined")
 
@@ -15,10 +15,8 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
-set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc reads no generated file, so a library need not wait for those that it links
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 12)
-# moc 6.4 cannot parse the standard library's <concepts>; it needs nothing of it.
-set(CMAKE_AUTOMOC_MOC_OPTIONS -D_GLIBCXX_CONCEPTS)
+set(CMAKE_AUTOMOC OFF) # see make_own_mocs
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 # The static libraries may end up in a shared one, but nothing replaces their functions at run time.
 add_compile_options(-fPIC -fno-semantic-interposition)
 
@@ -74,7 +72,7 @@ target_compile_options(raftarium_warnings INTERFACE
   -Wold-style-cast -Woverloaded-virtual -Wnull-dereference -Wimplicit-fallthrough -Wswitch-enum
   # With optimization, gcc 12 sees null pointers inside std::variant and std::get_if where there are none.
   $<$<NOT:$<CONFIG:Debug>>:-Wno-null-dereference>
-  # Of a dozen files compiled as one, gcc takes all but the first for headers.
+  # Of several files compiled as one, gcc takes all but the first for headers.
   $<$<AND:$<BOOL:${RAFTARIUM_UNITY}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
   $<$<BOOL:${RAFTARIUM_WERROR}>:-Werror>)
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
@@ -96,7 +94,8 @@ function(precompiled_headers name header qt)
   target_precompile_headers(${name} PRIVATE ${PROJECT_SOURCE_DIR}/${header})
 endfunction()
 function(use_precompiled_headers name headers)
-  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>) # for ccache
+  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess> # for ccache
+    $<TARGET_PROPERTY:${headers},INTERFACE_COMPILE_OPTIONS>)
   target_precompile_headers(${name} REUSE_FROM ${headers})
 endfunction()
 if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
@@ -105,6 +104,7 @@ if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
   precompiled_headers(headers_gui ui/precompiled.h Qt6::Widgets)
   target_compile_definitions(headers_core PRIVATE QT_NO_CAST_FROM_ASCII)
   target_compile_definitions(headers_gui PRIVATE QT_NO_CAST_FROM_ASCII)
+  target_compile_options(headers_gui PUBLIC -fno-exceptions) # the window neither throws nor catches
 endif()
 
 # raftarium_library(name SOURCES a.cpp … LINK other …)
@@ -113,14 +113,15 @@ function(raftarium_library name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;LINK;PRIVATE_LINK")
   if(arg_SOURCES)
     add_library(${name} STATIC ${arg_SOURCES})
-    set_target_properties(${name} PROPERTIES AUTOMOC "${Qt6_FOUND}" UNITY_BUILD ${RAFTARIUM_UNITY})
+    set_target_properties(${name} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
+    cmake_language(EVAL CODE "cmake_language(DEFER CALL make_own_mocs ${name})") # subfolders may still add sources
     target_include_directories(${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
     target_compile_features(${name} PUBLIC cxx_std_20)
     target_link_libraries(${name} PUBLIC ${arg_LINK} PRIVATE $<BUILD_INTERFACE:raftarium_warnings> ${arg_PRIVATE_LINK})
     target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
       RAFTARIUM_VERSION="${PROJECT_VERSION}")
     # Code that does not run for every event or frame compiles a third faster with light optimization.
-    if(name MATCHES "^(app|ui)_|^raftcore_(scenario|course)$" AND NOT name MATCHES "^ui_(cluster|logs|session|spacetime|timeline)$")
+    if(name MATCHES "^(app|ui)_|^raftcore_(course|export|import|outside|scenario|soak)$" AND NOT name MATCHES "^ui_(cluster|session|spacetime)$")
       target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-Og>)
     endif()
     if(RAFTARIUM_UNITY AND "Qt6::Widgets" IN_LIST arg_LINK)
@@ -135,19 +136,31 @@ function(raftarium_library name)
   endif()
 endfunction()
 
-# What a source includes as "x.moc", made of that source alone: AUTOMOC would read all headers too, which takes a second a
-# program, and a class in a .cpp needs none of them.
+# Generates what x.cpp includes as "moc_x.cpp" (from x.h) or "x.moc" (from itself). AUTOMOC would also read every included
+# header and compile an empty file, which takes seconds for each target.
 function(make_own_mocs name)
-  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-  foreach(source ${ARGN})
-    file(STRINGS ${source} own_moc REGEX "^#include \"[^\"]+\\.moc\"")
-    if(own_moc)
-      cmake_path(GET source STEM stem)
-      add_custom_command(OUTPUT ${stem}.moc DEPENDS ${source} VERBATIM
-        COMMAND Qt6::moc -o ${stem}.moc ${CMAKE_CURRENT_SOURCE_DIR}/${source})
-      target_sources(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${stem}.moc)
+  get_target_property(sources ${name} SOURCES)
+  foreach(source ${sources})
+    cmake_path(ABSOLUTE_PATH source)
+    if(NOT source MATCHES "\\.cpp$" OR NOT EXISTS ${source})
+      continue()
     endif()
+    file(STRINGS ${source} includes REGEX "^#include \"(moc_.+\\.cpp|.+\\.moc)\"")
+    foreach(include ${includes})
+      string(REGEX REPLACE ".*\"(.+)\".*" "\\1" moc ${include})
+      set(input ${source})
+      if(moc MATCHES "^moc_(.+)\\.cpp")
+        cmake_path(REPLACE_FILENAME input ${CMAKE_MATCH_1}.h)
+      endif()
+      add_custom_command(OUTPUT ${moc} COMMAND Qt6::moc -o ${moc} ${input} DEPENDS Qt6::moc ${input} VERBATIM)
+      list(APPEND own_mocs ${moc})
+    endforeach()
   endforeach()
+  if(own_mocs) # in a target of their own, they do not wait for the linked libraries
+    add_custom_target(${name}_mocs DEPENDS ${own_mocs})
+    add_dependencies(${name} ${name}_mocs)
+    target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+  endif()
 endfunction()
 
 # raftarium_program(name SOURCES … LINK …)
@@ -155,12 +168,14 @@ function(raftarium_program name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;LINK")
   add_executable(${name} ${arg_SOURCES})
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  make_own_mocs(${name} ${arg_SOURCES})
+  make_own_mocs(${name})
   target_link_libraries(${name} PRIVATE raftarium_warnings ${arg_LINK})
   target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
     RAFTARIUM_VERSION="${PROJECT_VERSION}")
   if(RAFTARIUM_UNITY AND arg_LINK MATCHES "ui_|app_window")
     use_precompiled_headers(${name} headers_gui)
+  elseif(RAFTARIUM_UNITY AND arg_LINK MATCHES "app_cli")
+    use_precompiled_headers(${name} headers_core)
   endif()
 endfunction()
 
@@ -174,7 +189,7 @@ function(raftarium_test name)
   add_executable(${name} ${arg_SOURCES})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  make_own_mocs(${name} ${arg_SOURCES})
+  make_own_mocs(${name})
   target_compile_options(${name} PRIVATE ${RAFTARIUM_TEST_OPTIONS})
   if(RAFTARIUM_UNITY AND arg_GUI)
     use_precompiled_headers(${name} test_headers_gui)
@@ -203,8 +218,8 @@ else()
   add_subdirectory(raftcore EXCLUDE_FROM_ALL SYSTEM) # the parent builds only what it links
 endif()
 if(RAFTARIUM_PROGRAMS)
+  add_subdirectory(app) # its large units start first, so the small ones of ui keep all cores busy to the end
   add_subdirectory(ui)
-  add_subdirectory(app)
   add_subdirectory(translations)
 endif()
 if(RAFTARIUM_INSTALL)

@@ -69,17 +69,19 @@ install_missing() {
     quietly "$top/build/apt-install.log" "${as_root[@]}" apt-get "${options[@]}" "${install[@]:1}" || exit 1
 }
 
-# One compiler takes up to a gigabyte: no more of them than there is memory for.
+# One compiler takes up to 2.5 GB, most of them half as much: no more of them than there is memory for.
 compile_jobs() {
     local cores memory
     cores=$(nproc)
-    memory=$(awk '/^MemAvailable/ { print int($2 / 1048576) + 1 }' /proc/meminfo 2>/dev/null)
+    memory=$(awk '/^MemAvailable/ { print int($2 / 2621440) + 1 }' /proc/meminfo 2>/dev/null)
     (( ${memory:-$cores} < cores )) && cores=$memory
     printf '%s\n' "$cores"
 }
 
 # What ccache must overlook to keep what was compiled with precompiled headers.
 export CCACHE_SLOPPINESS=${CCACHE_SLOPPINESS:-pch_defines,time_macros}
+# A miss then neither runs the preprocessor a second time nor hashes the precompiled headers again.
+export CCACHE_DEPEND=1 CCACHE_INODECACHE=1
 
 # configure PRESET [cmake arguments …]
 configure() {
@@ -90,6 +92,8 @@ configure() {
 build() {
     local quiet=()
     [[ -t 1 ]] || quiet=(-- --quiet) # a terminal shows ninja's one line of progress
+    # GCC allocates so much that these settings of glibc's malloc save it almost a tenth of its time.
+    local -x GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=1000}
     (cd "$top" && cmake --build --preset "$1" --parallel "$(compile_jobs)" "${@:2}" "${quiet[@]}" >&2) || exit 1
 }
 

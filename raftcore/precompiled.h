@@ -2,8 +2,16 @@
 // Precompiled for everything below raftcore that uses Qt, and for its tests (RAFTARIUM_UNITY). No file includes it: each names what it needs.
 #pragma once
 
-#include <QtCore>
+#include <QCoreApplication>
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QThread>
+#include <QTimer>
 
+#include "raftcore/cluster/cluster.h"
 #include "raftcore/trace/clusterstate.h"
 
 #include <algorithm>

@@ -2,9 +2,26 @@
 // Precompiled for the window and its tests (RAFTARIUM_UNITY). No file includes it: each names what it needs.
 #pragma once
 
-#include <QtWidgets>
+#include <QApplication>
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QDialog>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QPainterPath>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSettings>
+#include <QSpinBox>
+#include <QToolButton>
 
-#include "raftcore/trace/clusterstate.h"
+#include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
 
 #include <algorithm>
 #include <functional>

@@ -35,7 +35,7 @@ std::vector<NodeId> withAdded(const std::vector<NodeId>& founders, const std::ve
 // Without the nodes that it names by what they are, which nobody knows before it begins.
 raft::trace::Fault withoutSelectors(raft::trace::Fault fault)
 {
-    std::visit([](auto& of) {
+    visitSealed([](auto& of) {
         if constexpr (requires { of.from; of.to; }) {
             const auto isAny = [](const std::vector<NodeId>& nodes) { return std::any_of(nodes.begin(), nodes.end(), &raft::cluster::isSelector); };
             if (isAny(of.from) || isAny(of.to)) {

@@ -348,7 +348,7 @@ void LivenessMonitor::update(const trace::Event& event)
         m_calmNotBefore = m_now + timeoutsAllowed * electionTimeout();
         m_commands.clear();
     };
-    std::visit(
+    visitSealed(
         Overloaded{
             [&](const trace::Started& started) {
                 Node& node = at(id);

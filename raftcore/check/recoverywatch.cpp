@@ -87,7 +87,7 @@ void RecoveryWatch::begin(Time now)
 
 void RecoveryWatch::follow(const trace::Event& event)
 {
-    std::visit(Overloaded{
+    visitSealed(Overloaded{
                    [&](const trace::CommandGiven& given) {
                        const std::string_view word = wordOf(given.command);
                        if (leavesTheWorldAlone(word))

@@ -52,9 +52,9 @@ public:
     void observe(const trace::Event& event)
     {
         ++observed;
-        life.begin(event, std::visit(runsCode, event.body));
+        life.begin(event, visitSealed(runsCode, event.body));
         current = &event;
-        std::visit([&](const auto& body) { handle(event.node, body); }, event.body);
+        visitSealed([&](const auto& body) { handle(event.node, body); }, event.body);
         current = nullptr;
     }
 

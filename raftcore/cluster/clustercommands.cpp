@@ -126,7 +126,7 @@ void ClusterCore::tellCommand()
 
 Result<Ok> ClusterCore::dispatch(const Command& command)
 {
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [this](const command::StartNode& of) { return startNode(of.node); },
             [this](const command::KillNode& of) { return killNode(of.node); },

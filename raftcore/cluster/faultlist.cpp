@@ -19,7 +19,7 @@ bool holdsNode(const std::vector<NodeId>& nodes, const NodeId& node)
 
 bool actsOn(const trace::Fault& fault, const NodeId& from, const NodeId& to)
 {
-    return std::visit(
+    return visitSealed(
         [&](const auto& of) {
             if constexpr (requires { of.groups; })
                 return trace::cuts(fault, from, to);
@@ -121,7 +121,7 @@ LinkConditions FaultList::conditions(const NodeId& from, const NodeId& to) const
     for (const auto& [id, fault] : m_faults) {
         if (!actsOn(fault, from, to))
             continue;
-        std::visit(Overloaded{
+        visitSealed(Overloaded{
                        [&](const f::Loss& of) { made.lossPpm = of.ppm; },
                        [&](const f::Burst& of) { made.burst = BurstLoss{of.enterPpm, of.leavePpm, of.ppm}; },
                        [&](const f::Duplicate& of) { made.duplicatePpm = of.ppm; },

@@ -18,7 +18,7 @@ bool isSensible(Duration duration) { return duration > Duration::zero() && durat
 // Whether the fault's own numbers make sense.
 Result<Ok> check(const trace::Fault& fault)
 {
-    return std::visit(Overloaded{
+    return visitSealed(Overloaded{
                           [](const f::Drift& drift) -> Result<Ok> {
                               const bool fits = drift.ratePpm >= 500'000 && drift.ratePpm <= 2'000'000;
                               return fits ? Result<Ok>(Ok{}) : Result<Ok>(text::badDrift());

@@ -256,7 +256,7 @@ void PacedEngine::execute(const Command& command)
 
 Result<Ok> PacedEngine::executeTime(const Command& command)
 {
-    return std::visit(Overloaded{
+    return visitSealed(Overloaded{
                           [this](const command::SetRate& of) -> Result<Ok> {
                               if (!(of.rate >= PacedClock::slowest && of.rate <= m_fastest))
                                   return text::badRate(PacedClock::slowest, m_fastest);
@@ -315,3 +315,5 @@ void PacedEngine::beginStep(command::Step::Until until)
 }
 
 } // namespace raft::cluster
+
+#include "moc_cluster.cpp"

@@ -179,7 +179,7 @@ std::vector<NodeId> Raft::stillToAsk(const Ballot& ballot) const
 why::ElectionLost Raft::reasonOfLoss(const Ballot& ballot) const
 {
     const auto answerOf = [&](const NodeId& voter) { return ballot.answerOf(voter); };
-    const std::vector<NodeId>& voters = decidingVoters(configuration(), answerOf, needed());
+    const std::vector<NodeId> voters = decidingVoters(configuration(), answerOf, needed());
     const auto refused = std::count_if(voters.begin(), voters.end(), [&](const NodeId& voter) { return !answerOf(voter).value_or(true); });
     return {static_cast<std::size_t>(refused), voters.size()};
 }

@@ -21,12 +21,19 @@ Field(std::string_view, T Owner::*) -> Field<Owner, T>;
 template <std::size_t N, class Owner, class T>
 Field(const char (&)[N], T Owner::*) -> Field<Owner, T>;
 
+// Compiles faster than std::apply.
+template <class T, class Visit, class Fields, std::size_t... I>
+constexpr void forListedFields(T& object, Visit& visit, const Fields& fields, std::index_sequence<I...>)
+{
+    (visit(std::get<I>(fields).name, object.*(std::get<I>(fields).member)), ...);
+}
+
 // Calls visit(name, member) for each field of `object`, in order.
 template <class T, class Visit>
 constexpr void forEachField(T& object, Visit&& visit)
 {
-    std::apply([&](const auto&... field) { (visit(field.name, object.*(field.member)), ...); },
-               std::remove_const_t<T>::fields());
+    constexpr auto fields = std::remove_const_t<T>::fields();
+    forListedFields(object, visit, fields, std::make_index_sequence<std::tuple_size_v<decltype(fields)>>());
 }
 
 } // namespace raft

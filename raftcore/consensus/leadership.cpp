@@ -28,7 +28,7 @@ void Raft::checkQuorum(Step& step)
         return recovery == Recovery::NeedsElection || (recovery == Recovery::Impossible && m_options.rules.isOn(Rule::CheckQuorum));
     };
     if (isLost && mustStepDown(recoveryWithoutMajority())) {
-        const std::vector<NodeId>& voters = decidingVoters(configuration(), answerOf, needed());
+        const std::vector<NodeId> voters = decidingVoters(configuration(), answerOf, needed());
         const auto heard = std::count_if(voters.begin(), voters.end(), [&](const NodeId& voter) { return *answerOf(voter); });
         becomeFollower(step, std::nullopt,
                        why::QuorumLost{static_cast<std::size_t>(heard), needed()(voters.size()), m_options.electionTimeoutMin});

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdlib>
+#include <memory>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -26,6 +28,42 @@ inline constexpr bool isAlternativeOf<T, std::variant<Alternatives...>> = (std::
 template <class T, class Variant>
 concept AlternativeOf = isAlternativeOf<T, Variant>;
 
+namespace raft::sealed {
+
+template <class Result, class Visitor, class T>
+Result call(Visitor& visitor, const void* value)
+{
+    return visitor(*static_cast<T*>(const_cast<void*>(value)));
+}
+
+template <bool isConst, class Visitor, class First, class... Rest>
+decltype(auto) dispatch(Visitor& visitor, const std::variant<First, Rest...>& variant, const void* value)
+{
+    using Head = std::conditional_t<isConst, const First, First>;
+    using Result = std::invoke_result_t<Visitor&, Head&>;
+    static constexpr Result (*table[])(Visitor&, const void*) = {
+        &call<Result, Visitor, Head>, &call<Result, Visitor, std::conditional_t<isConst, const Rest, Rest>>...};
+    return table[variant.index()](visitor, value);
+}
+
+template <class... Alternatives>
+[[gnu::flatten]] const void* addressIn(const std::variant<Alternatives...>& variant)
+{
+    const void* address = nullptr;
+    if (!((address = std::get_if<Alternatives>(&variant)) || ...))
+        std::abort(); // valueless
+    return address;
+}
+
+} // namespace raft::sealed
+
+// std::visit for a sealed variant. It instantiates one function per alternative instead of about twenty.
+template <class Visitor, SealedVariant Variant>
+decltype(auto) visitSealed(Visitor&& visitor, Variant& variant)
+{
+    return raft::sealed::dispatch<std::is_const_v<Variant>>(visitor, variant, variant.valueAddress());
+}
+
 // The members of a sealed variant, inside of its struct and in its .cpp.
 #define RAFT_SEALED_VARIANT(Name)                                                                                    \
     using Sealed = variant;                                                                                          \
@@ -36,25 +74,29 @@ concept AlternativeOf = isAlternativeOf<T, Variant>;
     Name(Name&&) noexcept;                                                                                           \
     Name& operator=(const Name&);                                                                                    \
     Name& operator=(Name&&) noexcept;                                                                                \
+    const void* valueAddress() const;                                                                                \
     ~Name();
 
-// "used": the constructors are emitted here though only other files call them.
+// Copies and assignments reuse the move constructor, because each defaulted member costs thousands of instantiations.
+// The copy constructor also instantiates the constructor of every alternative, and "used" emits those for other files.
 #define RAFT_SEALED_VARIANT_MEMBERS(Name)                                                                            \
     template <AlternativeOf<Name::Sealed> T>                                                                         \
     [[gnu::used]] Name::Name(T value) : variant(std::move(value))                                                    \
     {                                                                                                                \
     }                                                                                                                \
-    template <class... Alternatives>                                                                                 \
-    void construct##Name(std::variant<Alternatives...>& from)                                                        \
-    {                                                                                                                \
-        (static_cast<void>(Name(std::get<Alternatives>(from))), ...);                                                \
-    }                                                                                                                \
-    template void construct##Name(Name::Sealed&);                                                                    \
     Name::Name() = default;                                                                                          \
-    Name::Name(const Name&) = default;                                                                               \
-    Name::Name(Name&&) noexcept = default;                                                                           \
-    Name& Name::operator=(const Name&) = default;                                                                    \
-    Name& Name::operator=(Name&&) noexcept = default;                                                                \
+    Name::Name(const Name& other) : Name(visitSealed([](const auto& value) { return Name(value); }, other)) { }       \
+    [[gnu::noinline]] Name::Name(Name&&) noexcept = default;                                                         \
+    Name& Name::operator=(const Name& other) { return *this = Name(other); }                                         \
+    Name& Name::operator=(Name&& other) noexcept                                                                     \
+    {                                                                                                                \
+        if (this != &other) {                                                                                        \
+            std::destroy_at(this);                                                                                   \
+            std::construct_at(this, std::move(other));                                                               \
+        }                                                                                                            \
+        return *this;                                                                                                \
+    }                                                                                                                \
+    const void* Name::valueAddress() const { return raft::sealed::addressIn(*this); }                                \
     Name::~Name() = default;
 
 // The same for the comparison, where the alternatives have one.
@@ -63,5 +105,6 @@ concept AlternativeOf = isAlternativeOf<T, Variant>;
 #define RAFT_SEALED_EQUALITY_MEMBERS(Name)                                                                           \
     bool operator==(const Name& a, const Name& b)                                                                    \
     {                                                                                                                \
-        return static_cast<const Name::Sealed&>(a) == static_cast<const Name::Sealed&>(b);                           \
+        const auto equals = [&b]<class T>(const T& value) { return value == *static_cast<const T*>(b.valueAddress()); };\
+        return a.index() == b.index() && visitSealed(equals, a);                                                     \
     }

@@ -8,7 +8,7 @@ RAFT_SEALED_EQUALITY_MEMBERS(Why)
 
 std::string_view codeOf(const Why& why)
 {
-    return std::visit([](const auto& reason) { return std::string_view(reason.code); }, why);
+    return visitSealed([](const auto& reason) { return std::string_view(reason.code); }, why);
 }
 
 } // namespace raft

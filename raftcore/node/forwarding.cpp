@@ -55,7 +55,7 @@ Why reasonOf(const ForwardResult& result)
 void putReason(ForwardResult& result, const Why& why)
 {
     result.reason = codeOf(why);
-    std::visit(
+    visitSealed(
         [&](const auto& reason) {
             const auto put = [&](const auto& value) {
                 if constexpr (std::is_same_v<std::remove_cvref_t<decltype(value)>, std::uint64_t>)

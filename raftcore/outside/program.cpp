@@ -419,3 +419,5 @@ std::unique_ptr<OutsideCluster> Program::takeCluster()
 }
 
 } // namespace raft::outside
+
+#include "moc_program.cpp"

@@ -10,4 +10,4 @@ raftarium_library(raftcore_soak
     run.cpp run.h
     shrink.cpp shrink.h
     trials.cpp trials.h
-  LINK raftcore_scenario raftcore_cluster raftcore_check)
+  LINK raftcore_scenario raftcore_cluster raftcore_check Qt6::Core)

@@ -46,7 +46,9 @@ std::vector<Shown> signsOf(const Outcome& outcome, const Goal* goal)
     const auto property = trace::propertyFromString(what.substr(violates.size()));
     if (property == trace::Property::Liveness)
         return signsOf(found, outcome.committed);
-    return property ? std::vector<Shown>{{"{" + quoted("violation", toString(*property)) + "}", {}}} : std::vector<Shown>{};
+    if (!property)
+        return {};
+    return {{"{" + quoted("violation", toString(*property)) + "}", {}}};
 }
 
 } // namespace

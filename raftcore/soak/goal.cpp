@@ -2,6 +2,7 @@
 #include "raftcore/soak/goal.h"
 
 #include "raftcore/cluster/commands/nearestname.h"
+#include "raftcore/index/leadership.h"
 #include "raftcore/scenario/electionrecord.h"
 #include "raftcore/trace/jsonlines.h"
 
@@ -17,36 +18,16 @@ namespace {
 
 using trace::Event;
 
-// Who leads, by what the nodes believe.
-class Leaders {
-public:
-    void observe(const Event& event)
-    {
-        if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
-            if (role->to == Role::Leader)
-                m_leading.insert(event.node);
-            else
-                m_leading.erase(event.node);
-        } else if (std::holds_alternative<trace::Stopped>(event.body)) {
-            m_leading.erase(event.node);
-        }
-    }
-    std::size_t count() const { return m_leading.size(); }
-
-private:
-    std::set<NodeId> m_leading;
-};
-
 class TwoLeaders final : public Watch {
 public:
     bool observe(const Event& event) override
     {
         m_leaders.observe(event);
-        return m_leaders.count() >= 2;
+        return m_leaders.claimants().size() >= 2;
     }
 
 private:
-    Leaders m_leaders;
+    index::Leadership m_leaders;
 };
 
 // As a scenario has it, so that what is kept expects what was looked for.

@@ -44,7 +44,7 @@ void BinaryEncoder::encode(Time sinceLast, const NodeId& node, const EventBody& 
     put(node);
     if (source.line != 0)
         put(source);
-    std::visit([this](const auto& value) { put(value); }, body);
+    visitSealed([this](const auto& value) { put(value); }, body);
     // Rare fields come last, and take no room in the events that lack them.
     const auto* began = std::get_if<FaultBegan>(&body);
     const bool repeats = began != nullptr && began->repeat;
@@ -101,7 +101,11 @@ void BinaryEncoder::put(const T& value)
             put(item);
     } else if constexpr (IsVariant<T>::value) {
         m_out.byte(static_cast<std::uint8_t>(value.index()));
-        std::visit([this](const auto& alternative) { put(alternative); }, value);
+        const auto putAlternative = [this](const auto& alternative) { put(alternative); };
+        if constexpr (SealedVariant<T>)
+            visitSealed(putAlternative, value);
+        else
+            std::visit(putAlternative, value);
     } else if constexpr (std::is_same_v<T, EntryAppended> || std::is_same_v<T, Loaded>) {
         m_out.varint(value.index.value());
         putEntry(*value.entry, value.index.value());
@@ -208,9 +212,15 @@ namespace {
 template <class Variant, std::size_t I>
 void takeAlternative(BinaryDecoder& decoder, Variant& value)
 {
-    if (value.index() != I)
-        value.template emplace<I>();
-    decoder.take(*std::get_if<I>(&value));
+    if constexpr (std::is_same_v<Variant, Why> || std::is_same_v<Variant, Fault>) { // rare, and slow to compile in place
+        std::variant_alternative_t<I, Variant> alternative{};
+        decoder.take(alternative);
+        value = std::move(alternative);
+    } else {
+        if (value.index() != I)
+            value.template emplace<I>();
+        decoder.take(*std::get_if<I>(&value));
+    }
 }
 
 template <class Variant, std::size_t... I>

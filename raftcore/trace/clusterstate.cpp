@@ -220,7 +220,7 @@ void Fold::run()
     NodeState* me = ensure(m_event.node);
     if (me)
         me->lastEvent = m_event.n;
-    std::visit(
+    visitSealed(
         [&](const auto& body) {
             if constexpr (requires { on(body); })
                 on(body);

@@ -43,7 +43,7 @@ constexpr std::array<std::string_view, 25> properties{"election safety",
 
 std::string_view kindOf(const EventBody& body)
 {
-    return std::visit([](const auto& value) { return std::decay_t<decltype(value)>::kind; }, body);
+    return visitSealed([](const auto& value) { return std::decay_t<decltype(value)>::kind; }, body);
 }
 
 std::string_view toString(Outcome outcome)

@@ -31,7 +31,7 @@ std::optional<CrashPoint> crashPointFromString(std::string_view text) { return v
 
 std::string_view whatOf(const Fault& fault)
 {
-    return std::visit([](const auto& value) { return std::decay_t<decltype(value)>::what; }, fault);
+    return visitSealed([](const auto& value) { return std::decay_t<decltype(value)>::what; }, fault);
 }
 
 bool isOutsideModel(const Fault& fault)
@@ -41,7 +41,7 @@ bool isOutsideModel(const Fault& fault)
 
 bool isSamePlace(const Fault& newer, const Fault& older)
 {
-    return std::visit(
+    return visitSealed(
         [&older](const auto& of) {
             const auto* old = std::get_if<std::decay_t<decltype(of)>>(&older);
             if constexpr (requires { of.from; of.to; })
@@ -56,7 +56,7 @@ bool isSamePlace(const Fault& newer, const Fault& older)
 
 std::optional<NodeId> targetOf(const Fault& fault)
 {
-    return std::visit(
+    return visitSealed(
         [](const auto& of) -> std::optional<NodeId> {
             if constexpr (requires { of.node; })
                 return of.node;

@@ -16,8 +16,8 @@ struct FieldList {
 template <class T, class Visit>
 constexpr void visitFields(T& object, Visit&& visit)
 {
-    std::apply([&](const auto&... field) { (visit(field.name, object.*(field.member)), ...); },
-               FieldList<std::remove_const_t<T>>::list());
+    constexpr auto fields = FieldList<std::remove_const_t<T>>::list();
+    forListedFields(object, visit, fields, std::make_index_sequence<std::tuple_size_v<decltype(fields)>>());
 }
 
 // What is asked for decides which fields there are. The operation is visited before them: a reader has it by then.

@@ -89,8 +89,8 @@ void JsonIn::faultMembers(const Json& object, Fault& out)
     std::string what;
     required(object, "what", what);
     if (isFine() && !chooseByName<Fault>(what, [](auto type) { return decltype(type)::type::what; }, out))
-        later("the fault " + quoted(what));
-    std::visit([&](auto& fault) { members(object, fault); }, out);
+        later("the fault " + trace::quoted(what));
+    visitSealed([&](auto& fault) { members(object, fault); }, out);
 }
 
 void JsonIn::fail(std::string_view what)
@@ -204,7 +204,7 @@ void JsonIn::object(const Json& json, Message& out)
     else if (type == "forward_res")
         forwardResult(json, out.emplace<ForwardResult>());
     else
-        later("the message " + quoted(type));
+        later("the message " + trace::quoted(type));
 }
 
 void JsonIn::chunk(const Json& json, InstallSnapshot& out)
@@ -242,7 +242,7 @@ void JsonIn::why(const Json& json, Why& out)
     }
     if (!json.IsObject())
         return;
-    lenient([&] { std::visit([&](auto& reason) { members(json, reason); }, out); });
+    lenient([&] { visitSealed([&](auto& reason) { members(json, reason); }, out); });
 }
 
 void JsonIn::indexed(const Json& object, Index& index, EntryPtr& out)

@@ -88,7 +88,7 @@ public:
         return [&]<std::size_t... I>(std::index_sequence<I...>)
         {
             return ((nameOf(std::type_identity<std::variant_alternative_t<I, Variant>>{}) == name
-                         ? (void(out.template emplace<I>()), true)
+                         ? (void(out = std::variant_alternative_t<I, Variant>()), true)
                          : false)
                     || ...);
         }

@@ -91,7 +91,7 @@ void JsonOut::body(const FaultBegan& event)
 void JsonOut::faultMembers(const Fault& of)
 {
     text("what", whatOf(of));
-    std::visit([this](const auto& fault) { members(fault); }, of);
+    visitSealed([this](const auto& fault) { members(fault); }, of);
 }
 
 void JsonOut::key(std::string_view name)
@@ -132,7 +132,7 @@ void JsonOut::write(const Why& value)
 {
     object([&] {
         text("code", codeOf(value));
-        std::visit([this](const auto& why) { members(why); }, value);
+        visitSealed([this](const auto& why) { members(why); }, value);
     });
 }
 

@@ -160,9 +160,9 @@ Result<LineRead> lineFromJson(std::string_view line)
         return Error{in.error()};
     if (JsonIn::chooseByName<EventBody>(
             kind, [](auto type) { return decltype(type)::type::kind; }, event.body))
-        std::visit([&](auto& body) { in.body(document, body); }, event.body);
+        visitSealed([&](auto& body) { in.body(document, body); }, event.body);
     else
-        in.later("the kind " + quoted(kind.substr(0, 40)));
+        in.later("the kind " + trace::quoted(kind.substr(0, 40)));
     if (!in.error().empty())
         return Error{files::ErrorText::tr("event “%1”: %2").arg(kind, in.error())};
     read.unknown = in.unknown();

@@ -30,7 +30,7 @@ std::string toJsonLine(const Event& event)
     out.text("kind", kindOf(event.body));
     if (!event.node.isEmpty())
         out.member("node", event.node);
-    std::visit([&](const auto& body) { out.body(body); }, event.body);
+    visitSealed([&](const auto& body) { out.body(body); }, event.body);
     if (event.order != 0)
         out.member("order", event.order);
     if (event.source.line != 0)
@@ -46,7 +46,7 @@ std::string toJson(const EventBody& body)
     JsonOut out(writer);
     writer.StartObject();
     out.text("kind", kindOf(body));
-    std::visit([&](const auto& event) { out.body(event); }, body);
+    visitSealed([&](const auto& event) { out.body(event); }, body);
     writer.EndObject();
     rapidjson::StringBuffer buffer;
     rapidjson::PrettyWriter pretty(buffer);

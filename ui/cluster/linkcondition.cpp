@@ -33,7 +33,7 @@ public:
             const bool isCut = cuts(active.fault, m_from, m_to);
             m_condition.cut |= isCut;
             m_condition.held |= holds(active.fault, m_from, m_to);
-            if (std::visit([this](const auto& kind) { return this->take(kind); }, active.fault) || isCut)
+            if (visitSealed([this](const auto& kind) { return this->take(kind); }, active.fault) || isCut)
                 m_condition.causes.push_back(&active.fault);
         }
         m_condition.cut |= m_losesAll || m_corruptsAll || m_burstsForever;

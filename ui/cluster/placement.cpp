@@ -81,8 +81,8 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
         top = isAbove ? radius * crownReach + 6 + placement.block() : std::max(radius * crownReach + 6, placement.block() - radius * 0.2 + 4);
         const double below = std::max(radius * labelGap + 4, placement.block() - radius * 0.2) + 4;
         ry = (size.height() - top - below) / (1 + lowest);
-        constexpr double margin = 10; // cells that touch the edge look cut
-        rx = (size.width() / 2 - radius * labelGap - labelMargin - placement.labelWidth - margin) / widest;
+        constexpr double clearance = 10; // cells that touch the edge look cut
+        rx = (size.width() / 2 - radius * labelGap - labelMargin - placement.labelWidth - clearance) / widest;
         const double around = 2 * std::numbers::pi * std::sqrt((rx * rx + ry * ry) / 2);
         radius = std::min(radius, around / n * 0.31);
     }

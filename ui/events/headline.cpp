@@ -234,7 +234,7 @@ QString Headline::background(const Event& event) const
     const ClusterState& state = m_session.state();
     const RuleBook book = state.rulesOf(event.node);
     const QString ofReason = reasons::of(event.body).background;
-    return std::visit(
+    return visitSealed(
         raft::Overloaded{
             [&](const RoleChanged& e) {
                 switch (e.to) {

@@ -286,3 +286,5 @@ void GifSink::fail()
 } // namespace ui::exports
 
 #include "moc_gifsink.cpp"
+
+#include "moc_framesink.cpp"

@@ -111,13 +111,13 @@ QVariant RulesModel::headerData(int section, Qt::Orientation orientation, int ro
 void RulesFilter::setText(const QString& text)
 {
     m_words = text.split(QLatin1Char(' '), Qt::SkipEmptyParts);
-    invalidateFilter();
+    invalidate();
 }
 
 void RulesFilter::setOffOnly(bool on)
 {
     m_offOnly = on;
-    invalidateFilter();
+    invalidate();
 }
 
 bool RulesFilter::filterAcceptsRow(int row, const QModelIndex& parent) const

@@ -19,7 +19,6 @@ namespace command = raft::cluster::command;
 using raft::NodeId;
 using raft::trace::ClusterState;
 using ui::members::Draft;
-using ui::members::Group;
 
 namespace {
 
@@ -29,20 +28,20 @@ std::optional<QString> noLeader(const ClusterState& state)
 }
 
 // The members as they are, with this node in another place.
-Draft withOneIn(Group group, const NodeId& node, const raft::Configuration& now)
+Draft withOneIn(ui::members::Group group, const NodeId& node, const raft::Configuration& now)
 {
     Draft draft = Draft::of(now);
     draft.move(node, group);
     return draft;
 }
 
-void changeOne(ui::Session& session, const NodeId& node, Group group)
+void changeOne(ui::Session& session, const NodeId& node, ui::members::Group group)
 {
     if (const raft::Configuration* now = session.state().members())
         session.submit(withOneIn(group, node, *now).command(false));
 }
 
-std::optional<QString> cannotBe(Group group, const ClusterState& state, const raft::trace::NodeState* node)
+std::optional<QString> cannotBe(ui::members::Group group, const ClusterState& state, const raft::trace::NodeState* node)
 {
     if (const auto no = noLeader(state))
         return no;
@@ -50,11 +49,11 @@ std::optional<QString> cannotBe(Group group, const ClusterState& state, const ra
     if (!node || !now)
         return Tr::tr("Select a node first.");
     const bool isVoter = now->isVoter(node->id), isMember = now->isMember(node->id);
-    if (group == Group::Voters && isVoter)
+    if (group == ui::members::Group::Voters && isVoter)
         return Tr::tr("%1 is already a voter.").arg(ui::text::of(node->id));
-    if (group == Group::Learners && isMember && !isVoter)
+    if (group == ui::members::Group::Learners && isMember && !isVoter)
         return Tr::tr("%1 is already a learner.").arg(ui::text::of(node->id));
-    if (group == Group::Outside && !isMember)
+    if (group == ui::members::Group::Outside && !isMember)
         return Tr::tr("%1 is not a member of the cluster.").arg(ui::text::of(node->id));
     return ui::members::obstacleToSingle(withOneIn(group, node->id, *now), state);
 }
@@ -104,7 +103,7 @@ void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
     nodeMenu.action("transfer")
         .unlessFor([&session](const QVariant& target) { return cannotLead(session.state(), nodeOf(target)); })
         .doesTo([&session](const QVariant& target) { session.submit(command::Transfer{nodeOf(target)}); });
-    const auto addMove = [&](Group group, const char* id, const char* icon, const char* title, const char* titleFor, const char* description) {
+    const auto addMove = [&](ui::members::Group group, const char* id, const char* icon, const char* title, const char* titleFor, const char* description) {
         ActionBuilder(registry, QStringLiteral("node"), id, icon)
             .words(title, description)
             .titleFor(titleFor)
@@ -112,11 +111,11 @@ void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
             .unlessFor([&session, group](const QVariant& target) { return cannotBe(group, session.state(), session.state().node(nodeOf(target))); })
             .doesTo([&session, group](const QVariant& target) { changeOne(session, nodeOf(target), group); });
     };
-    addMove(Group::Voters, "node.makeVoter", "users", QT_TRANSLATE_NOOP("app::actions", "Make voter"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a voter"),
+    addMove(ui::members::Group::Voters, "node.makeVoter", "users", QT_TRANSLATE_NOOP("app::actions", "Make voter"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a voter"),
             QT_TRANSLATE_NOOP("app::actions", "Adds the node to the voters with a single-server change."));
-    addMove(Group::Learners, "node.makeLearner", "book", QT_TRANSLATE_NOOP("app::actions", "Make learner"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a learner"),
+    addMove(ui::members::Group::Learners, "node.makeLearner", "book", QT_TRANSLATE_NOOP("app::actions", "Make learner"), QT_TRANSLATE_NOOP("app::actions", "Make %1 a learner"),
             QT_TRANSLATE_NOOP("app::actions", "A learner receives the log but does not vote."));
-    addMove(Group::Outside, "node.remove", "door-exit", QT_TRANSLATE_NOOP("app::actions", "Remove from cluster"), QT_TRANSLATE_NOOP("app::actions", "Remove %1 from the cluster"),
+    addMove(ui::members::Group::Outside, "node.remove", "door-exit", QT_TRANSLATE_NOOP("app::actions", "Remove from cluster"), QT_TRANSLATE_NOOP("app::actions", "Remove %1 from the cluster"),
             QT_TRANSLATE_NOOP("app::actions", "Removes the node from the configuration with a single-server change. The node keeps running."));
     nodeMenu.addAll(Verb::Place::NodeAdministration);
     clusterMenu.action("add").does([&session] { session.submit(command::AddNode{}); });

@@ -46,7 +46,7 @@ std::vector<Direction> directionsOf(const PaletteArguments& given)
 bool isAimedAt(const Fault& active, const NodeId& node)
 {
     const NodeList alone{node};
-    return std::visit(
+    return visitSealed(
         [&](const auto& kind) {
             if constexpr (requires { kind.from; })
                 return kind.from == alone || kind.to == alone;

@@ -101,7 +101,7 @@ std::vector<Sealed> oneOfEach(const std::variant<Kinds...>& /*any*/)
 
 CommandShape shapeOf(Command& given)
 {
-    return std::visit([](auto& kind) { return describe(kind); }, given);
+    return visitSealed([](auto& kind) { return describe(kind); }, given);
 }
 
 std::vector<CommandField> fieldsOf(Command& given)
@@ -110,7 +110,7 @@ std::vector<CommandField> fieldsOf(Command& given)
     if (auto* fault = fields.empty() ? nullptr : fields.front().as<trace::Fault>()) {
         fields.clear();
         const auto add = [&fields](std::string_view name, auto& value) { fields.push_back({name, &value}); };
-        std::visit([&add](auto& kind) { forEachField(kind, add); }, *fault);
+        visitSealed([&add](auto& kind) { forEachField(kind, add); }, *fault);
     }
     return fields;
 }

@@ -18,7 +18,7 @@ bool Reenactor::inject(const trace::Event& event)
     const NodeId& node = event.node;
     if (core().node(node) == nullptr)
         return false; // only a node is given anything from outside
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [&](const trace::Requested&) { return injectStopBefore(event); },
             [&](const trace::Responded& of) {

@@ -9,8 +9,8 @@ namespace raft::cluster::text {
 
 namespace {
 
-QString name(const NodeId& node) { return QString::fromStdString(node.toString()); }
-Error error(const QString& text) { return Error{text.toStdString()}; }
+QString nodeName(const NodeId& node) { return QString::fromStdString(node.toString()); }
+Error replayError(const QString& text) { return Error{text.toStdString()}; }
 
 QString tell(const std::optional<trace::EventBody>& body)
 {
@@ -23,49 +23,49 @@ QString tell(const std::optional<trace::EventBody>& body)
 
 Error replayOfImport()
 {
-    return error(QCoreApplication::translate(
+    return replayError(QCoreApplication::translate(
         "Cluster", "This run was recorded by another program. Only Raftarium's own runs can be replayed."));
 }
 Error replayOfUnknownRule(const std::string& rule)
 {
-    return error(QCoreApplication::translate("Cluster", "The recording turns off the rule “%1”, which this version does not know.")
+    return replayError(QCoreApplication::translate("Cluster", "The recording turns off the rule “%1”, which this version does not know.")
                      .arg(QString::fromStdString(rule)));
 }
 Error replayLacksCommands()
 {
-    return error(QCoreApplication::translate("Cluster", "The recording was made by an older version and does not contain the commands that were given."));
+    return replayError(QCoreApplication::translate("Cluster", "The recording was made by an older version and does not contain the commands that were given."));
 }
 Error replayIsSilent()
 {
-    return error(QCoreApplication::translate("Cluster", "The replay is stuck: the cluster produces no more events."));
+    return replayError(QCoreApplication::translate("Cluster", "The replay is stuck: the cluster produces no more events."));
 }
 Error replayLacksSnapshot(const NodeId& node, Index index)
 {
-    return error(QCoreApplication::translate(
+    return replayError(QCoreApplication::translate(
                      "Cluster", "%1 started with a snapshot up to entry %2 that was too large to record.")
-                     .arg(name(node))
+                     .arg(nodeName(node))
                      .arg(index.value()));
 }
 Error replayLacksEntries(const NodeId& node)
 {
-    return error(QCoreApplication::translate(
-                     "Cluster", "%1 started with entries on its disk that are not in the recording.").arg(name(node)));
+    return replayError(QCoreApplication::translate(
+                     "Cluster", "%1 started with entries on its disk that are not in the recording.").arg(nodeName(node)));
 }
 Error replayLacksDisk(const NodeId& node)
 {
-    return error(QCoreApplication::translate(
-                     "Cluster", "%1 started with a different disk, whose contents are not in the recording.").arg(name(node)));
+    return replayError(QCoreApplication::translate(
+                     "Cluster", "%1 started with a different disk, whose contents are not in the recording.").arg(nodeName(node)));
 }
 Error replayDiffers(const ReplayDifference& difference)
 {
-    return error(QCoreApplication::translate("Cluster", "Event %1 (%2): recorded %3, replayed %4")
+    return replayError(QCoreApplication::translate("Cluster", "Event %1 (%2): recorded %3, replayed %4")
                      .arg(QString::number(difference.n),
-                          difference.node.isEmpty() ? QCoreApplication::translate("Cluster", "the cluster") : name(difference.node),
+                          difference.node.isEmpty() ? QCoreApplication::translate("Cluster", "the cluster") : nodeName(difference.node),
                           tell(difference.recorded), tell(difference.replayed)));
 }
 Error replayEndsBefore(std::uint64_t n)
 {
-    return error(QCoreApplication::translate("Cluster", "The recording ends before event %1.").arg(n));
+    return replayError(QCoreApplication::translate("Cluster", "The recording ends before event %1.").arg(n));
 }
 
 } // namespace raft::cluster::text

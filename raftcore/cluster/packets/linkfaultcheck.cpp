@@ -158,7 +158,7 @@ private:
 Result<Ok> checkLinkFault(const trace::Fault& fault, const std::vector<NodeId>& nodes, Time now)
 {
     Check check(nodes, now);
-    std::visit([&check](const auto& of) { check(of); }, fault);
+    visitSealed([&check](const auto& of) { check(of); }, fault);
     return check.result();
 }
 

@@ -122,16 +122,22 @@ void ChromeTraceExporter::node(const Event& event)
         record(name, "raft", "C", process.pid, 0, event.t).open("args").member(name, value).close();
         put();
     };
+    const auto enterRole = [&](Role role) {
+        process.role = role;
+        enter(process, std::string(toString(role)), event.t);
+    };
     bool isTold = isShown;
-    std::visit(Overloaded{
+    visitSealed(Overloaded{
                    [&](const Started& e) {
-                       enter(process, std::string(toString(Role::Follower)), event.t);
+                       enterRole(Role::Follower);
                        process.writes.clear();
                        counter("term", e.term.value());
                        counter("commitIndex", e.commitIndex.value());
                    },
                    [&](const Stopped&) { enter(process, "down", event.t); },
-                   [&](const RoleChanged& e) { enter(process, std::string(toString(e.to)), event.t); },
+                   [&](const RoleChanged& e) { enterRole(e.to); },
+                   [&](const Paused&) { enter(process, "paused", event.t); },
+                   [&](const Resumed&) { enterRole(process.role); },
                    [&](const TermChanged& e) { counter("term", e.to.value()); },
                    [&](const CommitAdvanced& e) { counter("commitIndex", e.to.value()); },
                    [&](const WriteStarted& e) {

@@ -25,6 +25,7 @@ private:
     struct Process {
         std::uint64_t pid = 0;
         std::optional<Phase> phase;
+        Role role = Role::Follower; // outlasts a pause
         std::map<WriteToken, Time> writes;
         bool isUp = false;
     };

@@ -25,7 +25,7 @@ std::string number(const T& value)
 
 Row rowOf(const EventBody& body)
 {
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [](const Started& e) { return Row{"", "", "", number(e.term), number(e.lastIndex), ""}; },
             [](const Loaded& e) { return Row{"", "", "", number(e.entry->term), number(e.index), ""}; },

@@ -14,7 +14,7 @@ namespace {
 // Empty: not told.
 std::string_view topicOf(const EventBody& body)
 {
-    return std::visit(Overloaded{
+    return visitSealed(Overloaded{
                           [](const Requested&) { return "CLNT"; },
                           [](const Responded&) { return "CLNT"; },
                           [](const CommitAdvanced&) { return "CMIT"; },

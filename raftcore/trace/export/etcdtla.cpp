@@ -178,7 +178,7 @@ std::string EtcdTlaExporter::warning() const
 
 bool EtcdTlaExporter::beginsStep(const Event& event) const
 {
-    return std::visit(Overloaded{
+    return visitSealed(Overloaded{
                           [](const Started&) { return true; },
                           [](const Stopped&) { return true; },
                           [](const PacketDelivered&) { return true; },

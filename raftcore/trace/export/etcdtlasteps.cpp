@@ -10,7 +10,7 @@ using etcd::Type;
 Result<> EtcdTlaExporter::handle(Node& node, const Input& input, const Event& event)
 {
     const Result<> fine = Ok{};
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [&](const Started& e) { return started(node, e); },
             [&](const Loaded&) { return fail(files::ErrorText::tr("a node begins with entries on its disk")); },

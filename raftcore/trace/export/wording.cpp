@@ -20,7 +20,7 @@ std::string because(const Why& why)
     return " (" + std::string(codeOf(why)) + ")";
 }
 
-std::string quoted(std::string_view bytes)
+std::string quotedExcerpt(std::string_view bytes)
 {
     constexpr std::size_t most = 60;
     std::string words = isUtf8(bytes) ? onOneLine(bytes) : std::to_string(bytes.size()) + " bytes";
@@ -38,7 +38,7 @@ std::string ofEntry(const Entry& entry)
 {
     std::string words(toString(entry.type));
     if (entry.type == EntryType::Command)
-        words += " " + quoted(entry.data);
+        words += " " + quotedExcerpt(entry.data);
     return words;
 }
 
@@ -94,7 +94,7 @@ std::string wordsOf(const Message& message)
 
 std::string wordsOf(const EventBody& body)
 {
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [](const Started& e) { return "starts in term " + text(e.term) + " with a log up to " + text(e.lastIndex); },
             [](const Stopped& e) { return "stops" + because(e.why); },
@@ -114,7 +114,7 @@ std::string wordsOf(const EventBody& body)
             [](const LogCompacted& e) { return "compacts its log before entry " + text(e.firstIndex); },
             [](const WriteStarted& e) { return "write " + text(e.token) + " begins"; },
             [](const WriteDurable& e) { return "write " + text(e.token) + " is durable"; },
-            [](const DiskError& e) { return "write " + text(e.token) + " fails: " + quoted(e.error); },
+            [](const DiskError& e) { return "write " + text(e.token) + " fails: " + quotedExcerpt(e.error); },
             [](const CommitAdvanced& e) { return "commits up to " + text(e.to) + because(e.why); },
             [](const Applied& e) { return "applies entry " + text(e.index) + (e.duplicate ? ", a duplicate" : ""); },
             [](const SnapshotNoted& e) {
@@ -134,18 +134,18 @@ std::string wordsOf(const EventBody& body)
                 std::string what = e.query;
                 for (const std::string& entry : e.entries)
                     what += (what.empty() ? "" : "; ") + entry;
-                return "client " + quoted(e.client) + " request " + std::to_string(e.serial) + ": " + std::string(toString(e.op)) + " " + quoted(what);
+                return "client " + quotedExcerpt(e.client) + " request " + std::to_string(e.serial) + ": " + std::string(toString(e.op)) + " " + quotedExcerpt(what);
             },
             [](const Responded& e) {
-                return "client " + quoted(e.client) + " reply " + std::to_string(e.serial) + ": " + std::string(toString(e.outcome)) + " "
-                    + quoted(e.result) + (e.why ? because(*e.why) : "");
+                return "client " + quotedExcerpt(e.client) + " reply " + std::to_string(e.serial) + ": " + std::string(toString(e.outcome)) + " "
+                    + quotedExcerpt(e.result) + (e.why ? because(*e.why) : "");
             },
-            [](const AdminGiven& e) { return "command: " + quoted(e.what); },
-            [](const CommandGiven& e) { return "user command: " + quoted(e.command); },
+            [](const AdminGiven& e) { return "command: " + quotedExcerpt(e.what); },
+            [](const CommandGiven& e) { return "user command: " + quotedExcerpt(e.command); },
             [](const FaultBegan& e) { return "fault " + std::to_string(e.id) + ": " + std::string(whatOf(e.fault)); },
             [](const FaultHealed& e) { return "fault " + std::to_string(e.id) + " is healed"; },
-            [](const RuleSwitched& e) { return "rule " + quoted(e.name) + (e.on ? " on" : " off"); },
-            [](const Noted& e) { return "note: " + quoted(e.text); },
+            [](const RuleSwitched& e) { return "rule " + quotedExcerpt(e.name) + (e.on ? " on" : " off"); },
+            [](const Noted& e) { return "note: " + quotedExcerpt(e.text); },
             [](const Violated& e) { return "VIOLATION of " + std::string(toString(e.property)) + ": " + onOneLine(e.why.code); },
             [](const PacketSent& e) { return "sends " + e.to.toString() + " " + wordsOf(e.msg); },
             [](const auto&) { return std::string(); },

@@ -66,6 +66,19 @@ private Q_SLOTS:
         QCOMPARE(exported.warning, QString());
     }
 
+    void aPauseInterruptsARoleAsInTheTimeline()
+    {
+        TraceBuilder run({"S1"});
+        run.start("S1");
+        run.lead("S1");
+        run.pause("S1");
+        run.resume("S1");
+        run.stop("S1");
+        const QString text = exportAs("chrome-trace", run).text;
+        QCOMPARE(text.count("\"name\":\"paused\",\"cat\":\"role\""), 1);
+        QCOMPARE(text.count("\"name\":\"leader\",\"cat\":\"role\""), 2);
+    }
+
     void noCellIsAFormula()
     {
         QCOMPARE(trace::csvText("+A1"), "'+A1");
