@@ -246,6 +246,8 @@ int runOnRecordings(const app::Usage& usage, qsizetype recordings, const QString
     if (command.words().size() == recordings)
         return work(command);
     Terminal::problem((recordings == 1 ? TraceTr::tr("expected one recording; see %1 --help") : TraceTr::tr("expected two recordings; see %1 --help")).arg(usage.name));
+    if (recordings == 1 && command.words().size() > 1)
+        Terminal::problem(TraceTr::tr("to combine the recordings of a cluster's members, run “raftarium-cli trace merge” first"));
     return 2;
 }
 

@@ -86,7 +86,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     declareQuitAction(m_context);
     declareHelpActions(m_context, deeds);
-    m_tour = std::make_unique<TourController>(m_context, *m_lessons);
+    m_tour = std::make_unique<TourController>(m_context, *m_lessons, m_branches->comparison());
     m_workspaces = std::make_unique<Workspaces>(m_context, *m_lessons, *m_timeline);
     connect(m_workspaces.get(), &Workspaces::restored, m_tour.get(), &TourController::refresh);
     connect(&m_tour->bar(), &TourBar::finished, m_workspaces.get(), &Workspaces::revealTimeline);
@@ -201,7 +201,7 @@ void MainWindow::refreshStatus()
     m_nodesTold = m_session.state().nodes.size();
     if (m_session.isOpen()) {
         parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size()));
-        if (header.knows(raft::trace::Known::Disks))
+        if (header.knows(raft::trace::Known::Disks) && header.knows(raft::trace::Known::Faults))
             parts << tr("link delay %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))
                   << tr("disk latency %1").arg(ui::text::duration(header.diskLatency));
         if (m_session.isLab())

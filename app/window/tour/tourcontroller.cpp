@@ -2,6 +2,7 @@
 #include "app/window/tour/tourcontroller.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/runs/comparison.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/tour/tourbar.h"
 #include "ui/faults/faultspanel.h"
@@ -14,9 +15,11 @@
 
 namespace app {
 
-TourController::TourController(const WindowContext& context, const LessonController& lessons)
+TourController::TourController(const WindowContext& context, const LessonController& lessons,
+                               const Comparison& comparison)
     : m_context(context)
     , m_lessons(lessons)
+    , m_comparison(comparison)
     , m_tour(new TourBar(context.session, context.themes, context.actions, &context.window))
     , m_stepsBar(new QToolBar(&context.window))
 {
@@ -40,6 +43,8 @@ TourController::TourController(const WindowContext& context, const LessonControl
         .unless([this]() -> std::optional<QString> {
             if (m_lessons.isOn())
                 return tr("End the lesson first.");
+            if (m_comparison.isOn())
+                return tr("End the comparison first.");
             if (m_context.session.hasCluster() && !m_context.session.cluster()->controlsTime())
                 return tr("The tour needs one of Raftarium's own clusters (Ctrl+N).");
             return needsCluster(m_context.session)();
@@ -47,6 +52,7 @@ TourController::TourController(const WindowContext& context, const LessonControl
         .does([this] { m_tour->setWanted(true); });
     connect(&m_context.themes, &ui::ThemeManager::changed, this, &TourController::refresh);
     connect(&lessons, &LessonController::changed, this, &TourController::refresh);
+    connect(&comparison, &Comparison::changed, this, &TourController::refresh);
     refresh();
 }
 
@@ -55,7 +61,7 @@ void TourController::refresh()
 {
     const bool hasRoom = m_context.window.height() >= 440 * m_context.themes.theme().scaled(1);
     const bool isStory = m_lessons.isOn();
-    m_tour->setSuspended(isStory);
+    m_tour->setSuspended(isStory || m_comparison.isOn());
     m_context.window.findChild<ui::FaultsPanel*>()->setHintShown(!m_tour->isOn() && !isStory);
     if (!m_lessons.isPresenting())
         m_stepsBar->setVisible(m_tour->isOn() && hasRoom);

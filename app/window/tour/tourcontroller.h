@@ -9,15 +9,17 @@ class QToolBar;
 
 namespace app {
 
+class Comparison;
 class LessonController;
 class TourBar;
 
-// Puts the tour under the toolbar, and hides it during lessons and presentations.
+// Puts the tour under the toolbar, and hides it during lessons, comparisons and presentations.
 class TourController : public QObject {
     Q_OBJECT
 
 public:
-    TourController(const WindowContext& context, const LessonController& lessons);
+    TourController(const WindowContext& context, const LessonController& lessons,
+                   const Comparison& comparison);
 
     [[nodiscard]] TourBar& bar() const { return *m_tour; }
     void refresh();
@@ -25,6 +27,7 @@ public:
 private:
     const WindowContext& m_context;
     const LessonController& m_lessons;
+    const Comparison& m_comparison;
     TourBar* m_tour;
     QToolBar* m_stepsBar;
 };

@@ -82,7 +82,7 @@ private:
             channel.administer(RemoveMember{id}, waitFor(&Connection::reply));
         else if (verb == "transfer")
             channel.administer(TransferLeader{id}, waitFor(&Connection::reply));
-        else if (verb == "watch")
+        else if (verb == "watch" && first.find_first_not_of("0123456789") == std::string::npos)
             m_subscription = channel.subscribe(raft::Index(QByteArray(first.c_str()).toULongLong()),
                                                waitFor(&Connection::list));
         else
