@@ -3176,6 +3176,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>The tour needs one of Raftarium&apos;s own clusters (Ctrl+N).</source>
         <translation>Die Tour braucht einen Raftarium-eigenen Cluster (Strg+N).</translation>
     </message>
+    <message>
+        <source>End the comparison first.</source>
+        <translation>Beenden Sie zuerst den Vergleich.</translation>
+    </message>
 </context>
 <context>
     <name>app::Workspaces</name>
@@ -7492,6 +7496,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
         <translation>Gibt frischen Knoten die aufgezeichneten Eingaben und meldet die erste Abweichung. Der Exit-Code ist 1 bei einer Abweichung und 2, wenn das Nachspielen unmöglich ist. - liest die Standardeingabe.</translation>
     </message>
+    <message>
+        <source>to combine the recordings of a cluster&apos;s members, run “raftarium-cli trace merge” first</source>
+        <translation>führen Sie die Aufzeichnungen der Mitglieder eines Clusters zuerst mit „raftarium-cli trace merge“ zusammen</translation>
+    </message>
 </context>
 <context>
     <name>cli::values</name>
@@ -8720,6 +8728,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>there are no recordings to merge</source>
         <translation>es gibt keine Aufzeichnungen zum Zusammenführen</translation>
+    </message>
+    <message>
+        <source>No reply yet</source>
+        <translation>Noch keine Antwort</translation>
     </message>
 </context>
 <context>
@@ -19500,10 +19512,6 @@ ab %2</translation>
         <translation>Log-Kürzungen: %1.</translation>
     </message>
     <message>
-        <source>The slowest reply to a client took %1.</source>
-        <translation>Die langsamste Antwort an einen Client brauchte %1.</translation>
-    </message>
-    <message>
         <source>No leader has been elected in this run yet.</source>
         <translation>In diesem Lauf wurde noch kein Leader gewählt.</translation>
     </message>
@@ -19531,6 +19539,10 @@ ab %2</translation>
         <source>unknown</source>
         <comment>a number</comment>
         <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>The slowest accepted request took %1.</source>
+        <translation>Die langsamste angenommene Anfrage dauerte %1.</translation>
     </message>
 </context>
 </TS>

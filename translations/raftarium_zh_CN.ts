@@ -3168,6 +3168,10 @@ The file may have been moved or changed since the import.</source>
         <source>The tour needs one of Raftarium&apos;s own clusters (Ctrl+N).</source>
         <translation>导览需要使用 Raftarium 自己的集群（Ctrl+N）。</translation>
     </message>
+    <message>
+        <source>End the comparison first.</source>
+        <translation>请先结束比较。</translation>
+    </message>
 </context>
 <context>
     <name>app::Workspaces</name>
@@ -7472,6 +7476,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>Gives the recorded inputs to fresh nodes and reports the first difference. The exit code is 1 if they behave differently, and 2 if replay is impossible. Use - to read standard input.</source>
         <translation>将记录的输入交给全新节点，并报告第一处差异。行为不同时退出码为 1，无法重放时为 2。用 - 读取标准输入。</translation>
     </message>
+    <message>
+        <source>to combine the recordings of a cluster&apos;s members, run “raftarium-cli trace merge” first</source>
+        <translation>要合并集群各成员的运行记录，请先运行“raftarium-cli trace merge”</translation>
+    </message>
 </context>
 <context>
     <name>cli::values</name>
@@ -8700,6 +8708,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>there are no recordings to merge</source>
         <translation>没有可合并的运行记录</translation>
+    </message>
+    <message>
+        <source>No reply yet</source>
+        <translation>尚无回复</translation>
     </message>
 </context>
 <context>
@@ -19432,10 +19444,6 @@ since %2</source>
         <translation>日志截断：%1。</translation>
     </message>
     <message>
-        <source>The slowest reply to a client took %1.</source>
-        <translation>最慢的一次客户端响应耗时 %1。</translation>
-    </message>
-    <message>
         <source>%1 has entry %2, and there is no record that it replaced another entry.</source>
         <translation>%1 有条目 %2，没有记录表明它取代过其他条目。</translation>
     </message>
@@ -19483,6 +19491,10 @@ since %2</source>
         <source>unknown</source>
         <comment>a number</comment>
         <translation>未知</translation>
+    </message>
+    <message>
+        <source>The slowest accepted request took %1.</source>
+        <translation>最慢的已接受请求耗时 %1。</translation>
     </message>
 </context>
 </TS>

@@ -30,10 +30,7 @@ void print(const QString& text) { console::print(text); }
 int outputError() { return console::outputError(); }
 
 Terminal::Terminal(Style style, bool verbose, const raft::trace::TraceStore* run)
-    : m_style(style), m_verbose(verbose), m_narrator([this](raft::PacketId id) { return packet(id); }, [run] { return run; }, [this](FaultId id, std::uint64_t) {
-          const auto found = m_faults.find(id);
-          return found == m_faults.end() ? std::nullopt : std::optional(found->second);
-      })
+    : m_style(style), m_verbose(verbose), m_narrator(run)
 {
     std::setvbuf(stdout, nullptr, _IOLBF, 1U << 16U);
 }
@@ -55,30 +52,6 @@ void Terminal::line(const QString& text)
         print(console::oneLine(text) + QLatin1Char('\n'));
 }
 
-void Terminal::remember(const Event& event)
-{
-    if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
-        m_packets.emplace(sent->id, ui::KnownPacket{event.node, std::make_shared<const raft::Message>(sent->msg)});
-    } else if (const auto* copied = std::get_if<PacketDuplicated>(&event.body)) {
-        if (copied->from && copied->msg)
-            m_packets.emplace(copied->copy, ui::KnownPacket{*copied->from, std::make_shared<const raft::Message>(*copied->msg)});
-        else if (const auto original = m_packets.find(copied->id); original != m_packets.end())
-            m_packets.emplace(copied->copy, original->second);
-    } else if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
-        m_faults.insert_or_assign(began->id, began->fault);
-    }
-}
-
-void Terminal::forget(const Event& event)
-{
-    if (const auto* delivered = std::get_if<PacketDelivered>(&event.body))
-        m_packets.erase(delivered->id);
-    else if (const auto* lost = std::get_if<PacketLost>(&event.body))
-        m_packets.erase(lost->id);
-    else if (const auto* healed = std::get_if<FaultHealed>(&event.body))
-        m_faults.erase(healed->id);
-}
-
 bool Terminal::isShown(const Event& event) const
 {
     if (m_verbose)
@@ -89,20 +62,14 @@ bool Terminal::isShown(const Event& event) const
            && m_narrator.categoryOf(event) != ui::Category::Heartbeats;
 }
 
-ui::KnownPacket Terminal::packet(raft::PacketId id) const
-{
-    const auto found = m_packets.find(id);
-    return found == m_packets.end() ? ui::KnownPacket{} : found->second;
-}
-
 void Terminal::tell(const Event& event)
 {
-    remember(event);
+    m_narrator.remember(event);
     if (!isJson())
         narrate(event);
     else if (isShown(event))
         console::printJson(toJsonLine(event) + '\n');
-    forget(event);
+    m_narrator.forget(event);
 }
 
 void Terminal::narrate(const Event& event)
@@ -111,7 +78,7 @@ void Terminal::narrate(const Event& event)
     summarizeRepeats(m_repeats.advance(event));
     if (!isShown(event))
         return;
-    const auto series = m_verbose ? std::nullopt : m_repeats.add(event, [this](raft::PacketId id) { return packet(id); });
+    const auto series = m_verbose ? std::nullopt : m_repeats.add(event, [this](raft::PacketId id) { return m_narrator.packet(id); });
     if (series && series->repeats > 0)
         return;
     const auto* violated = std::get_if<Violated>(&event.body);

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/types.h"
-#include "ui/narration/narrator.h"
 #include "ui/narration/repeats.h"
+#include "ui/narration/streamnarrator.h"
 
 #include <QString>
 
@@ -32,10 +32,7 @@ public:
     static void problem(const QString& text); // to standard error
 
 private:
-    void remember(const raft::trace::Event& event);
-    void forget(const raft::trace::Event& event);
     bool isShown(const raft::trace::Event& event) const;
-    ui::KnownPacket packet(raft::PacketId id) const;
     void narrate(const raft::trace::Event& event);
     void summarizeRepeats(const std::vector<ui::Repeats::Series>& ended);
 
@@ -49,9 +46,7 @@ private:
 
     Style m_style;
     bool m_verbose;
-    ui::Narrator m_narrator;
-    std::unordered_map<raft::PacketId, ui::KnownPacket> m_packets; // those in flight
-    std::unordered_map<raft::trace::FaultId, raft::trace::Fault> m_faults; // those that act
+    ui::StreamNarrator m_narrator;
     ui::Repeats m_repeats;
     std::unordered_map<std::uint64_t, Row> m_firstRows; // of the open series, by event number
     raft::Time m_now{};

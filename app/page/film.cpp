@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/jsonlines.h"
+#include "raftcore/trace/leadership.h"
 #include "raftcore/trace/store.h"
 #include "ui/narration/narrator.h"
 #include "ui/narration/text.h"
@@ -92,7 +93,7 @@ public:
                       ? ui::KnownPacket()
                       : ui::KnownPacket{found->second.from, found->second.msg};
               },
-              [&run] { return &run; }, ui::faultsOf(run))
+              [&run] { return &run; })
     {
         textOf({}); // so that 0 means no text
         for (const auto& packet : m_state.inFlight)
@@ -139,7 +140,7 @@ public:
         m_touched.clear();
         if (std::exchange(m_faultsChanged, false))
             shootFaults();
-        const NodeState* leader = m_state.leader();
+        const NodeState* leader = leaderInForce(m_state);
         m_summary.set(
             frame(),
             {leader != nullptr ? placeOf(leader->id) : -1, ifKnown(Known::Terms, m_state.highestTerm.value()),

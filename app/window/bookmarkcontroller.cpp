@@ -3,6 +3,7 @@
 
 #include "ui/dialogs/bookmarksdialog.h"
 #include "ui/narration/narrator.h"
+#include "ui/session/labels.h"
 #include "ui/session/session.h"
 
 #include <QInputDialog>
@@ -18,7 +19,7 @@ void BookmarkController::add()
     QString name = tr("Bookmark %1").arg(m_session.bookmarks().list().size() + 1);
     raft::trace::Event event;
     if (n > 0 && m_session.trace()->read(n, event)) {
-        const ui::Story story = ui::Narrator({}, [this] { return m_session.trace().get(); }).tell(event);
+        const ui::Story story = ui::narratorFor(*m_session.trace(), m_session.index()).tell(event);
         constexpr int longest = 60;
         const QString told = tr("%1 %2", "who, what").arg(story.subject, story.sentence);
         if (story.weight != ui::Weight::Detail && told.size() <= longest)

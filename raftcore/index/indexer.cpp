@@ -39,7 +39,7 @@ public:
         m_milestone = Milestone::None;
         if (m_counted.events == 1 || !isRoutine(event))
             extendTimeline(event);
-        std::visit([&](const auto& body) { take(event, body); }, event.body);
+        visitSealed([&](const auto& body) { take(event, body); }, event.body);
     }
 
 private:
@@ -58,6 +58,7 @@ private:
         Time at{};
         std::optional<ReadMode> mode;
         ClientOp op = ClientOp::Append;
+        bool isWaiting = false; // its latest attempt has no reply
     };
     struct Route {
         std::size_t from = 0, to = 0;
@@ -319,7 +320,10 @@ private:
         if (!leads())
             return;
         // A new leader may commit again what others have committed.
-        m_samples.committed.add(m_now, 0, distance(std::max({commit.from, m_committed, m_held}), commit.to));
+        const std::uint64_t fresh = distance(std::max({commit.from, m_committed, m_held}), commit.to);
+        m_samples.committed.add(m_now, 0, fresh);
+        if (auto& marks = m_timeline.m_committed; fresh > 0)
+            marks.push_back({m_counted.events, fresh + (marks.empty() ? 0 : marks.back().total)});
         m_committed = std::max(m_committed, commit.to);
         for (auto& open = node().uncommitted; !open.empty() && open.front().first <= commit.to;
              open.pop_front())
@@ -379,23 +383,28 @@ private:
     void count(const Requested& request)
     {
         ++m_counted.requests;
-        m_asked.try_emplace({request.client, request.serial}, Asked{m_now, request.mode, request.op});
+        const Asked first{m_now, request.mode, request.op};
+        Asked& asked = m_asked.try_emplace({request.client, request.serial}, first).first->second;
+        m_counted.unanswered += std::exchange(asked.isWaiting, true) ? 0U : 1U;
         std::uint64_t& newest = m_newest[request.client];
         m_counted.retries += request.serial <= newest ? 1U : 0U;
         newest = std::max(newest, request.serial);
     }
     void count(const Responded& response)
     {
+        auto open = m_asked.extract({response.client, response.serial});
+        m_counted.unanswered -= open && std::exchange(open.mapped().isWaiting, false) ? 1U : 0U;
         if (response.outcome == Outcome::Unknown) { // the client may retry it
+            m_asked.insert(std::move(open));
             ++m_counted.unknown;
             return;
         }
         ++(response.outcome == Outcome::Ok ? m_counted.ok : m_counted.refused);
-        const auto open = m_asked.extract({response.client, response.serial});
         if (!open || response.outcome != Outcome::Ok)
             return;
         const Asked& asked = open.mapped();
         m_samples.requests.add(m_now, m_now - asked.at);
+        m_timeline.m_replies.push_back({m_counted.events, m_now - asked.at});
         m_counted.sessionsOpened += asked.op == ClientOp::Register ? 1U : 0U;
         m_counted.sessionsClosed += asked.op == ClientOp::Close ? 1U : 0U;
         if (asked.mode)

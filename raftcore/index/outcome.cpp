@@ -75,6 +75,7 @@ std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safet
     count("ok", ErrorText::tr("Requests accepted"), clients, all.ok);
     count("refused", ErrorText::tr("Requests rejected"), clients, all.refused);
     count("unknown", ErrorText::tr("Outcome unknown"), clients, all.unknown);
+    count("unanswered", ErrorText::tr("No reply yet"), clients, clients ? all.unanswered : 0);
     latency("commitLatencyP50Us", ErrorText::tr("Commit latency, p50"), appends, all.commitLatency, 50);
     latency("commitLatencyP99Us", ErrorText::tr("Commit latency, p99"), appends, all.commitLatency, 99);
     latency("requestLatencyP50Us", ErrorText::tr("Request latency, p50"), clients, all.requestLatency, 50);

@@ -69,6 +69,7 @@ struct Statistics {
     Durations requestLatency;    // of those answered ok
     std::uint64_t requests = 0, ok = 0, refused = 0, unknown = 0;
     std::uint64_t retries = 0;               // of those requests: asked again under the same number
+    std::uint64_t unanswered = 0;            // requests whose latest attempt has no reply yet
     std::map<ReadMode, std::uint64_t> reads; // answered ok, by how they were kept from being stale
     std::uint64_t duplicates =
         0; // entries that the session table answered, at the node that applied them first

@@ -43,6 +43,13 @@ bool stopsPackets(const Fault& what, const NodeId& from, const NodeId& to)
     return cuts(what, from, to) || holds(what, from, to);
 }
 
+template <class Marks>
+auto firstMarkAfter(const Marks& marks, std::uint64_t n)
+{
+    return std::partition_point(marks.begin(), marks.end(),
+                                [n](const auto& mark) { return mark.event <= n; });
+}
+
 } // namespace
 
 void Timeline::addNode(const NodeId& node, Standing standing, const Configuration& configuration)
@@ -68,10 +75,35 @@ Term Timeline::termAfter(std::size_t row, std::uint64_t n) const
     return after == terms.begin() ? Term() : std::prev(after)->second;
 }
 
+Index Timeline::highestCommitAt(Time time) const
+{
+    const auto after = std::partition_point(m_commits.begin(), m_commits.end(),
+                                            [time](const CommitMark& mark) { return mark.at <= time; });
+    return after == m_commits.begin() ? Index() : std::prev(after)->index;
+}
+
+std::uint64_t Timeline::committedUpTo(std::uint64_t n) const
+{
+    const auto after = firstMarkAfter(m_committed, n);
+    return after == m_committed.begin() ? 0 : std::prev(after)->total;
+}
+
+std::optional<ReplyMark> Timeline::slowestReply(std::uint64_t from, std::uint64_t to) const
+{
+    std::optional<ReplyMark> slowest;
+    for (auto reply = firstMarkAfter(m_replies, from - 1); reply != m_replies.end() && reply->event <= to;
+         ++reply) {
+        if (!slowest || reply->took > slowest->took)
+            slowest = *reply;
+    }
+    return slowest;
+}
+
 const FaultSpan* Timeline::fault(FaultId id, std::uint64_t n) const
 {
-    const auto found = std::find_if(m_faults.rbegin(), m_faults.rend(),
-                                    [&](const FaultSpan& span) { return span.id == id && span.began <= n; });
+    const auto found = std::find_if(m_faults.rbegin(), m_faults.rend(), [&](const FaultSpan& span) {
+        return (span.id == id || (span.repeat && span.repeat->id == id)) && span.began <= n;
+    });
     return found == m_faults.rend() ? nullptr : &*found;
 }
 
@@ -189,7 +221,7 @@ void Timeline::begin(const FaultBegan& began, const Event& event)
         ++lane;
     heal(began.id, event); // the same id again replaces it
     m_acting[began.id] = m_faults.size();
-    m_faults.push_back({began.id, began.fault, event.t, std::nullopt, lane, event.n, 0});
+    m_faults.push_back({began.id, began.fault, event.t, std::nullopt, lane, event.n, 0, began.repeat});
     m_lanes = std::max(m_lanes, lane + 1);
     updateCommitter(event.t);
 }

@@ -42,6 +42,9 @@ struct FaultSpan {
     std::optional<Time> to;              // none: it still acts
     int lane = 0;                        // so that faults at the same time lie one under the other
     std::uint64_t began = 0, healed = 0; // the events; 0 = not healed
+    std::optional<trace::Repeat> repeat{};
+
+    bool actsAt(std::uint64_t n) const { return began <= n && (healed == 0 || n < healed); }
 };
 
 struct ElectionMark {
@@ -65,6 +68,16 @@ struct CommitMark { // the highest commit index of the cluster has grown
     friend bool operator==(const CommitMark&, const CommitMark&) = default;
 };
 
+struct CommittedMark { // a leader has committed entries that no one had committed before
+    std::uint64_t event = 0;
+    std::uint64_t total = 0; // in this run so far
+};
+
+struct ReplyMark { // a request was accepted
+    std::uint64_t event = 0;
+    Duration took{}; // since its first attempt
+};
+
 // The roles, elections, commits and faults of a run.
 class Timeline {
 public:
@@ -84,9 +97,13 @@ public:
     const trace::SpilledList<CommitMark>& commits() const { return m_commits; }
     Term highestTerm() const { return m_highestTerm; }
     Index highestCommit() const { return m_commits.empty() ? Index() : m_commits.back().index; }
+    Index highestCommitAt(Time time) const;
+    std::uint64_t committedUpTo(std::uint64_t n) const; // entries, as the statistics count them
+    std::optional<ReplyMark> slowestReply(std::uint64_t from, std::uint64_t to) const; // among these events
 
     const std::vector<FaultSpan>& faults() const { return m_faults; } // in the order of their beginnings
-    const FaultSpan* fault(trace::FaultId id, std::uint64_t n) const; // the latest one up to event n, or null
+    // The latest one up to event n, or null. The id of a repetition finds its latest round.
+    const FaultSpan* fault(trace::FaultId id, std::uint64_t n) const;
     int lanes() const { return m_lanes; } // that the faults need; at most mostLanes
     const std::vector<ViolationMark>& violations() const { return m_violations; }
 
@@ -120,6 +137,8 @@ private:
     std::vector<ElectionMark> m_elections;
     std::vector<ViolationMark> m_violations;
     trace::SpilledList<CommitMark> m_commits;
+    trace::SpilledList<CommittedMark> m_committed;
+    trace::SpilledList<ReplyMark> m_replies;
     Term m_highestTerm;
     int m_lanes = 1;
 };

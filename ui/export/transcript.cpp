@@ -2,16 +2,14 @@
 #include "ui/export/transcript.h"
 
 #include "raftcore/files/terminaltext.h"
-#include "ui/narration/narrator.h"
 #include "ui/narration/rules.h"
+#include "ui/narration/streamnarrator.h"
 #include "ui/narration/text.h"
 
 #include <QIODevice>
 #include <QLocale>
 
 #include <algorithm>
-#include <unordered_map>
-
 namespace ui::exports {
 
 using namespace raft::trace;
@@ -20,36 +18,6 @@ namespace {
 
 constexpr std::uint64_t eventsAReport = 4'096;
 constexpr qsizetype timeWidth = 14, subjectWidth = 9;
-
-// Of the packets that are on their way: who sent them, and what they carry.
-class Packets {
-public:
-    void note(const Event& event)
-    {
-        if (const auto* sent = std::get_if<PacketSent>(&event.body))
-            m_known[sent->id] = {event.node, std::make_shared<const raft::Message>(sent->msg)};
-        else if (const auto* copy = std::get_if<PacketDuplicated>(&event.body))
-            m_known[copy->copy] = copy->from && copy->msg ? KnownPacket{*copy->from, std::make_shared<const raft::Message>(*copy->msg)} : find(copy->id);
-    }
-    void forget(const Event& event) // it has ended, and was told
-    {
-        if (m_known.size() < most)
-            return;
-        if (const auto* lost = std::get_if<PacketLost>(&event.body))
-            m_known.erase(lost->id);
-        else if (const auto* delivered = std::get_if<PacketDelivered>(&event.body))
-            m_known.erase(delivered->id);
-    }
-    KnownPacket find(raft::PacketId id) const
-    {
-        const auto found = m_known.find(id);
-        return found == m_known.end() ? KnownPacket{} : found->second;
-    }
-
-private:
-    static constexpr std::size_t most = 50'000; // what a delivered packet did is told after it
-    std::unordered_map<raft::PacketId, KnownPacket> m_known;
-};
 
 bool isMerelyTraffic(const Event& event)
 {
@@ -131,19 +99,18 @@ raft::Result<std::uint64_t> Transcript::write(QIODevice& out, const TraceStore& 
     }
     const auto put = [&out](const QString& text) { return out.write(raft::files::printable(text.toStdString()).c_str()) >= 0; };
     bool isFine = put(head);
-    Packets packets;
-    const Narrator narrator([&packets](raft::PacketId id) { return packets.find(id); }, [&run] { return &run; });
+    StreamNarrator narrator(&run);
     std::uint64_t told = 0;
     bool isCancelled = false;
     run.forEach(1, size, [&](const Event& event) {
         if (event.t > options.to)
             return false;
-        packets.note(event);
+        narrator.remember(event);
         if (event.t >= options.from && isTold(event, narrator, options.depth)) {
             isFine = isFine && put(lineOf(event, narrator.tell(event), options.markdown));
             ++told;
         }
-        packets.forget(event);
+        narrator.forget(event);
         if (event.n % eventsAReport == 0 && progress && !progress(static_cast<double>(event.n) / static_cast<double>(size)))
             isCancelled = true;
         return isFine && !isCancelled;

@@ -8,6 +8,7 @@
 #include "ui/narration/narrator.h"
 #include "ui/narration/rules.h"
 #include "ui/narration/text.h"
+#include "ui/session/labels.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -284,21 +285,13 @@ Facts factsOfPacketRef(const PacketRef& ref, const ClusterState& state)
     return facts;
 }
 
-Facts factsOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore* store)
+Facts factsOfEvent(const EventRef& ref, const TraceStore* store, const raft::index::RunIndex* run)
 {
     Facts facts;
     Event event;
     if (!store || !store->read(ref.n, event))
         return facts;
-    const Narrator narrator([&state](PacketId id) -> KnownPacket {
-        if (const auto found = state.inFlight.find(id); found != state.inFlight.end())
-            return {found->second.from, found->second.msg};
-        for (const EndedPacket& ended : state.ended) {
-            if (ended.packet.id == id)
-                return {ended.packet.from, ended.packet.msg};
-        }
-        return {};
-    }, [store] { return store; });
+    const Narrator narrator = narratorFor(*store, *run);
     const Story story = narrator.tell(event);
     facts.title = Tr::tr("Event %1").arg(text::of(ref.n));
     facts.subtitle = text::clock(event.t);
@@ -333,7 +326,7 @@ Section deedsOf(const ActiveFault& fault, const FaultTally::Counts& counts)
         return counts.isComplete ? text::of(n) : Tr::tr("at least %1, still counting").arg(text::of(n));
     };
     Section section{Tr::tr("EFFECTS"), {}};
-    std::visit(Overloaded{
+    visitSealed(Overloaded{
                    [&](const fault::Cut&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
                    [&](const fault::Partition&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
                    [&](const fault::Loss&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
@@ -352,7 +345,7 @@ Section deedsOf(const ActiveFault& fault, const FaultTally::Counts& counts)
     return section;
 }
 
-Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead, const TraceStore* store, FaultTally* tally)
+Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead, const TraceStore* store, FaultTally* tally, const raft::index::RunIndex* run)
 {
     Facts facts;
     facts.title = Tr::tr("Fault %1").arg(ref.fault);
@@ -371,7 +364,7 @@ Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead
     if (fault->repeat)
         facts.sections.back().facts.push_back({Tr::tr("repeats every"), text::duration(fault->repeat->every)});
     if (store && tally) {
-        const FaultTally::Counts& counts = tally->count(*fault, *store, state.n);
+        const FaultTally::Counts& counts = tally->count(*fault, *store, *run, state.n);
         facts.sections.push_back(deedsOf(*fault, counts));
         facts.isUnfinished = !counts.isComplete;
     }
@@ -467,8 +460,11 @@ Facts factsOfNode(const NodeState& node, const ClusterState& state, Time playhea
     return facts;
 }
 
-Facts factsOf(const Subject& subject, const ClusterState& state, Time playhead, const TraceStore* store, FaultTally* tally)
+Facts factsOf(const Subject& subject, const ClusterState& state, Time playhead, const TraceStore* store, FaultTally* tally, const raft::index::RunIndex* run)
 {
+    std::optional<raft::index::RunIndex> own;
+    if (store && !run && (std::holds_alternative<EventRef>(subject) || std::holds_alternative<FaultRef>(subject)))
+        run = &own.emplace(indexOf(*store));
     const bool knowsDisks = !store || store->header().knows(Known::Disks);
     const auto ofNode = [&](const NodeId& id) {
         const NodeState* node = state.node(id);
@@ -482,8 +478,8 @@ Facts factsOf(const Subject& subject, const ClusterState& state, Time playhead, 
                           [&](const EntryRef& r) { return factsOfEntry(r, state, knowsDisks); },
                           [&](const PacketRef& r) { return factsOfPacketRef(r, state); },
                           [&](const LinkRef& r) { return factsOfLink(r, state); },
-                          [&](const EventRef& r) { return factsOfEvent(r, state, store); },
-                          [&](const FaultRef& r) { return factsOfFault(r, state, playhead, store, tally); },
+                          [&](const EventRef& r) { return factsOfEvent(r, store, run); },
+                          [&](const FaultRef& r) { return factsOfFault(r, state, playhead, store, tally, run); },
                       },
                       subject);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/index/runindex.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/store.h"
 #include "ui/session/selection.h"
@@ -42,7 +43,7 @@ class FaultTally;
 
 // Without a tally nothing is said of what a fault has done.
 Facts factsOf(const Subject& subject, const raft::trace::ClusterState& state, raft::Time playhead, const raft::trace::TraceStore* store,
-              FaultTally* tally = nullptr);
+              FaultTally* tally = nullptr, const raft::index::RunIndex* run = nullptr); // without an index, it makes one
 Section proofOf(const raft::trace::Violated& violated, const raft::trace::TraceStore& store);
 Facts factsOfNode(const raft::trace::NodeState& node, const raft::trace::ClusterState& state, raft::Time playhead);
 

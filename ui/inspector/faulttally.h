@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/index/runindex.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/store.h"
-
-#include <unordered_map>
 
 namespace ui::inspector {
 
@@ -21,19 +20,14 @@ public:
     };
 
     // Goes on from where it stood for the same fault; begins anew for another one, and when it is asked about earlier.
-    const Counts& count(const raft::trace::ActiveFault& fault, const raft::trace::TraceStore& store, std::uint64_t upTo);
+    const Counts& count(const raft::trace::ActiveFault& fault, const raft::trace::TraceStore& store, const raft::index::RunIndex& run, std::uint64_t upTo);
 
 private:
-    struct Way {
-        raft::NodeId from, to;
-    };
-
-    void take(const raft::trace::Fault& fault, const raft::trace::Event& event, bool acts);
+    void take(const raft::trace::Fault& fault, const raft::trace::Event& event, const raft::index::RunIndex& run);
 
     const raft::trace::TraceStore* m_store = nullptr;
     std::uint64_t m_event = 0; // that began the fault
     std::uint64_t m_counted = 0;
-    std::unordered_map<raft::PacketId, Way> m_ways; // of the packets in flight
     Counts m_counts;
 };
 

@@ -50,7 +50,7 @@ void InspectorView::refresh(bool anew)
     if (!anew && subject == m_shown && std::holds_alternative<EventRef>(subject) && (m_session.isFollowing() || now == m_toldAt))
         return;
     m_toldAt = now;
-    inspector::Facts facts = inspector::factsOf(subject, m_session.state(), m_session.playhead(), m_session.trace().get(), &m_tally);
+    inspector::Facts facts = inspector::factsOf(subject, m_session.state(), m_session.playhead(), m_session.trace().get(), &m_tally, &m_session.index());
     addOutsideFacts(subject, facts);
     if (facts.isUnfinished)
         QTimer::singleShot(0, this, [this] { refresh(false); }); // counts on when the window has had its turn

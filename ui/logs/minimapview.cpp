@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/minimapview.h"
 
+#include "raftcore/index/runindex.h"
 #include "ui/logs/logsgeometry.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
@@ -23,8 +24,6 @@ namespace {
 
 constexpr double edge = 3;   // above and below the lanes, for the frame around what is seen
 constexpr double narrowestFrame = 7;
-constexpr std::uint64_t lookBack = 1'000; // events at a time, on the way back to a commit
-constexpr int mostLooks = 40;
 
 } // namespace
 
@@ -35,7 +34,6 @@ MinimapView::MinimapView(Session& session, ThemeManager& themes, QWidget* parent
     connect(&m_session.bookmarks(), &Bookmarks::changed, this, qOverload<>(&QWidget::update));
     connect(&m_session, &Session::opened, this, [this] {
         m_map = {};
-        m_bookmarks.clear();
     });
     retranslate();
 }
@@ -127,7 +125,7 @@ void MinimapView::drawBookmarks(QPainter& painter)
     const Theme& theme = m_themes.theme();
     const double wide = theme.scaled(6), high = theme.scaled(6);
     for (const Bookmark& bookmark : m_session.bookmarks().list()) {
-        const Index index = committedAt(bookmark.event);
+        const Index index = m_session.index().timeline().highestCommitAt(bookmark.at);
         if (index.isZero() || index > logs::lastIndexOf(m_session.state()))
             continue;
         const double x = std::floor(m_map.xOf(index.next())) + 0.5;
@@ -153,26 +151,6 @@ void MinimapView::drawSeen(QPainter& painter) const
     painter.setBrush(theme.color(ColorRole::Text, 0.1));
     painter.setPen(QPen(theme.color(hasFocus() ? ColorRole::Focus : ColorRole::Text), hasFocus() ? 2 : 1.4));
     painter.drawRoundedRect(frame.adjusted(1, 1, -1, -1), 3, 3);
-}
-
-Index MinimapView::committedAt(std::uint64_t event)
-{
-    const auto known = m_bookmarks.find(event);
-    if (known != m_bookmarks.end())
-        return known->second;
-    Index committed;
-    std::uint64_t end = event;
-    for (int look = 0; look < mostLooks && end > 0 && committed.isZero() && m_session.trace(); ++look) {
-        const std::uint64_t from = end > lookBack ? end - lookBack + 1 : 1;
-        m_session.trace()->forEach(from, end, [&](const raft::trace::Event& each) {
-            if (const auto* commit = std::get_if<raft::CommitAdvanced>(&each.body))
-                committed = std::max(committed, commit->to);
-            return true;
-        });
-        end = from - 1;
-    }
-    m_bookmarks.emplace(event, committed);
-    return committed;
 }
 
 // ------------------------------------------------------------ pointer and keys

@@ -53,13 +53,11 @@ private:
     void drawLane(QPainter& painter, const logs::Minimap::Lane& lane, double top, double height) const;
     void drawBookmarks(QPainter& painter);
     void drawSeen(QPainter& painter) const;
-    raft::Index committedAt(std::uint64_t event); // how far the logs were when a bookmark was set
 
     Session& m_session;
     ThemeManager& m_themes;
     logs::Minimap m_map;
     Seen m_seen;
-    std::map<std::uint64_t, raft::Index> m_bookmarks; // by event
 };
 
 } // namespace ui

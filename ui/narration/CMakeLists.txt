@@ -28,4 +28,5 @@ raftarium_library(ui_narration
     text.h
     timing.cpp
     timing.h
+    streamnarrator.cpp streamnarrator.h
   LINK raftcore_trace Qt6::Core)

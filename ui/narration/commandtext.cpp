@@ -56,7 +56,11 @@ public:
             return known;
         return QString::fromStdString(toString(PacketId{value<std::uint64_t>("packet"), static_cast<std::uint8_t>(value<std::uint64_t>("copies"))}));
     }
-    std::optional<trace::Fault> healed() const { return m_run ? faultsOf(*m_run)(value<trace::FaultId>("id"), m_n) : std::nullopt; }
+    std::optional<trace::Fault> healed() const
+    {
+        const auto began = m_run ? faultsOf(*m_run)(value<trace::FaultId>("id"), m_n) : std::nullopt;
+        return began ? std::optional(began->fault) : std::nullopt;
+    }
     // Whom a client asks, where somebody was named.
     QString at(const QString& words) const { return node().isEmpty() ? words : Narrator::tr("%1 at %2", "what you do, at a node").arg(words, name()); }
 

@@ -126,7 +126,7 @@ QString Narrator::crashPoint(std::string_view point)
 QString Narrator::fault(const trace::Fault& fault)
 {
     namespace f = trace::fault;
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [](const f::Cut& x) {
                 return x.from.empty() || x.to.empty() ? tr("all packets dropped %1").arg(links(x.from, x.to)) : tr("%1 → %2 cut", "links from … to …").arg(listed(x.from), listed(x.to));
@@ -191,7 +191,7 @@ QString Narrator::fault(const trace::Fault& fault)
 QString Narrator::deed(const trace::Fault& fault)
 {
     namespace f = trace::fault;
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [](const f::Cut& x) {
                 return x.from.empty() || x.to.empty() ? tr("drop all packets %1", "you …").arg(links(x.from, x.to))
@@ -254,7 +254,7 @@ QString Narrator::deed(const trace::Fault& fault)
 QString Narrator::mending(const trace::Fault& fault)
 {
     namespace f = trace::fault;
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [](const f::Cut& x) {
                 return x.from.empty() || x.to.empty() ? tr("restore traffic %1", "you …").arg(links(x.from, x.to))
@@ -279,11 +279,11 @@ FaultLookup faultsOf(const trace::TraceStore& run)
 {
     return [&run](trace::FaultId id, std::uint64_t healed) {
         constexpr std::uint64_t stretch = 4'096;
-        std::optional<trace::Fault> found;
+        std::optional<trace::FaultBegan> found;
         for (std::uint64_t end = healed; end > 1 && !found; end = end > stretch ? end - stretch : 1) {
             run.forEach(end > stretch ? end - stretch : 1, end - 1, [&](const trace::Event& event) {
                 if (const auto* began = std::get_if<trace::FaultBegan>(&event.body); began && (began->id == id || (began->repeat && began->repeat->id == id)))
-                    found = began->fault;
+                    found = *began;
                 return true;
             });
         }

@@ -83,7 +83,7 @@ KnownPacket Narrator::packet(PacketId id) const
     return m_packets ? m_packets(id) : KnownPacket{};
 }
 
-std::optional<Fault> Narrator::healed(FaultId id, std::uint64_t by) const
+std::optional<FaultBegan> Narrator::healed(FaultId id, std::uint64_t by) const
 {
     if (m_faults)
         return m_faults(id, by);
@@ -131,7 +131,7 @@ std::optional<Counted> Narrator::counted(const Event& commit) const
 Category Narrator::categoryOf(const Event& event) const
 {
     const auto ofPacket = [this](PacketId id) { return ui::categoryOf(packet(id).msg.get()); };
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [](const Started&) { return Category::Faults; },
             [](const Loaded&) { return Category::Disks; },
@@ -204,7 +204,7 @@ bool lastedAnInstant(const Event& healed, const TraceStore* trace)
 Weight Narrator::weightOf(const Event& event) const
 {
     const auto headlineIf = [](bool yes) { return yes ? Weight::Headline : Weight::Normal; };
-    return std::visit(
+    return visitSealed(
         Overloaded{
             [](const Started&) { return Weight::Headline; },
             [](const Stopped&) { return Weight::Headline; },

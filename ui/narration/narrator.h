@@ -49,8 +49,8 @@ struct Counted {
     bool isOlder() const { return term != own; }
 };
 
-// What a fault was that is healed by event `healed`; none when that is not known.
-using FaultLookup = std::function<std::optional<raft::trace::Fault>(raft::trace::FaultId id, std::uint64_t healed)>;
+// The beginning of the fault that event `healed` heals, or of the latest round of a repetition; none if unknown.
+using FaultLookup = std::function<std::optional<raft::trace::FaultBegan>(raft::trace::FaultId id, std::uint64_t healed)>;
 FaultLookup faultsOf(const raft::trace::TraceStore& run); // looks back in it; the run must live as long
 
 // Makes sentences of events, in the reader's language. Holds no state: a sentence is made when it is shown.
@@ -65,6 +65,7 @@ public:
     Category categoryOf(const raft::trace::Event& event) const; // cheap: makes no sentence
     Weight weightOf(const raft::trace::Event& event) const;
     std::optional<Counted> counted(const raft::trace::Event& commit) const; // nothing where it is not known
+    KnownPacket packet(raft::PacketId id) const;
 
     static QString why(const raft::Why& why);          // a clause: "its log ends at (3, 7), the candidate's at (2, 9)"
     static QString section(const raft::Why& why);      // "§5.4.1", "dissertation §4.2.3"
@@ -88,8 +89,7 @@ public:
 
 private:
     friend class Teller; // makes the sentences
-    KnownPacket packet(raft::PacketId id) const;
-    std::optional<raft::trace::Fault> healed(raft::trace::FaultId id, std::uint64_t by) const;
+    std::optional<raft::trace::FaultBegan> healed(raft::trace::FaultId id, std::uint64_t by) const;
 
     PacketLookup m_packets;
     TraceLookup m_trace;

@@ -537,7 +537,7 @@ const Why* whyOf(const trace::EventBody& body)
 {
     if (const auto* reply = std::get_if<trace::Responded>(&body))
         return reply->why ? &*reply->why : nullptr;
-    return std::visit(
+    return visitSealed(
         [](const auto& event) -> const Why* {
             if constexpr (requires { static_cast<const Why*>(&event.why); })
                 return &event.why;
@@ -553,7 +553,7 @@ Info of(const trace::EventBody& body)
     if (reason == nullptr)
         return {};
     const Table table(&body, true);
-    Info info = std::visit(table, *reason);
+    Info info = visitSealed(table, *reason);
     if (table.isPreVote())
         info.citation = cite::dissertation("9.6");
     return info;
@@ -561,13 +561,13 @@ Info of(const trace::EventBody& body)
 
 Info of(const Why& reason)
 {
-    return std::visit(Table(nullptr, true), reason);
+    return visitSealed(Table(nullptr, true), reason);
 }
 
 std::optional<Line> lineOf(const trace::EventBody& body)
 {
     const Why* reason = whyOf(body);
-    return reason != nullptr ? std::visit(Table(&body, false), *reason).line : std::nullopt;
+    return reason != nullptr ? visitSealed(Table(&body, false), *reason).line : std::nullopt;
 }
 
 } // namespace ui::reasons

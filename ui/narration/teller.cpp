@@ -316,7 +316,7 @@ Story Narrator::tell(const Event& event) const
     Teller teller(*this, event, story);
     story.sentence = teller.withoutReason();
     if (story.sentence.isEmpty())
-        story.sentence = std::visit(teller, event.body);
+        story.sentence = visitSealed(teller, event.body);
     if (story.section.isEmpty())
         story.section = text::citation(story.citation);
     return story;

@@ -67,22 +67,6 @@ bool isLost(const TraceStore& run, std::uint64_t n, const NodeId& node)
     return false;
 }
 
-// The latest round of a repeating fault, if `id` is that of the round or of the repetition. Looks only so far back.
-std::optional<FaultBegan> roundOf(const TraceStore* run, FaultId id, std::uint64_t before)
-{
-    constexpr std::uint64_t furthest = 65'536; // events
-    std::optional<FaultBegan> found;
-    for (std::uint64_t reach = 256; run && before > 1 && !found && reach <= furthest; reach *= 16) {
-        run->forEach(before > reach ? before - reach : 1, before - 1, [&](const Event& event) {
-            const auto* began = std::get_if<FaultBegan>(&event.body);
-            if (began && (began->id == id || (began->repeat && began->repeat->id == id)))
-                found = *began;
-            return true;
-        });
-    }
-    return found && found->repeat ? found : std::nullopt;
-}
-
 // Only a person ends these.
 bool endsByHand(const Fault& fault)
 {
@@ -237,8 +221,8 @@ QString Teller::operator()(const FaultBegan& e)
     Event before;
     const bool isDown = std::holds_alternative<fault::Down>(e.fault) && store && m_event.n > 1 && store->read(m_event.n - 1, before);
     const auto* healed = isDown ? std::get_if<FaultHealed>(&before.body) : nullptr;
-    const std::optional<Fault> former = healed ? m_narrator.healed(healed->id, before.n) : std::nullopt;
-    if (former && std::holds_alternative<fault::CrashAt>(*former) && targetOf(*former) == targetOf(e.fault)) {
+    const std::optional<FaultBegan> former = healed ? m_narrator.healed(healed->id, before.n) : std::nullopt;
+    if (former && std::holds_alternative<fault::CrashAt>(former->fault) && targetOf(former->fault) == targetOf(e.fault)) {
         m_story.subject = text::of(std::get<fault::Down>(e.fault).node);
         return tr("reaches its crash point");
     }
@@ -256,13 +240,13 @@ QString Teller::operator()(const FaultBegan& e)
 
 QString Teller::operator()(const FaultHealed& e)
 {
-    const std::optional<FaultBegan> round = roundOf(run(), e.id, m_event.n);
-    if (round && round->id != e.id) {
+    const std::optional<FaultBegan> began = m_narrator.healed(e.id, m_event.n);
+    if (began && began->id != e.id) {
         m_story.subject = tr("a fault", "a fault ends: …");
-        return tr("stops repeating: %1", "a fault …; what it was").arg(Narrator::fault(round->fault));
+        return tr("stops repeating: %1", "a fault …; what it was").arg(Narrator::fault(began->fault));
     }
-    const std::optional<Fault> fault = m_narrator.healed(e.id, m_event.n);
-    if (!(fault && !round && endsByHand(*fault)) && !isCommanded(m_event, run())) {
+    const Fault* fault = began ? &began->fault : nullptr;
+    if (!(fault && !began->repeat && endsByHand(*fault)) && !isCommanded(m_event, run())) {
         m_story.subject = tr("a fault", "a fault ends: …");
         return fault ? tr("ends: %1", "a fault …; what it was").arg(Narrator::fault(*fault)) : tr("ends", "a fault …");
     }

@@ -17,4 +17,5 @@ raftarium_library(ui_session
     timemarks.h
     waypoints.cpp
     waypoints.h
+    blame.cpp blame.h
   LINK raftcore_cluster raftcore_index raftcore_trace raftcore_wire ui_narration Qt6::Core)

@@ -37,38 +37,38 @@ std::optional<MarkKind> ofRole(const raft::RoleChanged& role)
 std::optional<MarkKind> markOf(const Event& event)
 {
     using Result = std::optional<MarkKind>;
-    return std::visit(raft::Overloaded{
-                          [](const Started&) -> Result { return MarkKind::Started; },
-                          [](const Stopped&) -> Result { return MarkKind::Stopped; },
-                          [](const Paused&) -> Result { return MarkKind::Paused; },
-                          [](const Resumed&) -> Result { return MarkKind::Resumed; },
-                          [](const TimerFired& e) -> Result {
-                              return e.timer == raft::Timer::Election ? Result(MarkKind::Timeout)
-                                                                      : std::nullopt;
-                          },
-                          [](const raft::TermChanged&) -> Result { return MarkKind::NewTerm; },
-                          [](const raft::RoleChanged& e) -> Result { return ofRole(e); },
-                          [](const raft::VoteDecided& e) -> Result {
-                              return e.granted ? MarkKind::VoteGranted : MarkKind::VoteRefused;
-                          },
-                          [](const raft::EntryAppended&) -> Result { return MarkKind::Appended; },
-                          [](const raft::LogTruncated&) -> Result { return MarkKind::Truncated; },
-                          [](const raft::CommitAdvanced&) -> Result { return MarkKind::Committed; },
-                          [](const WriteDurable&) -> Result { return MarkKind::Durable; },
-                          [](const DiskError&) -> Result { return MarkKind::DiskTrouble; },
-                          [](const DiskChanged&) -> Result { return MarkKind::DiskTrouble; },
-                          [](const Requested&) -> Result { return MarkKind::Asked; },
-                          [](const Responded& e) -> Result {
-                              return e.outcome == Outcome::Ok ? MarkKind::Answered : MarkKind::Refused;
-                          },
-                          [](const raft::SnapshotNoted&) -> Result { return MarkKind::Snapshot; },
-                          [](const raft::ConfigurationTaken& e) -> Result {
-                              return e.index.isZero() ? std::nullopt : Result(MarkKind::Members);
-                          },
-                          [](const AdminGiven&) -> Result { return MarkKind::ByHand; },
-                          [](const auto&) -> Result { return std::nullopt; },
-                      },
-                      event.body);
+    return visitSealed(raft::Overloaded{
+                           [](const Started&) -> Result { return MarkKind::Started; },
+                           [](const Stopped&) -> Result { return MarkKind::Stopped; },
+                           [](const Paused&) -> Result { return MarkKind::Paused; },
+                           [](const Resumed&) -> Result { return MarkKind::Resumed; },
+                           [](const TimerFired& e) -> Result {
+                               return e.timer == raft::Timer::Election ? Result(MarkKind::Timeout)
+                                                                       : std::nullopt;
+                           },
+                           [](const raft::TermChanged&) -> Result { return MarkKind::NewTerm; },
+                           [](const raft::RoleChanged& e) -> Result { return ofRole(e); },
+                           [](const raft::VoteDecided& e) -> Result {
+                               return e.granted ? MarkKind::VoteGranted : MarkKind::VoteRefused;
+                           },
+                           [](const raft::EntryAppended&) -> Result { return MarkKind::Appended; },
+                           [](const raft::LogTruncated&) -> Result { return MarkKind::Truncated; },
+                           [](const raft::CommitAdvanced&) -> Result { return MarkKind::Committed; },
+                           [](const WriteDurable&) -> Result { return MarkKind::Durable; },
+                           [](const DiskError&) -> Result { return MarkKind::DiskTrouble; },
+                           [](const DiskChanged&) -> Result { return MarkKind::DiskTrouble; },
+                           [](const Requested&) -> Result { return MarkKind::Asked; },
+                           [](const Responded& e) -> Result {
+                               return e.outcome == Outcome::Ok ? MarkKind::Answered : MarkKind::Refused;
+                           },
+                           [](const raft::SnapshotNoted&) -> Result { return MarkKind::Snapshot; },
+                           [](const raft::ConfigurationTaken& e) -> Result {
+                               return e.index.isZero() ? std::nullopt : Result(MarkKind::Members);
+                           },
+                           [](const AdminGiven&) -> Result { return MarkKind::ByHand; },
+                           [](const auto&) -> Result { return std::nullopt; },
+                       },
+                       event.body);
 }
 
 std::optional<MarkKind> markOf(const raft::index::Label& label)
@@ -217,12 +217,13 @@ KnownPacket knownPacket(const TraceStore& trace, const RunIndex& run, raft::Pack
 
 Narrator narratorFor(const TraceStore& trace, const RunIndex& run)
 {
-    return Narrator([&trace, &run](raft::PacketId id) { return knownPacket(trace, run, id); },
-                    [&trace] { return &trace; },
-                    [&run](FaultId id, std::uint64_t healed) {
-                        const raft::index::FaultSpan* span = run.timeline().fault(id, healed);
-                        return span ? std::optional(span->fault) : std::nullopt;
-                    });
+    return Narrator(
+        [&trace, &run](raft::PacketId id) { return knownPacket(trace, run, id); },
+        [&trace] { return &trace; },
+        [&run](FaultId id, std::uint64_t healed) {
+            const raft::index::FaultSpan* span = run.timeline().fault(id, healed);
+            return span ? std::optional(FaultBegan{span->id, span->fault, span->repeat}) : std::nullopt;
+        });
 }
 
 } // namespace ui

@@ -38,7 +38,7 @@ QString rangeWords(Wait shortest, Wait longest)
 std::vector<const Suspect*> alikeCauses(const Diagnosis& diagnosis, const Suspect& cause)
 {
     const auto withoutNode = [](Fault fault) {
-        std::visit(
+        visitSealed(
             [](auto& kind) {
                 if constexpr (requires { kind.node; })
                     kind.node = {};

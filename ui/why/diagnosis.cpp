@@ -40,16 +40,16 @@ std::vector<Suspect> suspectsSince(const Evidence& evidence, std::uint64_t from)
         if (isRecovering(evidence, node))
             add(fault::Wipe{node.id}, 0);
     }
-    const Evidence::Events heals = evidence.all<FaultHealed>();
-    std::uint64_t end = heals.before(state.n + 1);
-    for (std::size_t i = 0; i < mostHealed && end > from; ++i, end = heals.before(end)) {
-        const auto healed = evidence.as<FaultHealed>(end);
-        const auto* span = healed ? evidence.run.timeline().fault(healed->id, end) : nullptr;
-        if (const auto began = span ? evidence.as<FaultBegan>(span->began) : std::nullopt) {
-            Suspect& suspect = add(began->fault, span->began);
-            suspect.repeat = began->repeat;
-            suspect.healed = end;
-        }
+    const auto& spans = evidence.run.timeline().faults();
+    const std::size_t enough = suspects.size() + mostHealed;
+    for (auto span = spans.rbegin(); span != spans.rend() && suspects.size() < enough + mostHealed; ++span) {
+        // The rounds of a flapping fault must leave room for other suspects.
+        if (span->healed <= from || span->healed > state.n
+            || (suspects.size() >= enough && isKnown(span->fault)))
+            continue;
+        Suspect& suspect = add(span->fault, span->began);
+        suspect.repeat = span->repeat;
+        suspect.healed = span->healed;
     }
     std::stable_sort(suspects.begin(), suspects.end(),
                      [](const Suspect& a, const Suspect& b) { return a.event < b.event; });

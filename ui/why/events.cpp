@@ -106,17 +106,6 @@ void tellViolation(const Evidence& evidence, const Violated& violated, std::vect
         reasons.push_back({Tr::tr("No safety rule was ever off in this run, so this points to a bug in the implementation."), {}, 0, {}, {}, Weight::Plain});
 }
 
-// Whether a fault loses packets of this link with this cause.
-bool explainsLoss(const ClusterState& state, const Fault& fault, const LinkRef& link, LossCause cause)
-{
-    if (const auto* rule = std::get_if<fault::PacketRule>(&fault))
-        return ((rule->deed == PacketDeed::Drop && cause == LossCause::Rule) || (rule->deed == PacketDeed::Corrupt && cause == LossCause::Corrupt)) && disturbs(state, fault, link);
-    const bool isKind = cause == LossCause::Corrupt   ? std::holds_alternative<fault::Corrupt>(fault)
-                      : cause == LossCause::QueueFull ? std::holds_alternative<fault::Rate>(fault)
-                                                      : cause == LossCause::Loss && (std::holds_alternative<fault::Loss>(fault) || std::holds_alternative<fault::Burst>(fault));
-    return isKind && covers(fault, link.from, link.to);
-}
-
 // What loses, damages, holds or delays messages of a link that is not cut.
 std::vector<Reason> disturbances(const ClusterState& state, const LinkRef& link)
 {
@@ -140,20 +129,13 @@ Reason lossReason(const Evidence& evidence, const NodeId& from, const NodeId& to
         if (isCut && fault.since <= at && cuts(fault.fault, from, to))
             return blockReason(fault, from, to);
     }
-    for (std::uint64_t upTo = n; upTo > 0; --upTo) {
-        upTo = evidence.last(evidence.all<FaultBegan>(), {}, [&](const trace::Event& event) {
-            const auto* fault = std::get_if<FaultBegan>(&event.body);
-            return fault && (isCut ? cuts(fault->fault, from, to) : explainsLoss(evidence.state, fault->fault, {from, to}, cause));
-        }, upTo);
-        const auto event = evidence.event(upTo);
-        if (!event)
-            return unknown;
-        const bool wasHealed = evidence.first(evidence.all<FaultHealed>(), upTo + 1, n, [id = std::get<FaultBegan>(event->body).id](const trace::Event& other) {
-            const auto* healed = std::get_if<FaultHealed>(&other.body);
-            return healed && healed->id == id;
-        }) != 0;
-        if (!wasHealed)
-            return {told(evidence.narrator().tell(*event)), {}, upTo, EventRef{upTo}, {}, Weight::Blocks};
+    const auto packet = evidence.run.packets().ofEvent(n);
+    const auto& faults = evidence.run.timeline().faults();
+    for (auto span = faults.rbegin(); packet && span != faults.rend(); ++span) {
+        if (!span->actsAt(n) || !explainsLoss(evidence.run, span->fault, evidence.run.packets()[*packet]))
+            continue;
+        if (const auto began = evidence.event(span->began))
+            return {told(evidence.narrator().tell(*began)), {}, began->n, EventRef{began->n}, {}, Weight::Blocks};
     }
     return unknown;
 }

@@ -25,6 +25,12 @@ Evidence::Events Evidence::select(bool (raft::index::EventClass::*isKind)() cons
     return {run.events(), [&](const raft::index::EventClass& one) { return (one.*isKind)() && (node.isEmpty() || row == one.row); }};
 }
 
+Evidence::Events Evidence::all(raft::index::Milestone milestone, const NodeId& node) const
+{
+    const auto row = run.timeline().find(node);
+    return {run.events(), [&](const raft::index::EventClass& one) { return one.milestone == milestone && (node.isEmpty() || row == one.row); }};
+}
+
 std::uint64_t Evidence::last(const Events& events, const std::string& key, const Test& test, std::uint64_t upTo) const
 {
     const std::uint64_t top = upTo == 0 ? state.n : std::min(upTo, state.n);
@@ -153,26 +159,18 @@ std::optional<PacketStory> Evidence::packet(PacketId id) const
 // The events by which a node handles one input stand together, with no other node's between them.
 std::uint64_t Evidence::causeOf(const trace::Event& event) const
 {
-    constexpr std::uint64_t longest = 256; // events of one input
-    if (event.node.isEmpty() || event.n <= 1)
-        return 0;
-    const auto isInput = [](const trace::Event& one) {
-        return std::holds_alternative<PacketDelivered>(one.body) || std::holds_alternative<TimerFired>(one.body)
-            || std::holds_alternative<WriteDurable>(one.body) || std::holds_alternative<Requested>(one.body)
-            || std::holds_alternative<AdminGiven>(one.body) || std::holds_alternative<trace::Started>(one.body);
-    };
-    std::uint64_t found = 0;
-    bool isByHand = false; // the event before orders the election timer to fire
-    store.forEach(event.n > longest ? event.n - longest : 1, event.n - 1, [&](const trace::Event& one) {
-        if (one.node != event.node)
-            found = 0; // what comes before it belongs to another input
-        else if (isInput(one) && !(isByHand && std::holds_alternative<TimerFired>(one.body)))
-            found = one.n;
-        const auto* given = std::get_if<AdminGiven>(&one.body);
-        isByHand = given && one.node == event.node && given->what == "campaign";
-        return true;
-    });
-    return found;
+    const raft::index::EventTable& events = run.events();
+    const auto row = run.timeline().find(event.node);
+    const auto isOwn = [&](std::uint64_t n) { return n > 0 && n <= events.size() && events.classOf(n).row == row; };
+    for (std::uint64_t n = event.n - 1; isOwn(n); --n) {
+        if (events.classOf(n).is<PacketDelivered, WriteDurable, Requested, AdminGiven, trace::Started>())
+            return n;
+        if (events.classOf(n).is<TimerFired>()) { // the event before may order the election timer to fire
+            const auto given = as<AdminGiven>(n - 1);
+            return given && given->what == "campaign" && isOwn(n - 1) ? n - 1 : n;
+        }
+    }
+    return 0;
 }
 
 QString Evidence::whyOf(std::uint64_t n, const Why& why) const
@@ -239,16 +237,6 @@ bool isQuorum(const std::vector<Half>& halves, const Counts& counts)
 }
 
 // ------------------------------------------------------------ what stands in the way
-
-bool covers(const Fault& fault, const NodeId& from, const NodeId& to)
-{
-    return std::visit([&](const auto& kind) {
-        if constexpr (requires { kind.from; kind.to; })
-            return (kind.from.empty() || isAmong(kind.from, from)) && (kind.to.empty() || isAmong(kind.to, to));
-        else
-            return cuts(fault, from, to);
-    }, fault);
-}
 
 const ActiveFault* blockOf(const ClusterState& state, const NodeId& from, const NodeId& to)
 {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/trace/clusterstate.h"
+#include "ui/session/blame.h"
 #include "ui/session/labels.h"
 #include "ui/why/answer.h"
 
@@ -61,6 +62,7 @@ public:
     {
         return select(&raft::index::EventClass::is<Body...>, node);
     }
+    Events all(raft::index::Milestone milestone, const raft::NodeId& node = {}) const;
     using Test = std::function<bool(const raft::trace::Event&)>; // an empty one passes all
     // These return the newest event up to `upTo` (0 = the state's last), or the first in from … to, that passes; 0 if none
     // does. A search that may read many events should have a `key` that names it, so that its result is remembered.
@@ -123,8 +125,6 @@ using Counts = std::function<bool(const raft::NodeId&)>;
 std::size_t countOf(const Half& half, const Counts& counts);
 bool isQuorum(const std::vector<Half>& halves, const Counts& counts);
 
-// Whether a network fault applies to a link.
-bool covers(const raft::trace::Fault& fault, const raft::NodeId& from, const raft::NodeId& to);
 // What keeps messages from coming through from one node to the other; null when nothing does.
 const raft::trace::ActiveFault* blockOf(const raft::trace::ClusterState& state, const raft::NodeId& from, const raft::NodeId& to);
 QString blockWords(const raft::trace::ActiveFault& block, const raft::NodeId& from, const raft::NodeId& to);

@@ -29,7 +29,7 @@ void tellBeginning(const Evidence& evidence, const NodeId& id, std::uint64_t won
             return event.node == id && role && role->to == to;
         }, before);
     };
-    const std::uint64_t real = became(Role::Candidate, won);
+    const std::uint64_t real = evidence.all(raft::index::Milestone::Election, id).before(won);
     const auto role = evidence.as<RoleChanged>(real);
     const bool wasAsked = role && std::holds_alternative<raft::why::PreVoteWon>(role->why);
     for (const std::uint64_t n : {wasAsked ? became(Role::PreCandidate, real) : 0, real}) {
@@ -145,10 +145,7 @@ void tellMinority(const Evidence& evidence, const NodeState& leader, std::vector
 
 std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo)
 {
-    return evidence.last(evidence.all<RoleChanged>(), "elected", [](const trace::Event& event) {
-        const auto* role = std::get_if<RoleChanged>(&event.body);
-        return role && role->to == Role::Leader;
-    }, upTo);
+    return evidence.last(evidence.all(raft::index::Milestone::Leader), {}, {}, upTo);
 }
 
 // With "std::" in the return type, lupdate files these strings under the wrong context.
@@ -250,11 +247,7 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
     const ClusterState& state = evidence.state;
     const NodeState& leader = *state.node(id);
     const QString who = text::of(id), term = text::of(leader.currentTerm);
-    // It may be far back: since its first commit each node may have applied a long log.
-    const std::uint64_t won = evidence.first(evidence.all<RoleChanged>(id), evidence.firstAt(leader.roleSince), state.n, [&](const trace::Event& event) {
-        const auto* role = std::get_if<RoleChanged>(&event.body);
-        return event.node == id && role && role->to == Role::Leader;
-    });
+    const std::uint64_t won = evidence.last(evidence.all(raft::index::Milestone::Leader, id));
     const auto role = evidence.as<RoleChanged>(won);
     answer.verdict = role ? Tr::tr("%1 won the election for term %2 at %3.").arg(who, term, text::clock(evidence.timeOf(won)))
                           : Tr::tr("%1 is the leader of term %2.").arg(who, term);

@@ -114,7 +114,7 @@ void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Ques
 
 QString wordsOf(const trace::Event& event)
 {
-    return std::visit(Overloaded{
+    return visitSealed(Overloaded{
                           [&](const VoteDecided& e) {
                               if (e.candidate == event.node)
                                   return (e.pre ? Tr::tr("Why did %1 request pre-votes?") : Tr::tr("Why did %1 start an election?")).arg(text::of(event.node));
@@ -143,7 +143,7 @@ void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore
     if (std::holds_alternative<Requested>(event.body))
         list.push_back(make(Ask::Request, ref, Tr::tr("What happened to this request?")));
     list.push_back(make(Ask::Event, ref, wordsOf(event)));
-    const auto packet = std::visit(Overloaded{
+    const auto packet = visitSealed(Overloaded{
                                        [](const PacketSent& e) { return std::optional(e.id); },
                                        [](const PacketDelivered& e) { return std::optional(e.id); },
                                        [](const PacketLost& e) { return std::optional(e.id); },

@@ -27,18 +27,14 @@ struct Tally {
 struct Happened {
     Tally campaigns, leaders, unseated, terms, lost, faults, healed, stops, starts, truncations, refusals, violations, excused, unknown;
     Term from, to;
-    std::uint64_t committed = 0, firstCommit = 0;
     std::map<LossCause, Tally> causes;
-    std::uint64_t slowest = 0; // the response that took longest …
-    Duration slowestTook{};
-    std::map<std::pair<std::string, std::uint64_t>, Time> asked;
 
-    void take(const trace::Event& event, Term& highest, Index& commit);
+    void take(const trace::Event& event, Term& highest);
 };
 
-void Happened::take(const trace::Event& event, Term& highest, Index& commit)
+void Happened::take(const trace::Event& event, Term& highest)
 {
-    std::visit(Overloaded{
+    visitSealed(Overloaded{
                    [&](const RoleChanged& e) {
                        if (e.to == Role::Leader)
                            leaders.add(event.n);
@@ -52,13 +48,6 @@ void Happened::take(const trace::Event& event, Term& highest, Index& commit)
                            highest = e.to;
                            to = e.to;
                            terms.add(event.n);
-                       }
-                   },
-                   [&](const CommitAdvanced& e) {
-                       if (e.to > commit && std::holds_alternative<raft::why::QuorumReached>(e.why)) { // else it only learnt of it
-                           committed += distance(std::max(commit, e.from), e.to);
-                           commit = e.to;
-                           firstCommit = firstCommit == 0 ? event.n : firstCommit;
                        }
                    },
                    [&](const PacketLost& e) {
@@ -75,15 +64,9 @@ void Happened::take(const trace::Event& event, Term& highest, Index& commit)
                    [&](const FaultBegan&) { faults.add(event.n); },
                    [&](const FaultHealed&) { healed.add(event.n); },
                    [&](const Violated& e) { (e.assumption ? excused : violations).add(event.n); },
-                   [&](const Requested& e) { asked[{e.client, e.serial}] = event.t; },
                    [&](const Responded& e) {
                        if (e.outcome == Outcome::Unknown)
                            unknown.add(event.n);
-                       const auto question = asked.find({e.client, e.serial});
-                       if (question != asked.end() && event.t - question->second > slowestTook) {
-                           slowestTook = event.t - question->second;
-                           slowest = event.n;
-                       }
                    },
                    [](const auto&) {},
                },
@@ -114,17 +97,6 @@ int rankOf(const trace::Event& event, const Narrator& narrator)
     return 2;
 }
 
-// A new leader commits beyond all that was committed before it: the last commit by a majority has the highest index.
-Index committedBefore(const Evidence& evidence, std::uint64_t n)
-{
-    const auto isByMajority = [](const trace::Event& event) {
-        const auto* commit = std::get_if<CommitAdvanced>(&event.body);
-        return commit && std::holds_alternative<raft::why::QuorumReached>(commit->why);
-    };
-    const auto last = n <= 1 ? std::nullopt : evidence.as<CommitAdvanced>(evidence.last(evidence.all<CommitAdvanced>(), {}, isByMajority, n - 1));
-    return last ? last->to : Index();
-}
-
 } // namespace
 
 void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
@@ -141,16 +113,14 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
     });
     Happened all;
     Term highest;
-    Index commit;
     const Narrator narrator;
     constexpr std::size_t most = 6;
     std::set<std::pair<int, std::uint64_t>> ranked;
     if (from <= to) {
-        const Evidence::Events elections(evidence.run.events(), [](const auto& event) { return event.milestone == raft::index::Milestone::Election; });
+        const Evidence::Events elections = evidence.all(raft::index::Milestone::Election);
         all.campaigns = {elections.countUpTo(to) - elections.countUpTo(from - 1), elections.after(from - 1)};
-        commit = committedBefore(evidence, from);
         evidence.each(notable, from, to, [&](const trace::Event& event) {
-            all.take(event, highest, commit);
+            all.take(event, highest);
             if (narrator.weightOf(event) != ui::Weight::Headline)
                 return;
             ranked.emplace(rankOf(event, narrator), event.n);
@@ -163,9 +133,11 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
         answer.verdict = Tr::tr("Nothing happened from %1 to %2.").arg(begin, end);
         return;
     }
+    const raft::index::Timeline& timeline = evidence.run.timeline();
+    const Tally committed{timeline.committedUpTo(to) - timeline.committedUpTo(from - 1), evidence.all(raft::index::Milestone::Commit).after(from - 1)};
     const auto ifKnown = [&](Known fact, std::uint64_t number) { return evidence.run.knows(fact) ? text::of(number) : Tr::tr("unknown", "a number"); };
     answer.verdict = Tr::tr("From %1 to %2 (%3). Entries committed: %4; packets sent: %5; packets lost: %6.", "time, time, duration")
-                         .arg(begin, end, took, ifKnown(Known::Commits, all.committed), ifKnown(Known::Messages, sent.countUpTo(to) - sent.countUpTo(from - 1)),
+                         .arg(begin, end, took, ifKnown(Known::Commits, committed.count), ifKnown(Known::Messages, sent.countUpTo(to) - sent.countUpTo(from - 1)),
                               ifKnown(Known::Messages, all.lost.count));
     const auto add = [&](const Tally& tally, const QString& sentence, Citation citation, Weight weight) {
         if (tally.count > 0)
@@ -182,15 +154,14 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
     add(all.unseated, Tr::tr("Leaders that stepped down: %1.").arg(count(all.unseated)), {}, Weight::Blocks);
     add(all.leaders, Tr::tr("Leaders elected: %1.").arg(count(all.leaders)), cite::paper("5.2"), Weight::Helps);
     add(all.terms, Tr::tr("Highest new term: %1.").arg(text::of(all.to)), cite::paper("5.1"), Weight::Plain);
-    if (all.firstCommit != 0)
-        answer.reasons.push_back({Tr::tr("Entries committed: %1.").arg(text::of(all.committed)), cite::paper("5.3"), all.firstCommit, EventRef{all.firstCommit}, {}, Weight::Helps});
+    add(committed, Tr::tr("Entries committed: %1.").arg(count(committed)), cite::paper("5.3"), Weight::Helps);
     for (const auto& [cause, tally] : all.causes)
         add(tally, Tr::tr("Packets lost (%1): %2.", "cause, count").arg(Narrator::cause(cause), count(tally)), {}, Weight::Blocks);
     add(all.refusals, Tr::tr("Failed consistency checks: %1.").arg(count(all.refusals)), cite::paper("5.3"), Weight::Blocks);
     add(all.truncations, Tr::tr("Log truncations: %1.").arg(count(all.truncations)), cite::paper("5.3"), Weight::Plain);
     add(all.unknown, Tr::tr("Requests with an unknown outcome: %1.").arg(count(all.unknown)), cite::paper("8"), Weight::Blocks);
-    if (all.slowest != 0)
-        answer.reasons.push_back({Tr::tr("The slowest reply to a client took %1.").arg(text::duration(all.slowestTook)), cite::paper("8"), all.slowest, EventRef{all.slowest}, {}, Weight::Plain});
+    if (const auto slowest = timeline.slowestReply(from, to))
+        add({1, slowest->event}, Tr::tr("The slowest accepted request took %1.").arg(text::duration(slowest->took)), cite::paper("8"), Weight::Plain);
     std::set<std::uint64_t> headlines;
     for (const auto& [rank, n] : ranked)
         headlines.insert(n);

@@ -87,9 +87,8 @@ void compareInstant(const Timeline& timeline, const ClusterState& state)
     };
     QCOMPARE(std::count_if(timeline.faults().begin(), timeline.faults().end(), acts),
              std::ssize(state.faults));
-    const auto later = std::partition_point(timeline.commits().begin(), timeline.commits().end(),
-                                            [&](const CommitMark& mark) { return mark.at <= state.t; });
-    QCOMPARE(later == timeline.commits().begin() ? Index() : later[-1].index, state.highestCommit);
+    QCOMPARE(timeline.highestCommitAt(state.t), state.highestCommit);
+    QCOMPARE(timeline.committedUpTo(state.n), state.highestCommit.value());
 }
 
 void compareWithFold(const RunIndex& run, const Header& header, const std::vector<Event>& events)
@@ -99,6 +98,7 @@ void compareWithFold(const RunIndex& run, const Header& header, const std::vecto
     std::map<Term, Time> begun;
     Durations elections;
     std::uint64_t accepted = 0, campaigns = 0;
+    std::set<std::pair<std::string, std::uint64_t>> waiting;
     for (const Event& event : events) {
         if (event.t > state.t) {
             compareInstant(run.timeline(), state);
@@ -118,8 +118,12 @@ void compareWithFold(const RunIndex& run, const Header& header, const std::vecto
         }
         if (const auto* role = std::get_if<RoleChanged>(&event.body); role && role->to == Role::Leader)
             elections.add(event.t - begun.at(role->term));
-        if (const auto* reply = std::get_if<Responded>(&event.body))
+        if (const auto* reply = std::get_if<Responded>(&event.body)) {
             accepted += reply->outcome == Outcome::Ok ? 1U : 0U;
+            waiting.erase({reply->client, reply->serial});
+        }
+        if (const auto* request = std::get_if<Requested>(&event.body))
+            waiting.emplace(request->client, request->serial);
     }
     const Statistics all = run.statistics();
     QCOMPARE(all.leaderless.count(), leaderless.count());
@@ -128,6 +132,7 @@ void compareWithFold(const RunIndex& run, const Header& header, const std::vecto
     QCOMPARE(all.elections.durations, elections);
     QCOMPARE(all.committed, state.highestCommit.value());
     QCOMPARE(all.ok, accepted);
+    QCOMPARE(all.unanswered, waiting.size());
     QCOMPARE(all.packets.inFlight(), state.inFlight.size());
     QCOMPARE(run.samples().traffic.total(), all.packets.sent);
 }

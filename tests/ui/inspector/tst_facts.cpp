@@ -6,6 +6,7 @@
 #include "ui/inspector/facts.h"
 #include "ui/inspector/faulttally.h"
 #include "ui/narration/text.h"
+#include "ui/session/labels.h"
 
 using namespace raft;
 using namespace raft::trace;
@@ -105,6 +106,29 @@ private Q_SLOTS:
         QVERIFY(told(store->size()).contains(QStringLiteral("packets lost: 2")));
         store->append(Time(9'000), NodeId(), FaultHealed{7});
         QVERIFY(told(store->size()).contains(QStringLiteral("not active")));
+    }
+
+    void aPacketRuleCountsOnlyThePacketsThatMatchIt()
+    {
+        const NodeId one("S1"), two("S2");
+        Header header;
+        header.nodes = {one, two};
+        const auto store = std::make_shared<TraceStore>(header);
+        fault::PacketRule votes, ofLeader;
+        votes.types = {"request_vote"};
+        ofLeader.fromParty = decltype(ofLeader.fromParty)::Leader;
+        store->append(Time(1), one, RoleChanged{Role::Candidate, Role::Leader, Term(1), {}});
+        store->append(Time(2), NodeId(), FaultBegan{1, votes});
+        store->append(Time(2), NodeId(), FaultBegan{2, ofLeader});
+        for (std::uint64_t k = 1; k <= 3; ++k) {
+            const NodeId to = k == 1 ? one : two;
+            store->append(Time(3), k == 1 ? two : one, PacketSent{{k, 0}, to, k == 1 ? Message(RequestVote{}) : Message(AppendEntries{})});
+            store->append(Time(3), to, PacketLost{{k, 0}, LossCause::Rule});
+        }
+        History of(store);
+        const ClusterState& state = of.stateAfter(store->size());
+        QCOMPARE(FaultTally().count(state.faults.at(0), *store, ui::indexOf(*store), state.n).lost, 1U);
+        QCOMPARE(FaultTally().count(state.faults.at(1), *store, ui::indexOf(*store), state.n).lost, 2U);
     }
 
     void aPacketTellsWhereItIs()

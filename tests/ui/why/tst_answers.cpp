@@ -5,6 +5,7 @@
 #include "raftcore/trace/history.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/tracebuilder.h"
+#include "ui/narration/streamnarrator.h"
 #include "ui/narration/text.h"
 #include "ui/why/questions.h"
 
@@ -101,6 +102,67 @@ class AnswersTest : public QObject {
 
 private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale::c()); }
+
+    void aTimeRangeHasTheFiguresOfTheStatistics()
+    {
+        TraceBuilder t({"S1", "S2", "S3"});
+        t.startAll();
+        t.elect("S1", {"S2"});
+        t.request("S1", "c", 1, {"set x 1"});
+        Responded unknown;
+        unknown.client = "c";
+        unknown.serial = 1;
+        unknown.outcome = Outcome::Unknown;
+        t.add("S1", unknown);
+        const Time asked = t.now() - Duration(10);
+        t.wait(Duration(3'000'000));
+        t.request("S1", "c", 1, {"set x 1"});
+        t.append("S1", "set x 1");
+        t.add("S1", CommitAdvanced{Index(), Index(1), raft::why::Unknown{}}); // as in another program's trace
+        t.respond("S1", "c", 1, 1);
+        const Run run(storeOf(t));
+        const Told answer = ui::why::answerTo(ui::why::aboutSpan({Time(1'000'000), t.now()}), Evidence(run.state, run.state.t, *run.store, run.index));
+        SAYS(answer, "Entries committed: 1;");
+        QVERIFY2(answer.toText().contains("request took " + ui::text::duration(t.now() - asked)), qPrintable(answer.toText()));
+    }
+
+    void aCauseAndARepetitionAreFoundHoweverFarBack()
+    {
+        TraceBuilder t({"S1", "S2", "S3"});
+        t.startAll();
+        t.add("", FaultBegan{2, fault::Cut{{NodeId("S1")}, {}}, Repeat{1, Duration(10), Duration(9'000'000), 1, 0}});
+        t.add("", FaultHealed{2});
+        const std::uint64_t cause = t.add("S1", TimerFired{Timer::Heartbeat});
+        for (int k = 0; k < 70'000; ++k)
+            t.progress("S1", "S2", 0);
+        const Event effect = t.events.back();
+        t.add("", FaultHealed{1});
+        const Run run(storeOf(t));
+        const Evidence evidence(run.state, run.state.t, *run.store, run.index);
+        QCOMPARE(evidence.causeOf(effect), cause);
+        ui::StreamNarrator stream(nullptr);
+        for (const Event& event : std::span(t.events).first(t.events.size() - 1)) {
+            stream.remember(event);
+            stream.forget(event);
+        }
+        for (const ui::Narrator& narrator : {evidence.narrator(), ui::Narrator({}, [&run] { return run.store.get(); }), ui::Narrator(stream)})
+            QVERIFY(narrator.tell(t.events.back()).sentence.startsWith("stops repeating"));
+    }
+
+    void aLeaderElectedAtItsSecondAttemptIsExplainedByThatAttempt()
+    {
+        TraceBuilder t({"S1", "S2", "S3"});
+        t.startAll();
+        const std::uint64_t firstAttempt = t.campaign("S1");
+        t.term("S1", 2);
+        t.vote("S1", "S1");
+        t.grant("S2", "S1");
+        t.lead("S1");
+        const Told answer = Run(storeOf(t)).ask(Ask::Leads, NodeRef{NodeId("S1")});
+        SAYS(answer, "won the election for term 2");
+        for (const ui::why::Reason& reason : answer.reasons)
+            QVERIFY2(reason.event == 0 || reason.event > firstAttempt, qPrintable(reason.sentence));
+    }
 
     void aDiskThatCannotBeReadIsNotSaidToHoldAnything()
     {
