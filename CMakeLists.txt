@@ -102,6 +102,8 @@ if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
   file(CONFIGURE OUTPUT precompiled.cpp CONTENT "// A library needs a file.\n")
   precompiled_headers(headers_core raftcore/precompiled.h Qt6::Core)
   precompiled_headers(headers_gui ui/precompiled.h Qt6::Widgets)
+  target_precompile_headers(headers_core PRIVATE raftcore/cluster/cluster.h)
+  target_precompile_headers(headers_gui PRIVATE ui/session/session.h ui/theme/thememanager.h)
   target_compile_definitions(headers_core PRIVATE QT_NO_CAST_FROM_ASCII)
   target_compile_definitions(headers_gui PRIVATE QT_NO_CAST_FROM_ASCII)
   target_compile_options(headers_gui PUBLIC -fno-exceptions) # the window neither throws nor catches

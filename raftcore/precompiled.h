@@ -11,7 +11,6 @@
 #include <QThread>
 #include <QTimer>
 
-#include "raftcore/cluster/cluster.h"
 #include "raftcore/trace/clusterstate.h"
 
 #include <algorithm>

@@ -3,6 +3,8 @@
 if(RAFTARIUM_UNITY)
   precompiled_headers(test_headers_core raftcore/precompiled.h Qt6::Core)
   precompiled_headers(test_headers_gui ui/precompiled.h Qt6::Widgets)
+  target_precompile_headers(test_headers_core PRIVATE <QtCore>) # <QtTest> includes it
+  target_precompile_headers(test_headers_gui PRIVATE <QtWidgets>)
   target_compile_options(test_headers_core PRIVATE ${RAFTARIUM_TEST_OPTIONS})
   target_compile_options(test_headers_gui PRIVATE ${RAFTARIUM_TEST_OPTIONS})
 endif()

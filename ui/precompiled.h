@@ -20,8 +20,7 @@
 #include <QSpinBox>
 #include <QToolButton>
 
-#include "ui/session/session.h"
-#include "ui/theme/thememanager.h"
+#include "raftcore/trace/clusterstate.h"
 
 #include <algorithm>
 #include <functional>
