@@ -40,7 +40,11 @@ public:
     void text(std::string_view value)
     {
         varint(value.size());
-        bytes(value);
+        if (value.size() != 2)
+            return bytes(value);
+        reserve(2); // the usual node name needs no call
+        std::memcpy(m_bytes.get() + m_size, value.data(), 2);
+        m_size += 2;
     }
 
 private:
@@ -49,7 +53,7 @@ private:
         if (m_size + more > m_capacity) [[unlikely]]
             grow(m_size + more);
     }
-    void grow(std::size_t needed)
+    [[gnu::noinline]] void grow(std::size_t needed)
     {
         std::size_t capacity = m_capacity < 512 ? 1024 : m_capacity * 2;
         if (capacity < needed)
