@@ -13,7 +13,14 @@ using raft::Time;
 
 namespace {
 
-constexpr std::size_t samplesOfColumn = 6;
+// One position from the s-th of `samples` equal parts. Even steps could miss a follower, because traffic is periodic.
+std::size_t sampleOf(std::size_t first, std::size_t count, std::size_t s, std::size_t samples)
+{
+    const std::size_t from = first + s * count / samples, to = first + (s + 1) * count / samples;
+    return from + (std::uint64_t{from} * from * 0x9e3779b97f4a7c15U >> 40U) % (to - from);
+}
+
+constexpr std::size_t samplesOfColumn = 24;
 constexpr std::size_t mostEarly = 2'000; // messages that were sent before what is in sight and end in it
 
 // The first at or behind `first` whose time is not below `at`; near ones are found fast.
@@ -140,7 +147,7 @@ private:
             const std::size_t samples = std::min(count, samplesOfColumn);
             const float each = samples > 0 ? weight * static_cast<float>(count) / static_cast<float>(samples) : 0;
             for (std::size_t s = 0; s < samples; ++s) {
-                const MessageLine& line = m_index.lines()[list[at + s * count / samples]];
+                const MessageLine& line = m_index.lines()[list[sampleOf(at, count, s, samples)]];
                 const auto [low, high] = std::minmax(line.from, line.to);
                 for (std::size_t gap = low; gap < high && gap < flow.gaps; ++gap) {
                     Flow::Cell& cell = flow.cell(gap, column);
@@ -168,7 +175,7 @@ private:
             const std::size_t looked = std::min(next - at, mostLooked);
             shapeOfLane.assign(m_index.lanes(), m_diagram.losses.size() + mostLooked + 1);
             for (std::size_t s = 0; s < looked; ++s) {
-                const std::uint32_t number = lost[at + s * (next - at) / looked];
+                const std::uint32_t number = lost[sampleOf(at, next - at, s, looked)];
                 const MessageLine& line = m_index.lines()[number];
                 if (!isDense[static_cast<std::size_t>(line.category)] || !isSeen(line) || !m_index.filter().passes(line))
                     continue;

@@ -174,7 +174,8 @@ void SpaceTimePanel::showNow()
         parts << tr("term %1").arg(*filter.term);
     if (m_session.isOpen() && m_view->isVisible() && m_view->index().lanes() > 0) {
         parts << text::duration(m_view->range().length());
-        parts << tr("%Ln messages", nullptr, static_cast<int>(std::min<std::uint64_t>(m_view->diagram().messages, 2'000'000'000)));
+        if (m_session.index().reveals(raft::trace::Known::Messages))
+            parts << tr("%Ln messages", nullptr, static_cast<int>(std::min<std::uint64_t>(m_view->diagram().messages, 2'000'000'000)));
     }
     m_what->setText(parts.join(QStringLiteral(" · ")));
 }

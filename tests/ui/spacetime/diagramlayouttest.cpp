@@ -143,6 +143,22 @@ private Q_SLOTS:
         QVERIFY(looked > 1'000);
     }
 
+    void periodicTrafficReachesEveryFollower()
+    {
+        Header header;
+        for (std::uint64_t k = 1; k <= 5; ++k)
+            header.nodes.push_back(NodeId::numbered(k));
+        const auto store = std::make_shared<TraceStore>(header);
+        for (std::uint64_t k = 0; k < 96 * 500; ++k) // bursts, in which every fourth message crosses the last gap
+            store->append(Time(k / 96 * 1'000), header.nodes[0], PacketSent{{k + 1, 0}, header.nodes[1 + k % 4], raft::RequestVote{}});
+        const World world(store);
+        const Diagram diagram = world.layOut(world.whole());
+        float crossing = 0;
+        for (std::size_t column = 0; column < diagram.flow.columns; ++column)
+            crossing += diagram.flow.cell(3, column).weight;
+        QVERIFY2(std::abs(crossing - 12'000) < 1'000, qPrintable(QString::number(crossing)));
+    }
+
     void nearbyEveryMessageIsALineFromLaneToLane()
     {
         const World world(twoMessages());
