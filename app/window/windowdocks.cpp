@@ -67,7 +67,14 @@ void MainWindow::makeCenter()
     column->addWidget(comparison);
     column->addLayout(pictures, 1);
     column->addLayout(&m_context.belowPicture);
-    column->addWidget(new ui::Headline(m_session, m_themes, m_center));
+    auto* headline = new ui::Headline(m_session, m_themes, m_center);
+    column->addWidget(headline);
+    // In a low window, two pictures need the room of the headline, which tells only the left one.
+    connect(comparison, &Comparison::changed, headline, [this, comparison, headline, gaveWay = false]() mutable {
+        const bool isTight = comparison->isOn() && height() < 800;
+        if (isTight != gaveWay && !m_lessons->isOn())
+            headline->setHidden(gaveWay = isTight);
+    });
     setCentralWidget(m_center);
 }
 

@@ -39,9 +39,9 @@ std::string safetyText(const SafetyResult& safety)
 
 } // namespace
 
-std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safety)
+std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safety, Time until)
 {
-    const Statistics all = run.statistics();
+    const Statistics all = run.statistics(until);
     const std::string unknown = ErrorText::tr("unknown");
     std::vector<OutcomeRow> rows{{"safety", ErrorText::tr("Safety"), safetyText(safety)}};
     const auto count = [&](const char* key, const std::string& label, bool isKnown, std::uint64_t number) {

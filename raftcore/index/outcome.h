@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/consensus/types.h"
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -30,6 +32,6 @@ struct OutcomeRow {
 };
 
 // The outcome of a run as far as it is indexed. Every run has the same rows in the same order.
-std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safety);
+std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safety, Time until = {});
 
 } // namespace raft::index

@@ -22,7 +22,7 @@ public:
     const EventTable& events() const { return m_events; }
     const PacketTable& packets() const { return m_packets; }
     const Samples& samples() const { return m_samples; }
-    Statistics statistics() const;
+    Statistics statistics(Time until = {}) const; // time goes on until then, if that is after the last event
 
 private:
     friend class Indexer;

@@ -51,9 +51,10 @@ bool RunIndex::reveals(trace::Known fact) const
         || has(Known::Faults, trace::FaultBegan::kind) || has(Known::Faults, trace::Stopped::kind);
 }
 
-Statistics RunIndex::statistics() const
+Statistics RunIndex::statistics(Time until) const
 {
     Statistics all = m_counted;
+    all.last = std::max(all.last, until);
     const Leadership& leadership = m_timeline.leadership();
     for (const auto& [term, election] : leadership.elections()) {
         all.elections.campaigns += election.candidates;

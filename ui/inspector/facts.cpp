@@ -320,28 +320,29 @@ Facts factsOfLink(const LinkRef& ref, const ClusterState& state)
     return facts;
 }
 
-Section deedsOf(const ActiveFault& fault, const FaultTally::Counts& counts)
+template <class... Kinds>
+bool isOneOf(const Fault& what)
 {
-    const auto number = [&counts](std::uint64_t n) {
-        return counts.isComplete ? text::of(n) : Tr::tr("at least %1, still counting").arg(text::of(n));
-    };
+    return (std::holds_alternative<Kinds>(what) || ...);
+}
+
+// Empty for a fault whose effects are not counted.
+Section effectsOf(const Fault& what, const FaultTally::Counts& counts)
+{
     Section section{Tr::tr("EFFECTS"), {}};
-    visitSealed(Overloaded{
-                   [&](const fault::Cut&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
-                   [&](const fault::Partition&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
-                   [&](const fault::Loss&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
-                   [&](const fault::Hold&) { section.facts.push_back({Tr::tr("packets held"), number(counts.waited)}); },
-                   [&](const fault::Delay&) { section.facts.push_back({Tr::tr("packets delayed"), number(counts.touched)}); },
-                   [&](const fault::Duplicate&) { section.facts.push_back({Tr::tr("packets duplicated"), number(counts.copied)}); },
-                   [&](const fault::Down&) { section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)}); },
-                   [&](const fault::Pause&) {
-                       section.facts.push_back({Tr::tr("packets queued"), number(counts.waited)});
-                       section.facts.push_back({Tr::tr("packets lost"), number(counts.lost)});
-                   },
-                   [&](const fault::SlowDisk&) { section.facts.push_back({Tr::tr("writes slowed"), number(counts.touched)}); },
-                   [](const auto&) {}, // what it does is not counted
-               },
-               fault.fault);
+    const auto add = [&](bool applies, const QString& name, std::uint64_t n) {
+        if (applies)
+            section.facts.push_back({name, counts.isComplete ? text::of(n) : Tr::tr("at least %1, still counting").arg(text::of(n))});
+    };
+    const auto* rule = std::get_if<fault::PacketRule>(&what);
+    const bool loses = rule ? rule->deed == PacketDeed::Drop || rule->deed == PacketDeed::Corrupt
+                            : isOneOf<fault::Cut, fault::Partition, fault::Loss, fault::Burst, fault::Corrupt, fault::Rate, fault::Down, fault::Pause>(what);
+    add(isOneOf<fault::Pause>(what), Tr::tr("packets queued"), counts.waited);
+    add(loses, Tr::tr("packets lost"), counts.lost);
+    add(isOneOf<fault::Hold, fault::Reorder>(what), Tr::tr("packets held"), counts.waited);
+    add(isOneOf<fault::Delay, fault::Offset>(what), Tr::tr("packets delayed"), counts.touched);
+    add(isOneOf<fault::Duplicate>(what), Tr::tr("packets duplicated"), counts.copied);
+    add(isOneOf<fault::SlowDisk>(what), Tr::tr("writes slowed"), counts.touched);
     return section;
 }
 
@@ -349,12 +350,19 @@ Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead
 {
     Facts facts;
     facts.title = Tr::tr("Fault %1").arg(ref.fault);
-    const auto fault = std::find_if(state.faults.begin(), state.faults.end(), [&ref](const ActiveFault& f) { return f.id == ref.fault; });
-    if (fault == state.faults.end()) {
-        facts.subtitle = Tr::tr("not active at this time");
+    const auto active = std::find_if(state.faults.begin(), state.faults.end(), [&ref](const ActiveFault& f) { return f.id == ref.fault; });
+    std::optional<ActiveFault> fault;
+    std::uint64_t last = state.n;
+    facts.subtitle = Tr::tr("not active at this time");
+    if (active != state.faults.end()) {
+        fault = *active;
+        facts.subtitle = Tr::tr("active for %1").arg(text::duration(playhead - fault->since));
+    } else if (const auto* span = run ? run->timeline().fault(ref.fault, state.n) : nullptr) {
+        fault = ActiveFault{span->id, span->fault, span->from, span->began, span->to, span->repeat};
+        last = std::min(last, span->healed);
+    } else {
         return facts;
     }
-    facts.subtitle = Tr::tr("active for %1").arg(text::duration(playhead - fault->since));
     facts.sections.push_back({Tr::tr("DESCRIPTION"),
                               {{Narrator::fault(fault->fault), {}, true},
                                {Tr::tr("since"), text::clock(fault->since)},
@@ -364,8 +372,9 @@ Facts factsOfFault(const FaultRef& ref, const ClusterState& state, Time playhead
     if (fault->repeat)
         facts.sections.back().facts.push_back({Tr::tr("repeats every"), text::duration(fault->repeat->every)});
     if (store && tally) {
-        const FaultTally::Counts& counts = tally->count(*fault, *store, *run, state.n);
-        facts.sections.push_back(deedsOf(*fault, counts));
+        const FaultTally::Counts& counts = tally->count(*fault, *store, *run, last);
+        if (Section effects = effectsOf(fault->fault, counts); !effects.facts.empty())
+            facts.sections.push_back(std::move(effects));
         facts.isUnfinished = !counts.isComplete;
     }
     return facts;

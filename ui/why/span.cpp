@@ -19,7 +19,7 @@ struct Tally {
     std::uint64_t count = 0, first = 0;
     void add(std::uint64_t n)
     {
-        first = count++ == 0 ? n : first;
+        first = count++ == 0 ? n : std::min(first, n);
     }
 };
 
@@ -61,8 +61,6 @@ void Happened::take(const trace::Event& event, Term& highest)
                    [&](const LogTruncated&) { truncations.add(event.n); },
                    [&](const Stopped&) { stops.add(event.n); },
                    [&](const trace::Started&) { starts.add(event.n); },
-                   [&](const FaultBegan&) { faults.add(event.n); },
-                   [&](const FaultHealed&) { healed.add(event.n); },
                    [&](const Violated& e) { (e.assumption ? excused : violations).add(event.n); },
                    [&](const Responded& e) {
                        if (e.outcome == Outcome::Unknown)
@@ -109,7 +107,7 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
     }
     const Evidence::Events sent = evidence.all<PacketSent>();
     const Evidence::Events notable(evidence.run.events(), [](const raft::index::EventClass& event) {
-        return static_cast<ui::Weight>(event.label.weight) == ui::Weight::Headline || event.is<TermChanged, PacketLost, MessageIgnored, FaultHealed>();
+        return static_cast<ui::Weight>(event.label.weight) == ui::Weight::Headline || event.is<TermChanged, PacketLost, MessageIgnored>();
     });
     Happened all;
     Term highest;
@@ -134,6 +132,12 @@ void answerSpan(const Evidence& evidence, const Span& span, Answer& answer)
         return;
     }
     const raft::index::Timeline& timeline = evidence.run.timeline();
+    for (const raft::index::FaultSpan& fault : timeline.faults()) {
+        if (fault.began >= from && fault.began <= to)
+            all.faults.add(fault.began);
+        if (fault.healed >= from && fault.healed <= to)
+            all.healed.add(fault.healed);
+    }
     const Tally committed{timeline.committedUpTo(to) - timeline.committedUpTo(from - 1), evidence.all(raft::index::Milestone::Commit).after(from - 1)};
     const auto ifKnown = [&](Known fact, std::uint64_t number) { return evidence.run.knows(fact) ? text::of(number) : Tr::tr("unknown", "a number"); };
     answer.verdict = Tr::tr("From %1 to %2 (%3). Entries committed: %4; packets sent: %5; packets lost: %6.", "time, time, duration")

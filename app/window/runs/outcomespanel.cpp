@@ -92,7 +92,7 @@ void OutcomesPanel::fill(int column, const ui::Session& session, std::unique_ptr
     const bool isCounting = summary->size() < n;
     if (isCounting)
         m_soon.start();
-    const auto rows = raft::index::outcomeOf(*summary, safetyAtPlayhead(session));
+    const auto rows = raft::index::outcomeOf(*summary, safetyAtPlayhead(session), session.playhead());
     setRowCount(static_cast<int>(rows.size()));
     int row = 0;
     for (const raft::index::OutcomeRow& each : rows) {

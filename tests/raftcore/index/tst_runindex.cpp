@@ -133,6 +133,7 @@ void compareWithFold(const RunIndex& run, const Header& header, const std::vecto
     QCOMPARE(all.committed, state.highestCommit.value());
     QCOMPARE(all.ok, accepted);
     QCOMPARE(all.unanswered, waiting.size());
+    QCOMPARE(run.statistics(state.t + 1s).leaderless, leaderless + (state.leader() ? 0s : 1s));
     QCOMPARE(all.packets.inFlight(), state.inFlight.size());
     QCOMPARE(run.samples().traffic.total(), all.packets.sent);
 }

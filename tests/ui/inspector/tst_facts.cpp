@@ -6,7 +6,6 @@
 #include "ui/inspector/facts.h"
 #include "ui/inspector/faulttally.h"
 #include "ui/narration/text.h"
-#include "ui/session/labels.h"
 
 using namespace raft;
 using namespace raft::trace;
@@ -106,6 +105,8 @@ private Q_SLOTS:
         QVERIFY(told(store->size()).contains(QStringLiteral("packets lost: 2")));
         store->append(Time(9'000), NodeId(), FaultHealed{7});
         QVERIFY(told(store->size()).contains(QStringLiteral("not active")));
+        lose(one, two, LossCause::Cut);
+        QVERIFY(told(store->size()).contains(QStringLiteral("packets lost: 2")));
     }
 
     void aPacketRuleCountsOnlyThePacketsThatMatchIt()
@@ -127,8 +128,9 @@ private Q_SLOTS:
         }
         History of(store);
         const ClusterState& state = of.stateAfter(store->size());
-        QCOMPARE(FaultTally().count(state.faults.at(0), *store, ui::indexOf(*store), state.n).lost, 1U);
-        QCOMPARE(FaultTally().count(state.faults.at(1), *store, ui::indexOf(*store), state.n).lost, 2U);
+        FaultTally tally;
+        QVERIFY(factsOf(ui::FaultRef{1}, state, state.t, store.get(), &tally).toText().contains("packets lost: 1"));
+        QVERIFY(factsOf(ui::FaultRef{2}, state, state.t, store.get(), &tally).toText().contains("packets lost: 2"));
     }
 
     void aPacketTellsWhereItIs()

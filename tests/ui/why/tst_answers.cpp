@@ -140,6 +140,7 @@ private Q_SLOTS:
         const Run run(storeOf(t));
         const Evidence evidence(run.state, run.state.t, *run.store, run.index);
         QCOMPARE(evidence.causeOf(effect), cause);
+        SAYS(ui::why::answerTo(ui::why::aboutSpan({Time(), t.now()}), evidence), "Faults healed: 1.");
         ui::StreamNarrator stream(nullptr);
         for (const Event& event : std::span(t.events).first(t.events.size() - 1)) {
             stream.remember(event);
