@@ -70,10 +70,9 @@ void MainWindow::makeCenter()
     auto* headline = new ui::Headline(m_session, m_themes, m_center);
     column->addWidget(headline);
     // In a low window, two pictures need the room of the headline, which tells only the left one.
-    connect(comparison, &Comparison::changed, headline, [this, comparison, headline, gaveWay = false]() mutable {
-        const bool isTight = comparison->isOn() && height() < 800;
-        if (isTight != gaveWay && !m_lessons->isOn())
-            headline->setHidden(gaveWay = isTight);
+    connect(comparison, &Comparison::changed, headline, [this, comparison, headline] {
+        if (m_lessons && !m_lessons->isOn())
+            headline->setHidden(comparison->isOn() && height() < 800);
     });
     setCentralWidget(m_center);
 }
