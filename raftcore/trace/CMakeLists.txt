@@ -32,6 +32,7 @@ raftarium_library(raftcore_trace
     store.cpp
   LINK raftcore_consensus raftcore_files ZLIB::ZLIB Threads::Threads
   PRIVATE_LINK ${B2_LIBRARY})
+target_include_directories(raftcore_trace SYSTEM PRIVATE ${B2_INCLUDE_DIR})
 add_subdirectory(export)
 add_subdirectory(observe)
 add_subdirectory(import)
