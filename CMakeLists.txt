@@ -109,6 +109,11 @@ if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
   target_compile_options(headers_gui PUBLIC -fno-exceptions) # the window neither throws nor catches
 endif()
 
+set(RAFTARIUM_LIGHT_OPTIMIZATION -Og)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  list(APPEND RAFTARIUM_LIGHT_OPTIMIZATION -munroll-only-small-loops -mvzeroupper) # as at -O2, or GCC rejects the precompiled headers
+endif()
+
 # raftarium_library(name SOURCES a.cpp … LINK other …)
 # One library a folder. Headers are included by their path from the top: "raftcore/consensus/types.h".
 function(raftarium_library name)
@@ -124,7 +129,7 @@ function(raftarium_library name)
       RAFTARIUM_VERSION="${PROJECT_VERSION}")
     # Code that does not run for every event or frame compiles a third faster with light optimization.
     if(name MATCHES "^(app|ui)_|^raftcore_(course|export|import|outside|scenario|soak)$" AND NOT name MATCHES "^ui_(cluster|session|spacetime)$")
-      target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-Og>)
+      target_compile_options(${name} PRIVATE "$<$<CONFIG:Release>:${RAFTARIUM_LIGHT_OPTIMIZATION}>")
     endif()
     if(RAFTARIUM_UNITY AND "Qt6::Widgets" IN_LIST arg_LINK)
       use_precompiled_headers(${name} headers_gui)
