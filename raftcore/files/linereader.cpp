@@ -64,7 +64,7 @@ void LineReader::fill()
     const int errorNumber = errno;
     int code = Z_OK;
     gzerror(m_file, &code);
-    m_torn = code == Z_BUF_ERROR;
+    m_torn = code == Z_BUF_ERROR || (m_torn && code == Z_OK); // zlib 1.3.2 reports it only once
     if (code == Z_ERRNO)
         m_failure = systemReason(errorNumber);
     else if (code != Z_OK && !m_torn)

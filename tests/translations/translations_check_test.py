@@ -78,7 +78,7 @@ class Teeth(unittest.TestCase):
         (self.root / "app" / "escaped.cpp").write_text(
             '#include <QCoreApplication>\nQString x(long n) {\n'
             'return QCoreApplication::translate("Panel", "%n "\n "lost", nullptr, static_cast<int>(n)); }\n')
-        self.assertIn("'%n lost' is not seen by lupdate", self.found())
+        self.assertRegex(self.found(), "'%n lost' is (not seen by lupdate|unfinished)")  # a newer lupdate sees it
 
     def test_english_needs_its_plural_forms_only(self):
         (self.root / "translations" / "raftarium_en.ts").write_text(

@@ -100,18 +100,15 @@ ScenariosDialog::ScenariosDialog(Offers offers, scenarios::Previews previews, Th
     makeList(left);
     makeDetails(right);
 
-    auto* buttons = new QDialogButtonBox(this);
     m_file = say(new QPushButton(this), [] { return tr("Open scenario file…"); });
+    auto* folder = say(new QPushButton(this), [] { return tr("Open course folder…"); });
+    m_builtIn = say(new QPushButton(this), [] { return tr("Built-in course"); });
+    connect(folder, &QPushButton::clicked, this, &ScenariosDialog::folderWanted);
+    connect(m_builtIn, &QPushButton::clicked, this, &ScenariosDialog::builtInWanted);
+    auto* buttons = new QDialogButtonBox(this);
     m_play = say(new QPushButton(this), [] { return tr("Play"); });
     setKind(m_play, "primary");
     m_play->setDefault(true);
-    buttons->addButton(m_file, QDialogButtonBox::ResetRole); // on the other side
-    auto* folder = say(new QPushButton(this), [] { return tr("Open course folder…"); });
-    m_builtIn = say(new QPushButton(this), [] { return tr("Built-in course"); });
-    buttons->addButton(folder, QDialogButtonBox::ResetRole);
-    buttons->addButton(m_builtIn, QDialogButtonBox::ResetRole);
-    connect(folder, &QPushButton::clicked, this, &ScenariosDialog::folderWanted);
-    connect(m_builtIn, &QPushButton::clicked, this, &ScenariosDialog::builtInWanted);
     buttons->addButton(m_play, QDialogButtonBox::AcceptRole);
     buttons->addButton(QDialogButtonBox::Cancel); // the last: Qt 6.4 leads the Tab key astray otherwise
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
@@ -125,7 +122,11 @@ ScenariosDialog::ScenariosDialog(Offers offers, scenarios::Previews previews, Th
     layout->setContentsMargins(20, 16, 20, 16);
     layout->setSpacing(14);
     layout->addLayout(columns, 1);
-    layout->addWidget(buttons);
+    auto* row = new QHBoxLayout; // inside the box, Qt 6.11 would let Tab skip the buttons before the default one
+    layout->addLayout(row);
+    for (QWidget* button : {m_file, folder, m_builtIn})
+        row->addWidget(button);
+    row->addWidget(buttons, 1);
     say([this] {
         setWindowTitle(tr("Lessons"));
         showOffers();

@@ -71,12 +71,7 @@ public:
 
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override
     {
-        return scaledPixmap(size, mode, state, 1.0);
-    }
-
-    QPixmap scaledPixmap(const QSize& size, QIcon::Mode mode, QIcon::State state, qreal) override
-    {
-        // Both entry points ask in device pixels; QIcon sets the ratio on what it is given.
+        // The size is in device pixels; QIcon sets the ratio on what it is given.
         return iconPixmap(m_name, color(mode, state), std::min(size.width(), size.height()), 1.0);
     }
 

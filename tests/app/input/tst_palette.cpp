@@ -48,7 +48,9 @@ class PaletteTest : public QObject {
     {
         QFile file(QStringLiteral(QUERIES_FILE));
         int count = 0, hits = 0;
-        for (file.open(QIODevice::ReadOnly); !file.atEnd();) {
+        if (!file.open(QIODevice::ReadOnly))
+            return 0;
+        while (!file.atEnd()) {
             const QString line = QString::fromUtf8(file.readLine()).trimmed();
             if (line.startsWith(u'#'))
                 continue;

@@ -12,7 +12,7 @@ namespace raft::wire::samples {
 struct Flaw {
     const char* name;
     std::string datagram;
-    const char* cause; // or "accepted"
+    const char* cause; // or "accepted"; "a|b" allows either
 };
 
 inline std::string sealed(std::string unsealed, const Key& key = {})
@@ -153,7 +153,7 @@ private:
         add("an empty object under a right checksum", sealed("{\"a\":1"), "bad-envelope");
         add("not UTF-8", forged(vote(), R"("v":1)", "\"x\":\"\xc0\x80\",\"v\":1"), "not-json");
         add("half a surrogate pair", forged(one(), "set x 3", R"(\ud800)"), "not-json");
-        add("the other half", forged(one(), "set x 3", R"(\udc00)"), "bad-field");
+        add("the other half", forged(one(), "set x 3", R"(\udc00)"), "bad-field|not-json"); // depends on RapidJSON's version
         add("a zero byte in between", forged(vote(), R"("v":1)", std::string("\"v\":1}\0,", 8)), "not-json");
         add("NaN", forged(vote(), R"("term":3)", R"("term":NaN)"), "not-json");
         add("Infinity", forged(vote(), R"("term":3)", R"("term":Infinity)"), "not-json");

@@ -50,7 +50,8 @@ private Q_SLOTS:
         QFETCH(QByteArray, bytes);
         QFETCH(QByteArray, cause);
         Codec codec(nodeOptions());
-        QCOMPARE(causeOf(codec, {bytes.data(), static_cast<std::size_t>(bytes.size())}), cause);
+        const QByteArray found = causeOf(codec, {bytes.data(), static_cast<std::size_t>(bytes.size())});
+        QVERIFY2(cause.split('|').contains(found), found.constData());
         QCOMPARE(codec.rejections().total(), std::uint64_t{cause == "accepted" ? 0U : 1U});
     }
 
