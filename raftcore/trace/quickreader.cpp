@@ -4,7 +4,6 @@
 #include "raftcore/trace/jsontext.h"
 #include "raftcore/trace/jsonwords.h"
 
-#include <bit>
 #include <cstring>
 
 namespace raft::trace {
@@ -86,18 +85,6 @@ private:
     {
         std::uint64_t sum = 0;
         const char* at = m_at;
-        if (std::uint64_t word = 0; std::endian::native == std::endian::little && left() > sizeof word) {
-            // Converts up to eight digits without a branch for each: into pairs, then fours, then one number.
-            std::memcpy(&word, at, sizeof word);
-            word ^= 0x3030303030303030U;
-            const int count =
-                std::countr_zero((word | (word + 0x7676767676767676U)) & 0x8080808080808080U) / 8;
-            word = count == 0 ? 0 : word << (64 - 8 * count);
-            word = (word * 10 + (word >> 8U)) & 0x00ff00ff00ff00ffU;
-            word = (word * 100 + (word >> 16U)) & 0x0000ffff0000ffffU;
-            sum = (word * 10'000 + (word >> 32U)) & 0xffffffffU;
-            at += count;
-        }
         for (; *at >= '0' && *at <= '9'; ++at)
             sum = sum * 10 + static_cast<std::uint64_t>(*at - '0');
         const auto digits = at - m_at;
