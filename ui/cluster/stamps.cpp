@@ -82,6 +82,8 @@ void Stamps::arc(QPainter& painter, QPointF center, double radius, double width,
                                             [&](const RingPixel& pixel) { return pixel.y < seen.top(); });
     for (auto next = first; next != ring.pixels.end() && next->y <= seen.bottom(); ++next) {
         const RingPixel& pixel = *next;
+        if (pixel.x < seen.left() || pixel.x > seen.right())
+            continue;
         const double beyond = std::min(pixel.along - share * whole, whole - pixel.along); // the nearer end
         const double distance =
             beyond <= 0 ? pixel.across : std::sqrt(beyond * beyond + pixel.across * pixel.across);
