@@ -2,6 +2,7 @@
 #include "app/window/runs/outcomespanel.h"
 
 #include "app/window/panels.h"
+#include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/verdict.h"
 #include "raftcore/index/indexer.h"
@@ -92,7 +93,10 @@ void OutcomesPanel::fill(int column, const ui::Session& session, std::unique_ptr
     const bool isCounting = summary->size() < n;
     if (isCounting)
         m_soon.start();
-    const auto rows = raft::index::outcomeOf(*summary, safetyAtPlayhead(session), session.playhead());
+    // The right playhead stops at its last event, but a Lab there has run as long as the left side.
+    const bool keepsPace = m_comparison.isOn() && m_context.keeper.labOf(m_comparison.other());
+    const raft::Time until = (keepsPace ? m_context.session : session).playhead();
+    const auto rows = raft::index::outcomeOf(*summary, safetyAtPlayhead(session), until);
     setRowCount(static_cast<int>(rows.size()));
     int row = 0;
     for (const raft::index::OutcomeRow& each : rows) {

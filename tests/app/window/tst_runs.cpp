@@ -142,6 +142,7 @@ private Q_SLOTS:
         const auto* table = m_window->findChild<app::OutcomesPanel*>();
         EVENTUALLY(table->item(1, 2) && table->item(1, 2)->text().contains(u"29"));
         QVERIFY(!table->item(1, 1)->text().contains(u"29"));
+        EVENTUALLY(table->item(2, 1)->text() == table->item(2, 2)->text()); // the duration
 
         left().submit(command::KillNode{NodeId("S1")});
         EVENTUALLY(!isUp(left(), "S1") && !isUp(right(), "S1"));
