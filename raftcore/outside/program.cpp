@@ -420,4 +420,4 @@ std::unique_ptr<OutsideCluster> Program::takeCluster()
 
 } // namespace raft::outside
 
-#include "moc_program.cpp"
+#include "moc_program.cpp" // NOLINT(bugprone-suspicious-include)
