@@ -322,6 +322,38 @@
         <source>A key is required unless all addresses are loopback addresses.</source>
         <translation>Ohne Schlüssel sind nur Loopback-Adressen erlaubt.</translation>
     </message>
+    <message>
+        <source>The datagram size must be between 1,024 and 65,507 bytes.</source>
+        <translation>Die Datagrammgröße muss zwischen 1.024 und 65.507 Byte liegen.</translation>
+    </message>
+    <message>
+        <source>%1 has no IP address. Use UdpAddress::resolve() for a host name.</source>
+        <translation>%1 hat keine IP-Adresse. Verwenden Sie für einen Hostnamen UdpAddress::resolve().</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2. Give all members IPv4 addresses, or all IPv6 addresses.</source>
+        <translation>%1 kann %2 nicht erreichen. Geben Sie allen Mitgliedern IPv4-Adressen oder allen IPv6-Adressen.</translation>
+    </message>
+    <message>
+        <source>%1 Start the node with its original options. To change the members, add or remove them in the running cluster.</source>
+        <translation>%1 Starten Sie den Knoten mit seinen ursprünglichen Optionen. Mitglieder fügen Sie im laufenden Cluster hinzu oder entfernen sie dort.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file is from a cluster with other founders than %1.</source>
+        <translation>Die Datei des Knotens stammt aus einem Cluster mit anderen Gründungsmitgliedern als %1.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file was made to join a cluster, but the options make it a founder.</source>
+        <translation>Die Datei des Knotens wurde für den Beitritt zu einem Cluster angelegt, laut den Optionen ist er aber Gründungsmitglied.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file names the founders %1, but the options name %2.</source>
+        <translation>Die Datei des Knotens nennt die Gründungsmitglieder %1, die Optionen aber %2.</translation>
+    </message>
+    <message>
+        <source>Start it with lostFile then, or acknowledged entries can be lost.</source>
+        <translation>Starten Sie ihn dann mit lostFile, sonst können bestätigte Einträge verloren gehen.</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>
@@ -384,6 +416,14 @@
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
         <translation>Ein UDP-Socket auf %1 lässt sich nicht öffnen: %2.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address. Write it as HOST:PORT.</source>
+        <translation>„%1“ ist keine Adresse. Schreiben Sie sie als HOST:PORT.</translation>
+    </message>
+    <message>
+        <source>Cannot find the address of the host “%1”.</source>
+        <translation>Die Adresse des Hosts „%1“ wurde nicht gefunden.</translation>
     </message>
 </context>
 <context>
@@ -9043,10 +9083,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>ungültiges JSON bei Byte %1</translation>
     </message>
     <message>
-        <source>The file was not changed. Restore it from a backup, or move all files of this node elsewhere. The node then starts with an empty disk and has to recover.</source>
-        <translation>Die Datei blieb unverändert. Spielen Sie ein Backup ein oder verschieben Sie alle Dateien dieses Knotens. Er startet dann mit leerer Festplatte und muss wiederhergestellt werden.</translation>
-    </message>
-    <message>
         <source>%1 is not the disk of a Raftarium node: %2. The file was not changed. Move it elsewhere or choose another directory.</source>
         <translation>%1 ist keine Festplatte eines Raftarium-Knotens: %2. Die Datei blieb unverändert. Verschieben Sie sie oder wählen Sie einen anderen Ordner.</translation>
     </message>
@@ -9065,10 +9101,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 has lost writes that were durable: it has %2 of at least %3. Its write-ahead log (-wal) is damaged or missing, or an older copy was restored. %4</source>
         <translation>%1 hat persistente Schreibvorgänge verloren: Vorhanden sind %2 von mindestens %3. Das Write-Ahead-Log (-wal) ist beschädigt oder fehlt, oder eine ältere Kopie wurde eingespielt. %4</translation>
-    </message>
-    <message>
-        <source>%1 is missing, but %2 shows that the node has written to it. Restore the file, or delete %2 too. Without both, the node starts with an empty disk and has to recover.</source>
-        <translation>%1 fehlt, laut %2 hat der Knoten aber hineingeschrieben. Stellen Sie die Datei wieder her oder löschen Sie auch %2. Fehlen beide, startet der Knoten mit leerer Festplatte und muss wiederhergestellt werden.</translation>
     </message>
     <message>
         <source>%1 is missing: the node has lost its disk. It starts with an empty one and has to recover.</source>
@@ -9165,6 +9197,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>the copy differs from the original</source>
         <translation>die Kopie weicht vom Original ab</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Restore the database from a backup, or move all files of this node elsewhere. The node then starts with an empty disk and has to recover.</source>
+        <translation>Es wurde nichts geändert. Spielen Sie ein Backup der Datenbank ein oder verschieben Sie alle Dateien dieses Knotens. Er startet dann mit leerer Festplatte und muss wiederhergestellt werden.</translation>
+    </message>
+    <message>
+        <source>%1 is missing, but %2 shows that the node has written to it. %3</source>
+        <translation>%1 fehlt, laut %2 hat der Knoten aber hineingeschrieben. %3</translation>
     </message>
 </context>
 <context>

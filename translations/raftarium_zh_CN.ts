@@ -322,6 +322,38 @@
         <source>A key is required unless all addresses are loopback addresses.</source>
         <translation>除非所有地址都是环回地址，否则必须提供密钥。</translation>
     </message>
+    <message>
+        <source>The datagram size must be between 1,024 and 65,507 bytes.</source>
+        <translation>数据报大小必须在 1,024 到 65,507 字节之间。</translation>
+    </message>
+    <message>
+        <source>%1 has no IP address. Use UdpAddress::resolve() for a host name.</source>
+        <translation>%1 没有 IP 地址。主机名请用 UdpAddress::resolve() 解析。</translation>
+    </message>
+    <message>
+        <source>%1 cannot reach %2. Give all members IPv4 addresses, or all IPv6 addresses.</source>
+        <translation>%1 无法连接 %2。所有成员须统一使用 IPv4 地址或 IPv6 地址。</translation>
+    </message>
+    <message>
+        <source>%1 Start the node with its original options. To change the members, add or remove them in the running cluster.</source>
+        <translation>%1请用原来的选项启动节点。如需变更成员，请在运行中的集群里添加或移除。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file is from a cluster with other founders than %1.</source>
+        <translation>节点的文件来自另一个集群，其初始成员不是 %1。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file was made to join a cluster, but the options make it a founder.</source>
+        <translation>节点的文件是为加入集群而创建的，但选项把它设为初始成员。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file names the founders %1, but the options name %2.</source>
+        <translation>节点的文件记录的初始成员是 %1，选项中却是 %2。</translation>
+    </message>
+    <message>
+        <source>Start it with lostFile then, or acknowledged entries can be lost.</source>
+        <translation>届时请用 lostFile 启动它，否则已确认的条目可能丢失。</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>
@@ -381,6 +413,14 @@
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
         <translation>无法在 %1 打开 UDP 套接字：%2。</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address. Write it as HOST:PORT.</source>
+        <translation>“%1”不是地址。请写成 HOST:PORT。</translation>
+    </message>
+    <message>
+        <source>Cannot find the address of the host “%1”.</source>
+        <translation>找不到主机“%1”的地址。</translation>
     </message>
 </context>
 <context>
@@ -9023,10 +9063,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>第 %1 字节处的 JSON 无效</translation>
     </message>
     <message>
-        <source>The file was not changed. Restore it from a backup, or move all files of this node elsewhere. The node then starts with an empty disk and has to recover.</source>
-        <translation>文件未被修改。请从备份还原，或移走此节点的所有文件。移走后节点将以空磁盘启动，并需要恢复。</translation>
-    </message>
-    <message>
         <source>%1 is not the disk of a Raftarium node: %2. The file was not changed. Move it elsewhere or choose another directory.</source>
         <translation>%1 不是 Raftarium 节点的磁盘：%2。文件未被修改。请将其移走或选择其他目录。</translation>
     </message>
@@ -9045,10 +9081,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 has lost writes that were durable: it has %2 of at least %3. Its write-ahead log (-wal) is damaged or missing, or an older copy was restored. %4</source>
         <translation>%1 丢失了已持久化的写入：应至少有 %3 次，现只有 %2 次。其预写日志（-wal）已损坏或缺失，或者还原了旧副本。%4</translation>
-    </message>
-    <message>
-        <source>%1 is missing, but %2 shows that the node has written to it. Restore the file, or delete %2 too. Without both, the node starts with an empty disk and has to recover.</source>
-        <translation>%1 缺失，但 %2 表明节点曾写入过它。请还原该文件，或将 %2 一并删除。两者都不存在时，节点将以空磁盘启动，并需要恢复。</translation>
     </message>
     <message>
         <source>%1 is missing: the node has lost its disk. It starts with an empty one and has to recover.</source>
@@ -9145,6 +9177,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>the copy differs from the original</source>
         <translation>副本与原件不一致</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Restore the database from a backup, or move all files of this node elsewhere. The node then starts with an empty disk and has to recover.</source>
+        <translation>未作任何修改。请从备份还原数据库，或移走此节点的所有文件。移走后节点将以空磁盘启动，并需要恢复。</translation>
+    </message>
+    <message>
+        <source>%1 is missing, but %2 shows that the node has written to it. %3</source>
+        <translation>%1 缺失，但 %2 表明节点曾写入过它。%3</translation>
     </message>
 </context>
 <context>

@@ -197,6 +197,12 @@ public:
     // Accepts the loss of too many disks: this node starts an election in which recovering nodes count as votes, and
     // then gives them its log. Committed entries that are missing from this log are lost.
     void forceRecovery(Time now, Effects& out);
+    // Another node has shown that this one once had another disk. From now on it recovers, as if it had started with
+    // Restored::hasForgotten.
+    void beginRecovery(Time now, Effects& out);
+    // For a host that splits a message that exceeds a datagram: a batch may then have more than `maxAppendBytes`.
+    void allowLargeBatches(bool areAllowed) { m_allowsLargeBatches = areAllowed; }
+    bool allowsLargeBatches() const { return m_allowsLargeBatches; }
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
 
     const RaftOptions& options() const;
@@ -417,6 +423,7 @@ private:
 
     RaftOptions m_options;
     DrawElectionTimeout m_draw;
+    bool m_allowsLargeBatches = false;
 
     // Figure 2, persistent state
     Term m_currentTerm;

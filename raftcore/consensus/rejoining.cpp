@@ -16,6 +16,21 @@ namespace raft {
 
 bool Raft::hasForgotten() const { return m_hasForgotten; }
 
+void Raft::beginRecovery(Time now, Effects& out)
+{
+    Step step{now, out};
+    const Role before = role();
+    m_hasForgotten = true;
+    m_isForced = false;
+    m_held.clear(); // these replies were made as an intact node's
+    if (!std::holds_alternative<Follower>(m_role))
+        becomeFollower(step, std::nullopt, why::DiskReplaced{});
+    else if (role() != before)
+        out.emplace_back(RoleChanged{before, role(), m_currentTerm, why::DiskReplaced{}});
+    out.emplace_back(SetTimer{Timer::Election, std::nullopt});
+    finishStep(step);
+}
+
 void Raft::rejoin(Step& step)
 {
     const Role before = role();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/files/encoding.h"
 
+#include <array>
 #include <cstdint>
 #include <cstring>
 
@@ -10,6 +11,15 @@ namespace {
 
 constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 constexpr std::uint64_t highBits = 0x8080'8080'8080'8080U;
+
+constexpr std::uint8_t notBase64 = 0xFF;
+constexpr auto base64Values = [] {
+    std::array<std::uint8_t, 256> values{};
+    values.fill(notBase64);
+    for (std::size_t value = 0; value < alphabet.size(); ++value)
+        values[static_cast<unsigned char>(alphabet[value])] = static_cast<std::uint8_t>(value);
+    return values;
+}();
 
 bool isTail(unsigned char byte)
 {
@@ -90,10 +100,10 @@ std::optional<std::string> fromBase64(std::string_view text)
         unsigned padding = 0;
         for (std::size_t k = 0; k < 4; ++k) {
             const char c = text[i + k];
-            const std::size_t value = alphabet.find(c);
+            const std::uint8_t value = base64Values[static_cast<unsigned char>(c)];
             if (c == '=' && i + 4 == text.size() && k >= 2)
                 ++padding;
-            else if (padding != 0 || value == std::string_view::npos)
+            else if (padding != 0 || value == notBase64)
                 return std::nullopt;
             group = (group << 6U) | (c == '=' ? 0U : static_cast<std::uint32_t>(value));
         }

@@ -10,7 +10,8 @@ namespace raft::files::limit {
 inline constexpr std::size_t KiB = 1024;
 inline constexpr std::size_t MiB = 1024 * KiB;
 
-inline constexpr std::size_t recordingLineBytes = 4 * MiB;
+inline constexpr std::size_t recordingLineBytes =
+    8 * MiB;                                        // JSON can make six bytes of each of an entry's 1 MiB
 inline constexpr std::size_t recordingNodes = 1024; // also in an imported log
 
 inline constexpr std::size_t logBytes = 256 * MiB;

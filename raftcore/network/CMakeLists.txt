@@ -2,6 +2,7 @@
 raftarium_library(raftcore_network
   SOURCES
     coin.cpp coin.h
+    hostnames.cpp
     linkconditions.cpp linkconditions.h
     network.cpp network.h
     networkhand.cpp

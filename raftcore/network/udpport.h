@@ -24,6 +24,9 @@ struct UdpAddress {
     QString toString() const;
     // "127.0.0.1:7001" or "[::1]:7001". Host names are not resolved.
     static std::optional<UdpAddress> parse(std::string_view text);
+    // Also "db1.example.org:7001". It waits for the name service, and takes an address of `family` if the name has one.
+    static Result<UdpAddress> resolve(std::string_view text,
+                                      QAbstractSocket::NetworkLayerProtocol family = QAbstractSocket::IPv4Protocol);
 };
 
 // One bound UDP socket, used the way that works: bound, never connected (a connected one goes deaf after one ICMP
@@ -42,6 +45,7 @@ public:
     Result<UdpAddress> bind(const QHostAddress& host, quint16 port);
     void close();
     const UdpAddress& address() const { return m_address; }
+    qintptr descriptor() const { return m_socket.socketDescriptor(); }
     // Called for each datagram, empty ones too, from the event loop or from drain().
     void setReceived(Received received) { m_received = std::move(received); }
     // Takes everything that the kernel holds now. No need to call it, but for who cannot wait for the event loop.

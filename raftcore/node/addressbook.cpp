@@ -46,17 +46,19 @@ ApplyResult AddressBook::apply(const Entry& entry)
     return {};
 }
 
-std::string AddressBook::snapshot() const
+std::function<std::string()> AddressBook::snapshotLater() const
 {
-    std::string state = m_machine->snapshot();
-    if (m_addresses.empty() && !state.starts_with(addressesMark))
-        return state;
     std::string lines;
     for (const auto& [id, address] : m_addresses)
         lines += entryFor(id, address) + '\n';
-    std::string out(addressesMark);
-    bytes::putText(out, lines);
-    return out + state;
+    return [lines, ofMachine = m_machine->snapshotLater()] {
+        std::string state = ofMachine();
+        if (lines.empty() && !state.starts_with(addressesMark))
+            return state;
+        std::string out(addressesMark);
+        bytes::putText(out, lines);
+        return out + state;
+    };
 }
 
 bool AddressBook::restore(std::string_view snapshot)

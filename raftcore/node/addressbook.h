@@ -22,7 +22,8 @@ public:
     ApplyResult apply(const Entry& entry) override;
     std::string query(std::string_view question) const override { return m_machine->query(question); }
     bool isQuestion(std::string_view text) const override { return m_machine->isQuestion(text); }
-    std::string snapshot() const override;
+    std::string snapshot() const override { return snapshotLater()(); }
+    std::function<std::string()> snapshotLater() const override;
     bool restore(std::string_view snapshot) override;
     std::vector<StateChange> contents() const override { return m_machine->contents(); }
     std::uint64_t hash() const override { return m_machine->hash(); }

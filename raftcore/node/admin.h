@@ -42,7 +42,14 @@ struct NodeStatus {
     Index commitIndex;
     Index firstIndex, lastIndex;      // of its log
     std::map<NodeId, Member> members; // of its latest configuration, which may be uncommitted
+    bool isRecovering = false; // it lost its file or is joining, and has no vote until a leader admits it
 };
+
+// An IPv4 socket cannot reach an IPv6 one. A socket at QHostAddress::Any reaches both.
+inline bool canReach(const QHostAddress& own, const QHostAddress& peer)
+{
+    return own.protocol() == peer.protocol() || own.protocol() == QAbstractSocket::AnyIPProtocol;
+}
 
 // Admin requests and addresses travel through the log, as commands of clients whose names begin like this.
 constexpr std::string_view adminClientPrefix = "raftarium:";

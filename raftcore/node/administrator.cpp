@@ -73,6 +73,8 @@ std::optional<why::BadMembers> addressConflict(const client::AddMember& add,
             continue;
         if ((id == add.id) != address.isSame(add.address.host, add.address.port))
             return why::BadMembers{id.toString() + " is a member at " + address.toString().toStdString()};
+        if (!canReach(address.host, add.address.host))
+            return why::BadMembers{"IPv4 and IPv6 addresses cannot be mixed"};
         if (address.host.isLoopback() != add.address.host.isLoopback())
             return why::BadMembers{"loopback addresses and other addresses cannot be mixed"};
     }
@@ -157,7 +159,11 @@ void Administrator::proceed(Time now)
             asked = m_asked.erase(asked);
             continue;
         }
-        if (raft.leader() && raft.currentTerm() > asked->term)
+        if (asked->rejection && now - asked->askedAt >= raft.options().electionTimeoutMin) {
+            *asked = {asked->serial, asked->request, asked->deadline,
+                      asked->attempts - 1}; // that attempt had no effect
+        }
+        if (!asked->rejection && raft.leader() && raft.currentTerm() > asked->term)
             ask(now, *asked);
         ++asked;
     }
@@ -192,6 +198,8 @@ std::optional<Answer> Administrator::outcome(Time now, const Asked& asked) const
             && m_replica.raft().currentTerm() > asked.term);
     if (isCurrent && isFulfilled(asked.request, asked.firstLeader))
         return RequestAccepted{{}, m_replica.appliedIndex(), {}};
+    if (waitsForRecovery(now, asked))
+        return std::nullopt;
     if (asked.rejection && asked.attempts > 1)
         return RequestRejected{asked.rejection->reason, RejectionClass::OutcomeUnknown};
     if (asked.rejection || now < asked.deadline)
@@ -201,8 +209,18 @@ std::optional<Answer> Administrator::outcome(Time now, const Asked& asked) const
     return RequestRejected{why::TimedOut{m_timeout}, RejectionClass::OutcomeUnknown};
 }
 
+// A node that has just joined is recovering for a few heartbeats. The user should not have to know that, so a change
+// that it blocks is asked for again while there is time.
+bool Administrator::waitsForRecovery(Time now, const Asked& asked) const
+{
+    return asked.rejection && asked.rejection->kind == RejectionClass::Refused
+        && std::holds_alternative<why::NotCaughtUp>(asked.rejection->reason)
+        && now < asked.deadline - m_timeout / 2;
+}
+
 void Administrator::ask(Time now, Asked& asked)
 {
+    asked.askedAt = now;
     if (asked.attempts++ == 0)
         asked.firstLeader = m_replica.raft().leader().value_or(NodeId());
     asked.term = m_replica.raft().currentTerm();

@@ -44,6 +44,7 @@ private:
         NodeId firstLeader{};
         Index index{}; // of its entry, once that is committed
         std::optional<RequestRejected> rejection{};
+        Time askedAt{};
     };
     struct Order { // to this node as the leader
         Index index;
@@ -56,6 +57,7 @@ private:
     bool isSettled() const;
     bool isFulfilled(const client::AdminRequest& request, const NodeId& formerLeader) const;
     std::optional<Answer> outcome(Time now, const Asked& asked) const;
+    bool waitsForRecovery(Time now, const Asked& asked) const;
     void ask(Time now, Asked& asked);
     void lead(Time now);
     void start(Time now, Order& order);

@@ -97,6 +97,10 @@ void Replica::forward(Time now, PendingMap::iterator it, const NodeId& leader, R
     if (isThroughLog(pending)) {
         message.op = ForwardOp::Append;
         message.entries = pending.entries;
+        if (pending.session.isZero() && !pending.watchedSerial) {
+            pending.watchedSerial = pending.entries.back().serial;
+            m_watched.emplace(*pending.watchedSerial, it->first);
+        }
         if (const auto* append = std::get_if<AppendRequest>(&pending.request.body)) {
             message.prevLogIndex = append->prevLogIndex;
             message.prevLogTerm = append->prevLogTerm;
@@ -123,7 +127,9 @@ void Replica::takeForwardResult(Time now, const NodeId& from, const ForwardResul
     if (it == m_pending.end() || it->second.stage != Stage::Forwarded || it->second.leader != from
         || it->second.number != result.request)
         return; // answered, given up, or never asked
-    if (result.ok)
+    if (result.ok && result.reason == resultTooLarge)
+        awaitOwnResult(it, result, host);
+    else if (result.ok)
         forwardAccepted(now, it, result, host);
     else
         forwardRefused(now, it, result, host);

@@ -4,6 +4,7 @@
 #include "raftcore/node/bytes.h"
 
 #include <algorithm>
+#include <typeinfo>
 #include <utility>
 
 namespace raft {
@@ -43,6 +44,24 @@ ApplyResult noSuchKey(std::string_view key)
     return failure("no such key: " + std::string(key));
 }
 
+using Pairs = std::vector<std::pair<std::string, std::shared_ptr<const std::string>>>;
+
+std::string encodePairs(Pairs pairs)
+{
+    std::ranges::sort(pairs, {}, &Pairs::value_type::first);
+    std::size_t size = 10;
+    for (const auto& [key, value] : pairs)
+        size += key.size() + value->size() + 20;
+    std::string out;
+    out.reserve(size);
+    bytes::putNumber(out, pairs.size());
+    for (const auto& [key, value] : pairs) {
+        bytes::putText(out, key);
+        bytes::putText(out, *value);
+    }
+    return out;
+}
+
 } // namespace
 
 std::unique_ptr<StateMachine> KeyValueMachine::clone() const
@@ -61,29 +80,16 @@ std::string KeyValueMachine::query(std::string_view question) const
 
 bool KeyValueMachine::isQuestion(std::string_view text) const { return takeWord(text) == "get"; }
 
-std::vector<const KeyValueMachine::Values::value_type*> KeyValueMachine::sorted() const
-{
-    std::vector<const Values::value_type*> pairs;
-    pairs.reserve(m_values.size());
-    for (const auto& pair : m_values)
-        pairs.push_back(&pair);
-    std::sort(pairs.begin(), pairs.end(), [](const auto* a, const auto* b) { return a->first < b->first; });
-    return pairs;
-}
-
 std::string KeyValueMachine::snapshot() const
 {
-    std::size_t size = 10;
-    for (const auto& [key, value] : m_values)
-        size += key.size() + value.size() + 20;
-    std::string out;
-    out.reserve(size);
-    bytes::putNumber(out, m_values.size());
-    for (const auto* pair : sorted()) {
-        bytes::putText(out, pair->first);
-        bytes::putText(out, pair->second);
-    }
-    return out;
+    return encodePairs({m_values.begin(), m_values.end()});
+}
+
+std::function<std::string()> KeyValueMachine::snapshotLater() const
+{
+    if (typeid(*this) != typeid(KeyValueMachine)) // a subclass may have a snapshot() of its own
+        return StateMachine::snapshotLater();
+    return [pairs = Pairs(m_values.begin(), m_values.end())]() mutable { return encodePairs(std::move(pairs)); };
 }
 
 bool KeyValueMachine::restore(std::string_view snapshot)
@@ -100,7 +106,7 @@ bool KeyValueMachine::restore(std::string_view snapshot)
         const auto value = key ? bytes::takeText(snapshot) : std::nullopt;
         if (!value || key->empty() || (n > 0 && *key <= before))
             return false;
-        values.emplace(*key, *value);
+        values.emplace(*key, std::make_shared<const std::string>(*value));
         hash += pairHash(*key, *value);
         before = *key;
     }
@@ -115,8 +121,9 @@ std::vector<StateChange> KeyValueMachine::contents() const
 {
     std::vector<StateChange> changes;
     changes.reserve(m_values.size());
-    for (const auto* pair : sorted())
-        changes.push_back({pair->first, pair->second});
+    for (const auto& [key, value] : m_values)
+        changes.push_back({key, *value});
+    std::ranges::sort(changes, {}, &StateChange::key);
     return changes;
 }
 
@@ -136,17 +143,17 @@ bool KeyValueMachine::load(const std::vector<StateChange>& contents)
 std::optional<std::string> KeyValueMachine::value(const std::string& key) const
 {
     const auto it = m_values.find(key);
-    return it == m_values.end() ? std::nullopt : std::optional(it->second);
+    return it == m_values.end() ? std::nullopt : std::optional(*it->second);
 }
 
 void KeyValueMachine::store(const std::string& key, std::optional<std::string> value)
 {
     const auto it = m_values.find(key);
     if (it != m_values.end())
-        m_hash -= pairHash(key, it->second);
+        m_hash -= pairHash(key, *it->second);
     if (value) {
         m_hash += pairHash(key, *value);
-        (it != m_values.end() ? it->second : m_values[key]) = std::move(*value);
+        (it != m_values.end() ? it->second : m_values[key]) = std::make_shared<const std::string>(std::move(*value));
     } else if (it != m_values.end()) {
         m_values.erase(it);
     }
@@ -185,7 +192,7 @@ ApplyResult KeyValueMachine::fetch(std::string_view rest) const
     if (key.empty() || !rest.empty())
         return failure("expected: get KEY");
     const auto it = m_values.find(key);
-    return it == m_values.end() ? noSuchKey(key) : ApplyResult{it->second, {}};
+    return it == m_values.end() ? noSuchKey(key) : ApplyResult{*it->second, {}};
 }
 
 ApplyResult KeyValueMachine::remove(std::string_view rest)
@@ -209,8 +216,8 @@ ApplyResult KeyValueMachine::compareAndSet(std::string_view rest)
     const auto it = m_values.find(key);
     if (it == m_values.end())
         return noSuchKey(key);
-    if (it->second != expected)
-        return failure(key + " is " + it->second + ", not " + expected);
+    if (*it->second != expected)
+        return failure(key + " is " + *it->second + ", not " + expected);
     const std::string value(rest);
     store(key, value);
     return ApplyResult{"ok", {StateChange{key, value}}};

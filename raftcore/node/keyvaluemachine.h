@@ -22,6 +22,7 @@ public:
     // The number of pairs and then each key with its value, sorted by key, as in bytes.h: equal states have equal
     // snapshots.
     std::string snapshot() const override;
+    std::function<std::string()> snapshotLater() const override;
     bool restore(std::string_view snapshot) override;
     std::vector<StateChange> contents() const override; // sorted by key
     bool load(const std::vector<StateChange>& contents); // and back again; false when they are not those of a state
@@ -36,8 +37,8 @@ private:
     ApplyResult fetch(std::string_view rest) const;
     ApplyResult remove(std::string_view rest);
     ApplyResult compareAndSet(std::string_view rest);
-    using Values = std::unordered_map<std::string, std::string>;
-    std::vector<const Values::value_type*> sorted() const;
+    // A value never changes in place, so a snapshot that is still being made can share it.
+    using Values = std::unordered_map<std::string, std::shared_ptr<const std::string>>;
     void store(const std::string& key, std::optional<std::string> value);
 
     Values m_values;

@@ -24,7 +24,8 @@ struct NodeOptions {
     QString file{};               // the node's database; empty: in memory, and gone with the node
     // The node was a member before, and its file is lost: it may have forgotten votes and entries, so it has no vote until
     // it has caught up. The new file remembers that over restarts; where a file is there, this says nothing. If more than
-    // half of the nodes have lost their files, the cluster stops until NodeChannel::forceRecovery().
+    // half of the nodes have lost their files, the cluster stops until NodeChannel::forceRecovery(). Members that knew the
+    // old file notice the loss without this option, but they may all be down.
     bool lostFile = false;
     Duration electionTimeoutMin{150'000}, electionTimeoutMax{300'000}, heartbeatInterval{50'000};
     Duration requestTimeout{3'000'000};
@@ -41,6 +42,10 @@ struct NodeOptions {
     // its own and those of the current members.
     bool joins = false;
     QString recordings{}; // a directory in which each start creates a recording, such as S1-1.raftlog; empty: none
+    // The largest datagram that this node sends, from 1,024 to 65,507 bytes; 0 = 8,192 on loopback and 1,200 elsewhere.
+    std::size_t datagramSize = 0;
+
+    static constexpr std::size_t maxBatchBytes = (1U << 20U) + 4'096; // 1 MiB, and room for a command around it
 };
 
 } // namespace raft

@@ -32,7 +32,18 @@ Result<Ok> check(const NodeOptions& options)
     if (!areTimeoutsFair)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The timeouts must satisfy: heartbeat interval < minimum "
                                                    "election timeout <= maximum election timeout."));
+    if (options.datagramSize != 0 && (options.datagramSize < wire::smallestDatagramLimit || options.datagramSize > wire::largestUdpPayload))
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "The datagram size must be between 1,024 and 65,507 bytes."));
+    const UdpAddress& own = options.members.at(options.id);
     for (const auto& [id, address] : options.members) {
+        if (address.host.isNull()) {
+            return Error{QCoreApplication::translate("RaftNode", "%1 has no IP address. Use UdpAddress::resolve() for a host name.")
+                             .arg(QString::fromStdString(id.toString())).toStdString()};
+        }
+        if (!canReach(own.host, address.host)) {
+            return Error{QCoreApplication::translate("RaftNode", "%1 cannot reach %2. Give all members IPv4 addresses, or all IPv6 addresses.")
+                             .arg(own.toString(), address.toString()).toStdString()};
+        }
         if (!address.host.isLoopback() && options.key.isEmpty())
             return fault(QT_TRANSLATE_NOOP("RaftNode", "A key is required unless all addresses are loopback addresses."));
         for (const auto& [other, otherAddress] : options.members) {
@@ -41,6 +52,18 @@ Result<Ok> check(const NodeOptions& options)
         }
     }
     return Ok{};
+}
+
+std::size_t bytesOf(const NodeChannel::Body& body)
+{
+    std::size_t bytes = 0;
+    if (const auto* append = std::get_if<AppendRequest>(&body)) {
+        for (const std::string& entry : append->entries)
+            bytes += entry.size();
+    } else if (const auto* read = std::get_if<ReadRequest>(&body)) {
+        bytes = read->query.size();
+    }
+    return bytes;
 }
 
 } // namespace
@@ -58,7 +81,12 @@ public:
 
     std::mutex mutex;
     std::uint64_t nextSerial = 1;                // under mutex
-    std::unordered_map<std::uint64_t, Done> waiting; // under mutex
+    struct Waiting {
+        Done done;
+        std::size_t bytes = 0;
+    };
+    std::unordered_map<std::uint64_t, Waiting> waiting; // under mutex
+    std::size_t waitingBytes = 0;                    // under mutex
     std::vector<ClientRequest> inbox;                // under mutex
 
     void emptyInbox(UdpNode& into)
@@ -81,15 +109,21 @@ public:
     }
 
     // The first of `serials` new serials, under which `done` now waits. 0: too much is waiting, and `done` was told.
-    std::uint64_t admit(std::size_t serials, Done& done)
+    std::uint64_t admit(std::size_t serials, std::size_t bytes, Done& done)
     {
         std::unique_lock lock(mutex);
-        if (waiting.size() < mostWaiting) {
-            waiting.emplace(nextSerial, std::move(done));
+        if (waiting.size() < mostWaiting && waitingBytes + bytes <= maxWaitingBytes) {
+            waiting.emplace(nextSerial, Waiting{std::move(done), bytes});
+            waitingBytes += bytes;
             return std::exchange(nextSerial, nextSerial + serials);
         }
+        Why reason = why::Overloaded{waitingBytes, maxWaitingBytes, bytes};
+        if (bytes > NodeOptions::maxBatchBytes)
+            reason = why::TooLarge{bytes, NodeOptions::maxBatchBytes};
+        else if (waiting.size() >= mostWaiting)
+            reason = why::TooManyWaiting{mostWaiting, mostWaiting};
         lock.unlock();
-        done(RequestRejected{why::TooManyWaiting{mostWaiting, mostWaiting}, RequestRejected::Class::Refused});
+        done(RequestRejected{std::move(reason), RequestRejected::Class::Refused});
         return 0;
     }
 
@@ -101,7 +135,8 @@ public:
             const auto it = waiting.find(serial);
             if (it == waiting.end())
                 return;
-            done = std::move(it->second);
+            done = std::move(it->second.done);
+            waitingBytes -= it->second.bytes;
             waiting.erase(it);
         }
         done(answer);
@@ -121,8 +156,8 @@ NodeChannel::~NodeChannel()
         Qt::QueuedConnection);
     m_impl->thread.wait();
     // What was asked too late to be carried over.
-    for (auto& [serial, done] : m_impl->waiting)
-        done(RequestRejected{why::NodeStopped{}, RequestRejected::Class::Refused});
+    for (auto& [serial, request] : m_impl->waiting)
+        request.done(RequestRejected{why::NodeStopped{}, RequestRejected::Class::Refused});
 }
 
 NodeId NodeChannel::node() const { return m_impl->id; }
@@ -131,7 +166,7 @@ UdpAddress NodeChannel::address() const { return m_impl->address; }
 void NodeChannel::request(Body body, Done done)
 {
     const auto* append = std::get_if<AppendRequest>(&body);
-    const std::uint64_t serial = m_impl->admit(append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1, done);
+    const std::uint64_t serial = m_impl->admit(append != nullptr ? std::max<std::size_t>(append->entries.size(), 1) : 1, bytesOf(body), done);
     if (serial == 0)
         return;
     // One event carries all requests that arrive before the node gets to them.
@@ -143,7 +178,7 @@ void NodeChannel::request(Body body, Done done)
 
 void NodeChannel::administer(client::AdminRequest request, Done done)
 {
-    if (const std::uint64_t serial = m_impl->admit(1, done))
+    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
         m_impl->onNode([serial, request = std::move(request)](UdpNode& node) { node.administer(serial, request); });
 }
 

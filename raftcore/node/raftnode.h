@@ -21,6 +21,7 @@ public:
     using Done = std::function<void(const Answer&)>;
     using Body = decltype(ClientRequest::body);
     static constexpr std::size_t mostWaiting = 4'096; // requests; more are refused at once
+    static constexpr std::size_t maxWaitingBytes = 32U << 20U; // of their entries and queries, likewise
 
     ~NodeChannel() override;
 

@@ -28,7 +28,8 @@ Replica::Replica(ReplicaOptions options, const Restored& restored, DrawElectionT
 Replica::Replica(const Replica& other)
     : m_options(other.m_options), m_raft(other.m_raft), m_termAtStart(other.m_termAtStart), m_machine(other.m_machine->clone()),
       m_sessions(other.m_sessions), m_applied(other.m_applied), m_lastRequest(other.m_lastRequest), m_pending(other.m_pending), m_waiting(other.m_waiting),
-      m_awaited(other.m_awaited), m_inSession(other.m_inSession), m_numbers(other.m_numbers), m_repeatable(other.m_repeatable),
+      m_awaited(other.m_awaited), m_inSession(other.m_inSession), m_watched(other.m_watched), m_lateReads(other.m_lateReads),
+      m_numbers(other.m_numbers), m_repeatable(other.m_repeatable),
       m_leader(other.m_leader), m_leaderTerm(other.m_leaderTerm), m_heardFrom(other.m_heardFrom), m_heardAt(other.m_heardAt), m_armed(other.m_armed), m_forwards(other.m_forwards)
 {
 }
@@ -87,6 +88,14 @@ void Replica::forceRecovery(Time now, ReplicaHost& host)
     feed(now, LoseLease{}, host); // carries out the effects; a lease must not outlive a forced recovery
 }
 
+void Replica::beginRecovery(Time now, ReplicaHost& host)
+{
+    m_raft.beginRecovery(now, m_effects);
+    feed(now, LoseLease{}, host); // carries out the effects
+}
+
+void Replica::snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host) { feed(now, SnapshotMade{std::move(snapshot)}, host); }
+
 // ---------------------------------------------------------------- effects
 
 void Replica::feed(Time now, const Input& input, ReplicaHost& host)
@@ -114,7 +123,7 @@ void Replica::carryOut(ReplicaHost& host)
                 [&](SetTimer& timer) { host.setTimer(timer.timer, timer.deadline); },
                 [&](ProposalAppended& appended) { proposalAppended(appended); },
                 [&](ProposalRefused& refused) { proposalRefused(refused, host); },
-                [&](MakeSnapshot& make) { makeSnapshot(make); },
+                [&](MakeSnapshot& make) { makeSnapshot(make, host); },
                 [&](RestoreSnapshot& restored) { restore(restored, host); },
                 [&](ReadReady& ready) { readReady(ready, host); },
                 [&](ReadRefused& refused) { readRefused(refused, host); },
@@ -142,6 +151,10 @@ void Replica::apply(const Apply& committed, ReplicaHost& host)
     settle(committed.index, entry.term, result.text, host);
     if (!m_inSession.empty() && entry.type == EntryType::Command && !entry.session.isZero())
         settleSession(entry.term, entry, standing, host);
+    if (!m_watched.empty())
+        noteOwnResult(committed.index, entry, result.text, host);
+    if (entry.more == 0)
+        answerLateReads(host);
 }
 
 // Dissertation §6.3: a command that was carried out before is answered with what was said then.

@@ -17,6 +17,11 @@ struct ReplicaOptions {
     std::size_t maxRequests = 4'096;    // waiting at once; more are refused
     std::size_t maxResultBytes = 7'000; // of encoded entries and results in one ForwardResult
     std::uint64_t maxSessions = 1'000;  // of the whole cluster; what a RegisterRequest without a limit asks for
+    // Of the data in a batch or query, for a host that splits messages; see allowLargeBatches(). 0 = one datagram.
+    std::size_t maxBatchBytes = 0;
+    // No client uses a serial twice outside a session. A forwarded batch that is applied here is then answered even if
+    // the leader's reply is lost.
+    bool hasUniqueSerials = false;
 };
 
 // One server: consensus, state machine and client requests; a disk, a socket and a clock are the host's. It is
@@ -55,6 +60,9 @@ public:
     void takeSnapshot(Time now, ReplicaHost& host);
     void forgetLeader(Time now, ReplicaHost& host);
     void forceRecovery(Time now, ReplicaHost& host); // see Raft::forceRecovery
+    void beginRecovery(Time now, ReplicaHost& host); // see Raft::beginRecovery
+    void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
+    void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
     void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
@@ -94,6 +102,10 @@ private:
         Index awaits;                        // whose application comes next
         std::string result;                  // of the entries applied so far
         Entries collected;                   // of a range that comes in pieces
+        std::optional<std::uint64_t> watchedSerial; // its key in m_watched
+        std::map<Index, std::string> ownResults;    // what this node's machine said to its entries
+        Index doneAt;                               // the leader's last index for it, if the result was too large
+        ReadMode confirmedBy = ReadMode::ReadIndex; // how the leader then confirmed a read
     };
     using PendingMap = std::map<RequestId, Pending>;
 
@@ -102,7 +114,7 @@ private:
     void carryOut(ReplicaHost& host);
     void apply(const Apply& apply, ReplicaHost& host);
     ApplyResult applyInSession(Index index, const Entry& entry, SessionTable::Standing& standing);
-    void makeSnapshot(const MakeSnapshot& make);
+    void makeSnapshot(const MakeSnapshot& make, ReplicaHost& host);
     void restore(const RestoreSnapshot& restore, ReplicaHost& host);
     void readReady(const ReadReady& ready, ReplicaHost& host);
     void readRefused(const ReadRefused& refused, ReplicaHost& host);
@@ -113,6 +125,7 @@ private:
 
     std::optional<Why> reasonToRefuse(const ClientRequest& request) const;
     std::optional<Why> reasonToRefuse(const AppendRequest& append, const ClientRequest& request) const;
+    std::optional<Why> reasonOfSize(const ClientRequest& request, bool mayBeLarge) const;
     std::vector<ForwardedEntry> entriesOf(const ClientRequest& request) const;
     void answerLocally(const ClientRequest& request, ReplicaHost& host) const;
     void enter(Time now, Pending pending, ReplicaHost& host);
@@ -135,6 +148,10 @@ private:
     void takeForwardResult(Time now, const NodeId& from, const ForwardResult& result, ReplicaHost& host);
     void forwardAccepted(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
     void forwardRefused(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
+    void awaitOwnResult(PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
+    void noteOwnResult(Index index, const Entry& entry, const std::string& text, ReplicaHost& host);
+    void acceptFromOwnResults(PendingMap::iterator it, Index last, ReplicaHost& host);
+    void answerLateReads(ReplicaHost& host);
     void giveUp(PendingMap::iterator it, Time now, ReplicaHost& host);
 
     Pending take(PendingMap::iterator it);
@@ -157,6 +174,8 @@ private:
     std::vector<RequestId> m_waiting;              // for a leader
     std::multimap<Index, RequestId> m_awaited;     // by the next index whose application decides them
     std::multimap<std::pair<Index, std::uint64_t>, RequestId> m_inSession; // by session and last serial
+    std::multimap<std::uint64_t, RequestId> m_watched; // forwarded outside a session, by last serial
+    std::multimap<Index, RequestId> m_lateReads;   // to be answered here once this index is applied
     std::map<RequestId, RequestId> m_numbers;      // of requests that were passed on more than once
     std::size_t m_repeatable = 0;                  // of those pending
     NodeId m_leader;                               // as last seen, …
@@ -166,6 +185,9 @@ private:
     std::optional<Time> m_armed;                   // the request deadline that the host knows
     ForwardHistory m_forwards;
 };
+
+// The reason in a ForwardResult that is ok but lacks its result, which the receiver then computes itself.
+inline constexpr std::string_view resultTooLarge = "result-too-large";
 
 // How a ForwardResult says why it is not ok: the reason's code, its numbers, the node and the text that it names.
 void putReason(ForwardResult& result, const Why& why);

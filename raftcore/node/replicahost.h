@@ -29,6 +29,9 @@ public:
     // The node cannot go on, and must not be called again once this input is over.
     virtual void failed(const std::string& error) = 0;
     virtual void answer(const std::string& client, std::uint64_t serial, const Answer& answer) = 0;
+    // Calls `make` and returns its snapshot. A host may instead return null, call `make` on any thread, and pass the
+    // snapshot to Replica::snapshotMade().
+    virtual SnapshotPtr makeSnapshot(std::function<SnapshotPtr()> make) { return make(); }
 
 protected:
     ReplicaHost() = default;

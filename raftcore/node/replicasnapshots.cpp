@@ -18,7 +18,7 @@ void Replica::run(Time now, const Input& input, ReplicaHost& host)
 }
 
 // §7: the state as it is after the last entry that was applied.
-void Replica::makeSnapshot(const MakeSnapshot& make)
+void Replica::makeSnapshot(const MakeSnapshot& make, ReplicaHost& host)
 {
     auto snapshot = std::make_shared<Snapshot>();
     snapshot->index = make.index;
@@ -26,9 +26,11 @@ void Replica::makeSnapshot(const MakeSnapshot& make)
     snapshot->configuration = make.configuration;
     snapshot->configurationIndex = make.configurationIndex;
     snapshot->stateHash = stateHash();
-    snapshot->data = encodeState(*m_machine, m_sessions);
-    snapshot->crc = crc32(snapshot->data);
-    m_made = std::move(snapshot);
+    m_made = host.makeSnapshot([snapshot, encode = encodeStateLater(*m_machine, m_sessions)]() -> SnapshotPtr {
+        snapshot->data = encode();
+        snapshot->crc = crc32(snapshot->data);
+        return snapshot;
+    });
 }
 
 // What the snapshot covers is never applied here one by one: who waits for it is answered from the session table,
@@ -43,6 +45,7 @@ void Replica::restore(const RestoreSnapshot& restored, ReplicaHost& host)
     if (stateHash() != snapshot.stateHash)
         return host.failed(which + " made another state than the one that it was taken of");
     m_applied = snapshot.index;
+    answerLateReads(host);
     while (!m_awaited.empty() && m_awaited.begin()->first <= m_applied) {
         const auto [index, id] = *m_awaited.begin();
         m_awaited.erase(m_awaited.begin());

@@ -50,6 +50,8 @@ std::optional<Why> Replica::reasonToRefuse(const ClientRequest& request) const
             [](const auto&) { return std::optional<Why>(); },
         },
         request.body);
+    if (!why)
+        why = reasonOfSize(request, m_options.maxBatchBytes != 0);
     if (!why && m_pending.size() >= m_options.maxRequests)
         return why::TooManyWaiting{m_pending.size(), m_options.maxRequests};
     return why;
@@ -62,14 +64,26 @@ std::optional<Why> Replica::reasonToRefuse(const AppendRequest& append, const Cl
     const std::uint64_t largest = std::max(request.serial, append.sessionSerial) + append.entries.size();
     if (largest >= Index::limit || append.acknowledged >= Index::limit)
         return why::BadRequest{"serials lie below 2^53"};
-    std::size_t bytes = 0;
-    for (const std::string& data : append.entries) {
-        bytes += wire::encodedSize(ForwardedEntry{EntryType::Command, request.client, largest, append.session,
-                                                  append.acknowledged, data});
-    }
-    if (bytes > m_options.raft.maxAppendBytes)
-        return why::TooLarge{bytes, m_options.raft.maxAppendBytes};
     return std::nullopt;
+}
+
+std::optional<Why> Replica::reasonOfSize(const ClientRequest& request, bool mayBeLarge) const
+{
+    std::size_t bytes = 0;
+    if (const auto* append = std::get_if<AppendRequest>(&request.body)) {
+        if (mayBeLarge && append->entries.size() > wire::mostEntries)
+            return why::BadRequest{"a batch holds at most " + std::to_string(wire::mostEntries) + " entries"};
+        const std::uint64_t largest = std::max(request.serial, append->sessionSerial) + append->entries.size();
+        for (const std::string& data : append->entries) {
+            bytes += mayBeLarge ? data.size()
+                                : wire::encodedSize(ForwardedEntry{EntryType::Command, request.client, largest,
+                                                                   append->session, append->acknowledged, data});
+        }
+    } else if (const auto* read = std::get_if<ReadRequest>(&request.body); read != nullptr && read->mode != ReadMode::Local) {
+        bytes = mayBeLarge ? read->query.size() : wire::encodedQuerySize(read->query);
+    }
+    const std::size_t limit = mayBeLarge ? m_options.maxBatchBytes : m_options.raft.maxAppendBytes;
+    return bytes > limit ? std::optional<Why>(why::TooLarge{bytes, limit}) : std::nullopt;
 }
 
 // What goes through the log for a request; nothing for what only asks.
@@ -181,7 +195,12 @@ void Replica::dispatch(Time now, ReplicaHost& host)
             pending.stage = Stage::Confirming;
             reads.push_back({id, std::get<ReadRequest>(pending.request.body).mode});
         } else if (leader && isHeard(*leader, now) && (pending.leader != *leader || pending.term != m_raft.currentTerm())) {
-            forward(now, it, *leader, host);
+            // The leader may be of a release that takes no fragments.
+            const bool mustFit = m_options.maxBatchBytes != 0 && !m_raft.allowsLargeBatches();
+            if (std::optional<Why> why = mustFit ? reasonOfSize(pending.request, false) : std::nullopt)
+                refuse(it, std::move(*why), host);
+            else
+                forward(now, it, *leader, host);
         } else {
             m_waiting.push_back(id);
         }
@@ -307,12 +326,18 @@ Replica::Pending Replica::take(PendingMap::iterator it)
     m_numbers.erase(pending.number);
     if (isRepeatable(pending))
         --m_repeatable;
-    if (!pending.session.isZero()) {
-        const auto [first, last] = m_inSession.equal_range({pending.session, pending.entries.back().serial});
-        const auto own = std::find_if(first, last, [&](const auto& each) { return each.second == id; });
+    const auto unlist = [id](auto& list, const auto& key) {
+        const auto [first, last] = list.equal_range(key);
+        const auto own = std::find_if(first, last, [id](const auto& each) { return each.second == id; });
         if (own != last)
-            m_inSession.erase(own);
-    }
+            list.erase(own);
+    };
+    if (!pending.session.isZero())
+        unlist(m_inSession, std::pair(pending.session, pending.entries.back().serial));
+    if (pending.watchedSerial)
+        unlist(m_watched, *pending.watchedSerial);
+    if (!pending.doneAt.isZero())
+        unlist(m_lateReads, pending.doneAt);
     return pending;
 }
 
@@ -336,7 +361,7 @@ void Replica::accept(PendingMap::iterator it, RequestAccepted accepted, ReplicaH
     if (wire::encodedResultSize(accepted.result) <= m_options.maxResultBytes)
         result.result = std::move(accepted.result);
     else
-        result.reason = "result-too-large"; // it is done all the same
+        result.reason = resultTooLarge;
     reply(*pending.origin, std::move(result), changesState(pending), host);
 }
 
@@ -386,6 +411,8 @@ void Replica::abandonRequests(ReplicaHost& host)
 {
     m_repeatable = 0;
     m_inSession.clear();
+    m_watched.clear();
+    m_lateReads.clear();
     m_numbers.clear();
     const PendingMap pending = std::exchange(m_pending, {});
     for (const auto& [id, request] : pending) {

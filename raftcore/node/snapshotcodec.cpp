@@ -9,13 +9,20 @@ namespace {
 constexpr std::uint64_t version = 1;
 }
 
+std::function<std::string()> encodeStateLater(const StateMachine& machine, const SessionTable& sessions)
+{
+    return [table = sessions.snapshot(), state = machine.snapshotLater()] {
+        std::string out;
+        bytes::putNumber(out, version);
+        bytes::putText(out, table);
+        bytes::putText(out, state());
+        return out;
+    };
+}
+
 std::string encodeState(const StateMachine& machine, const SessionTable& sessions)
 {
-    std::string out;
-    bytes::putNumber(out, version);
-    bytes::putText(out, sessions.snapshot());
-    bytes::putText(out, machine.snapshot());
-    return out;
+    return encodeStateLater(machine, sessions)();
 }
 
 bool restoreState(std::string_view state, StateMachine& machine, SessionTable& sessions)

@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/entry.h"
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -38,6 +39,12 @@ public:
     // The whole state as bytes, and back again; restore() of anything else fails and leaves the state as it was.
     virtual std::string snapshot() const = 0;
     virtual bool restore(std::string_view snapshot) = 0;
+    // Returns a function that gives what snapshot() would give now. An embedded node calls that function on another
+    // thread while it goes on applying entries, so it must share nothing that changes. Override this for a large state.
+    virtual std::function<std::string()> snapshotLater() const
+    {
+        return [bytes = snapshot()]() mutable { return std::move(bytes); };
+    }
     // The restored state as changes from an empty one, for views.
     virtual std::vector<StateChange> contents() const = 0;
     // A fingerprint of the state: equal states have equal hashes, whatever their history.

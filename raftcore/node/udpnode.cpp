@@ -5,6 +5,7 @@
 #include "raftcore/node/keyvaluemachine.h"
 #include "raftcore/node/nodeevents.h"
 #include "raftcore/storage/memorydisk.h"
+#include "raftcore/storage/messages.h"
 #include "raftcore/storage/sqlitedisk.h"
 
 #include <QCoreApplication>
@@ -24,11 +25,6 @@ QEvent::Type requestsEvent()
     return static_cast<QEvent::Type>(type);
 }
 
-bool isFromLeader(const Message& message)
-{
-    return std::holds_alternative<AppendEntries>(message) || std::holds_alternative<InstallSnapshot>(message);
-}
-
 wire::CodecOptions codecOptions(const NodeOptions& options)
 {
     wire::CodecOptions codec;
@@ -41,7 +37,16 @@ wire::CodecOptions codecOptions(const NodeOptions& options)
     if (!options.key.isEmpty())
         codec.key = options.key;
     codec.maxDatagram = isLocal ? wire::loopbackDatagram : wire::networkDatagram;
+    if (options.datagramSize != 0)
+        codec.maxDatagram = options.datagramSize;
     return codec;
+}
+
+Error withAdvice(Error error)
+{
+    if (storage::message::advisesEmptyDisk(error))
+        error.message += ' ' + QCoreApplication::translate("RaftNode", "Start it with lostFile then, or acknowledged entries can be lost.").toStdString();
+    return error;
 }
 
 } // namespace
@@ -73,6 +78,7 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
     const UdpAddress& own = m_options.members.at(m_options.id);
     if (const auto bound = m_port.bind(own.host, own.port); !bound)
         return ready(bound.error());
+    m_keepAlive.emplace(m_port, m_options.heartbeatInterval);
     if (m_options.file.isEmpty()) {
         m_disk = std::make_unique<storage::MemoryDisk>();
     } else {
@@ -80,7 +86,9 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
         file.path = m_options.file;
         file.node = m_options.id;
         file.clusterId = m_options.cluster;
-        file.rejoining = m_options.lostFile;
+        file.rejoining = m_options.lostFile || m_options.joins;
+        file.notes = Roster::firstNotes(founders());
+        file.compactsInSlices = true;
         m_disk = std::make_unique<storage::SqliteDisk>(std::move(file));
     }
     m_disk->setHandlers({[this](WriteToken token) {
@@ -92,27 +100,48 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
                          [this](WriteToken, const std::string& error) { diskFailed(error); }});
     m_disk->openLater([this, ready = std::move(ready)](Result<storage::Contents> contents) {
         if (!contents)
-            return ready(contents.error());
+            return ready(withAdvice(contents.error()));
         start(std::move(contents.value()));
         ready(m_failure ? Result<Ok>(Error{*m_failure}) : Result<Ok>(Ok{}));
     });
 }
 
+std::vector<NodeId> UdpNode::founders() const
+{
+    std::vector<NodeId> founders;
+    for (const auto& [id, address] : m_options.members) {
+        if (!m_options.joins)
+            founders.push_back(id);
+    }
+    return founders;
+}
+
 void UdpNode::start(storage::Contents contents)
 {
+    // A joiner may have the name of an earlier member, whose vote a node with an old configuration would still count.
+    // So it recovers, like a node that lost its file.
+    Restored& restored = contents.restored;
+    const bool isNewJoiner = m_options.joins && restored.log.lastIndex().isZero();
+    restored.hasForgotten = restored.hasForgotten || isNewJoiner || (m_options.lostFile && contents.isNew);
+    if (contents.isNew && contents.notes.empty()) // a disk in memory
+        contents.notes = Roster::firstNotes(founders());
+    auto roster = Roster::open(contents.notes, restored, founders(), m_options.id, contents.diskId);
+    if (!roster) {
+        m_failure = roster.error().message;
+        return;
+    }
+    m_roster = std::move(*roster);
     m_diskId = contents.diskId;
     m_incarnation = contents.restored.incarnation;
     ReplicaOptions options;
     options.requestTimeout = m_options.requestTimeout;
     options.maxSessions = std::max<std::uint64_t>(m_options.maxSessions, 1);
     options.maxResultBytes = wire::resultBudget(m_codec.options());
+    options.maxBatchBytes = NodeOptions::maxBatchBytes;
+    options.hasUniqueSerials = true; // each start has a client name of its own
     RaftOptions& raft = options.raft;
     raft.id = m_options.id;
-    std::vector<NodeId> members;
-    for (const auto& [id, address] : m_options.members)
-        members.push_back(id);
-    if (!m_options.joins)
-        raft.bootstrap = Configuration::ofVoters(std::move(members));
+    raft.bootstrap = Configuration::ofVoters(m_roster->founders());
     raft.electionTimeoutMin = m_options.electionTimeoutMin;
     raft.electionTimeoutMax = m_options.electionTimeoutMax;
     raft.heartbeatInterval = m_options.heartbeatInterval;
@@ -123,7 +152,6 @@ void UdpNode::start(storage::Contents contents)
     raft.keptEntries = m_options.keptEntries;
     raft.encodedSize = &wire::encodedSize;
     raft.mayAbstain = true; // an embedded cluster changes its members only by joint consensus
-    contents.restored.hasForgotten = contents.restored.hasForgotten || (m_options.lostFile && contents.isNew);
     if (!m_options.recordings.isEmpty()) {
         if (const auto started = m_recorder.start(m_options, raft, contents.restored, m_diskId, *makeMachine()); !started) {
             m_failure = started.error().message;
@@ -153,6 +181,9 @@ std::unique_ptr<AddressBook> UdpNode::makeMachine() const
 
 void UdpNode::stop(Why why)
 {
+    m_keepAlive->clear();
+    if (m_snapshotThread.joinable())
+        m_snapshotThread.join();
     m_replica->abandonRequests(*this);
     m_administrator->abandon();
     m_administrator.reset();
@@ -166,10 +197,13 @@ void UdpNode::settle()
 {
     if (!isAlive())
         return;
-    m_administrator->proceed(now());
+    const Time time = wakeUp();
+    m_administrator->proceed(time);
     publishStatus();
+    serveLinks(time);
     m_recorder.flush();
     arm(m_subscriptions.deliver(m_replica->raft().log(), m_replica->appliedIndex()));
+    m_keepAlive->setBusy(false);
 }
 
 void UdpNode::publishStatus()
@@ -182,6 +216,7 @@ void UdpNode::publishStatus()
     }
     const Raft& raft = m_replica->raft();
     status.isRunning = true;
+    status.isRecovering = raft.hasForgotten();
     status.role = raft.role();
     status.term = raft.currentTerm();
     status.leader = raft.leader();
@@ -207,23 +242,6 @@ const Addresses& UdpNode::addresses()
     return m_addresses;
 }
 
-// A node that missed a membership change must still follow, or vote for, a member that it has never heard of
-// (dissertation §4.1). So while it hears no leader, it answers an unknown node at the address of its datagram.
-bool UdpNode::admits(const wire::Datagram& datagram, const UdpAddress& from, Time time)
-{
-    constexpr std::size_t mostStrangers = 256;
-    const NodeId& sender = datagram.envelope.src;
-    if (const auto known = addresses().find(sender); known != m_addresses.end())
-        return known->second.isSame(from.host, from.port);
-    const bool hasLeader = m_replica->raft().role() == Role::Leader || time - m_leaderHeard < m_options.electionTimeoutMin;
-    const bool isRequest = isFromLeader(datagram.body) || std::holds_alternative<RequestVote>(datagram.body);
-    if (hasLeader || !isRequest || m_strangers.size() >= mostStrangers)
-        return false;
-    m_strangers.emplace(sender, from);
-    m_addressesChanged = true;
-    return true;
-}
-
 DrawElectionTimeout UdpNode::draw(Incarnation incarnation) const
 {
     const std::uint64_t key = coinKey(m_options.id) ^ (incarnation.value() * 0x9e3779b97f4a7c15U);
@@ -243,17 +261,18 @@ Time UdpNode::now()
     using std::chrono::duration_cast;
     const auto read = [this] { return duration_cast<Time>(std::chrono::steady_clock::now() - m_epoch); };
     const Time time = read();
-    if (m_armed && time > *m_armed + patience) {
-        m_epoch += time - *m_armed;
+    if (const Time expected = std::max(m_armed.value_or(time), m_latest); time > expected + patience) {
+        m_epoch += time - expected;
         m_lostTime = true;
-        return read();
+        return m_latest = read();
     }
-    return time;
+    return m_latest = time;
 }
 
 // The time of an input. A lease rests on a clock that never stood still (dissertation §6.4.1).
 Time UdpNode::wakeUp()
 {
+    m_keepAlive->setBusy(true); // until settle()
     const Time time = now();
     if (std::exchange(m_lostTime, false) && m_replica)
         m_replica->loseLease(time, *this);
@@ -270,18 +289,23 @@ void UdpNode::arm(bool atOnce)
     };
     std::ranges::for_each(m_deadlines, consider);
     consider(m_administrator->deadline());
+    consider(m_disksDue);
+    for (const auto& [peer, link] : m_links)
+        consider(link.sender.deadline());
     const bool wakesInTime = m_timer.isActive() && m_armed && next && *m_armed <= *next;
     m_armed = next;
     if (wakesInTime) // waking early once is cheaper than restarting the timer for every message
         return;
-    if (!next)
-        return m_timer.stop();
     const auto wait = std::chrono::ceil<std::chrono::milliseconds>(std::max(*next - time, Time::zero()));
     m_timer.start(wait);
 }
 
 void UdpNode::wake()
 {
+    // If this thread was held up, what it has waited for may be in the socket by now.
+    const auto isDue = [this](Timer timer) { return m_deadlines[static_cast<std::size_t>(timer)].value_or(Time::max()) <= now(); };
+    if (isDue(Timer::Election) || (isDue(Timer::Quorum) && now() - m_takenAt > m_options.heartbeatInterval))
+        m_port.drain();
     const Time time = wakeUp();
     if (isAlive() && m_requestDeadline && *m_requestDeadline <= time) {
         m_requestDeadline.reset();
@@ -319,6 +343,7 @@ void UdpNode::subscribe(std::uint64_t id, Index from, Subscriptions::Receiver re
 
 void UdpNode::takeSnapshot()
 {
+    m_owesSnapshot = m_isMakingSnapshot; // that one may lack the newest entries
     if (isAlive())
         m_replica->takeSnapshot(wakeUp(), *this);
     settle();
@@ -329,24 +354,6 @@ void UdpNode::forceRecovery()
     m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});
     if (isAlive())
         m_replica->forceRecovery(wakeUp(), *this);
-    settle();
-}
-
-void UdpNode::take(std::string_view datagram, const QHostAddress& host, quint16 port)
-{
-    wire::Decoded decoded = m_codec.decode(datagram);
-    const auto* whole = std::get_if<wire::Datagram>(&decoded);
-    if (whole == nullptr || !isAlive())
-        return;
-    const Time time = wakeUp();
-    if (!admits(*whole, {host, port}, time))
-        return m_codec.count(wire::Cause::WrongAddress);
-    const wire::Envelope& envelope = whole->envelope;
-    if (isFromLeader(whole->body))
-        m_leaderHeard = time;
-    m_recorder.record(trace::PacketDelivered{envelope.id, envelope.src});
-    m_replica->receive(time, envelope.src, envelope.incarnation, whole->body, *this, envelope.disk);
-    m_addressesChanged = m_addressesChanged || std::holds_alternative<InstallSnapshot>(whole->body);
     settle();
 }
 
@@ -395,21 +402,6 @@ void UdpNode::diskFailed(const std::string& error)
 
 // ---------------------------------------------------------------- what the replica asks for
 
-void UdpNode::send(const NodeId& to, Message message)
-{
-    const auto peer = addresses().find(to);
-    if (peer == m_addresses.end())
-        return;
-    const wire::Envelope envelope{m_options.id, to, PacketId{++m_packets, 0}, m_options.cluster, m_diskId,
-                                  m_incarnation, m_options.cookie};
-    if (m_recorder.isOn()) {
-        m_recorder.record(trace::PacketSent{envelope.id, to, message});
-        m_recorder.flush();
-    }
-    if (m_codec.encode(envelope, message, m_datagram))
-        m_port.send(m_datagram, peer->second); // what the kernel does not take is lost, like any datagram
-}
-
 void UdpNode::write(Persist persist)
 {
     m_recorder.record(writeEvent(persist));
@@ -432,6 +424,9 @@ void UdpNode::observe(const Observation& observation)
     if ((appended != nullptr && isAdminEntry(*appended->entry)) || std::holds_alternative<LogTruncated>(observation))
         m_addressesChanged = true;
     m_membersChanged = m_membersChanged || std::holds_alternative<ConfigurationTaken>(observation);
+    const auto* role = std::get_if<RoleChanged>(&observation);
+    if (std::holds_alternative<TermChanged>(observation) || (role != nullptr && role->from == Role::Leader))
+        m_keepAlive->clear();
     m_administrator->observe(observation);
     if (m_recorder.isOn())
         m_recorder.observe(observation, now());
@@ -445,6 +440,30 @@ void UdpNode::applied(Index index, Term term, std::uint64_t hash, const std::vec
         m_recorder.record(appliedEvent(index, term, hash, changes, duplicate));
     if (const Log& log = m_replica->raft().log(); log.contains(index) && isAdminEntry(*log.at(index)))
         m_administrator->applied(index, *log.at(index));
+}
+
+// The replica hears of a snapshot only when its data is on the disk, so that no write of entries waits for it.
+SnapshotPtr UdpNode::makeSnapshot(std::function<SnapshotPtr()> make)
+{
+    m_isMakingSnapshot = true;
+    m_snapshotThread = std::thread([this, make = std::move(make)]() mutable {
+        const SnapshotPtr snapshot = std::exchange(make, nullptr)();
+        QMetaObject::invokeMethod(
+            this, [this, snapshot] { m_disk->stage(snapshot, [this, snapshot] { snapshotStaged(snapshot); }); }, Qt::QueuedConnection);
+    });
+    return nullptr;
+}
+
+void UdpNode::snapshotStaged(SnapshotPtr snapshot)
+{
+    if (!isAlive())
+        return;
+    m_snapshotThread.join();
+    m_isMakingSnapshot = false;
+    m_replica->snapshotMade(wakeUp(), std::move(snapshot), *this);
+    if (m_owesSnapshot)
+        takeSnapshot();
+    settle();
 }
 
 // From within the replica, which must not go away meanwhile.

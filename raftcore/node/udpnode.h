@@ -2,7 +2,10 @@
 #pragma once
 
 #include "raftcore/node/administrator.h"
+#include "raftcore/node/fragments.h"
+#include "raftcore/node/keepalive.h"
 #include "raftcore/node/noderecorder.h"
+#include "raftcore/node/roster.h"
 #include "raftcore/node/subscriptions.h"
 #include "raftcore/storage/disk.h"
 #include "raftcore/wire/codec.h"
@@ -49,9 +52,30 @@ private:
     void applied(Index index, Term term, std::uint64_t hash, const std::vector<StateChange>& changes, bool duplicate) override;
     void failed(const std::string& error) override;
     void answer(const std::string& client, std::uint64_t serial, const Answer& answer) override;
+    SnapshotPtr makeSnapshot(std::function<SnapshotPtr()> make) override;
 
-    void start(storage::Contents contents);
+    // udpnodepeers.cpp: between the replica and the socket
+    struct Link {
+        FragmentSender sender;
+        FragmentReceiver receiver{};
+        std::pair<std::string, Incarnation> start{}; // of the peer, as last heard
+        std::optional<Time> warnedAt{};              // that its disk is not the one we know
+    };
+    Link& linkTo(const NodeId& peer);
+    wire::Envelope envelopeTo(const NodeId& peer, std::uint64_t packet) const;
+    void sendLink(const NodeId& to, const wire::LinkMessage& message);
+    void sendDisks(const NodeId& to);
     void take(std::string_view datagram, const QHostAddress& host, quint16 port);
+    bool admits(const wire::Envelope& envelope, const Message* body, const UdpAddress& from, Time time);
+    bool trusts(const wire::Envelope& envelope, Time time);
+    void takeMessage(const wire::Datagram& datagram);
+    void takeFragment(const NodeId& from, wire::Fragment fragment);
+    void takeDisks(const wire::Disks& disks, bool isTrusted);
+    void serveLinks(Time time);
+
+    std::vector<NodeId> founders() const;
+    void start(storage::Contents contents);
+    void snapshotStaged(SnapshotPtr snapshot);
     void diskFailed(const std::string& error);
     void handleRequests();
     void wake();
@@ -60,7 +84,6 @@ private:
     void stop(Why why);
     void publishStatus();
     const Addresses& addresses();
-    bool admits(const wire::Datagram& datagram, const UdpAddress& from, Time time);
     std::unique_ptr<AddressBook> makeMachine() const;
     Time now();
     Time wakeUp();
@@ -87,9 +110,16 @@ private:
     Addresses m_addresses;
     bool m_addressesChanged = true, m_membersChanged = true;
     Addresses m_strangers; // see admits()
-    Time m_leaderHeard{};
+    Time m_leaderHeard{}, m_takenAt{};
+    Time m_latest{}; // that now() has returned
     std::optional<std::string> m_failure; // why it must not go on
     UdpPort m_port;
+    std::optional<KeepAlive> m_keepAlive; // there once the port is bound
+    std::optional<Roster> m_roster;
+    std::map<NodeId, Link> m_links;
+    Time m_disksDue{}; // when the others are next told which disks this node knows
+    std::thread m_snapshotThread;
+    bool m_isMakingSnapshot = false, m_owesSnapshot = false;
     QTimer m_timer;
     bool m_lostTime = false;
     std::optional<Time> m_armed; // when m_timer is to wake us

@@ -15,6 +15,7 @@ raftarium_library(raftcore_storage
     memorydisk.cpp memorydisk.h
     messages.cpp messages.h
     schema.cpp schema.h
+    slicedwriter.cpp slicedwriter.h
     sqliteconnection.cpp sqliteconnection.h
     sqlitedisk.cpp sqlitedisk.h
     sqlitefile.cpp sqlitefile.h

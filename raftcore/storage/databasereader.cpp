@@ -47,12 +47,30 @@ Result<Ok> checkPages(const SqliteConnection& connection)
     return Ok{};
 }
 
-Result<bool> isWithoutSnapshots(const SqliteConnection& connection)
+Result<int> formatOf(const SqliteConnection& connection)
 {
     const auto version = connection.value(QStringLiteral("PRAGMA user_version"));
     if (!version)
         return version.error();
-    return version->toInt() == schema::formatWithoutSnapshots;
+    return version->toInt();
+}
+
+Error damagedMeta(const SqliteConnection& connection)
+{
+    return message::damaged(connection.path(),
+                            QCoreApplication::translate("raft::storage", "the checksum of its table “meta” is wrong"));
+}
+
+Result<std::string> readNotes(const SqliteConnection& connection)
+{
+    Statement query(connection, "SELECT (SELECT CAST(value AS BLOB) FROM meta WHERE key = 'notes'), "
+                                "(SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'notesSum')");
+    if (!query.next())
+        return query.failure().value_or(damagedMeta(connection));
+    std::string notes = query.text(0);
+    if (Checksum::ofBytes(notes) != query.number(1)) // without notes, both are 0
+        return damagedMeta(connection);
+    return notes;
 }
 
 Result<Ok> checkTables(const SqliteConnection& connection, int version)
@@ -110,20 +128,19 @@ Result<schema::Meta> readMeta(const SqliteConnection& connection)
     if (query.failure())
         return *query.failure();
     if (sum != schema::checksum(meta))
-        return message::damaged(
-            connection.path(),
-            QCoreApplication::translate("raft::storage", "the checksum of its table “meta” is wrong"));
+        return damagedMeta(connection);
     return meta;
 }
 
 Result<schema::State> readState(const SqliteConnection& connection)
 {
-    const auto isOld = isWithoutSnapshots(connection);
-    if (!isOld)
-        return isOld.error();
+    const auto format = formatOf(connection);
+    if (!format)
+        return format.error();
+    const bool isOld = *format == schema::formatWithoutSnapshots;
     Statement query(connection, QStringLiteral("SELECT currentTerm, CAST(votedFor AS BLOB), commitIndex, token, lastIndex, "
                                                "lastTerm, writes, %1, sum FROM state")
-                                    .arg(*isOld ? QStringLiteral("0, 1, 0") : QStringLiteral("snapshotIndex, firstIndex, baseTerm")).toStdString());
+                                    .arg(isOld ? QStringLiteral("0, 1, 0") : QStringLiteral("snapshotIndex, firstIndex, baseTerm")).toStdString());
     const auto damaged = [&connection] {
         return message::damaged(
             connection.path(),
@@ -154,9 +171,10 @@ Result<schema::State> readState(const SqliteConnection& connection)
 namespace {
 
 // The rows of `snapshotData`, one behind the other.
-Result<Ok> readSnapshotData(const SqliteConnection& connection, std::string& data)
+Result<Ok> readSnapshotData(const SqliteConnection& connection, int format, std::string& data)
 {
-    Statement query(connection, "SELECT data FROM snapshotData ORDER BY part");
+    const std::string_view counts = format > schema::formatWithoutLeftovers ? schema::isSnapshotPart : "1";
+    Statement query(connection, "SELECT data FROM snapshotData WHERE " + std::string(counts) + " ORDER BY part");
     while (query.next())
         data += query.text(0);
     return query.failure() ? Result<Ok>(*query.failure()) : Result<Ok>(Ok{});
@@ -167,10 +185,11 @@ Result<Ok> readSnapshotData(const SqliteConnection& connection, std::string& dat
 Result<SnapshotPtr> readSnapshot(const SqliteConnection& connection, const schema::State& state)
 {
     const auto damaged = [&connection](const QString& what) { return message::damaged(connection.path(), what); };
-    const auto isOld = isWithoutSnapshots(connection);
-    if (!isOld)
-        return isOld.error();
-    if (*isOld)
+    const auto format = formatOf(connection);
+    if (!format)
+        return format.error();
+    const bool isOld = *format == schema::formatWithoutSnapshots;
+    if (isOld)
         return SnapshotPtr();
     Statement query(connection, "SELECT idx, term, CAST(configuration AS BLOB), configurationIndex, hash, bytes, "
                                 "crc, sum FROM snapshot");
@@ -193,7 +212,7 @@ Result<SnapshotPtr> readSnapshot(const SqliteConnection& connection, const schem
     if (query.next() || !configuration || snapshot->index != state.snapshotIndex || snapshot->index > state.lastIndex)
         return damaged(QCoreApplication::translate("raft::storage", "its snapshot does not match its state"));
     snapshot->configuration = std::move(*configuration);
-    if (const auto read = readSnapshotData(connection, snapshot->data); !read)
+    if (const auto read = readSnapshotData(connection, *format, snapshot->data); !read)
         return read.error();
     if (snapshot->data.size() != bytes || Checksum::ofBytes(snapshot->data) != snapshot->crc
         || schema::checksum(*snapshot) != sum)
@@ -203,12 +222,15 @@ Result<SnapshotPtr> readSnapshot(const SqliteConnection& connection, const schem
 
 Result<Ok> readLog(const SqliteConnection& connection, const schema::State& state, const TakeEntry& take)
 {
-    const auto isOld = isWithoutSnapshots(connection);
-    if (!isOld)
-        return isOld.error();
+    const auto format = formatOf(connection);
+    if (!format)
+        return format.error();
+    const bool isOld = *format == schema::formatWithoutSnapshots;
     Statement query(connection, QStringLiteral("SELECT idx, term, CAST(type AS BLOB), CAST(client AS BLOB), serial, more, %1, "
-                                               "CAST(data AS BLOB), sum FROM log ORDER BY idx")
-                                    .arg(*isOld ? QStringLiteral("0, 0") : QStringLiteral("session, acknowledged")).toStdString());
+                                               "CAST(data AS BLOB), sum FROM log %2 ORDER BY idx")
+                                    .arg(isOld ? QStringLiteral("0, 0") : QStringLiteral("session, acknowledged"),
+                                         *format > schema::formatWithoutLeftovers ? QStringLiteral("WHERE idx >= %1").arg(state.firstIndex.value()) : QString())
+                                    .toStdString());
     const auto damaged = [&connection](const QString& what, Index index) {
         return message::damaged(connection.path(), what.arg(index.value()));
     };
@@ -266,8 +288,11 @@ Result<Inspected> inspect(const SqliteConnection& connection, const Identity& id
     auto snapshot = readSnapshot(connection, *state);
     if (!snapshot)
         return snapshot.error();
+    auto notes = readNotes(connection);
+    if (!notes)
+        return notes.error();
     Log log(state->firstIndex.previous(), state->baseTerm);
-    Inspected found{std::move(*meta), std::move(*state), std::move(log), std::move(*snapshot), *version};
+    Inspected found{std::move(*meta), std::move(*state), std::move(log), std::move(*snapshot), *version, std::move(*notes)};
     Opening unwatched;
     Opening& watched = opening != nullptr ? *opening : unwatched;
     watched.entries += found.state.lastIndex.next().value() - found.state.firstIndex.value();

@@ -29,6 +29,7 @@ struct Inspected {
     Log log;
     SnapshotPtr snapshot;
     int version = schema::formatVersion; // of the file's format
+    std::string notes{};
 };
 
 // Reads everything and believes nothing: whose file it is and in which format, SQLite's own check of its pages,

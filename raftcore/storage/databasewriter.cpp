@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/databasewriter.h"
 
+#include "raftcore/storage/checksum.h"
 #include "raftcore/storage/durablefiles.h"
 
 #include <QFile>
@@ -96,18 +97,34 @@ Result<Ok> DatabaseWriter::setState(const schema::State& state)
 // In parts, so that SQLite never makes one row of all of it. The pages of the old one are used again.
 Result<Ok> DatabaseWriter::setSnapshot(const Snapshot& snapshot)
 {
-    for (const QString& sql :
-         {QStringLiteral("DELETE FROM snapshotData"), QStringLiteral("DELETE FROM snapshot")}) {
-        if (const auto done = m_connection.execute(sql); !done)
-            return done.error();
-    }
-    Statement insertPart(m_connection, "INSERT INTO snapshotData (part, data) VALUES (?, ?)");
+    if (const auto done = m_connection.execute(QStringLiteral("DELETE FROM snapshotData")); !done)
+        return done.error();
     for (std::size_t begin = 0, part = 0; begin < snapshot.data.size(); begin += schema::snapshotPart, ++part) {
-        const Statement::Blob bytes{std::string_view(snapshot.data).substr(begin, schema::snapshotPart)};
-        if (const auto done = insertPart.run({part, bytes}); !done)
+        if (const auto done = insertPart(part, std::string_view(snapshot.data).substr(begin, schema::snapshotPart)); !done)
             return done.error();
     }
-    return Statement(m_connection, "INSERT INTO snapshot (id, idx, term, configuration, configurationIndex, hash, bytes, crc, sum) "
+    return setSnapshotRow(snapshot);
+}
+
+Result<Ok> DatabaseWriter::insertPart(std::uint64_t part, std::string_view data)
+{
+    return Statement(m_connection, "INSERT INTO snapshotData (part, data) VALUES (?, ?)").run({part, Statement::Blob{data}});
+}
+
+Result<Ok> DatabaseWriter::setFormat(int format)
+{
+    return m_connection.execute(QStringLiteral("PRAGMA user_version = %1").arg(format));
+}
+
+Result<Ok> DatabaseWriter::setNotes(const std::string& notes)
+{
+    return Statement(m_connection, "INSERT OR REPLACE INTO meta (key, value) VALUES ('notes', ?), ('notesSum', ?)")
+        .run({notes, Checksum::ofBytes(notes)});
+}
+
+Result<Ok> DatabaseWriter::setSnapshotRow(const Snapshot& snapshot)
+{
+    return Statement(m_connection, "INSERT OR REPLACE INTO snapshot (id, idx, term, configuration, configurationIndex, hash, bytes, crc, sum) "
                                    "VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)")
         .run({snapshot.index.value(), snapshot.term.value(), encodeConfiguration(snapshot.configuration),
               snapshot.configurationIndex.value(), snapshot.stateHash, snapshot.data.size(), snapshot.crc, schema::checksum(snapshot)});
@@ -120,7 +137,7 @@ Result<Ok> DatabaseWriter::makeTables()
         if (!sql.startsWith(QLatin1String("CREATE TABLE meta")))
             statements += sql;
     }
-    statements += QStringLiteral("PRAGMA user_version = %1").arg(schema::formatVersion);
+    statements += QStringLiteral("PRAGMA user_version = %1").arg(schema::formatWithoutLeftovers);
     for (const QString& sql : std::as_const(statements)) {
         if (const auto done = m_connection.execute(sql); !done)
             return done.error();
@@ -132,7 +149,7 @@ Result<Ok> DatabaseWriter::setMeta(const schema::Meta& meta)
 {
     const std::pair<QString, QString> rows[] = {
         {QStringLiteral("program"), QStringLiteral("Raftarium " RAFTARIUM_VERSION)},
-        {QStringLiteral("format"), QString::number(schema::formatVersion)},
+        {QStringLiteral("format"), QString::number(schema::formatWithoutLeftovers)},
         {QStringLiteral("cluster"), QString::fromStdString(meta.cluster)},
         {QStringLiteral("node"), QString::fromStdString(meta.node)},
         {QStringLiteral("disk"), QString::fromStdString(meta.disk)},
@@ -157,7 +174,7 @@ Result<Ok> fillNewDatabase(const SqliteConnection& connection, const schema::Met
     QStringList statements{QStringLiteral("PRAGMA synchronous = OFF"),
                            QStringLiteral("PRAGMA journal_mode = OFF"),
                            QStringLiteral("PRAGMA application_id = %1").arg(schema::applicationId),
-                           QStringLiteral("PRAGMA user_version = %1").arg(schema::formatVersion)};
+                           QStringLiteral("PRAGMA user_version = %1").arg(schema::formatWithoutLeftovers)};
     statements += schema::statements();
     for (const QString& sql : std::as_const(statements)) {
         if (const auto done = connection.execute(sql); !done)

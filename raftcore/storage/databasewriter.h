@@ -21,6 +21,10 @@ public:
     Result<Ok> insert(Index index, const Entry& entry);
     Result<Ok> insert(Index first, std::span<const EntryPtr> entries);
     Result<Ok> setSnapshot(const Snapshot& snapshot); // in place of the one that is there
+    Result<Ok> setSnapshotRow(const Snapshot& snapshot); // without its data
+    Result<Ok> insertPart(std::uint64_t part, std::string_view data);
+    Result<Ok> setFormat(int format);
+    Result<Ok> setNotes(const std::string& notes);
     Result<Ok> setState(const schema::State& state);
     Result<Ok> setMeta(const schema::Meta& meta);
     Result<Ok> makeTables(); // of a log, a state and a snapshot: empty ones, in place of those of an older format

@@ -18,6 +18,7 @@ struct Contents {
     std::string diskId; // 16 hex digits, drawn when the file was made: another id is another disk
     bool isNew = false; // no node has come up with it before
     std::vector<std::string> remarks; // for a person: what was odd, though nothing was lost
+    std::string notes{}; // see Disk::setNotes()
 };
 
 // Totals since the disk object was made, over all incarnations.
@@ -59,6 +60,10 @@ public:
     virtual bool isOpen() const = 0;           // opened, and not yet closed, abandoned or failed
 
     virtual void write(Persist persist) = 0;
+    // Replaces a text that the node keeps beside Raft's state. It becomes durable in order with the writes.
+    virtual void setNotes(const std::string& /*notes*/) { }
+    // Writes a snapshot's data between other writes, so that the write that later names it is short.
+    virtual void stage(const SnapshotPtr& /*snapshot*/, const std::function<void()>& staged) { staged(); }
     virtual void close() = 0;   // after everything that was handed over is durable and reported
     virtual void abandon() = 0; // the node was killed: what has not begun is dropped
 

@@ -42,6 +42,16 @@ void DiskThread::write(Persist persist)
     give(std::move(persist));
 }
 
+void DiskThread::setNotes(std::string notes)
+{
+    give(Notes{std::move(notes)});
+}
+
+void DiskThread::stage(SnapshotPtr snapshot, std::function<void()> staged)
+{
+    give(Stage{std::move(snapshot), std::move(staged)});
+}
+
 void DiskThread::close()
 {
     give(Close{});
@@ -54,7 +64,8 @@ void DiskThread::abandon()
         const std::lock_guard lock(m_mutex);
         std::erase_if(m_orders, [](const Order& order) {
             const auto* open = std::get_if<Open>(&order);
-            return std::holds_alternative<Persist>(order) || (open != nullptr && !open->waiting);
+            return std::holds_alternative<Persist>(order) || std::holds_alternative<Notes>(order)
+                || (open != nullptr && !open->waiting);
         });
     }
     give(Close{});
@@ -126,37 +137,59 @@ void DiskThread::run()
     auto options = m_options;
     options.path = path();
     SqliteFile file(options);
+    // The file of a cluster directory may be copied at any time between two writes, and is never written in slices.
+    const auto hasSlices = [&] { return m_usable && !m_volume && file.hasSlices(); };
     for (;;) {
-        Work work = next();
+        Work work = next(!hasSlices());
         if (std::holds_alternative<std::monostate>(work))
             return;
         if (auto* open = std::get_if<Open>(&work)) {
             carryOut(file, *open);
         } else if (const auto* batch = std::get_if<Batch>(&work)) {
             carryOut(file, *batch);
-        } else {
+        } else if (const auto* notes = std::get_if<Notes>(&work)) {
+            if (const auto written = m_usable ? file.setNotes(notes->text) : Ok{}; !written)
+                fail(file, WriteToken(), written.error());
+        } else if (auto* stage = std::get_if<Stage>(&work)) {
+            file.stage(std::move(stage->snapshot));
+            m_staged = std::move(stage->staged);
+        } else if (!std::holds_alternative<Idle>(work)) {
             m_usable = false;
             file.close();
             if (const auto* wipe = std::get_if<Wipe>(&work))
                 wipeFile(file, wipe->hasForgotten);
         }
+        if (hasSlices())
+            writeSlice(file);
+        if (m_staged && !file.isStaging())
+            notify(Staged{m_run, std::exchange(m_staged, nullptr)});
     }
 }
 
-DiskThread::Work DiskThread::next()
+void DiskThread::writeSlice(SqliteFile& file)
+{
+    if (const auto written = file.writeSlice(); !written)
+        fail(file, WriteToken(), written.error());
+}
+
+void DiskThread::fail(SqliteFile& file, WriteToken token, const Error& error)
+{
+    m_usable = false;
+    file.close();
+    notify(Failed{m_run, token, error.message});
+}
+
+DiskThread::Work DiskThread::next(bool waits)
 {
     std::unique_lock lock(m_mutex);
-    m_changed.wait(lock, [this] { return m_ending || !m_orders.empty(); });
+    m_changed.wait(lock, [&] { return !waits || m_ending || !m_orders.empty(); });
     if (m_orders.empty())
-        return std::monostate();
+        return m_ending ? Work() : Work(Idle{});
     if (!std::holds_alternative<Persist>(m_orders.front())) {
-        Order order = std::move(m_orders.front());
+        Work work = std::visit(Overloaded{[](Persist&) { return Work(); }, [](auto& order) { return Work(std::move(order)); }},
+                               m_orders.front());
         m_orders.pop_front();
-        if (auto* open = std::get_if<Open>(&order))
-            return std::move(*open);
-        if (const auto* wipe = std::get_if<Wipe>(&order))
-            return *wipe;
-        return Close{};
+        return work;
     }
     // Group commit: one fsync for all that came while the one before was under way.
     Batch batch;
@@ -235,12 +268,8 @@ void DiskThread::carryOut(SqliteFile& file, const Batch& batch)
     hold();
     const auto begin = std::chrono::steady_clock::now();
     const auto written = m_late ? Result<Ok>(*m_late) : writeBatch(file, batch);
-    if (!written) {
-        m_usable = false;
-        file.close();
-        notify(Failed{m_run, batch.front().token, written.error().message});
-        return;
-    }
+    if (!written)
+        return fail(file, batch.front().token, written.error());
     {
         const std::lock_guard lock(m_mutex);
         m_statistics.writes += batch.size();

@@ -32,7 +32,11 @@ public:
         Disk::Opened opened;
         Result<Contents> contents;
     };
-    using Notice = std::variant<Finished, Failed, OpenDone>;
+    struct Staged {
+        std::uint64_t run = 0;
+        std::function<void()> staged;
+    };
+    using Notice = std::variant<Finished, Failed, OpenDone, Staged>;
 
     // `wake` is called on this thread when the first notice after takeNotices() is there.
     DiskThread(SqliteFileOptions options, std::shared_ptr<Volume> volume, std::function<void()> wake);
@@ -42,6 +46,8 @@ public:
     void open(std::uint64_t run, Disk::Opened opened);
     Result<Contents> openAndWait(std::uint64_t run);
     void write(Persist persist);
+    void setNotes(std::string notes);
+    void stage(SnapshotPtr snapshot, std::function<void()> staged);
     void close();
     void abandon();
     void wipe(bool hasForgotten);
@@ -65,12 +71,22 @@ private:
     struct Wipe {
         bool hasForgotten = false;
     };
+    struct Notes {
+        std::string text;
+    };
+    struct Stage {
+        SnapshotPtr snapshot;
+        std::function<void()> staged;
+    };
+    struct Idle { };
     using Batch = std::vector<Persist>;
-    using Order = std::variant<Open, Persist, Close, Wipe>;
-    using Work = std::variant<std::monostate, Open, Batch, Close, Wipe>; // monostate: the end
+    using Order = std::variant<Open, Persist, Close, Wipe, Notes, Stage>;
+    using Work = std::variant<std::monostate, Open, Batch, Close, Wipe, Notes, Stage, Idle>; // monostate: the end
 
     void give(Order order);
-    Work next();
+    Work next(bool waits);
+    void writeSlice(SqliteFile& file);
+    void fail(SqliteFile& file, WriteToken token, const Error& error);
     void hold();
     void notify(Notice notice);
     void carryOut(SqliteFile& file, Open& open);
@@ -96,6 +112,7 @@ private:
     bool m_usable = false;             // opened and never failed since
     std::optional<Error> m_wipeFailed; // the next open says so
     std::optional<Error> m_late;       // a checkpoint failed: the next write says so
+    std::function<void()> m_staged;    // of the snapshot that is being staged
 };
 
 } // namespace raft::storage

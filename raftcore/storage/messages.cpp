@@ -21,11 +21,16 @@ QString startEmpty()
 {
     return QCoreApplication::translate(
         "raft::storage",
-        "The file was not changed. Restore it from a backup, or move all files of this "
+        "Nothing was changed. Restore the database from a backup, or move all files of this "
         "node elsewhere. The node then starts with an empty disk and has to recover.");
 }
 
 } // namespace
+
+bool advisesEmptyDisk(const Error& error)
+{
+    return error.message.ends_with(startEmpty().toStdString());
+}
 
 QString systemReason(int errorNumber)
 {
@@ -102,12 +107,8 @@ Error writesMissing(const QString& path, quint64 found, quint64 promised)
 
 Error databaseMissing(const QString& path, const QString& left)
 {
-    return error(QCoreApplication::translate(
-                     "raft::storage",
-                     "%1 is missing, but %2 shows that the node has written to it. Restore the file, "
-                     "or delete %2 too. Without both, the node starts with an empty disk and has to "
-                     "recover.")
-                     .arg(forPerson(path), forPerson(left)));
+    return error(QCoreApplication::translate("raft::storage", "%1 is missing, but %2 shows that the node has written to it. %3")
+                     .arg(forPerson(path), forPerson(left), startEmpty()));
 }
 
 Error diskLost(const QString& path)

@@ -34,6 +34,8 @@ Error cannotWrite(const QString& path, const QString& detail);
 Error cancelled(const QString& path); // saving to it
 Error openingCancelled();
 
+bool advisesEmptyDisk(const Error& error); // one way out that it names is to remove the node's files
+
 QString systemReason(int errorNumber); // translated
 QString systemReason(const QFileDevice& file);
 QString forPerson(const QString& path); // native separators, in quotation marks

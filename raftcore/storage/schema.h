@@ -9,7 +9,9 @@
 // What is in the file of a node; documented for people in docs/storage.md.
 namespace raft::storage::schema {
 
-inline constexpr int formatVersion = 2; // SQLite's user_version
+inline constexpr int formatVersion = 3; // SQLite's user_version
+// A file has format 3 only while it holds rows that do not count (slicedwriter.h). Otherwise it has this one.
+inline constexpr int formatWithoutLeftovers = 2;
 // Files from before there were snapshots and sessions: read as they are, and carried over when a node starts on one.
 inline constexpr int formatWithoutSnapshots = 1;
 inline constexpr std::uint32_t applicationId = 0x52414654; // "RAFT"; SQLite's application_id
@@ -36,6 +38,9 @@ std::uint32_t checksum(Index index, const Entry& entry);
 std::uint32_t checksum(const Snapshot& snapshot); // of all but its data, which has a checksum of its own
 
 inline constexpr std::size_t snapshotPart = 1U << 20U; // bytes of a snapshot's data in one row
+// In a file of format 3: the condition under which a row of `snapshotData` belongs to the snapshot.
+inline constexpr std::string_view isSnapshotPart = "(part >= (SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'firstPart') AND "
+                                                   "part < (SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'endPart'))";
 
 struct Meta {
     std::string node, cluster, disk;

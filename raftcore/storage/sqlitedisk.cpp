@@ -46,6 +46,20 @@ void SqliteDisk::write(Persist persist)
         m_thread->write(std::move(persist));
 }
 
+void SqliteDisk::setNotes(const std::string& notes)
+{
+    if (m_open)
+        m_thread->setNotes(notes);
+}
+
+void SqliteDisk::stage(const SnapshotPtr& snapshot, const std::function<void()>& staged)
+{
+    if (snapshot->data.size() <= schema::snapshotPart)
+        staged();
+    else if (m_open)
+        m_thread->stage(snapshot, staged);
+}
+
 void SqliteDisk::close()
 {
     m_open = false;
@@ -103,6 +117,10 @@ void SqliteDisk::deliver()
                                   m_open = false;
                                   if (handle.failed)
                                       handle.failed(done.token, done.error);
+                              },
+                              [this](DiskThread::Staged& done) {
+                                  if (done.run == m_run)
+                                      done.staged();
                               },
                               [this](DiskThread::OpenDone& done) {
                                   if (done.run != m_run)

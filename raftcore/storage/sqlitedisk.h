@@ -25,6 +25,8 @@ public:
     void openLater(Opened opened) override;
     bool isOpen() const override { return m_open; }
     void write(Persist persist) override;
+    void setNotes(const std::string& notes) override;
+    void stage(const SnapshotPtr& snapshot, const std::function<void()>& staged) override;
     void close() override;
     void abandon() override;
     void wipe(bool hasForgotten) override;

@@ -56,13 +56,14 @@ Result<Contents> SqliteFile::open()
             return whole.error();
         m_state = found->state;
         contents.isNew = found->meta.incarnation == 0;
-        if (const auto opened = openForWriting(); !opened)
+        if (const auto opened = openForWriting(found->version); !opened)
             return opened.error();
         if (const auto counted = countIncarnation(*found); !counted)
             return counted.error();
         m_witness->open(found->meta.disk);
         m_witness->write(m_state.writes);
         m_meta = found->meta;
+        contents.notes = std::move(found->notes);
         contents.diskId = found->meta.disk;
         contents.restored = Restored{Incarnation(found->meta.incarnation), m_state.currentTerm,
                                      m_state.votedFor, m_state.commitIndex, std::move(found->log),
@@ -114,7 +115,10 @@ Result<Ok> SqliteFile::makeIfMissing()
 
 Result<Ok> SqliteFile::make(bool rejoining)
 {
-    return makeDatabase(m_options.path, schema::Meta{m_options.node.toString(), m_options.clusterId, newRandomId().toStdString(), 0, rejoining});
+    return makeDatabase(m_options.path, schema::Meta{m_options.node.toString(), m_options.clusterId, newRandomId().toStdString(), 0, rejoining},
+                        [this](DatabaseWriter& writer, schema::State&) {
+                            return m_options.notes.empty() ? Ok{} : writer.setNotes(m_options.notes);
+                        });
 }
 
 Result<Inspected> SqliteFile::inspectReadOnly() const
@@ -180,7 +184,7 @@ Result<Ok> SqliteFile::makeContentsDurable()
     return rewritten ? unlocked : rewritten;
 }
 
-Result<Ok> SqliteFile::openForWriting()
+Result<Ok> SqliteFile::openForWriting(int format)
 {
     m_connection = std::make_unique<SqliteConnection>(m_options.path);
     if (const auto opened = m_connection->open(SqliteConnection::Access::ReadWrite); !opened)
@@ -206,6 +210,7 @@ Result<Ok> SqliteFile::openForWriting()
         return durable.error();
     m_pagesSinceCheckpoint = 0;
     m_writer = std::make_unique<DatabaseWriter>(*m_connection);
+    m_slices = std::make_unique<SlicedWriter>(*m_connection, *m_writer, format > schema::formatWithoutLeftovers);
     return Ok{};
 }
 
@@ -215,7 +220,7 @@ Result<Ok> SqliteFile::countIncarnation(Inspected& found)
     ++found.meta.incarnation;
     if (const auto done = m_writer->begin(); !done)
         return done.error();
-    auto done = found.version == schema::formatVersion ? Result<Ok>(Ok{}) : carryOver(found);
+    auto done = found.version > schema::formatWithoutSnapshots ? Result<Ok>(Ok{}) : carryOver(found);
     if (done)
         done = m_writer->setMeta(found.meta);
     if (done) {
@@ -241,26 +246,55 @@ Result<Ok> SqliteFile::carryOver(const Inspected& found)
     return Ok{};
 }
 
-Result<Ok> SqliteFile::write(std::span<const Persist> batch)
+Result<Ok> SqliteFile::transact(const std::function<Result<Ok>()>& change)
 {
     if (!m_writer)
         return message::cannotUse(m_options.path,
                                   QCoreApplication::translate("raft::storage", "it is not open"));
-    schema::State state = m_state;
-    schema::Meta meta = m_meta;
-    meta.rejoining = batch.empty() ? meta.rejoining : batch.back().hasForgotten;
     auto done = m_writer->begin();
     if (done)
-        done = writeRows(batch, state);
-    if (done && meta != m_meta)
-        done = m_writer->setMeta(meta);
+        done = change();
     if (done)
         done = m_writer->commit();
     if (!done) {
         m_writer->rollBack();
+        m_slices.reset();
         m_writer.reset(); // never retried: see Disk::Handlers::failed
-        return done;
     }
+    return done;
+}
+
+Result<Ok> SqliteFile::setNotes(const std::string& notes)
+{
+    return transact([&] { return m_writer->setNotes(notes); });
+}
+
+void SqliteFile::stage(SnapshotPtr snapshot)
+{
+    if (m_slices)
+        m_slices->stage(std::move(snapshot));
+}
+
+Result<Ok> SqliteFile::writeSlice()
+{
+    if (const auto done = transact([this] { return m_slices->writeSlice(m_state.firstIndex); }); !done)
+        return done.error();
+    m_pagesSinceCheckpoint = 0;
+    const auto checkpointed = checkpoint();
+    return checkpointed ? Result<Ok>(Ok{}) : checkpointed.error();
+}
+
+Result<Ok> SqliteFile::write(std::span<const Persist> batch)
+{
+    schema::State state = m_state;
+    schema::Meta meta = m_meta;
+    meta.rejoining = batch.empty() ? meta.rejoining : batch.back().hasForgotten;
+    const auto done = transact([&] {
+        const auto written = writeRows(batch, state);
+        return written && meta != m_meta ? m_writer->setMeta(meta) : written;
+    });
+    if (!done)
+        return done;
     m_state = state;
     m_meta = std::move(meta);
     m_witness->write(m_state.writes);
@@ -283,7 +317,7 @@ Result<Ok> SqliteFile::writeRows(std::span<const Persist> batch, schema::State& 
         state.lastTerm = persist.lastTerm;
     }
     if (snapshot != nullptr) {
-        if (const auto done = m_writer->setSnapshot(*snapshot); !done)
+        if (const auto done = m_slices->setSnapshot(*snapshot); !done)
             return done.error();
         state.snapshotIndex = snapshot->index;
         bytes += snapshot->data.size();
@@ -301,7 +335,8 @@ Result<Ok> SqliteFile::writeLog(const Persist& persist, schema::State& state, st
         state.lastIndex = std::max(*persist.truncateFrom, state.firstIndex).previous();
     }
     if (persist.firstIndex > state.firstIndex) {
-        if (const auto done = m_writer->dropBefore(persist.firstIndex); !done)
+        const auto done = m_options.compactsInSlices ? m_slices->dropBefore(persist.firstIndex) : m_writer->dropBefore(persist.firstIndex);
+        if (!done)
             return done.error();
         state.firstIndex = persist.firstIndex;
         state.baseTerm = persist.baseTerm;
@@ -339,6 +374,7 @@ Result<bool> SqliteFile::checkpointIfLong()
 
 void SqliteFile::close()
 {
+    m_slices.reset();
     m_writer.reset();
     m_connection.reset();
     m_witness.reset();
@@ -390,7 +426,7 @@ Result<Ok> SqliteFile::continueIn(const QString& path)
     if (found->state != m_state)
         return message::damaged(
             path, QCoreApplication::translate("raft::storage", "the copy differs from the original"));
-    if (const auto opened = openForWriting(); !opened)
+    if (const auto opened = openForWriting(found->version); !opened)
         return opened.error();
     m_witness->open(found->meta.disk);
     m_witness->write(m_state.writes);

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "raftcore/storage/databasereader.h"
-#include "raftcore/storage/databasewriter.h"
 #include "raftcore/storage/disk.h"
 #include "raftcore/storage/filelock.h"
+#include "raftcore/storage/slicedwriter.h"
 #include "raftcore/storage/witness.h"
 
 #include <memory>
@@ -19,6 +19,8 @@ struct SqliteFileOptions {
     int maxPages = 0;      // of 4 KiB; more is "disk full"; 0 = as many as there is room for
     bool rejoining = false; // where the file is missing, the node has lost it: see Restored::hasForgotten
     std::shared_ptr<Opening> opening = {}; // told how far it is
+    std::string notes = {};        // of a file that has to be made; see Disk::setNotes()
+    bool compactsInSlices = false; // writeSlice() deletes compacted entries if there are many
 };
 
 // The file of one node: opened with suspicion, written in whole transactions. Belongs to one thread, the one
@@ -32,6 +34,12 @@ public:
     Result<Contents> open();
     // One transaction; when it returns Ok, all of it is durable. After an error nothing more is taken.
     Result<Ok> write(std::span<const Persist> batch);
+    Result<Ok> setNotes(const std::string& notes);
+    // See SlicedWriter. Each slice is a transaction.
+    void stage(SnapshotPtr snapshot);
+    bool isStaging() const { return m_slices && m_slices->isStaging(); }
+    bool hasSlices() const { return m_slices && m_slices->hasSlices(); }
+    Result<Ok> writeSlice();
     // Carries the write-ahead log over into the database when it has grown long. True when it did.
     Result<bool> checkpointIfLong();
     void close();
@@ -56,7 +64,8 @@ private:
     Result<Ok> make(bool rejoining);
     Result<Inspected> inspectReadOnly() const;
     Result<Ok> compareWithWitness(const Inspected& found, std::vector<std::string>& remarks) const;
-    Result<Ok> openForWriting();
+    Result<Ok> openForWriting(int format);
+    Result<Ok> transact(const std::function<Result<Ok>()>& change);
     Result<bool> checkpoint();
     Result<Ok> makeContentsDurable();
     Result<Ok> countIncarnation(Inspected& found);
@@ -68,6 +77,7 @@ private:
     std::unique_ptr<FileLock> m_lock;
     std::unique_ptr<SqliteConnection> m_connection;
     std::unique_ptr<DatabaseWriter> m_writer; // after the connection: goes first
+    std::unique_ptr<SlicedWriter> m_slices;   // there whenever m_writer is
     std::unique_ptr<Witness> m_witness;
     schema::State m_state;                  // as it is in the file
     schema::Meta m_meta;                    // likewise

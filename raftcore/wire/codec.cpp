@@ -35,7 +35,8 @@ Envelope largestEnvelope(const CodecOptions& options)
                     largestNumber};
 }
 
-std::size_t budget(const CodecOptions& options, const Message& largestEmpty)
+template <class Body>
+std::size_t budget(const CodecOptions& options, const Body& largestEmpty)
 {
     std::string text;
     appendUnsealed(text, largestEnvelope(options), largestEmpty);
@@ -57,47 +58,80 @@ Codec& Codec::operator=(Codec&&) noexcept = default;
 Result<> Codec::encode(const Envelope& envelope, const Message& body, std::string& out) const
 {
     out.clear();
-    if (!appendUnsealed(out, envelope, body)) {
+    return finish(appendUnsealed(out, envelope, body), m_options.maxDatagram, out);
+}
+
+Result<> Codec::encodeAny(const Envelope& envelope, const Message& body, std::string& out) const
+{
+    out.clear();
+    return finish(appendUnsealed(out, envelope, body), largestMessage, out);
+}
+
+Result<> Codec::encodeAny(const Envelope& envelope, const LinkMessage& body, std::string& out) const
+{
+    out.clear();
+    return finish(appendUnsealed(out, envelope, body), m_options.maxDatagram, out);
+}
+
+Result<> Codec::finish(bool isWritten, std::size_t limit, std::string& out) const
+{
+    if (!isWritten) {
         return Error{"The message cannot be written: a number in it is 2^53 or more, or a name of a server, "
                      "cluster or disk is empty, too long or not plain ASCII."};
     }
     seal(out, m_options.key);
-    if (out.size() > m_options.maxDatagram) {
+    if (out.size() > limit) {
         return Error{"The message takes " + grouped(out.size())
-                     + " bytes; a datagram of this cluster holds at most " + grouped(m_options.maxDatagram)
-                     + '.'};
+                     + " bytes; a datagram of this cluster holds at most " + grouped(limit) + '.'};
     }
     return Ok{};
 }
 
 Decoded Codec::decode(std::string_view bytes)
 {
-    Decoded decoded;
-    if (auto rejection = read(bytes, std::get<Datagram>(decoded))) {
-        m_rejections.count(rejection->cause);
-        decoded = *std::move(rejection);
-    }
-    return decoded;
+    Datagram datagram;
+    auto rejection = open(bytes, m_options.maxDatagram, datagram.envelope);
+    if (!rejection && isLinkMessage(*m_parsed))
+        rejection = Rejection{Cause::Unsupported, "only embedded nodes exchange fragments and disks"};
+    if (!rejection)
+        rejection = readBody(*m_parsed, datagram.envelope.src, datagram.body);
+    if (!rejection)
+        return datagram;
+    m_rejections.count(rejection->cause);
+    return *std::move(rejection);
 }
 
-std::optional<Rejection> Codec::read(std::string_view bytes, Datagram& datagram)
+DecodedAny Codec::decodeAny(std::string_view bytes)
+{
+    Datagram datagram;
+    auto rejection = open(bytes, largestMessage, datagram.envelope);
+    if (!rejection && isLinkMessage(*m_parsed)) {
+        LinkMessage link;
+        rejection = readLinkBody(*m_parsed, link);
+        if (!rejection)
+            return LinkDatagram{std::move(datagram.envelope), std::move(link)};
+    } else if (!rejection) {
+        rejection = readBody(*m_parsed, datagram.envelope.src, datagram.body);
+        if (!rejection)
+            return datagram;
+    }
+    m_rejections.count(rejection->cause);
+    return *std::move(rejection);
+}
+
+std::optional<Rejection> Codec::open(std::string_view bytes, std::size_t limit, Envelope& envelope)
 {
     if (bytes.empty())
         return Rejection{Cause::Empty, "it has no bytes"};
-    if (bytes.size() > m_options.maxDatagram) {
-        return Rejection{Cause::TooBig,
-                         "it has " + grouped(bytes.size()) + " bytes; at most "
-                             + grouped(m_options.maxDatagram) + " are allowed"};
-    }
+    if (bytes.size() > limit)
+        return Rejection{Cause::TooBig, "it has " + grouped(bytes.size()) + " bytes; at most " + grouped(limit) + " are allowed"};
     if (bytes.front() != '{' || bytes.back() != '}')
         return Rejection{Cause::NotJson, "it does not begin with { and end with }: " + printable(bytes)};
     if (auto rejection = checkSeal(bytes, m_options.key))
         return rejection;
     if (auto rejection = parse(bytes, *m_parsed))
         return rejection;
-    if (auto rejection = readEnvelope(*m_parsed, m_options, datagram.envelope))
-        return rejection;
-    return readBody(*m_parsed, datagram.envelope.src, datagram.body);
+    return readEnvelope(*m_parsed, m_options, envelope);
 }
 
 bool Codec::renumber(std::string& datagram, PacketId id) const
@@ -157,6 +191,12 @@ std::size_t resultBudget(const CodecOptions& options)
     largest.numbers.assign(4, largestNumber); // … and none has more numbers
     largest.mode = ReadMode::ReadIndex;
     return budget(options, largest);
+}
+
+std::size_t fragmentBudget(const CodecOptions& options)
+{
+    constexpr std::size_t quantum = 4; // as base64, three bytes are four
+    return (budget(options, Fragment{largestNumber, largestNumber, largestNumber, false, "\xff", largestNumber}) / quantum + 1) * 3;
 }
 
 } // namespace raft::wire

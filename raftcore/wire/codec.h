@@ -28,6 +28,7 @@ struct CodecOptions {
 };
 
 using Decoded = std::variant<Datagram, Rejection>;
+using DecodedAny = std::variant<Datagram, LinkDatagram, Rejection>;
 
 // What a switch needs of a datagram that it only passes on.
 struct EnvelopePeek {
@@ -57,8 +58,13 @@ public:
         return encode(datagram.envelope, datagram.body, out);
     }
 
+    // For a node that sends fragments: the result may exceed a datagram.
+    Result<> encodeAny(const Envelope& envelope, const Message& body, std::string& out) const;
+    Result<> encodeAny(const Envelope& envelope, const LinkMessage& body, std::string& out) const;
+
     // Believes nothing; each refusal is counted.
     Decoded decode(std::string_view bytes);
+    DecodedAny decodeAny(std::string_view bytes); // link messages too, and up to `largestMessage` bytes
 
     // Gives a datagram another id and seals it anew: the network marks its copies with it. False, and nothing is
     // changed, when its members do not stand in our nodes' order, it would become too long, or it is not intact.
@@ -68,7 +74,8 @@ public:
     void count(Cause cause) { m_rejections.count(cause); } // for what the socket's owner finds
 
 private:
-    std::optional<Rejection> read(std::string_view bytes, Datagram& datagram);
+    Result<> finish(bool isWritten, std::size_t limit, std::string& out) const;
+    std::optional<Rejection> open(std::string_view bytes, std::size_t limit, Envelope& envelope);
 
     CodecOptions m_options;
     std::unique_ptr<Parsed> m_parsed;
@@ -87,5 +94,7 @@ std::size_t appendBudget(const CodecOptions& options);
 std::size_t chunkBudget(const CodecOptions& options);
 // The same for the entries and the result in a ForwardResult.
 std::size_t resultBudget(const CodecOptions& options);
+// The most bytes that one Fragment carries, whatever they are.
+std::size_t fragmentBudget(const CodecOptions& options);
 
 } // namespace raft::wire

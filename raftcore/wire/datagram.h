@@ -16,6 +16,7 @@ inline constexpr std::size_t largestUdpPayload = 65'507; // the most that IPv4 c
 inline constexpr std::size_t loopbackDatagram = 8'192;   // fits the loopback interface's MTU many times over
 inline constexpr std::size_t networkDatagram = 1'200;    // passes any network without fragments
 inline constexpr std::size_t smallestDatagramLimit = 1'024; // below it not even the messages' own fields fit
+inline constexpr std::size_t largestMessage = 8U << 20U;    // in fragments
 inline constexpr std::size_t largestNameSize = 40;          // of a cluster or disk id; a UUID has 36
 
 inline constexpr std::size_t mostEntries = 4'096; // in one message
@@ -23,6 +24,13 @@ inline constexpr std::size_t mostMembers = 1'024; // in one list of a configurat
 inline constexpr std::size_t mostNumbers = 16;    // that explain a refusal
 inline constexpr std::uint64_t largestSnapshot = std::uint64_t{1} << 30U; // bytes
 inline constexpr unsigned deepestNesting = 16;    // of arrays and objects in one datagram
+
+// What a node claims about its disk. Only nodes that understand link messages (link.h) claim anything.
+enum class DiskState : std::uint8_t {
+    Unstated,
+    First,    // as far as the node knows, it never had another
+    Replaced, // the node is recovering on this disk, or has recovered on it
+};
 
 // What stands around every message.
 struct Envelope {
@@ -32,6 +40,7 @@ struct Envelope {
     std::string disk;         // the sender's disk: a wiped disk gets a new id
     Incarnation incarnation;  // how often the sender was started on that disk
     std::uint64_t cookie = 0; // a random number that all nodes of one run share; keeps strays out
+    DiskState diskState = DiskState::Unstated;
     friend bool operator==(const Envelope&, const Envelope&) = default;
 };
 

@@ -56,6 +56,12 @@ std::optional<Rejection> readEnvelope(const Parsed& parsed, const CodecOptions& 
     out.disk = in.text(RootKey::Disk);
     if (!isName(out.disk))
         in.refuse(Cause::BadEnvelope, "\"disk\" is " + printable(out.disk) + ", not a disk's id");
+    if (in.has(RootKey::DiskState)) {
+        const std::optional<DiskState> state = diskStateFromString(in.text(RootKey::DiskState));
+        if (!state)
+            in.refuse(Cause::BadEnvelope, R"("disk_state" is not "first" or "replaced")");
+        out.diskState = state.value_or(DiskState::Unstated);
+    }
     in.need(RootKey::Body, ValueKind::Object, "an object");
     return in.rejection();
 }

@@ -10,6 +10,8 @@ namespace raft::wire {
 std::optional<Rejection> readEnvelope(const Parsed& parsed, const CodecOptions& options, Envelope& out);
 // The message inside. `src` is the sender that the envelope names.
 std::optional<Rejection> readBody(const Parsed& parsed, const NodeId& src, Message& out);
+bool isLinkMessage(const Parsed& parsed);
+std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out);
 
 // What the two flags of a vote's answer make of it, and what a type alone says; nothing for types that need more.
 MessageKind voteAnswer(bool granted, bool pre);

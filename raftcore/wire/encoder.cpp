@@ -184,6 +184,24 @@ public:
         entries(m.entries);
     }
 
+    void operator()(const Fragment& m)
+    {
+        number(R"({"type":"fragment","stream":)", m.stream);
+        number(R"(,"number":)", m.number);
+        number(R"(,"first":)", m.first);
+        number(R"(,"round":)", m.round);
+        flag(R"(,"done":)", m.done);
+        appendDense(m_out, ",", "data", m.data);
+    }
+    void operator()(const FragmentReceived& m)
+    {
+        number(R"({"type":"fragment_res","stream":)", m.stream);
+        number(R"(,"number":)", m.number);
+        number(R"(,"next":)", m.next);
+        number(R"(,"round":)", m.round);
+    }
+    void operator()(const Disks& m) { m_out.append(R"({"type":"disks","known":")").append(toString(m.records)).append(1, '"'); }
+
     void entry(const Entry& e)
     {
         number(R"({"term":)", e.term);
@@ -257,6 +275,26 @@ std::size_t sessionSize(const E& e)
     return memberSize(R"(,"session":)", e.session.value()) + memberSize(R"(,"acknowledged":)", e.acknowledged);
 }
 
+template <class Body>
+bool appendDatagram(std::string& out, const Envelope& envelope, const Body& body)
+{
+    Writer writer(out);
+    writer.node(R"({"src":)", envelope.src);
+    writer.node(R"(,"dest":)", envelope.dest);
+    writer.number(R"(,"id":")", envelope.id.number);
+    out.append(envelope.id.copies, '\'').append(R"(","body":)");
+    std::visit(writer, body);
+    writer.number(R"(},"v":)", std::uint64_t{protocolVersion});
+    out.append(R"(,"cluster":")").append(envelope.cluster);
+    writer.number(R"(","incarnation":)", envelope.incarnation.value());
+    out.append(R"(,"disk":")").append(envelope.disk);
+    writer.number(R"(","cookie":)", envelope.cookie);
+    // The budgets need no room for this: it has at most 24 bytes, and our disk ids are that much below the longest.
+    if (envelope.diskState != DiskState::Unstated)
+        out.append(R"(,"disk_state":")").append(toString(envelope.diskState)).append(1, '"');
+    return writer.ok() && isName(envelope.cluster) && isName(envelope.disk);
+}
+
 } // namespace
 
 bool isName(std::string_view text)
@@ -272,18 +310,12 @@ bool isName(std::string_view text)
 
 bool appendUnsealed(std::string& out, const Envelope& envelope, const Message& body)
 {
-    Writer writer(out);
-    writer.node(R"({"src":)", envelope.src);
-    writer.node(R"(,"dest":)", envelope.dest);
-    writer.number(R"(,"id":")", envelope.id.number);
-    out.append(envelope.id.copies, '\'').append(R"(","body":)");
-    std::visit(writer, body);
-    writer.number(R"(},"v":)", std::uint64_t{protocolVersion});
-    out.append(R"(,"cluster":")").append(envelope.cluster);
-    writer.number(R"(","incarnation":)", envelope.incarnation.value());
-    out.append(R"(,"disk":")").append(envelope.disk);
-    writer.number(R"(","cookie":)", envelope.cookie);
-    return writer.ok() && isName(envelope.cluster) && isName(envelope.disk);
+    return appendDatagram(out, envelope, body);
+}
+
+bool appendUnsealed(std::string& out, const Envelope& envelope, const LinkMessage& body)
+{
+    return appendDatagram(out, envelope, body);
 }
 
 std::size_t encodedSize(const Entry& e)

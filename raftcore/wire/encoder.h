@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/wire/datagram.h"
+#include "raftcore/wire/link.h"
 
 namespace raft::wire {
 
 // Appends the datagram's text up to, but without, its last brace: what a seal is then put under. False when a
 // number is not below 2^53 or a name is not one: such a message cannot be written.
 bool appendUnsealed(std::string& out, const Envelope& envelope, const Message& body);
+bool appendUnsealed(std::string& out, const Envelope& envelope, const LinkMessage& body);
 
 // The bytes that this entry takes in a message, its comma included: never less, and at most one more. Fits
 // RaftOptions::encodedSize.

@@ -70,6 +70,13 @@ constexpr std::size_t base64Size(std::size_t bytes)
     return (bytes + 2) / 3 * 4;
 }
 
+// Text stays readable unless it is long and escaping would swell it, as with a megabyte of zeros.
+bool isSentAsText(std::string_view bytes)
+{
+    constexpr std::size_t longText = 8'192;
+    return isUtf8(bytes) && (bytes.size() <= longText || escapedSize(bytes) <= base64Size(bytes.size()));
+}
+
 } // namespace
 
 std::size_t numberSize(std::uint64_t number)
@@ -109,7 +116,7 @@ void appendBytes(std::string& out, std::string_view comma, std::string_view name
 {
     if (bytes.empty())
         return;
-    if (isUtf8(bytes))
+    if (isSentAsText(bytes))
         appendText(out, comma, name, bytes);
     else
         appendBase64(out, comma, name, bytes);
@@ -130,7 +137,7 @@ std::size_t bytesSize(std::string_view comma, std::string_view name, std::string
     if (bytes.empty())
         return 0;
     const std::size_t around = comma.size() + name.size() + std::string_view(R"("":"")").size();
-    if (isUtf8(bytes))
+    if (isSentAsText(bytes))
         return around + escapedSize(bytes);
     return around + base64Suffix.size() + base64Size(bytes.size());
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// Prints how many entries a second three durable embedded nodes commit. etcd/compare.py runs it beside etcd.
+// Prints how many entries a second three durable embedded nodes commit. With "large" for SECONDS, it fills them with
+// 30,000 values of 7 kB instead, and prints the longest wait in milliseconds. etcd/compare.py runs it beside etcd.
 #include "raftcore/node/client.h"
 
 #include <QCoreApplication>
@@ -9,6 +10,39 @@
 #include <iostream>
 #include <thread>
 
+namespace {
+
+// An election or a rejection is a failure here, since nothing is wrong with the cluster.
+int fillLargeState(raft::client::Client<std::string>& leader, int clients)
+{
+    using Clock = std::chrono::steady_clock;
+    const raft::Term term = leader.status().term;
+    std::atomic<int> sent = 0, rejected = 0;
+    std::vector<Clock::duration> longest(static_cast<std::size_t>(clients));
+    std::vector<std::jthread> threads;
+    threads.reserve(longest.size());
+    for (Clock::duration& wait : longest) {
+        threads.emplace_back([&] {
+            for (int key = sent++; key < 30'000; key = sent++) {
+                const std::string command = "set key" + std::to_string(key) + ' ' + std::string(7'000, 'v');
+                const auto began = Clock::now();
+                const auto response = leader.send(raft::client::AppendEntries<std::string>{{command}}).get();
+                wait = std::max(wait, Clock::now() - began);
+                rejected += std::holds_alternative<raft::client::Rejected>(response) ? 1 : 0;
+            }
+        });
+    }
+    threads.clear();
+    std::cout << std::chrono::duration<double, std::milli>(std::ranges::max(longest)).count() << '\n';
+    const auto elections = leader.status().term.value() - term.value();
+    if (rejected == 0 && elections == 0)
+        return 0;
+    std::cerr << rejected << " writes were rejected, and the term rose by " << elections << '\n';
+    return 1;
+}
+
+} // namespace
+
 int main(int argc, char** argv)
 {
     using namespace std::chrono_literals;
@@ -16,7 +50,7 @@ int main(int argc, char** argv)
     const QCoreApplication application(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
     if (arguments.size() != 6) {
-        std::cerr << "usage: bench_embedded OUTSTANDING SECONDS PORT PORT PORT\n";
+        std::cerr << "usage: bench_embedded OUTSTANDING SECONDS|large PORT PORT PORT\n";
         return 2;
     }
     const QTemporaryDir directory;
@@ -43,6 +77,8 @@ int main(int argc, char** argv)
     for (; !elected; elected = nodes.at(options.id).status().leader)
         std::this_thread::sleep_for(10ms);
     Client<std::string>& leader = nodes.at(*elected);
+    if (arguments[2] == QLatin1String("large"))
+        return fillLargeState(leader, arguments[1].toInt());
 
     std::atomic<std::uint64_t> sent = 0, committed = 0;
     std::atomic<int> outstanding = arguments[1].toInt();

@@ -32,8 +32,23 @@ CodecOptions options(std::string_view bytes)
     return made;
 }
 
+void readLinkSafely(std::string_view bytes)
+{
+    CodecOptions roomy = options(bytes);
+    roomy.maxDatagram = largestUdpPayload;
+    Codec codec(roomy);
+    const DecodedAny decoded = codec.decodeAny(bytes);
+    std::string text;
+    if (const auto* link = std::get_if<LinkDatagram>(&decoded); link != nullptr && codec.encodeAny(link->envelope, link->body, text)) {
+        const DecodedAny second = codec.decodeAny(text);
+        expect(std::holds_alternative<LinkDatagram>(second) && std::get<LinkDatagram>(second).body == link->body,
+               "a link message that is written again means the same");
+    }
+}
+
 bool readSafely(std::string_view bytes)
 {
+    readLinkSafely(bytes);
     Codec codec(options(bytes));
     const auto seen = peek(bytes);
     const Decoded decoded = codec.decode(bytes);

@@ -25,14 +25,16 @@ std::string describe(const Rejected& rejected)
         text += ": " + bad->detail;
     if (const auto* bad = std::get_if<raft::why::BadRequest>(&rejected.reason))
         text += ": " + bad->detail;
+    if (const auto* large = std::get_if<raft::why::TooLarge>(&rejected.reason))
+        text += ": " + std::to_string(large->bytes) + " bytes, the limit is " + std::to_string(large->limit);
     return text;
 }
 
 std::string describe(const raft::NodeStatus& status)
 {
     std::ostringstream out;
-    out << "role=" << raft::toString(status.role) << " term=" << status.term.value()
-        << " leader=" << status.leader.value_or(raft::NodeId()).view()
+    out << "role=" << raft::toString(status.role) << (status.isRecovering ? " recovering=yes" : "")
+        << " term=" << status.term.value() << " leader=" << status.leader.value_or(raft::NodeId()).view()
         << " commit=" << status.commitIndex.value();
     for (const auto& [id, member] : status.members)
         out << ' ' << id.view() << '=' << member.address.toString().toStdString()
@@ -54,14 +56,29 @@ public:
     }
 
 private:
-    static constexpr qint64 longestLine = 65'536;
+    static constexpr qint64 longestLine = 4 << 20;
 
     void readCommand()
     {
-        while (!m_isBusy && m_socket->canReadLine())
-            execute(m_socket->readLine().trimmed().toStdString());
-        if (!m_isBusy && m_socket->bytesAvailable() >= longestLine)
-            m_socket->abort();
+        while (!m_isBusy && m_socket->canReadLine()) {
+            const QByteArray line = m_socket->readLine();
+            if (!std::exchange(m_isSkipping, false))
+                execute(line.trimmed().toStdString());
+        }
+        if (!m_isBusy && m_socket->bytesAvailable() >= longestLine) {
+            m_socket->skip(longestLine);
+            if (!std::exchange(m_isSkipping, true))
+                say("refused too-large: a line has at most " + std::to_string(longestLine) + " bytes");
+        }
+    }
+
+    void add(const raft::NodeId& id, const std::string& where)
+    {
+        raft::NodeChannel& channel = m_node.channel();
+        if (const auto address = raft::UdpAddress::resolve(where, channel.address().host.protocol()))
+            channel.administer(AddMember{id, *address}, waitFor(&Connection::reply));
+        else
+            say("refused bad-members: " + address.error().message);
     }
 
     void execute(const std::string& line)
@@ -76,8 +93,8 @@ private:
             channel.request(Node::encode(Read{line}), waitFor(&Connection::reply));
         else if (verb == "set" || verb == "del" || verb == "cas")
             channel.request(Node::encode(AppendEntries<std::string>{{line}}), waitFor(&Connection::reply));
-        else if (const auto address = raft::UdpAddress::parse(second); verb == "add" && address)
-            channel.administer(AddMember{id, *address}, waitFor(&Connection::reply));
+        else if (verb == "add" && !second.empty())
+            add(id, second);
         else if (verb == "remove")
             channel.administer(RemoveMember{id}, waitFor(&Connection::reply));
         else if (verb == "transfer")
@@ -132,19 +149,23 @@ private:
     QTcpSocket* m_socket;
     Node& m_node;
     bool m_isBusy = false;
+    bool m_isSkipping = false; // the rest of a line that is too long
     quint64 m_subscription = 0;
 };
 
-raft::Result<raft::NodeOptions> readOptions()
+raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
 {
-    QCommandLineParser parser;
     parser.addHelpOption();
     parser.addPositionalArgument("ID", "This node.");
     parser.addPositionalArgument("ID=HOST:PORT...", "The UDP address of each member, including this node.");
-    parser.addOptions({{"data", "Keep the database in this directory.", "DIR", "."},
-                       {"join", "Wait to be added to a running cluster."},
-                       {"key", "Authenticate messages with this key.", "FILE"},
-                       {"record", "Write a recording to this directory.", "DIR"}});
+    parser.addOptions(
+        {{"data", "Keep the database in this directory.", "DIR", "."},
+         {"join", "Wait to be added to a running cluster."},
+         {"lost-file", "This member's database was lost or deleted."},
+         {"force-recovery", "Lead although most members lost their databases. This can lose writes."},
+         {"datagram-size", "Send no larger datagrams than this.", "BYTES"},
+         {"key", "Authenticate messages with this key.", "FILE"},
+         {"record", "Write a recording to this directory.", "DIR"}});
     parser.process(*qApp);
     const QStringList arguments = parser.positionalArguments();
     if (arguments.size() < 2)
@@ -152,14 +173,21 @@ raft::Result<raft::NodeOptions> readOptions()
 
     raft::NodeOptions options;
     options.id = raft::NodeId(arguments.first().toStdString());
+    const bool hasIpv6 = arguments.join(' ').contains("=["); // then names mean their IPv6 addresses
     for (const QString& member : arguments.mid(1)) {
         const auto id = raft::NodeId::parse(member.section('=', 0, 0).toStdString());
-        const auto address = raft::UdpAddress::parse(member.section('=', 1).toStdString());
-        if (!id || !address)
+        if (!id || !member.contains('='))
             return raft::Error{"expected a member such as S1=127.0.0.1:7001, but found "
                                + member.toStdString()};
+        const auto address = raft::UdpAddress::resolve(member.section('=', 1).toStdString(),
+                                                       hasIpv6 ? QAbstractSocket::IPv6Protocol
+                                                               : QAbstractSocket::IPv4Protocol);
+        if (!address)
+            return address.error();
         options.members[*id] = *address;
     }
+    if (parser.isSet("datagram-size")) // spinUp() refuses 1, which stands for anything but a number
+        options.datagramSize = std::max(parser.value("datagram-size").toUInt(), 1U);
     if (QFile key(parser.value("key")); parser.isSet("key")) {
         if (!key.open(QIODevice::ReadOnly))
             return raft::Error{"cannot read the key: " + key.errorString().toStdString()};
@@ -169,6 +197,7 @@ raft::Result<raft::NodeOptions> readOptions()
     options.file = QDir(parser.value("data")).filePath(arguments.first() + ".db");
     options.cluster = "kvserver";
     options.joins = parser.isSet("join");
+    options.lostFile = parser.isSet("lost-file");
     options.recordings = parser.value("record");
     options.failed = [](const std::string& reason) { qFatal("%s", reason.c_str()); };
     return options;
@@ -179,13 +208,17 @@ raft::Result<raft::NodeOptions> readOptions()
 int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
-    const auto options = readOptions();
+    QCommandLineParser parser;
+    const auto options = readOptions(parser);
     auto channel = options ? raft::RaftNode::spinUp(*options) : options.error();
     if (!channel) {
-        std::cerr << "kvserver: " << channel.error().message << '\n';
+        QByteArray message = QByteArray::fromStdString(channel.error().message);
+        std::cerr << "kvserver: " << message.replace("lostFile", "--lost-file").constData() << '\n';
         return 1;
     }
     Node node(std::move(*channel));
+    if (parser.isSet("force-recovery"))
+        node.channel().forceRecovery();
 
     // Clients are not authenticated, so they are served on loopback only, at the node's port number.
     QTcpServer server;

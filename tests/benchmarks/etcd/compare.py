@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Runs three durable nodes of ours and three etcd members by turns, and prints the ratio of their commit rates.
+"""Runs three durable nodes of ours and three etcd members by turns, and compares commit rates and longest waits.
 
 Both keep their data in TMPDIR, which should be on a real disk. Needs etcd-server, golang-go and golang-etcd-server-dev.
 """
@@ -19,11 +19,11 @@ def free_ports(count):
         return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]
 
 
-def rate(*command):
+def measure(*command):
     return float(subprocess.check_output(list(map(str, command))))
 
 
-def etcd_rate(*client):
+def measure_etcd(*client):
     ports = free_ports(6)
     urls = [f"http://127.0.0.1:{port}" for port in ports]
     with tempfile.TemporaryDirectory() as data, contextlib.ExitStack() as stack:
@@ -35,7 +35,7 @@ def etcd_rate(*client):
                  "--initial-cluster=" + ",".join(f"m{j}={urls[3 + j]}" for j in range(3))],
                 stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
             stack.callback(member.kill)
-        return rate(*client, *ports[:3])
+        return measure(*client, *ports[:3])
 
 
 def main():
@@ -47,13 +47,14 @@ def main():
     put, ours = options.build / "bin/bench_etcd_put", options.build / "bin/bench_embedded"
     subprocess.run(["go", "build", "-o", put, Path(__file__).with_name("put.go")], check=True,
                    env={**os.environ, "GO111MODULE": "off", "GOPATH": "/usr/share/gocode"})
-    for outstanding in (1, 64):
-        load = (outstanding, options.seconds)
-        rounds = [(rate(ours, *load, *free_ports(3)), etcd_rate(put, *load)) for _ in range(options.rounds)]
+    for title, load, unit in (("commit rate, 1 outstanding", (1, options.seconds), "/s"),
+                              ("commit rate, 64 outstanding", (64, options.seconds), "/s"),
+                              ("longest wait, large state", (12, "large"), " ms")):
+        rounds = [(measure(ours, *load, *free_ports(3)), measure_etcd(put, *load)) for _ in range(options.rounds)]
         ratios = [own / peer for own, peer in rounds]
         own, peer = map(statistics.median, zip(*rounds))
-        print(f"{outstanding:2} outstanding: {statistics.median(ratios):.1f}× ({min(ratios):.1f} to {max(ratios):.1f});"
-              f" ours {own:,.0f}/s, etcd {peer:,.0f}/s", flush=True)
+        print(f"{title}: {statistics.median(ratios):.2f}× ({min(ratios):.2f} to {max(ratios):.2f});"
+              f" ours {own:,.0f}{unit}, etcd {peer:,.0f}{unit}", flush=True)
 
 
 if __name__ == "__main__":

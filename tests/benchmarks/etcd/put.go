@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 
-// Prints how many puts a second etcd's leader commits through the gRPC client.
+// Prints how many puts a second etcd's leader commits through the gRPC client. With "large", it puts
+// 30,000 values of 7 kB instead, and prints the longest wait in milliseconds.
 //
-// usage: put OUTSTANDING SECONDS PORT PORT PORT
+// usage: put OUTSTANDING SECONDS|large PORT PORT PORT
 package main
 
 import (
@@ -11,6 +12,7 @@ import (
 	"log"
 	"os"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -38,9 +40,36 @@ func leader(ports []string) *clientv3.Client {
 	}
 }
 
+func fillLargeState(client *clientv3.Client, clients int) {
+	var sent atomic.Int64
+	value := strings.Repeat("v", 7000)
+	waits := make(chan time.Duration, 30000)
+	for k := 0; k < clients; k++ {
+		go func() {
+			for key := sent.Add(1); key <= int64(cap(waits)); key = sent.Add(1) {
+				began := time.Now()
+				must(client.Put(context.Background(), fmt.Sprint("key", key), value))
+				waits <- time.Since(began)
+			}
+		}()
+	}
+	var longest time.Duration
+	for k := 0; k < cap(waits); k++ {
+		if wait := <-waits; wait > longest {
+			longest = wait
+		}
+	}
+	fmt.Println(longest.Seconds() * 1000)
+}
+
 func main() {
-	outstanding, seconds := must(strconv.Atoi(os.Args[1])), must(strconv.Atoi(os.Args[2]))
+	outstanding := must(strconv.Atoi(os.Args[1]))
 	client := leader(os.Args[3:])
+	if os.Args[2] == "large" {
+		fillLargeState(client, outstanding)
+		return
+	}
+	seconds := must(strconv.Atoi(os.Args[2]))
 	var sent, committed atomic.Int64
 	for k := 0; k < outstanding; k++ {
 		go func() {

@@ -1,109 +1,24 @@
 // SPDX-License-Identifier: MIT
-#include <QTest>
+#include "tests/raftcore/node/members.h"
 
-#include "raftcore/check/verdict.h"
-#include "raftcore/node/clientsession.h"
-#include "raftcore/trace/file.h"
-#include "raftcore/trace/merge.h"
-
-#include <QDeadlineTimer>
 #include <QProcess>
-#include <QTemporaryDir>
 
 #include <mutex>
 
 using namespace raft;
+using namespace raft::test;
 
 namespace {
-
-using Texts = client::Client<std::string>;
-using Reply = client::Response<std::string>;
-using Append = client::AppendEntries<std::string>;
-constexpr NodeId s1("S1"), s2("S2"), s3("S3"), s4("S4");
-constexpr int patienceMs = 30'000;
 
 // Programs visit these variants, so they must not grow.
 static_assert(std::variant_size_v<client::Request<int>> == 5 && std::variant_size_v<NodeChannel::Body> == 5);
 static_assert(std::variant_size_v<Reply> == 2 && std::variant_size_v<Answer> == 2);
-
-std::string codeOf(const Reply& reply)
-{
-    const auto* rejected = std::get_if<client::Rejected>(&reply);
-    return rejected != nullptr ? std::string(raft::codeOf(rejected->reason)) : "ok";
-}
-
-// Retries, as a program would, when a busy machine causes a timeout or an election.
-std::string settled(const std::function<std::future<Reply>()>& ask)
-{
-    std::string code;
-    for (const QDeadlineTimer end(patienceMs); !end.hasExpired(); QTest::qSleep(20)) {
-        code = codeOf(ask().get());
-        if (code != "timed-out" && code != "no-leader" && code != "transferring" && code != "overwritten")
-            break;
-    }
-    return code;
-}
 
 QByteArray contentOf(const QString& path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : "cannot read " + path.toUtf8();
 }
-
-// S1 to S3 are founders, and S4 joins. All of them record.
-struct Members {
-    QTemporaryDir place;
-    std::map<NodeId, UdpAddress> addresses;
-    std::map<NodeId, Texts> nodes;
-
-    Members()
-    {
-        for (std::array<UdpPort, 4> ports; UdpPort & port : ports)
-            addresses.emplace(NodeId::numbered(addresses.size() + 1), *port.bind(QHostAddress::LocalHost, 0));
-        for (const NodeId& id : {s1, s2, s3})
-            start(id);
-    }
-
-    void start(const NodeId& id)
-    {
-        NodeOptions options{.id = id, .members = addresses, .keptEntries = 0, .joins = id == s4};
-        if (!options.joins)
-            options.members.erase(s4);
-        options.file = place.filePath(QString::fromStdString(id.toString() + ".db"));
-        options.recordings = place.path();
-        auto channel = RaftNode::spinUp(options);
-        if (!channel)
-            qFatal("%s", channel.error().message.c_str());
-        nodes.emplace(id, std::move(*channel));
-    }
-
-    std::string ask(const NodeId& at, const client::AdminRequest& request)
-    {
-        return settled([&] { return nodes.at(at).administer(request); });
-    }
-
-    std::string append(const NodeId& at, const std::string& command)
-    {
-        return settled([&] { return nodes.at(at).send(Append{{command}}); });
-    }
-
-    // Stops all nodes, merges the matching recordings, and checks the run.
-    std::string verdict(const QString& pattern = "S*.raftlog")
-    {
-        nodes.clear();
-        std::vector<std::string> paths;
-        for (const QFileInfo& file : QDir(place.path()).entryInfoList({pattern}))
-            paths.push_back(file.filePath().toStdString());
-        const std::string merged = place.filePath("merged.raftlog").toStdString();
-        if (const auto done = trace::mergeRecordings(paths, merged); !done)
-            return done.error().message;
-        const auto store = trace::loadFile(merged)->store;
-        std::string text = store->header().knows(trace::Known::Messages) ? "complete" : "partial";
-        for (const trace::Violated& violation : check::checkTrace(*store).violations)
-            text += ' ' + violation.why.code;
-        return text;
-    }
-};
 
 class Subscriber {
 public:
@@ -132,23 +47,30 @@ private:
 
 } // namespace
 
-#define IS(actual, expected) QCOMPARE(QString::fromStdString(actual), QString(expected))
-
 class EmbeddedTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theFirstExampleIsTheDocumentedOne()
+    void theExamplesAreTheDocumentedOnes_data()
     {
-        const QByteArray source = contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/first.cpp");
+        QTest::addColumn<QByteArray>("output");
+        QTest::newRow("first") << QByteArray("green\n");
+        QTest::newRow("counter") << QByteArray("2\n42\n42\n");
+    }
+    void theExamplesAreTheDocumentedOnes()
+    {
+        QFETCH(const QByteArray, output);
+        const QString name = QTest::currentDataTag();
+        const QByteArray source =
+            contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/" + name + ".cpp");
         QVERIFY(
             contentOf(RAFTARIUM_SOURCE_DIR "/docs/embedding.md").contains(source.mid(source.indexOf('#'))));
         const QTemporaryDir place;
         QProcess program;
         program.setWorkingDirectory(place.path());
-        program.start(RAFTARIUM_BINARY_DIR "/bin/first", QStringList());
+        program.start(RAFTARIUM_BINARY_DIR "/bin/" + name, QStringList());
         QVERIFY(program.waitForFinished());
-        QCOMPARE(program.readAll(), "green\n");
+        QCOMPARE(program.readAll(), output);
     }
 
     void anyNodeTransfersLeadership()

@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: MIT
-"""Kills the example server's leader under load, replaces it, and finds every acknowledged write.
+"""Runs the example server as its users do: with kills, lost files, a lossy network and members of release 0.2.0.
 
 usage: kvserver_test.py BIN_DIRECTORY
 """
 import contextlib
 import itertools
+import random
+import re
+import selectors
 import socket
 import subprocess
 import sys
@@ -12,9 +15,37 @@ import tempfile
 import threading
 import time
 import unittest
+import zlib
 from pathlib import Path
 
 BIN = Path(sys.argv.pop(1)).resolve()
+FOUNDERS = ["S1", "S2", "S3"]
+
+
+class Relay(threading.Thread):
+    """Stands between the nodes. `change` makes a datagram into those that are passed on now."""
+
+    def __init__(self, ports, change, is_over):
+        super().__init__()
+        self.ports, self.change, self.is_over = ports, change, is_over
+        self.sockets = {pair: socket.socket(type=socket.SOCK_DGRAM) for pair in itertools.permutations(ports, 2)}
+        self.selector = selectors.DefaultSelector()
+        for pair, each in self.sockets.items():
+            each.bind(("127.0.0.1", 0))
+            self.selector.register(each, selectors.EVENT_READ, pair)
+
+    def ports_for(self, name):
+        return {other: port if other == name else self.sockets[name, other].getsockname()[1]
+                for other, port in self.ports.items()}
+
+    def run(self):
+        while not self.is_over.is_set():
+            for key, _ in self.selector.select(0.1):
+                sender, receiver = key.data
+                for datagram in self.change(sender, receiver, key.fileobj.recv(65_536)):
+                    self.sockets[receiver, sender].sendto(datagram, ("127.0.0.1", self.ports[receiver]))
+        for each in self.sockets.values():
+            each.close()
 
 
 class Server(unittest.TestCase):
@@ -27,8 +58,8 @@ class Server(unittest.TestCase):
         self.is_over = threading.Event()
         self.addCleanup(self.is_over.set)
 
-    def start(self, name, members, *options):
-        addresses = [f"{member}=127.0.0.1:{self.ports[member]}" for member in members]
+    def start(self, name, members, *options, host="127.0.0.1", ports=None):
+        addresses = [f"{member}={host}:{(ports or self.ports)[member]}" for member in members]
         process = self.enterContext(subprocess.Popen([BIN / "kvserver", name, *addresses, "--record", "run", *options],
                                                      cwd=self.place, stdout=subprocess.PIPE))
         self.addCleanup(process.kill)
@@ -65,12 +96,81 @@ class Server(unittest.TestCase):
         goal = len(self.acknowledged) + 150
         self.wait(lambda: len(self.acknowledged) >= goal)
 
+    def start_behind(self, change, *options):
+        relay = Relay(self.ports, change, self.is_over)
+        relay.start()
+        for name in FOUNDERS:
+            self.start(name, FOUNDERS, *options, ports=relay.ports_for(name))
+
+    def answer(self, name, command):
+        """Asks again while the cluster has no leader, or a busy machine causes a timeout."""
+        with self.connect(name) as (ask, _):
+            for _ in range(20):
+                if not re.match(r"\w+ (no-leader|timed-out|overwritten)", reply := ask(command)):
+                    break
+            return reply
+
+    def test_large_values_cross_a_lossy_network(self):
+        dice, held = random.Random(1), {}
+
+        def change(sender, receiver, datagram):
+            self.assertLessEqual(len(datagram), 1200)
+            late = held.setdefault((sender, receiver), [])
+            if dice.random() < 0.1:
+                return []
+            late.append(datagram)
+            dice.shuffle(late)
+            return [] if dice.random() < 0.2 else held.pop((sender, receiver))
+
+        self.start_behind(change, "--datagram-size", "1200")
+        for name in FOUNDERS:
+            value = dice.randbytes(1 << 19).hex()
+            self.insist(name, f"set x {value}")
+            for reader in FOUNDERS:
+                self.assertTrue(self.answer(reader, "get x") == value)
+                self.assertTrue(self.answer(reader, "cas x 1 2") == f"error: x is {value}, not 1")
+        with self.connect("S1") as (ask, _):
+            for size in (2 << 20, 9 << 20):
+                self.assertRegex(ask("set x " + "v" * size), "^refused too-large")
+            self.assertRegex(ask("status"), "^role=")
+
+    def test_a_member_of_the_last_release_gets_only_what_it_understands(self):
+        def change(sender, receiver, datagram):
+            if "S3" not in (sender, receiver):
+                return [datagram]
+            if re.search(b'"type":"(fragment|disks)', datagram):
+                return []
+            unsealed = re.sub(rb',"disk_state":"\w+"', b"", datagram[:-18])
+            return [unsealed + b',"crc":"%08x"}' % zlib.crc32(unsealed)]
+
+        self.start_behind(change)
+        for leader in ("S3", "S1"):
+            self.insist("S2", f"transfer {leader}")
+            self.insist("S3", "set x " + "v" * 7000)
+            for name in FOUNDERS:
+                self.assertRegex(self.answer(name, "set y " + "v" * 9000), "^refused too-large")
+
+    def test_lost_files_and_forced_recovery(self):
+        processes = [self.start(name, FOUNDERS, host="localhost") for name in FOUNDERS]
+        self.insist("S1", "transfer S1")
+        self.insist("S1", "set x 1")
+        for process in processes:
+            process.kill()
+            process.wait()
+        for name in ("S2", "S3"):
+            self.start(name, FOUNDERS, "--data", "empty", "--lost-file")
+            self.assertIn("recovering=yes", self.answer(name, "status"))
+        self.start("S1", FOUNDERS, "--force-recovery")
+        self.assertEqual(self.answer("S2", "get x"), "1")
+        self.start("S4", ["S1", "S2", "S3", "S4"], "--join")
+        self.insist("S2", f"add S4 localhost:{self.ports['S4']}")
+        self.assertNotIn("recovering", self.answer("S4", "status"))
+
     def test_a_killed_member_is_replaced(self):
-        founders = ["S1", "S2", "S3"]
-        processes = {name: self.start(name, founders) for name in founders}
+        processes = {name: self.start(name, FOUNDERS) for name in FOUNDERS}
         processes["S4"] = self.start("S4", ["S2", "S3", "S4"], "--join")
         self.insist("S2", "transfer S1")
-        writers = [threading.Thread(target=self.write, args=(name,)) for name in founders]
+        writers = [threading.Thread(target=self.write, args=(name,)) for name in FOUNDERS]
         for writer in writers:
             writer.start()
         self.wait_for_writes()

@@ -26,6 +26,9 @@ private Q_SLOTS:
     void unansweredRequestsOfAStoppedNodeAreUnknown();
     void expectedPreviousEntryIsChecked();
     void entryTooLargeIsRefusedWithBothNumbers();
+    void followerGivesLargeResultsAsTheLeaderDoes_data();
+    void followerGivesLargeResultsAsTheLeaderDoes();
+    void largeReadWaitsUntilTheFollowerHasCaughtUp();
     void tooManyRequestsAreRefused();
     void rangeIsLocalWhereCommittedAndElseTheLeaders();
     void longRangeComesInPieces();
@@ -323,6 +326,60 @@ void ReplicaTest::entryTooLargeIsRefusedWithBothNumbers()
     QVERIFY(why.bytes > 8'000 && why.limit == 7'400);
     desk.append(2, 2, {});
     QVERIFY(refusedFor<why::BadRequest>(desk.rejected(2, 2)));
+}
+
+void ReplicaTest::followerGivesLargeResultsAsTheLeaderDoes_data()
+{
+    QTest::addColumn<bool>("isReplyLate");
+    QTest::newRow("the leader's reply comes first") << false;
+    QTest::newRow("the entries are applied first") << true;
+}
+
+void ReplicaTest::followerGivesLargeResultsAsTheLeaderDoes()
+{
+    QFETCH(bool, isReplyLate);
+    const std::string value(4'000, 'v'), other(4'001, 'o');
+    Desk desk;
+    desk.elect(1);
+    desk.append(1, 1, {"set x " + value});
+    std::vector<Message> late;
+    desk.drops = [&](const NodeId&, const NodeId&, const Message& message) {
+        if (isReplyLate && isForwardResult(message))
+            late.push_back(message);
+        return isReplyLate && isForwardResult(message);
+    };
+    desk.append(2, 1, {"cas x " + other + " new"});
+    desk.append(2, 2, {"get x", "del y", "get x", "set x 1"});
+    desk.settle();
+    desk.beat(1);
+    for (const Message& reply : late)
+        desk.at(2).replica->receive(desk.now, NodeId("S1"), Incarnation(1), reply, desk.host(2));
+    QVERIFY(desk.accepted(2, 1) != nullptr && desk.accepted(2, 2) != nullptr);
+    QVERIFY(desk.accepted(2, 1)->result == "error: x is " + value + ", not " + other);
+    QVERIFY(desk.accepted(2, 2)->result == value + "\nerror: no such key: y\n" + value + "\nok");
+    QCOMPARE(desk.accepted(2, 2)->lastIndex.value(), std::uint64_t(7));
+    QCOMPARE(desk.at(2).replica->waitingRequests(), std::size_t(0));
+}
+
+void ReplicaTest::largeReadWaitsUntilTheFollowerHasCaughtUp()
+{
+    const std::string before(7'100, 'b'), after(7'100, 'a');
+    Desk desk;
+    desk.elect(1);
+    desk.append(1, 1, {"set x " + before});
+    desk.settle();
+    desk.beat(1);
+    desk.drops = [](const NodeId&, const NodeId& to, const Message& message) { return to == NodeId("S2") && !isForwardResult(message); };
+    desk.append(1, 2, {"set x " + after});
+    desk.settle();
+    desk.at(2).replica->submit(desk.now, {{"client", 1, ReadRequest{"get x"}}, {"client", 2, ReadRequest{"get x", ReadMode::Log}}}, desk.host(2));
+    desk.settle();
+    QVERIFY(desk.host(2).answers.empty());
+    desk.drops = {};
+    desk.beat(1);
+    for (const std::uint64_t serial : {1U, 2U})
+        QVERIFY(desk.accepted(2, serial) != nullptr && desk.accepted(2, serial)->result == after);
+    QVERIFY(desk.accepted(2, 1)->mode == ReadMode::ReadIndex && desk.accepted(2, 2)->mode == ReadMode::Log);
 }
 
 void ReplicaTest::tooManyRequestsAreRefused()

@@ -4,3 +4,4 @@ raftarium_test(tst_diskdamage SOURCES tst_diskdamage.cpp diskfixture.h LINK raft
 raftarium_test(tst_diskkill SOURCES tst_diskkill.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_memorydisk SOURCES tst_memorydisk.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_clusterdirectory SOURCES tst_clusterdirectory.cpp diskfixture.h LINK raftcore_storage LABELS storage)
+raftarium_test(tst_slicedwriter SOURCES tst_slicedwriter.cpp diskfixture.h LINK raftcore_storage LABELS storage)

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/wire/link.h"
+
+#include "raftcore/wire/decoder.h"
+#include "raftcore/wire/reader.h"
+
+#include <algorithm>
+#include <sstream>
+
+namespace raft::wire {
+
+namespace {
+
+constexpr std::array<std::string_view, 3> diskStateNames{"unstated", "first", "replaced"};
+
+} // namespace
+
+std::string_view toString(DiskState state)
+{
+    return diskStateNames[static_cast<std::size_t>(state)];
+}
+
+std::optional<DiskState> diskStateFromString(std::string_view text)
+{
+    const auto place = std::ranges::find(diskStateNames, text) - diskStateNames.begin();
+    return place < std::ssize(diskStateNames) ? std::optional(static_cast<DiskState>(place)) : std::nullopt;
+}
+
+std::string toString(const std::vector<DiskRecord>& records)
+{
+    std::string text;
+    for (const DiskRecord& record : records) {
+        text.append(text.empty() ? "" : " ").append(record.node.view()).append(" ");
+        text.append(record.disk).append(" ").append(toString(record.state));
+    }
+    return text;
+}
+
+std::optional<std::vector<DiskRecord>> diskRecordsFromString(std::string_view text)
+{
+    std::vector<DiskRecord> records;
+    std::istringstream in{std::string(text)};
+    for (std::string name; in >> name;) {
+        std::string disk, word;
+        in >> disk >> word;
+        const auto node = NodeId::parse(name);
+        const auto state = diskStateFromString(word);
+        if (!node || !isName(disk) || !state)
+            return std::nullopt;
+        records.push_back({*node, std::move(disk), *state});
+    }
+    return records;
+}
+
+bool isLinkMessage(const Parsed& parsed)
+{
+    const Value* type = parsed.body.find(BodyKey::Type);
+    return type != nullptr
+        && (type->text == "fragment" || type->text == "fragment_res" || type->text == "disks");
+}
+
+std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
+{
+    BodyReader in(parsed.body, bodyNames, Cause::BadField);
+    const std::string_view type = in.text(BodyKey::Type);
+    if (type == "fragment") {
+        Fragment fragment{in.number(BodyKey::Stream),
+                          in.number(BodyKey::Number),
+                          in.number(BodyKey::First),
+                          in.flagOrFalse(BodyKey::Done),
+                          in.bytes(BodyKey::Data, BodyKey::DataBase64),
+                          in.number(BodyKey::Round)};
+        if (fragment.first > fragment.number)
+            in.refuse(Cause::BadField, R"("first" is above "number")");
+        out = std::move(fragment);
+    } else if (type == "fragment_res") {
+        out = FragmentReceived{in.number(BodyKey::Stream), in.number(BodyKey::Number),
+                               in.number(BodyKey::Next), in.number(BodyKey::Round)};
+    } else if (auto records = diskRecordsFromString(in.text(BodyKey::Known))) {
+        out = Disks{std::move(*records)};
+    } else {
+        in.refuse(Cause::BadField, R"("known" is not a list of nodes, disks and states)");
+    }
+    return in.rejection();
+}
+
+} // namespace raft::wire

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: MIT
+// An operator's mistakes with files and options must not lose a write.
+#include "tests/raftcore/node/members.h"
+
+#include "raftcore/storage/sqliteconnection.h"
+
+using namespace raft;
+using namespace raft::test;
+
+namespace {
+
+std::string errorOf(const NodeOptions& options)
+{
+    const auto channel = RaftNode::spinUp(options);
+    return channel ? "" : channel.error().message;
+}
+
+bool mentions(const std::string& text, std::string_view part)
+{
+    return text.find(part) != std::string::npos;
+}
+
+// Each node has stored the others' disks once it has stored an entry that was appended after it heard them.
+void getAcquainted(Members& cluster)
+{
+    for (const NodeId& id : {s1, s2, s3})
+        IS(cluster.ask(id, client::TransferLeader{id}), "ok");
+    for (const NodeId& id : {s1, s2, s3}) {
+        IS(cluster.ask(id, client::TransferLeader{id}), "ok");
+        IS(cluster.append(id, "set x old"), "ok");
+    }
+}
+
+} // namespace
+
+class EmbeddedDisksTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aMemberWithAnotherDiskIsRecognized()
+    {
+        Members cluster;
+        getAcquainted(cluster);
+        for (const std::string value : {"new", "newer"}) { // a replaced disk can be lost as well
+            cluster.nodes.erase(s3);
+            IS(cluster.append(s1, "set x " + value), "ok");
+            cluster.nodes.clear();
+            cluster.deleteFilesOf(s2);
+            cluster.start(s2);
+            cluster.start(s3);
+            QTRY_VERIFY_WITH_TIMEOUT(cluster.nodes.at(s2).status().isRecovering, patienceMs);
+            IS(resultOf(cluster.nodes.at(s3).send(client::Read{"get x"}).get()), "no-leader");
+            cluster.nodes.erase(s2);
+            cluster.start(s2);
+            QVERIFY(cluster.nodes.at(s2).status().isRecovering);
+            cluster.start(s1);
+            QVERIFY(cluster.result(s3, client::Read{"get x"}) == value);
+            QTRY_VERIFY_WITH_TIMEOUT(!cluster.nodes.at(s2).status().isRecovering, patienceMs);
+            getAcquainted(cluster);
+        }
+        IS(cluster.verdict(), "partial");
+    }
+
+    void aMemberLearnsOfDisksThatItNeverMet()
+    {
+        Members cluster;
+        cluster.nodes.clear();
+        for (const NodeId& id : {s1, s2, s3})
+            cluster.deleteFilesOf(id);
+        cluster.start(s1);
+        cluster.start(s2);
+        IS(cluster.append(s1, "set x 1"), "ok");
+        cluster.deleteFilesOf(s2);
+        cluster.start(s3);
+        IS(cluster.ask(s3, client::TransferLeader{s3}), "ok");
+        IS(cluster.append(s3, "set x 2"), "ok");
+        cluster.nodes.erase(s1);
+        cluster.start(s2);
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.nodes.at(s2).status().isRecovering, patienceMs);
+    }
+
+    void anEmptyJoinerDoesNotVoteForAStaleMember()
+    {
+        Members cluster;
+        cluster.nodes.clear();
+        cluster.deleteFilesOf(s1); // so that S1 knows nobody's disk
+        cluster.deleteFilesOf(s2);
+        cluster.deleteFilesOf(s3);
+        for (const NodeId& id : {s2, s3, s4})
+            cluster.start(id);
+        IS(cluster.ask(s3, client::AddMember{s4, cluster.addresses[s4]}), "ok");
+        IS(cluster.ask(s3, client::RemoveMember{s2}), "ok");
+        IS(cluster.append(s3, "set x new"), "ok");
+        cluster.nodes.clear();
+        cluster.deleteFilesOf(s2);
+        NodeOptions joiner = cluster.optionsOf(s2);
+        joiner.joins = true;
+        joiner.members = cluster.addresses;
+        cluster.start(joiner);
+        cluster.start(s1);
+        IS(resultOf(cluster.nodes.at(s1).send(client::Read{"get x"}).get()), "no-leader");
+        QVERIFY(cluster.nodes.at(s2).status().isRecovering);
+        cluster.start(s3);
+        cluster.start(s4);
+        IS(cluster.result(s1, client::Read{"get x"}), "new");
+        IS(cluster.ask(s3, client::AddMember{s2, cluster.addresses[s2]}), "ok");
+        QVERIFY(!cluster.nodes.at(s2).status().isRecovering);
+    }
+
+    void aMemberThatDiedWhileRecoveringIsReplaced()
+    {
+        std::atomic<bool> hasAnswered = false;
+        Members cluster;
+        IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
+        cluster.deleteFilesOf(s3);
+        NodeOptions lost = cluster.optionsOf(s3);
+        lost.lostFile = true;
+        lost.observer = [&](const Observation& observation) {
+            hasAnswered = hasAnswered || std::holds_alternative<EntryAppended>(observation);
+        };
+        cluster.start(lost);
+        for (const QDeadlineTimer end(patienceMs); !hasAnswered && !end.hasExpired();)
+            QTest::qSleep(1);
+        cluster.nodes.erase(s3);
+        cluster.start(s4);
+        IS(cluster.ask(s2, client::RemoveMember{s3}), "ok");
+        IS(cluster.ask(s2, client::AddMember{s4, cluster.addresses[s4]}), "ok");
+    }
+
+    void otherFoundersAreRefused()
+    {
+        Members cluster;
+        cluster.start(s4);
+        cluster.nodes.clear();
+        NodeOptions options = cluster.optionsOf(s1);
+        options.members.erase(s3);
+        QVERIFY(mentions(errorOf(options), "names the founders S1 S2 S3, but the options name S1 S2."));
+        options.members.erase(s2);
+        QVERIFY(mentions(errorOf(options), "but the options name S1."));
+        options.members = cluster.addresses;
+        QVERIFY(mentions(errorOf(options), "but the options name S1 S2 S3 S4."));
+        options = cluster.optionsOf(s4);
+        options.joins = false;
+        QVERIFY(mentions(errorOf(options), "was made to join"));
+        options = cluster.optionsOf(s1);
+        options.members[s2] = cluster.addresses[s4]; // a founder may move
+        IS(errorOf(options), "");
+    }
+
+    void aFileWithoutFoundersIsCheckedAsFarAsPossible()
+    {
+        Members cluster;
+        IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
+        cluster.nodes.erase(s3);
+        IS(cluster.ask(s2, client::TransferLeader{s2}), "ok"); // S1 has voted for S2
+        IS(cluster.append(s1, "set x 1"), "ok");
+        cluster.nodes.clear();
+        NodeOptions options = cluster.optionsOf(s1);
+        storage::SqliteConnection file(options.file);
+        QVERIFY(file.open(storage::SqliteConnection::Access::ReadWrite));
+        QVERIFY(file.execute("DELETE FROM meta WHERE key LIKE 'notes%'"));
+        file.close();
+        options.members = {{s1, cluster.addresses[s1]}};
+        QVERIFY(mentions(errorOf(options), "other founders than S1."));
+        cluster.start(s1);
+        cluster.start(s2);
+        IS(cluster.result(s1, client::Read{"get x"}), "1");
+    }
+
+    void theAdviceForADamagedFileNamesTheOption()
+    {
+        Members cluster;
+        cluster.nodes.clear();
+        const NodeOptions options = cluster.optionsOf(s1);
+        QVERIFY(QFile::resize(options.file, 0));
+        QVERIFY(mentions(errorOf(options), "lostFile"));
+        QVERIFY(QFile::remove(options.file));
+        QVERIFY(mentions(errorOf(options), "lostFile"));
+    }
+
+    void addressesThatCannotWorkAreRefused()
+    {
+        Members cluster;
+        const UdpAddress v6{QHostAddress::LocalHostIPv6, cluster.addresses[s4].port};
+        IS(cluster.ask(s1, client::AddMember{s4, v6}), "bad-members");
+        NodeOptions options = cluster.optionsOf(s4);
+        options.members[s1] = v6;
+        QVERIFY(mentions(errorOf(options), "all IPv6"));
+        options.members[s1].host = QHostAddress("localhost"); // not an address
+        QVERIFY(mentions(errorOf(options), "resolve()"));
+        QCOMPARE(UdpAddress::resolve("localhost:7001")->toString(), "127.0.0.1:7001");
+        QCOMPARE(UdpAddress::resolve("[::1]:7001")->toString(), "[::1]:7001");
+        for (const char* text : {"localhost", "localhost:", ":7001", "localhost:70000", "a:b:7001"})
+            QVERIFY(mentions(UdpAddress::resolve(text).error().message, "HOST:PORT"));
+    }
+};
+
+QTEST_GUILESS_MAIN(EmbeddedDisksTest)
+#include "embedded_disks_test.moc"
