@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/roster.h"
 
+#include "raftcore/node/admin.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -25,11 +27,19 @@ bool couldBeFounders(const std::vector<NodeId>& founders, const Restored& restor
     if (restored.snapshot)
         return !restored.snapshot->configurationIndex.isZero()
             || restored.snapshot->configuration.voters == founders;
+    const auto isFounder = [&](const NodeId& id) { return std::ranges::count(founders, id) > 0; };
+    bool areAllFounders = !restored.votedFor || isFounder(*restored.votedFor);
     for (Index index = restored.log.firstIndex(); restored.log.contains(index); index = index.next()) {
-        if (restored.log.at(index)->type == EntryType::Configuration)
+        const Entry& entry = *restored.log.at(index);
+        if (entry.type == EntryType::Configuration)
             return true; // the log says who the members are
+        // An entry's client is named after the node that took the request, as in "S2-Zm9vYmFyYmE".
+        constexpr std::size_t suffix = 12;
+        const std::size_t idSize = entry.client.size() - std::min(entry.client.size(), suffix);
+        if (idSize > 0 && entry.client[idSize] == '-' && !isAdminEntry(entry))
+            areAllFounders = areAllFounders && isFounder(NodeId(entry.client.substr(0, idSize)));
     }
-    return !restored.votedFor || std::ranges::count(founders, *restored.votedFor) > 0;
+    return areAllFounders;
 }
 
 Error otherFounders(const QString& problem)

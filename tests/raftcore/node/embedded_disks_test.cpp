@@ -147,13 +147,20 @@ private Q_SLOTS:
         IS(errorOf(options), "");
     }
 
+    void aFileWithoutFoundersIsCheckedAsFarAsPossible_data()
+    {
+        QTest::addColumn<bool>("leads");
+        QTest::newRow("it voted for another node") << false;
+        QTest::newRow("it took another node's request") << true;
+    }
     void aFileWithoutFoundersIsCheckedAsFarAsPossible()
     {
+        QFETCH(const bool, leads);
         Members cluster;
         IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
         cluster.nodes.erase(s3);
-        IS(cluster.ask(s2, client::TransferLeader{s2}), "ok"); // S1 has voted for S2
-        IS(cluster.append(s1, "set x 1"), "ok");
+        IS(cluster.ask(s2, client::TransferLeader{leads ? s1 : s2}), "ok");
+        IS(cluster.append(leads ? s2 : s1, "set x 1"), "ok");
         cluster.nodes.clear();
         NodeOptions options = cluster.optionsOf(s1);
         storage::SqliteConnection file(options.file);
