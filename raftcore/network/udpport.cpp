@@ -4,9 +4,42 @@
 #include <QCoreApplication>
 #include <QNetworkProxy>
 
+#include <algorithm>
+#include <sys/socket.h>
 #include <utility>
 
+#ifdef Q_OS_LINUX
+#include <linux/sock_diag.h>
+#endif
+
 namespace raft {
+
+namespace {
+
+constexpr int wantedBufferBytes = 4 << 20;
+constexpr std::size_t maxBacklogBytes = 16U << 20U;
+#ifdef Q_OS_LINUX
+constexpr std::size_t reportedPerGranted = 2; // Linux doubles the size to allow for its own bookkeeping.
+#else
+constexpr std::size_t reportedPerGranted = 1;
+#endif
+
+// The kernel rounds a datagram's memory up to a power of two, and adds a header.
+std::size_t bufferCost(std::size_t datagramBytes) { return 2 * datagramBytes + 1'024; }
+
+bool hasDroppedDatagrams([[maybe_unused]] const QUdpSocket& socket)
+{
+#ifdef Q_OS_LINUX
+    std::array<std::uint32_t, SK_MEMINFO_VARS> counters{};
+    socklen_t size = sizeof counters;
+    return getsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_MEMINFO, counters.data(), &size) == 0
+        && counters[SK_MEMINFO_DROPS] > 0;
+#else
+    return false;
+#endif
+}
+
+} // namespace
 
 QString UdpAddress::toString() const
 {
@@ -38,24 +71,81 @@ Result<UdpAddress> UdpPort::bind(const QHostAddress& host, quint16 port)
                          .arg(asked.toString(), m_socket.errorString())
                          .toStdString()};
     }
-    // The kernel may grant less (rmem_max); whatever it grants, the socket is drained at once.
-    m_socket.setSocketOption(QAbstractSocket::ReceiveBufferSizeSocketOption, 4 << 20);
+    // The kernel silently grants no more than net.core.rmem_max. The variable imitates such a limit.
+    const int limit = qEnvironmentVariableIntValue("RAFTARIUM_SOCKET_BUFFER");
+    constexpr auto receiveBuffer = QAbstractSocket::ReceiveBufferSizeSocketOption;
+    m_socket.setSocketOption(receiveBuffer, limit > 0 ? std::min(limit, wantedBufferBytes) : wantedBufferBytes);
+    m_grantedBytes = m_socket.socketOption(receiveBuffer).toUInt() / reportedPerGranted;
+    m_watchesOverflow = m_grantedBytes < wantedBufferBytes;
     m_socket.setSocketOption(QAbstractSocket::SendBufferSizeSocketOption, 1 << 20);
     m_address = UdpAddress{m_socket.localAddress(), m_socket.localPort()};
     return m_address;
 }
 
-void UdpPort::close() { m_socket.close(); }
+void UdpPort::close()
+{
+    m_socket.close();
+    m_backlog.clear();
+    m_backlogBytes = m_expectedBytes = 0;
+}
+
+void UdpPort::makeRoomFor(std::size_t bytes)
+{
+    m_expectedBytes += bufferCost(bytes);
+    if (m_expectedBytes <= m_grantedBytes)
+        return;
+    std::vector<char> buffer(largest); // A handler further up the stack may still be reading m_buffer.
+    while (m_backlogBytes < maxBacklogBytes) {
+        UdpAddress from;
+        const qint64 size = m_socket.readDatagram(buffer.data(), static_cast<qint64>(buffer.size()), &from.host, &from.port);
+        if (size < 0) {
+            m_expectedBytes = bufferCost(bytes);
+            break;
+        }
+        m_backlog.push_back({std::string(buffer.data(), static_cast<std::size_t>(size)), from});
+        m_backlogBytes += bufferCost(m_backlog.back().datagram.size());
+    }
+    if (!m_backlog.empty())
+        readLater();
+}
+
+void UdpPort::reportOverflow()
+{
+    if (!m_watchesOverflow || !hasDroppedDatagrams(m_socket))
+        return;
+    m_watchesOverflow = false;
+    const QString message =
+        QCoreApplication::translate("UdpPort", "The system dropped packets because it limits a socket's receive buffer to %1 KiB. "
+                                               "To raise the limit, run: sudo sysctl -w net.core.rmem_max=%2")
+            .arg(m_grantedBytes / 1'024)
+            .arg(wantedBufferBytes);
+    if (m_overflowed)
+        m_overflowed(message);
+    else
+        qWarning("%s", qUtf8Printable(message));
+}
 
 // Reads even where nothing seems to be there: a QUdpSocket that has signalled is silent until somebody reads, and what it
 // signalled for may have been taken meanwhile, by drain().
 bool UdpPort::readOne()
 {
+    if (!m_backlog.empty()) {
+        const Waiting first = std::move(m_backlog.front());
+        m_backlog.pop_front();
+        m_backlogBytes -= bufferCost(first.datagram.size());
+        if (m_received)
+            m_received(first.datagram, first.from.host, first.from.port);
+        return true;
+    }
     QHostAddress host;
     quint16 port = 0;
     const qint64 size = m_socket.readDatagram(m_buffer.data(), static_cast<qint64>(m_buffer.size()), &host, &port);
-    if (size < 0)
-        return m_socket.hasPendingDatagrams(); // behind an ICMP error that was waiting
+    if (size < 0) {
+        if (m_socket.hasPendingDatagrams()) // behind an ICMP error that was waiting
+            return true;
+        m_expectedBytes = 0;
+        return false;
+    }
     if (m_received)
         m_received(std::string_view(m_buffer.data(), static_cast<std::size_t>(size)), host, port);
     return true;
@@ -64,8 +154,9 @@ bool UdpPort::readOne()
 // What the kernel holds when this begins fits its buffer, so a flood cannot keep it busy for ever.
 void UdpPort::drain()
 {
-    constexpr int most = 16 * 1'024;
-    for (int taken = 0; taken < most && readOne(); ++taken) { }
+    const std::size_t most = m_backlog.size() + 16 * 1'024;
+    for (std::size_t taken = 0; taken < most && readOne(); ++taken) { }
+    reportOverflow();
 }
 
 // A flood must not keep timers from running out: the rest waits behind what the event loop has to do.
@@ -74,7 +165,15 @@ void UdpPort::readSome()
     int taken = 0;
     while (taken < atOnce && readOne())
         ++taken;
-    if (taken == atOnce && !std::exchange(m_isReadQueued, true)) {
+    if (taken > 1) // A single datagram does not fill a buffer, and the check costs a system call.
+        reportOverflow();
+    if (taken == atOnce)
+        readLater();
+}
+
+void UdpPort::readLater()
+{
+    if (!std::exchange(m_isReadQueued, true)) {
         QMetaObject::invokeMethod(
             this,
             [this] {

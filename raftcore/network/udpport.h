@@ -7,6 +7,7 @@
 #include <QUdpSocket>
 
 #include <array>
+#include <deque>
 #include <functional>
 #include <optional>
 #include <string_view>
@@ -49,11 +50,25 @@ public:
     // False: the kernel did not take it, which is a loss and no failure.
     bool send(std::string_view datagram, const UdpAddress& to);
 
+    // A sender on this thread calls this before it sends to this port, since nobody reads during its burst. If the
+    // kernel's buffer could overflow, its datagrams move to a backlog in memory. Nothing is delivered here.
+    void makeRoomFor(std::size_t bytes);
+    // Called once, if the system granted a smaller buffer than we asked for and then dropped datagrams. The message
+    // says how to raise the limit. Without a handler, it goes to qWarning().
+    void setOverflowed(std::function<void(const QString& message)> overflowed) { m_overflowed = std::move(overflowed); }
+
 private:
     static constexpr std::size_t largest = 65'536;
     static constexpr int atOnce = 64; // datagrams: then timers and others have their turn
 
+    struct Waiting {
+        std::string datagram;
+        UdpAddress from;
+    };
+
     void readSome();
+    void reportOverflow();
+    void readLater();
     bool readOne(); // false: nothing is there
 
     bool m_isReadQueued = false;
@@ -62,6 +77,12 @@ private:
     UdpAddress m_address;
     Received m_received;
     std::vector<char> m_buffer;
+    std::size_t m_grantedBytes = 0;  // the size of the kernel's receive buffer
+    std::size_t m_expectedBytes = 0; // how much of it the announced datagrams may take
+    std::deque<Waiting> m_backlog;   // older than everything in the kernel
+    std::size_t m_backlogBytes = 0;
+    std::function<void(const QString&)> m_overflowed;
+    bool m_watchesOverflow = false;
 };
 
 } // namespace raft

@@ -40,7 +40,8 @@ LiveEngine::LiveEngine(Parts parts)
                    signalled().failed(QString::fromStdString(node.toString() + ": " + error));
                },
                [this](const NodeId& node) { return makeDisk(node); },
-               [this](const NodeId& node) { return replacesDisk(node); }},
+               [this](const NodeId& node) { return replacesDisk(node); },
+               [this](const QString& message) { signalled().failed(message); }},
               &WallDriver::now, m_parts.refusals),
       m_core(coreOptionsOf(m_parts.options, m_parts.store->header().configuration, m_parts.nodes, codecOptions(m_parts)),
              m_parts.nodes, m_world, m_recorder)

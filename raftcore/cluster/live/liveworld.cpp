@@ -16,6 +16,7 @@ LiveWorld::LiveWorld(wire::CodecOptions codec, Handlers handlers, std::function<
       m_switchCodec(m_codecOptions), m_switch(this), m_refusals(std::move(refusals))
 {
     m_switch.setRefused([this](wire::Cause cause) { m_refusals->count(cause); });
+    m_switch.setOverflowed([this](const QString& message) { overflowed(message); });
     m_switch.setArrived([this](const wire::EnvelopePeek& envelope, std::string_view datagram) {
         atSwitch(envelope, datagram);
     });
@@ -49,6 +50,7 @@ Result<Ok> LiveWorld::openSocket(const NodeId& node)
     options.self = node;
     server.codec = std::make_unique<wire::Codec>(std::move(options));
     m_switch.setNode(node, bound.value());
+    server.port->setOverflowed([this](const QString& message) { overflowed(message); });
     server.port->setReceived([this, &server](std::string_view datagram, const QHostAddress& host, quint16 from) {
         atNode(server, datagram, host, from);
     });
@@ -87,6 +89,19 @@ void LiveWorld::closeDisks()
 }
 
 // ---------------------------------------------------------------- packets
+
+void LiveWorld::overflowed(const QString& message)
+{
+    if (const auto handler = std::exchange(m_handlers.overflowed, {}))
+        handler(message);
+}
+
+bool LiveWorld::sendToNode(const NodeId& to, std::string_view datagram)
+{
+    if (const auto server = m_servers.find(to); server != m_servers.end())
+        server->second.port->makeRoomFor(datagram.size());
+    return m_switch.send(to, datagram);
+}
 
 LiveWorld::Hop& LiveWorld::beginHop(PacketId id, Way way, const NodeId& from, const NodeId& to, bool taken)
 {
@@ -147,6 +162,7 @@ Result<Ok> LiveWorld::carryToNetwork(const NodeId& from, const NodeId& to, Incar
                                   m_codecOptions.cookie};
     if (Result<Ok> encoded = server.codec->encode(envelope, message, m_scratch); !encoded)
         return encoded;
+    m_switch.makeRoomFor(m_scratch.size());
     beginHop(id, Way::ToSwitch, from, to, server.port->send(m_scratch, m_switch.address())).kind = kindOf(message);
     return Ok{};
 }
@@ -179,7 +195,7 @@ void LiveWorld::copyPacket(PacketId id, PacketId copy)
 void LiveWorld::carryToNode(const NodeId& to, PacketId id)
 {
     const auto it = m_payloads.find(id);
-    const bool taken = it != m_payloads.end() && m_switch.send(to, it->second);
+    const bool taken = it != m_payloads.end() && sendToNode(to, it->second);
     beginHop(id, Way::ToNode, NodeId(), to, taken);
 }
 
@@ -198,7 +214,7 @@ void LiveWorld::carryDamaged(const NodeId& to, PacketId id, std::uint64_t coin)
         char& byte = bytes[static_cast<std::size_t>(bit / 8)];
         byte = static_cast<char>(static_cast<unsigned char>(byte) ^ (1U << (bit % 8)));
     }
-    beginHop(id, Way::ToNode, NodeId(), to, m_switch.send(to, bytes));
+    beginHop(id, Way::ToNode, NodeId(), to, sendToNode(to, bytes));
     m_damaged.emplace_back(id, std::move(bytes));
 }
 

@@ -32,6 +32,7 @@ public:
         std::function<void(const NodeId&, const std::string&)> failed;
         std::function<Result<std::unique_ptr<storage::Disk>>(const NodeId&)> makeDisk = {}; // for a node that is new
         std::function<bool(const NodeId&)> replacesDisk = {}; // it was lost: who says so wipes it, and opens it again
+        std::function<void(const QString&)> overflowed = {}; // at most once; see UdpPort::setOverflowed()
     };
 
     LiveWorld(wire::CodecOptions codec, Handlers handlers, std::function<Wall()> wall,
@@ -89,6 +90,8 @@ private:
     };
 
     Result<Ok> openSocket(const NodeId& node);
+    void overflowed(const QString& message);
+    bool sendToNode(const NodeId& to, std::string_view datagram);
     void atSwitch(const wire::EnvelopePeek& envelope, std::string_view datagram);
     void atNode(Server& server, std::string_view datagram, const QHostAddress& host, quint16 port);
     Hop& beginHop(PacketId id, Way way, const NodeId& from, const NodeId& to, bool taken);

@@ -87,6 +87,8 @@ private Q_SLOTS:
     void damagedPacketIsRefusedByItsReceiver();
     void endedPacketIsRemembered();
     void whatTheKernelDropsIsFoundOutAndNamed();
+    void aBurstSurvivesACappedBuffer();
+    void cleanup() { qunsetenv("RAFTARIUM_SOCKET_BUFFER"); }
     void messageThatDoesNotFitADatagramIsRefused();
     void strangersDatagramsAreCountedByCause();
     void aKeySealsOnLoopbackToo();
@@ -213,6 +215,22 @@ void LiveWorldTest::whatTheKernelDropsIsFoundOutAndNamed()
     const std::size_t before = sockets.atNetwork.size();
     QVERIFY(sockets.send(count + 2, 10));
     QTRY_COMPARE(sockets.atNetwork.size(), before + 1);
+}
+
+void LiveWorldTest::aBurstSurvivesACappedBuffer()
+{
+    qputenv("RAFTARIUM_SOCKET_BUFFER", "212992");
+    Sockets sockets;
+    constexpr std::uint64_t count = 1'500;
+    for (std::uint64_t number = 1; number <= count; ++number)
+        QVERIFY(sockets.send(number, number % 10 == 0 ? 6'000 : 100));
+    QVERIFY(sockets.atNetwork.empty()); // No handler runs inside a send.
+    QTRY_COMPARE(sockets.atNetwork.size(), std::size_t(count));
+    for (const item::PacketAtNetwork& packet : sockets.atNetwork)
+        sockets.world.carryToNode(two, packet.id);
+    QTRY_COMPARE(sockets.atNode.size(), std::size_t(count));
+    for (std::uint64_t number = 1; number <= count; ++number)
+        QCOMPARE(sockets.atNode[number - 1].id.number, number);
 }
 
 void LiveWorldTest::messageThatDoesNotFitADatagramIsRefused()

@@ -13,6 +13,8 @@ private Q_SLOTS:
     void aFloodLeavesTimersTheirTurn();
     void whoCannotWaitTakesAllAtOnce();
     void whoWasReadByOthersHearsTheNextOneToo();
+    void aCappedBufferThatOverflowsIsReportedOnce();
+    void cleanup() { qunsetenv("RAFTARIUM_SOCKET_BUFFER"); }
 
 private:
     static constexpr int flood = 150; // what the kernel's buffer surely holds
@@ -67,6 +69,22 @@ void UdpPortTest::whoWasReadByOthersHearsTheNextOneToo()
     QVERIFY(one.from.send("one more", one.to.address()) && other.from.send("one more", other.to.address()));
     QTRY_COMPARE(arrivedAtOne, flood + 1);
     QTRY_COMPARE(arrivedAtOther, flood + 1);
+}
+
+void UdpPortTest::aCappedBufferThatOverflowsIsReportedOnce()
+{
+    qputenv("RAFTARIUM_SOCKET_BUFFER", "16384");
+    UdpPort from, to;
+    QVERIFY(from.bind(QHostAddress::LocalHost, 0) && to.bind(QHostAddress::LocalHost, 0));
+    QStringList messages;
+    to.setOverflowed([&](const QString& message) { messages << message; });
+    for (const auto& [burst, reports] : {std::pair(3, 0), {flood, 1}, {flood, 1}}) {
+        for (int i = 0; i < burst; ++i)
+            QVERIFY(from.send("datagram", to.address()));
+        to.drain();
+        QCOMPARE(messages.size(), reports);
+    }
+    QVERIFY2(messages[0].contains("16 KiB") && messages[0].contains("rmem_max=4194304"), qPrintable(messages[0]));
 }
 
 QTEST_GUILESS_MAIN(UdpPortTest)
