@@ -12,6 +12,8 @@
 #include <QUrl>
 
 #include <algorithm>
+#include <cerrno>
+#include <filesystem>
 
 namespace raft::storage {
 namespace {
@@ -23,10 +25,18 @@ QString databaseName(NodeId node)
         + QStringLiteral(".db");
 }
 
+Error whyNoDirectory(const QString& path, int cause)
+{
+    return cause == EDQUOT || cause == ENOSPC ? message::cannotWrite(path, message::systemReason(cause))
+                                              : message::cannotMakeDirectory(path);
+}
+
 Result<Ok> makeDirectory(const QString& path)
 {
-    if (!QDir().mkpath(path))
-        return message::cannotMakeDirectory(path);
+    std::error_code error;
+    std::filesystem::create_directories(path.toStdString(), error);
+    if (error)
+        return whyNoDirectory(path, error.value());
     if (!QFileInfo(path).isWritable())
         return message::readOnlyDirectory(path);
     return Ok{};
@@ -69,7 +79,7 @@ ClusterDirectory::Made ClusterDirectory::makeTemporary(std::vector<NodeId> nodes
 {
     auto temporary = std::make_unique<QTemporaryDir>(QDir::tempPath() + QStringLiteral("/raftarium-XXXXXX"));
     if (!temporary->isValid())
-        return message::cannotMakeDirectory(QDir::tempPath());
+        return whyNoDirectory(QDir::tempPath(), errno);
     const QString path = temporary->path();
     std::unique_ptr<ClusterDirectory> made(new ClusterDirectory(path, std::move(temporary)));
     if (const auto locked = made->lock(made->path()); !locked)

@@ -11,6 +11,28 @@
 
 namespace raft::storage {
 
+namespace {
+
+// SQLite has a code only for ENOSPC, and reports an exceeded quota as an I/O error. The cause is kept by the
+// connection if a statement failed, by the file if a commit failed, and only by errno for the WAL's index.
+int lackOfRoom(sqlite3* connection)
+{
+    const int ofThread = std::exchange(errno, 0);
+    int ofDatabase = 0, ofJournal = 0;
+    sqlite3_file* journal = nullptr;
+    sqlite3_file_control(connection, "main", SQLITE_FCNTL_LAST_ERRNO, &ofDatabase);
+    sqlite3_file_control(connection, "main", SQLITE_FCNTL_JOURNAL_POINTER, &journal);
+    if (journal != nullptr && journal->pMethods != nullptr && journal->pMethods->xFileControl != nullptr)
+        journal->pMethods->xFileControl(journal, SQLITE_FCNTL_LAST_ERRNO, &ofJournal);
+    for (const int cause : {sqlite3_system_errno(connection), ofDatabase, ofJournal, ofThread}) {
+        if (cause == EDQUOT || cause == ENOSPC || cause == EFBIG)
+            return cause;
+    }
+    return 0;
+}
+
+} // namespace
+
 SqliteConnection::SqliteConnection(QString path) : m_path(std::move(path)) { }
 
 SqliteConnection::~SqliteConnection()
@@ -52,6 +74,10 @@ Result<QVariant> SqliteConnection::value(const QString& sql) const
 
 Error SqliteConnection::explain(int code) const
 {
+    if (m_handle != nullptr && (code == SQLITE_IOERR || code == SQLITE_CANTOPEN)) {
+        if (const int cause = lackOfRoom(m_handle); cause != 0)
+            return message::full(m_path, message::systemReason(cause));
+    }
     switch (code) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED:

@@ -4,3 +4,5 @@ raftarium_test(tst_diskdamage SOURCES tst_diskdamage.cpp diskfixture.h LINK raft
 raftarium_test(tst_diskkill SOURCES tst_diskkill.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_memorydisk SOURCES tst_memorydisk.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_clusterdirectory SOURCES tst_clusterdirectory.cpp diskfixture.h LINK raftcore_storage LABELS storage)
+find_package(SQLite3 REQUIRED)
+raftarium_test(tst_quota SOURCES tst_quota.cpp diskfixture.h LINK raftcore_storage SQLite::SQLite3 LABELS storage)
