@@ -7,12 +7,25 @@
 #include <QImage>
 #include <QStandardPaths>
 
+#include <cerrno>
+
 namespace ui::exports {
 
 namespace {
 
 constexpr qint64 mostWaiting = 24 * 1024 * 1024; // bytes of frames that it has not taken yet
 constexpr qsizetype mostWords = 2'000;
+
+// ffmpeg quotes the C library in English, as in "Error closing file a.mp4: No space left on device".
+int writeErrorIn(const QByteArray& words)
+{
+    for (const auto& [text, number] : {std::pair("No space left on device", ENOSPC), {"quota exceeded", EDQUOT},
+                                       {"File too large", EFBIG}, {"Input/output error", EIO}}) {
+        if (words.contains(text))
+            return number;
+    }
+    return 0;
+}
 
 } // namespace
 
@@ -31,7 +44,7 @@ FfmpegSink::~FfmpegSink()
 
 QStringList FfmpegSink::arguments(QSize size, int framesASecond) const
 {
-    QStringList all{QStringLiteral("-hide_banner"), QStringLiteral("-loglevel"), QStringLiteral("error"), QStringLiteral("-y"),
+    QStringList all{QStringLiteral("-hide_banner"), QStringLiteral("-loglevel"), QStringLiteral("error"), QStringLiteral("-xerror"), QStringLiteral("-y"),
                     QStringLiteral("-f"), QStringLiteral("rawvideo"), QStringLiteral("-pix_fmt"), QStringLiteral("bgra"),
                     QStringLiteral("-s"), QStringLiteral("%1x%2").arg(size.width()).arg(size.height()),
                     QStringLiteral("-r"), QString::number(framesASecond), QStringLiteral("-i"), QStringLiteral("-"), QStringLiteral("-an")};
@@ -93,9 +106,12 @@ void FfmpegSink::finish()
 
 void FfmpegSink::ended()
 {
+    // The exit code is not enough: ffmpeg can return 0 although it could not write the end of the file.
+    m_words += m_process.readAllStandardError();
+    if (const int error = writeErrorIn(m_words); error != 0)
+        return fail(QString::fromStdString(raft::files::systemReason(error)));
     const bool isFine = m_isEnding && m_process.exitStatus() == QProcess::NormalExit && m_process.exitCode() == 0;
     if (!isFine) {
-        m_words = (m_words + m_process.readAllStandardError()).right(mostWords);
         const QString said = QString::fromUtf8(m_words).trimmed().section(QLatin1Char('\n'), -1);
         return fail(said.isEmpty() ? tr("ffmpeg stopped unexpectedly") : tr("ffmpeg reported: %1").arg(said));
     }

@@ -227,6 +227,27 @@ private Q_SLOTS:
         QCOMPARE(QFileInfo(older.fileName()).size(), 5);
     }
 
+    // These are the words and exit codes of ffmpeg 5.1. A full disk does not always change its exit code.
+    void aFullDiskKeepsTheOlderFilm()
+    {
+        QFile older(folder.filePath(QStringLiteral("kept.mp4")));
+        QVERIFY(older.open(QIODevice::WriteOnly) && older.write("older") == 5 && older.flush());
+        for (const auto& [ending, reason] : {std::pair("echo Error closing file: No space left on device >&2", "No space left"),
+                                             {"echo Error writing trailer: Disk quota exceeded >&2", "Disk quota exceeded"},
+                                             {"echo Error writing trailer >&2; case \"$*\" in *-xerror*) exit 1; esac", "trailer"}}) {
+            const FilmOptions options = shortFilm();
+            const QByteArray script = QByteArray("for last; do :; done; cat > \"$last\"; ") + ending;
+            Film film(options, [&](Time time) { return wandering(options.size, time); },
+                      std::make_unique<FfmpegSink>(program(folder, script), FfmpegSink::Kind::Mp4));
+            QSignalSpy failed(&film, &Film::failed);
+            film.start(older.fileName());
+            QVERIFY(failed.wait(patienceMs));
+            QVERIFY(failed.first().first().toString().contains(QLatin1String(reason)));
+            QCOMPARE(QFileInfo(older.fileName()).size(), 5);
+            QVERIFY(!hasTemporaryFiles(folder));
+        }
+    }
+
     void aFilmThatIsGivenUpLeavesNoFile()
     {
         for (const bool isGif : {true, false}) {
