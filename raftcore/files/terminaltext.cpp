@@ -67,7 +67,10 @@ std::size_t escapeLength(std::string_view text)
 
 std::string printable(std::string_view text)
 {
-    return replaceControls(text, [](unsigned) { return std::string("\xEF\xBF\xBD"); });
+    return replaceControls(text, [](unsigned code) {
+        const bool isIsolate = code == 0x2068 || code == 0x2069;
+        return std::string(isIsolate ? "" : "\xEF\xBF\xBD");
+    });
 }
 
 std::string printableJson(std::string_view json)

@@ -40,6 +40,14 @@ QString shortened(const QString& text, qsizetype maxChars)
     return text.left(end) + QStringLiteral("…");
 }
 
+// QChar::isPrint() would also refuse the joiners and marks that Persian, Hebrew, Indic scripts and emoji need,
+// and every character that is newer than Qt.
+bool isHarmless(char32_t c)
+{
+    const bool controlsLayout = (c >= 0x2028 && c <= 0x202E) || (c >= 0x2066 && c <= 0x206F) || (c >= 0xFFF9 && c <= 0xFFFB);
+    return !controlsLayout && QChar::category(c) != QChar::Other_Control && !QChar::isNonCharacter(c);
+}
+
 // Words written from right to left do not turn the sentence around them (Unicode's isolates).
 QString isolated(const QString& text)
 {
@@ -117,7 +125,7 @@ QString data(std::string_view bytes, qsizetype maxChars)
     QString text = decoder.decode(QByteArrayView(part.data(), static_cast<qsizetype>(part.size())));
     bool printable = !decoder.hasError() || part.size() < bytes.size();
     for (const uint c : text.toUcs4()) // whole characters: a pair of surrogates is one
-        printable = printable && (QChar::isPrint(c) || c == u'\n' || c == u'\t');
+        printable = printable && (isHarmless(c) || c == u'\n' || c == u'\t');
     if (!printable) {
         const QByteArray raw(bytes.data(), static_cast<qsizetype>(std::min<std::size_t>(bytes.size(), 12)));
         text = QStringLiteral("0x") + QString::fromLatin1(raw.toHex());
@@ -136,8 +144,10 @@ QString plain(std::string_view bytes, qsizetype maxChars)
     const QString given = QString::fromUtf8(part.data(), static_cast<qsizetype>(part.size()));
     QString text;
     for (const char32_t c : given.toUcs4()) {
+        if (c == 0x2068 || c == 0x2069)
+            continue; // The text may have passed through here before.
         const bool space = c == U'\n' || c == U'\t' || c == U'\r';
-        text += space ? QStringLiteral(" ") : QChar::isPrint(c) ? QString::fromUcs4(&c, 1) : QString(QChar(QChar::ReplacementCharacter));
+        text += space ? QStringLiteral(" ") : isHarmless(c) ? QString::fromUcs4(&c, 1) : QString(QChar(QChar::ReplacementCharacter));
     }
     return isolated(shortened(text, maxChars));
 }
