@@ -13,6 +13,7 @@ foreach(program raftarium raftarium-cli)
   set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME ${program})
   set_target_properties(${program} PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON) # for a Qt outside the system's paths
   install(TARGETS ${program})
+  install(FILES packaging/LICENSE.protozero packaging/LICENSE.rapidjson DESTINATION ${data}/doc/${program})
   install(FILES man/${program}.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
   install(FILES completion/${program}.bash DESTINATION ${data}/bash-completion/completions RENAME ${program})
   install(FILES completion/_${program} DESTINATION ${data}/zsh/site-functions)

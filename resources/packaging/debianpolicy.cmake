@@ -10,6 +10,12 @@ foreach(package ${CPACK_COMPONENTS_ALL})
   if(package STREQUAL "raftarium")
     file(APPEND ${doc}/copyright "The program links Qt Charts, so it is under /usr/share/common-licenses/GPL-3.\n")
   endif()
+  file(GLOB notices ${doc}/LICENSE.*) # of the code and icons that are compiled in
+  foreach(notice ${notices})
+    cmake_path(GET notice FILENAME name)
+    file(READ ${notice} text)
+    file(APPEND ${doc}/copyright "\n${name}:\n\n${text}")
+  endforeach()
   file(WRITE ${doc}/changelog "raftarium (${CPACK_PACKAGE_VERSION}) unstable; urgency=medium\n\n"
     "  * Release ${CPACK_PACKAGE_VERSION}.\n\n -- ${CPACK_PACKAGE_CONTACT}  ${now}\n")
   file(GLOB pages ${share}/man/man1/*.1)

@@ -18,6 +18,7 @@ endfunction()
 export_libraries(RaftariumConsensus consensus)
 if(TARGET raftcore_node)
   export_libraries(RaftariumNode files wire storage network trace node)
+  install(FILES packaging/LICENSE.rapidjson DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/libraftarium-dev)
 endif()
 
 write_basic_package_version_file(RaftariumConfigVersion.cmake COMPATIBILITY AnyNewerVersion)

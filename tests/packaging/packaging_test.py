@@ -70,6 +70,10 @@ class Debian(Case):
                         "mime/packages/*.xml", "man/man1/raftarium.1.gz", "man/man1/raftarium-cli.1.gz",
                         "bash-completion/completions/raftarium-cli", "zsh/vendor-completions/_raftarium-cli"):
             self.assertTrue(list((self.place / "usr/share").glob(pattern)), pattern)
+        for package, holders in (("raftarium", ["Milo Yip", "Mapbox", "Paweł Kuna"]),
+                                 ("raftarium-cli", ["Milo Yip", "Mapbox"]), ("libraftarium-dev", ["Milo Yip"])):
+            notices = (self.place / "usr/share/doc" / package / "copyright").read_text(encoding="utf-8")
+            self.assertEqual([holder for holder in holders if holder not in notices], [], package)
         self.call("usr/bin/raftarium-cli", "scenario", "run", "07-figure-7")
 
 

@@ -19,7 +19,7 @@ QString AboutDialog::licenceText()
               "This program uses Qt %1 under the GNU LGPL, version 3. It also uses Qt Charts, which is under the GNU GPL, version 3: "
               "the program as a whole is therefore distributed under the terms of the GPL, version 3. The command line program, "
               "raftarium-cli, does not use Qt Charts.\n\n"
-              "It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).\n\n"
+              "It also uses SQLite (public domain), RapidJSON (MIT), protozero (BSD-2-Clause), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).\n\n"
               "Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. "
               "Section numbers refer to the extended version of that paper, unless they name Ongaro's dissertation.")
         .arg(QString::fromLatin1(qVersion()));

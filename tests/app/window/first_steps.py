@@ -166,6 +166,9 @@ def main():
         program = subprocess.Popen([Path(arguments.program).resolve()], cwd=folder, env=desktop.environment)
         cleanup.callback(stop, program)
         run = follow_readme(desktop, folder, arguments.hesitate)
+        entry = next((Path(__file__).resolve().parents[3] / "resources").glob("*.desktop")).read_text(encoding="utf-8")
+        window_class = entry.split("StartupWMClass=")[1].split()[0]
+        assert desktop.do("search", "--onlyvisible", "--class", f"^{window_class}$", check=False), "wrong window class"
         assert not run.find(kind="violation")
         assert program.poll() is None, "the program ended"
 
