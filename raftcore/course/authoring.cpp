@@ -192,7 +192,8 @@ Result<Ok> saveStudentsCopy(const std::string& path, const Scenario& exercise)
         if (!texts)
             return texts.error();
         const fs::path folder = fs::path(path).parent_path() / language;
-        fs::create_directory(folder, error); // writing reports the failure
+        if (Result<Ok> made = files::makeFolder(folder); !made)
+            return made;
         if (Result<Ok> saved =
                 files::writeFile(folder / fs::path(path).filename(), scenario::toJson(*texts, copy));
             !saved)

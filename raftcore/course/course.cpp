@@ -2,6 +2,7 @@
 #include "raftcore/course/course.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/files/input.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/json.h"
@@ -10,6 +11,7 @@
 #include <QDir>
 
 #include <algorithm>
+#include <set>
 
 namespace raft::course {
 
@@ -20,6 +22,7 @@ using trace::JsonLines;
 namespace {
 
 constexpr std::size_t mostLessons = 1'000;
+constexpr std::size_t maxFolders = 10'000;
 
 // "week 2" comes before "week 10", whatever the user's locale is.
 QStringList naturallySorted(QStringList names)
@@ -30,14 +33,27 @@ QStringList naturallySorted(QStringList names)
     return names;
 }
 
+// Deeper folders often hold other programs' files, such as a lab's package.json. These are not broken lessons.
+bool isOtherJson(const std::string& path)
+{
+    const Result<std::string> text = scenario::readText(QString::fromStdString(path));
+    const Result<JsonLines> lines = text ? JsonLines::parse(*text) : text.error();
+    if (!lines)
+        return false;
+    const Json& root = lines->root();
+    return !root.IsObject()
+        || (trace::find(root, "scenario") == nullptr && trace::find(root, "steps") == nullptr);
+}
+
 class CourseReader {
 public:
     Result<Course> readFolder(const QDir& folder)
     {
         m_course.title = folder.dirName().toStdString();
-        addFolder(folder);
-        for (const QString& name : naturallySorted(folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)))
-            addFolder(QDir(folder.filePath(name)));
+        addTree(folder, {});
+        if (m_folders.size() > maxFolders)
+            return Error{
+                ErrorText::tr("“%1” has more than %2 folders").arg(folder.path().toStdString(), maxFolders)};
         return finish(folder.path().toStdString());
     }
 
@@ -56,16 +72,26 @@ public:
     }
 
 private:
-    void addFolder(const QDir& folder)
+    // `names` lead from the course's folder to this one.
+    void addTree(const QDir& folder, const QStringList& names)
     {
-        m_course.chapters.push_back({folder.dirName().toStdString(), {}, {}});
+        // A link may lead back to a folder that was already read.
+        if (m_folders.size() > maxFolders || !m_folders.insert(folder.canonicalPath()).second)
+            return;
+        if (const Result<Ok> readable = files::checkReadable(folder.path().toStdString()); !readable)
+            m_course.problems.push_back(readable.error().message);
+        const QString title = names.isEmpty() ? folder.dirName() : names.join(QStringLiteral(" / "));
+        m_course.chapters.push_back({title.toStdString(), {}, {}});
         for (const QString& name : naturallySorted(
                  folder.entryList({QStringLiteral("*.json"), QStringLiteral("*.json.gz")}, QDir::Files))) {
             const std::string path = folder.filePath(name).toStdString();
             if (m_lessons <= mostLessons
-                && !scenario::declaresFormat(path, QStringLiteral("(translation|submission|course)")))
+                && !scenario::declaresFormat(path, QStringLiteral("(translation|submission|course)"))
+                && (names.size() < 2 || !isOtherJson(path)))
                 addLesson(path);
         }
+        for (const QString& name : naturallySorted(folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)))
+            addTree(QDir(folder.filePath(name)), names + QStringList{name});
     }
 
     void addLesson(const std::string& id)
@@ -183,6 +209,7 @@ private:
 
     Course m_course;
     std::size_t m_lessons = 0;
+    std::set<QString> m_folders;
 };
 
 } // namespace

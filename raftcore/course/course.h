@@ -25,7 +25,7 @@ struct Course {
 // The titles of the course and its chapters are in the first of these languages ("de", "zh_CN") that has them.
 Course shippedCourse(const std::vector<std::string>& languages = {});
 // A course file, or a folder. Without a course.json, the folder's scenarios are in the natural order of their names,
-// and each subfolder is a chapter. It is an error if there is no lesson at all.
+// and each subfolder, at any depth, is a chapter. It is an error if there is no lesson at all.
 Result<Course> loadCourse(const std::string& path, const std::vector<std::string>& languages = {});
 bool isCourse(const std::string& path); // a folder, or a file that says so
 

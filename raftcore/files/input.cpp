@@ -5,6 +5,8 @@
 #include "raftcore/files/linereader.h"
 
 #include <algorithm>
+#include <cerrno>
+#include <unistd.h>
 
 namespace raft::files {
 
@@ -71,6 +73,13 @@ Result<std::string> readText(const std::string& path, std::size_t maxBytes)
     if (!done)
         return done.error();
     return text;
+}
+
+Result<Ok> checkReadable(const std::string& path)
+{
+    if (path != "-" && access(path.c_str(), R_OK) != 0)
+        return cannotRead(path, systemReason(errno));
+    return Ok{};
 }
 
 std::string cleanText(std::string_view bytes)

@@ -19,6 +19,9 @@ Result<std::string> readText(const std::string& path, std::size_t maxBytes);
 Result<Ok> readLines(const std::string& path, std::size_t maxBytes, std::size_t maxLineBytes,
                      const std::function<Result<Ok>(std::string_view)>& take);
 
+// Reports before any work that a file or folder is missing or may not be read. Opens nothing.
+Result<Ok> checkReadable(const std::string& path);
+
 // What readText() returns, for uncompressed bytes in memory.
 std::string cleanText(std::string_view bytes);
 

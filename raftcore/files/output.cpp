@@ -119,6 +119,9 @@ bool OutputFile::nameTemporary()
 
 bool OutputFile::replaceTarget()
 {
+    // A network file system may report a full disk or an exceeded quota only when a descriptor is closed.
+    if (const int copy = fcntl(m_descriptor, F_DUPFD_CLOEXEC, 0); copy >= 0 && close(copy) != 0)
+        return false;
     // Without fsync, a power failure could leave an empty file in place of the old one.
     if ((m_target.status && fsync(m_descriptor) != 0 && errno != EINVAL) || !nameTemporary())
         return false;
@@ -135,9 +138,19 @@ bool OutputFile::replaceTarget()
 // For a writable file that cannot be replaced: its directory is read-only, or a container mounts it.
 bool OutputFile::copyToTarget()
 {
-    const int target = ::open(m_target.path.c_str(), O_WRONLY | O_TRUNC | O_CLOEXEC);
+    const int target = ::open(m_target.path.c_str(), O_WRONLY | O_CLOEXEC);
     if (target < 0)
         return false;
+    // The room is claimed first, so that a full disk leaves the old contents as they are.
+    const off_t oldSize = lseek(target, 0, SEEK_END), size = lseek(m_descriptor, 0, SEEK_END);
+    const int refusal = size > 0 ? posix_fallocate(target, 0, size) : 0;
+    const bool hasRoom = refusal != ENOSPC && refusal != EDQUOT && refusal != EFBIG;
+    if (ftruncate(target, hasRoom ? size : oldSize) != 0 || lseek(target, 0, SEEK_SET) != 0 || !hasRoom) {
+        const int reason = hasRoom ? errno : refusal;
+        close(target);
+        errno = reason;
+        return false;
+    }
     std::string block(outputBlockBytes, '\0');
     for (off_t offset = 0;;) {
         const ssize_t count = pread(m_descriptor, block.data(), block.size(), offset);
@@ -237,6 +250,13 @@ Result<Ok> writeFile(const std::string& path, std::string_view bytes)
         return file.error();
     (*file)->stream() << bytes;
     return (*file)->commit();
+}
+
+Result<Ok> makeFolder(const std::string& path)
+{
+    std::error_code error;
+    std::filesystem::create_directories(path, error);
+    return error ? Result<Ok>(cannotWrite(path, systemReason(error.value()))) : Result<Ok>(Ok{});
 }
 
 Result<Ok> checkWritable(const std::string& path)

@@ -60,6 +60,7 @@ private:
 };
 
 Result<Ok> writeFile(const std::string& path, std::string_view bytes);
+Result<Ok> makeFolder(const std::string& path); // with its parents, unless it exists
 
 // Reports before long work that a file cannot be written. Changes nothing.
 Result<Ok> checkWritable(const std::string& path);

@@ -383,6 +383,13 @@ void TestCourse::folderIsACourse()
     must(files::writeFile(path + "/de/10.json", R"({"translation": 1, "texts": {}})"));
     must(files::writeFile(path + "/broken.json", "{"));
     QCOMPARE(outline(), "/2.JSON /10.json | /more/1.json | 1");
+    QVERIFY(QDir(folder.path()).mkpath("more/a/b")
+            && QFile::link(folder.path(), folder.filePath("more/a/up")));
+    must(files::writeFile(path + "/more/a/b/1.json", R"({"scenario": 1, "steps": [{}], "title": "deep"})"));
+    must(files::writeFile(path + "/more/a/package.json", R"({"name": "lab"})"));
+    must(files::writeFile(path + "/more/a/broken.json", "{"));
+    QCOMPARE(outline(), "/2.JSON /10.json | /more/1.json | deep | 2");
+    QCOMPARE(must(loadCourse(path)).chapters.back().title, "more / a / b");
     must(files::writeFile(path + "/Course.json", R"({"course": 1, "title": "C",
         "chapters": [{"title": "A", "lessons": ["more/1.json", "gone.json", "1", "nothing"]}]})"));
     QCOMPARE(outline(), "/more/1.json The first election | 2");
