@@ -385,6 +385,10 @@
         <source>Cannot open a UDP socket at %1: %2.</source>
         <translation>Ein UDP-Socket auf %1 lässt sich nicht öffnen: %2.</translation>
     </message>
+    <message>
+        <source>The system dropped packets because it limits a socket&apos;s receive buffer to %1 KiB. To raise the limit, run: sudo sysctl -w net.core.rmem_max=%2</source>
+        <translation>Das System hat Pakete verworfen, weil es den Empfangspuffer eines Sockets auf %1 KiB begrenzt. So erhöhen Sie die Grenze: sudo sysctl -w net.core.rmem_max=%2</translation>
+    </message>
 </context>
 <context>
     <name>Verb</name>
@@ -5731,6 +5735,14 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
         <source>More: --help-all, or raftarium-cli help %1</source>
         <translation>Mehr: --help-all oder raftarium-cli help %1</translation>
     </message>
+    <message>
+        <source>%1: a name was expected, but the value is empty</source>
+        <translation>%1: erwartet wird ein Name, der Wert ist aber leer</translation>
+    </message>
+    <message>
+        <source>%1 needs a value, but “%2” looks like an option. If it is the value, write %3=%2</source>
+        <translation>%1 braucht einen Wert, aber „%2“ sieht wie eine Option aus. Wenn es der Wert ist, schreiben Sie %3=%2</translation>
+    </message>
 </context>
 <context>
     <name>app::synonyms</name>
@@ -6185,12 +6197,6 @@ Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist 
         <translation>Die Abgaben zu einer Übung bewerten.</translation>
     </message>
     <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
-Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
-        <translation>Spielt jede Abgabe mit der Lehrendenfassung der Übung nach. Ein Ordner steht für alle Dateien darin, auch in Unterordnern. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
-Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3 = Tabelle nicht schreibbar.</translation>
-    </message>
-    <message>
         <source>Options</source>
         <translation>Optionen</translation>
     </message>
@@ -6201,6 +6207,12 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3
     <message>
         <source>Print the table as JSON.</source>
         <translation>Die Tabelle als JSON ausgeben.</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a missing file, 3 = the table could not be written.</source>
+        <translation>Spielt jede Abgabe mit der Lehrendenfassung der Übung nach. Ein Ordner steht für alle Dateien darin, auch in Unterordnern. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
+Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig oder Datei fehlt, 3 = Tabelle nicht schreibbar.</translation>
     </message>
 </context>
 <context>
@@ -6296,10 +6308,6 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3
         <translation>--json belegt bereits die Standardausgabe</translation>
     </message>
     <message>
-        <source>that would overwrite a scenario; choose another name or delete it first</source>
-        <translation>das würde ein Szenario überschreiben; wählen Sie einen anderen Namen oder löschen Sie es zuerst</translation>
-    </message>
-    <message>
         <source>Press Ctrl+C to stop. To see more, try --append 2/s --kill-leader-at 5s</source>
         <translation>Beenden mit Strg+C. Mehr sehen Sie mit --append 2/s --kill-leader-at 5s</translation>
     </message>
@@ -6330,10 +6338,6 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3
     <message>
         <source>%1: ignored, because the cluster in %2 keeps its own timers and limits; use --tune to change them</source>
         <translation>%1: ignoriert, weil der Cluster in %2 seine Timer und Limits behält; --tune ändert sie</translation>
-    </message>
-    <message>
-        <source>--%1: a name was expected, but the value is empty</source>
-        <translation>--%1: erwartet wird ein Name, der Wert ist aber leer</translation>
     </message>
     <message>
         <source>the rule “%1” is off already: it is optional, and off by default</source>
@@ -6925,6 +6929,26 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
     <message>
         <source>“%1” has more than one “%2”: expected something like %3</source>
         <translation>„%1“ enthält „%2“ mehrfach: erwartet wird etwas wie %3</translation>
+    </message>
+    <message>
+        <source>Replace a protected file. Submissions, scenarios and files that look like this command&apos;s inputs are protected.</source>
+        <translation>Eine geschützte Datei ersetzen. Geschützt sind Abgaben, Szenarien und Dateien, die wie Eingaben dieses Befehls aussehen.</translation>
+    </message>
+    <message>
+        <source>that would overwrite a student&apos;s submission; choose another name, or add --force</source>
+        <translation>das würde eine Abgabe überschreiben; wählen Sie einen anderen Namen oder ergänzen Sie --force</translation>
+    </message>
+    <message>
+        <source>that would overwrite a scenario; choose another name, or add --force</source>
+        <translation>das würde ein Szenario überschreiben; wählen Sie einen anderen Namen oder ergänzen Sie --force</translation>
+    </message>
+    <message>
+        <source>that would overwrite a course or a translation; choose another name, or add --force</source>
+        <translation>das würde einen Kurs oder eine Übersetzung überschreiben; wählen Sie einen anderen Namen oder ergänzen Sie --force</translation>
+    </message>
+    <message>
+        <source>the file looks like one more input of this command; choose another name, or add --force</source>
+        <translation>die Datei sieht wie eine weitere Eingabe dieses Befehls aus; wählen Sie einen anderen Namen oder ergänzen Sie --force</translation>
     </message>
 </context>
 <context>
@@ -8733,6 +8757,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>No reply yet</source>
         <translation>Noch keine Antwort</translation>
     </message>
+    <message>
+        <source>“%1” has more than %2 folders</source>
+        <translation>„%1“ hat mehr als %2 Ordner</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -9222,24 +9250,24 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Ein echter Raft-Cluster in einem Fenster: zusehen, stören, verstehen.</translation>
     </message>
     <message>
+        <source>Licenses</source>
+        <translation>Lizenzen</translation>
+    </message>
+    <message>
         <source>The source code of Raftarium is under the MIT license.
 
 This program uses Qt %1 under the GNU LGPL, version 3. It also uses Qt Charts, which is under the GNU GPL, version 3: the program as a whole is therefore distributed under the terms of the GPL, version 3. The command line program, raftarium-cli, does not use Qt Charts.
 
-It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).
+It also uses SQLite (public domain), RapidJSON (MIT), protozero (BSD-2-Clause), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).
 
 Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. Section numbers refer to the extended version of that paper, unless they name Ongaro&apos;s dissertation.</source>
         <translation>Der Quellcode von Raftarium steht unter der MIT-Lizenz.
 
 Dieses Programm nutzt Qt %1 unter der GNU LGPL, Version 3, sowie Qt Charts unter der GNU GPL, Version 3. Als Ganzes wird es daher unter den Bedingungen der GPL, Version 3, verbreitet. Das Kommandozeilenprogramm raftarium-cli nutzt Qt Charts nicht.
 
-Außerdem werden SQLite (gemeinfrei), RapidJSON (MIT), zlib (zlib-Lizenz), giflib (MIT) und Symbole von Tabler Icons (MIT) verwendet.
+Außerdem werden SQLite (gemeinfrei), RapidJSON (MIT), protozero (BSD-2-Clause), zlib (zlib-Lizenz), giflib (MIT) und Symbole von Tabler Icons (MIT) verwendet.
 
 Raft stammt von Diego Ongaro und John Ousterhout: „In Search of an Understandable Consensus Algorithm“, 2014. Abschnittsnummern beziehen sich auf die erweiterte Fassung dieses Papers, sofern nicht Ongaros Dissertation genannt ist.</translation>
-    </message>
-    <message>
-        <source>Licenses</source>
-        <translation>Lizenzen</translation>
     </message>
 </context>
 <context>

@@ -382,6 +382,10 @@
         <source>Cannot open a UDP socket at %1: %2.</source>
         <translation>无法在 %1 打开 UDP 套接字：%2。</translation>
     </message>
+    <message>
+        <source>The system dropped packets because it limits a socket&apos;s receive buffer to %1 KiB. To raise the limit, run: sudo sysctl -w net.core.rmem_max=%2</source>
+        <translation>系统将套接字的接收缓冲区限制为 %1 KiB，因此丢弃了数据包。要提高上限，请运行：sudo sysctl -w net.core.rmem_max=%2</translation>
+    </message>
 </context>
 <context>
     <name>Verb</name>
@@ -5723,6 +5727,14 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <source>More: --help-all, or raftarium-cli help %1</source>
         <translation>更多：--help-all 或 raftarium-cli help %1</translation>
     </message>
+    <message>
+        <source>%1: a name was expected, but the value is empty</source>
+        <translation>%1：应为名称，但值为空</translation>
+    </message>
+    <message>
+        <source>%1 needs a value, but “%2” looks like an option. If it is the value, write %3=%2</source>
+        <translation>%1 需要一个值，但“%2”看起来像选项。如果它确实是值，请写成 %3=%2</translation>
+    </message>
 </context>
 <context>
     <name>app::synonyms</name>
@@ -6177,12 +6189,6 @@ A run that the format cannot express is refused. The file - is standard input. d
         <translation>批改某个练习的作业。</translation>
     </message>
     <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
-Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the table could not be written.</source>
-        <translation>依据教师版练习重放每份作业。文件夹代表其中及其子文件夹中的所有文件。每个文件一行结果：solved（已解出）、unsolved（未解出）、forbidden（违规）、changed（被改动）、damaged（损坏）或 over-limit（超限）。
-退出码：0 = 每个文件都有结果，2 = 参数或练习无效，3 = 无法写入表格。</translation>
-    </message>
-    <message>
         <source>Options</source>
         <translation>选项</translation>
     </message>
@@ -6193,6 +6199,12 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the 
     <message>
         <source>Print the table as JSON.</source>
         <translation>以 JSON 输出表格。</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a missing file, 3 = the table could not be written.</source>
+        <translation>依据教师版练习重放每份作业。文件夹代表其中及其子文件夹中的所有文件。每个文件一行结果：solved（已解出）、unsolved（未解出）、forbidden（违规）、changed（被改动）、damaged（损坏）或 over-limit（超限）。
+退出码：0 = 每个文件都有结果，2 = 参数或练习无效，或文件不存在，3 = 无法写入表格。</translation>
     </message>
 </context>
 <context>
@@ -6284,10 +6296,6 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the 
         <translation>--json 已占用标准输出</translation>
     </message>
     <message>
-        <source>that would overwrite a scenario; choose another name or delete it first</source>
-        <translation>这会覆盖一个场景；请改用其他名称或先将其删除</translation>
-    </message>
-    <message>
         <source>Press Ctrl+C to stop. To see more, try --append 2/s --kill-leader-at 5s</source>
         <translation>按 Ctrl+C 停止。想看到更多内容，可试试 --append 2/s --kill-leader-at 5s</translation>
     </message>
@@ -6314,10 +6322,6 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the 
     <message>
         <source>%1: ignored, because the cluster in %2 keeps its own timers and limits; use --tune to change them</source>
         <translation>%1：已忽略，因为 %2 中的集群沿用自己的定时器和上限；可用 --tune 更改</translation>
-    </message>
-    <message>
-        <source>--%1: a name was expected, but the value is empty</source>
-        <translation>--%1：应为名称，但值为空</translation>
     </message>
     <message>
         <source>the rule “%1” is off already: it is optional, and off by default</source>
@@ -6912,6 +6916,26 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
     <message>
         <source>“%1” has more than one “%2”: expected something like %3</source>
         <translation>“%1”含有多个“%2”：应类似 %3</translation>
+    </message>
+    <message>
+        <source>Replace a protected file. Submissions, scenarios and files that look like this command&apos;s inputs are protected.</source>
+        <translation>替换受保护的文件。作业、场景以及看起来像本命令输入的文件都受保护。</translation>
+    </message>
+    <message>
+        <source>that would overwrite a student&apos;s submission; choose another name, or add --force</source>
+        <translation>这会覆盖学生的作业；请改用其他名称或加上 --force</translation>
+    </message>
+    <message>
+        <source>that would overwrite a scenario; choose another name, or add --force</source>
+        <translation>这会覆盖一个场景；请改用其他名称或加上 --force</translation>
+    </message>
+    <message>
+        <source>that would overwrite a course or a translation; choose another name, or add --force</source>
+        <translation>这会覆盖课程或译文；请改用其他名称或加上 --force</translation>
+    </message>
+    <message>
+        <source>the file looks like one more input of this command; choose another name, or add --force</source>
+        <translation>该文件看起来也是本命令的输入；请改用其他名称或加上 --force</translation>
     </message>
 </context>
 <context>
@@ -8713,6 +8737,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>No reply yet</source>
         <translation>尚无回复</translation>
     </message>
+    <message>
+        <source>“%1” has more than %2 folders</source>
+        <translation>“%1”中的文件夹超过 %2 个</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -9202,24 +9230,24 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>窗口里的真实 Raft 集群：观察它，破坏它，理解它。</translation>
     </message>
     <message>
+        <source>Licenses</source>
+        <translation>许可证</translation>
+    </message>
+    <message>
         <source>The source code of Raftarium is under the MIT license.
 
 This program uses Qt %1 under the GNU LGPL, version 3. It also uses Qt Charts, which is under the GNU GPL, version 3: the program as a whole is therefore distributed under the terms of the GPL, version 3. The command line program, raftarium-cli, does not use Qt Charts.
 
-It also uses SQLite (public domain), RapidJSON (MIT), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).
+It also uses SQLite (public domain), RapidJSON (MIT), protozero (BSD-2-Clause), zlib (zlib license), giflib (MIT), and icons from Tabler Icons (MIT).
 
 Raft was designed by Diego Ongaro and John Ousterhout: “In Search of an Understandable Consensus Algorithm”, 2014. Section numbers refer to the extended version of that paper, unless they name Ongaro&apos;s dissertation.</source>
         <translation>Raftarium 的源代码采用 MIT 许可证。
 
 本程序依据 GNU LGPL 第 3 版使用 Qt %1，还使用了采用 GNU GPL 第 3 版的 Qt Charts，因此程序整体按 GPL 第 3 版的条款分发。命令行程序 raftarium-cli 不使用 Qt Charts。
 
-本程序还使用了 SQLite（公有领域）、RapidJSON（MIT）、zlib（zlib 许可证）、giflib（MIT）以及 Tabler Icons 的图标（MIT）。
+本程序还使用了 SQLite（公有领域）、RapidJSON（MIT）、protozero（BSD-2-Clause）、zlib（zlib 许可证）、giflib（MIT）以及 Tabler Icons 的图标（MIT）。
 
 Raft 由 Diego Ongaro 和 John Ousterhout 设计：“In Search of an Understandable Consensus Algorithm”，2014 年。除注明为 Ongaro 的博士论文外，章节号均指该论文的扩展版。</translation>
-    </message>
-    <message>
-        <source>Licenses</source>
-        <translation>许可证</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@ raftarium_library(app_cli
     banner.cpp
     banner.h
     commandfiles.cpp commandfiles.h
+    filekind.cpp filekind.h
     exportcommand.cpp
     exportcommand.h
     experimentcommand.cpp

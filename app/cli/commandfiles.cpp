@@ -9,55 +9,124 @@
 #include "raftcore/files/output.h"
 #include "raftcore/storage/clusterdirectory.h"
 
+#include <QCommandLineParser>
 #include <QFileInfo>
 #include <QRegularExpression>
 
 namespace cli {
 
+using app::Option;
 using raft::files::Location;
 using raft::files::Reservation;
 using raft::storage::ClusterDirectory;
 
 namespace {
 
-// "scenario run --junit *.json" makes the first scenario the output. The file is not parsed, because a
-// scenario with a mistake in it is still somebody's work.
-bool holdsScenario(const Location& location)
+// The suffix of both "a.log" and "b.LOG.gz" is "log".
+QString plainSuffix(const std::string& path)
 {
-    if (!location.isRegularFile() || location.descriptor >= 0)
-        return false;
-    const auto text = raft::files::readText(location.path, raft::files::limit::scenarioBytes);
-    const auto json = text ? raft::files::cleanJson(*text) : text;
-    static const QRegularExpression scenario(QStringLiteral(R"(\A\s*\{(?!"raftlog").*?"scenario"\s*:\s*\d)"),
-                                             QRegularExpression::DotMatchesEverythingOption);
-    return json && QString::fromStdString(*json).contains(scenario);
+    const QString name = QString::fromStdString(path).toLower();
+    return QFileInfo(name.endsWith(u".gz") ? name.chopped(3) : name).suffix();
+}
+
+bool isSourceName(const std::string& path)
+{
+    static const QStringList sources = QStringLiteral("go py js ts rb clj java jar rs c cpp sh").split(u' ');
+    return sources.contains(plainSuffix(path));
+}
+
+bool looksLikeProgram(const ExistingFile& file)
+{
+    return file.kind == FileKind::Program
+        || (file.kind == FileKind::Other && (file.hasInputSuffix || isSourceName(file.path)));
+}
+
+int reportFileProblem(const raft::Error& error, int code)
+{
+    Terminal::problem(QString::fromStdString(error.message));
+    return code;
 }
 
 } // namespace
 
+Option forceOption()
+{
+    return {QStringLiteral("force"),
+            {},
+            Tr::tr("Replace a protected file. Submissions, scenarios and files that look like this command's "
+                   "inputs are protected.")};
+}
+
+bool isForced(const QCommandLineParser& line)
+{
+    return line.isSet(QStringLiteral("force"));
+}
+
 void CommandFiles::addInput(const std::string& path)
 {
-    if (!path.empty())
-        m_inputs.push_back(Reservation::forInput(path));
+    if (path.empty())
+        return;
+    m_required.push_back(path);
+    protectInput(path);
+}
+
+void CommandFiles::protectInput(const std::string& path)
+{
+    m_inputSuffixes.insert(plainSuffix(path));
+    m_reservations.push_back(Reservation::forInput(path));
+}
+
+void CommandFiles::addProgram(const QStringList& command)
+{
+    recognizeInputs(looksLikeProgram);
+    for (const QString& word : command) {
+        if (QFileInfo(word).isFile())
+            protectInput(word.toStdString());
+    }
+    // In "python3 node.py", the script must exist. What other arguments mean is the program's business.
+    static const QRegularExpression interpreter(
+        QStringLiteral(R"((^|/)(python[\d.]*|node|ruby|bb|sh|bash)$)"));
+    const std::string script = command.value(1).toStdString();
+    if (command.value(0).contains(interpreter) && !script.starts_with('-') && isSourceName(script))
+        addInput(script);
 }
 
 void CommandFiles::addCluster(const QString& directory)
 {
     if (directory.isEmpty())
         return;
-    m_inputs.push_back(ClusterDirectory::reserveFiles(directory));
+    m_reservations.push_back(ClusterDirectory::reserveFiles(directory));
     m_createsDirectory = !QFileInfo::exists(directory);
 }
 
-void CommandFiles::addOutput(const std::optional<std::string>& path)
+void CommandFiles::addOutput(const std::optional<std::string>& path, FileKind writes)
 {
     if (path)
-        m_outputs.push_back({*path, false});
+        m_outputs.push_back({*path, writes});
 }
 
-void CommandFiles::addScenarioOutput(const std::string& path)
+void CommandFiles::recognizeInputs(std::function<bool(const ExistingFile&)> looksLikeInput)
 {
-    m_outputs.push_back({path, true});
+    m_looksLikeInput = std::move(looksLikeInput);
+}
+
+QString CommandFiles::whyProtected(const Output& output) const
+{
+    const FileKind kind = kindOfFile(output.path);
+    if (kind == FileKind::Empty || (kind == output.kind && kind != FileKind::Other))
+        return {};
+    if (kind == FileKind::Submission)
+        return Tr::tr("that would overwrite a student's submission; choose another name, or add --force");
+    if (kind == FileKind::Scenario)
+        return Tr::tr("that would overwrite a scenario; choose another name, or add --force");
+    if (kind == FileKind::Course || kind == FileKind::Translation)
+        return Tr::tr("that would overwrite a course or a translation; choose another name, or add --force");
+    const QString suffix = plainSuffix(output.path);
+    const bool hasInputSuffix = !suffix.isEmpty() && m_inputSuffixes.contains(suffix);
+    if (m_looksLikeInput && m_looksLikeInput({output.path, kind, hasInputSuffix}))
+        return Tr::tr(
+            "the file looks like one more input of this command; choose another name, or add --force");
+    return {};
 }
 
 raft::Result<raft::Ok> CommandFiles::checkConflicts(bool printsJson) const
@@ -75,26 +144,25 @@ raft::Result<raft::Ok> CommandFiles::checkConflicts(bool printsJson) const
         if (printsJson && location.isStandardOutput())
             return raft::files::cannotWrite(output.path,
                                             Tr::tr("--json already uses standard output").toStdString());
-        if (!output.isScenario && holdsScenario(location))
-            return raft::files::cannotWrite(
-                output.path,
-                Tr::tr("that would overwrite a scenario; choose another name or delete it first")
-                    .toStdString());
+        if (m_force || !location.isRegularFile() || location.descriptor >= 0)
+            continue;
+        if (const QString reason = whyProtected(output); !reason.isEmpty())
+            return raft::files::cannotWrite(output.path, reason.toStdString());
     }
     return raft::Ok{};
 }
 
 int CommandFiles::check(bool printsJson)
 {
-    if (const auto distinct = checkConflicts(printsJson); !distinct) {
-        Terminal::problem(QString::fromStdString(distinct.error().message));
-        return 2;
+    if (const auto distinct = checkConflicts(printsJson); !distinct)
+        return reportFileProblem(distinct.error(), 2);
+    for (const std::string& input : m_required) {
+        if (const auto readable = raft::files::checkReadable(input); !readable)
+            return reportFileProblem(readable.error(), 3);
     }
     for (const Output& output : m_outputs) {
-        if (const auto writable = raft::files::checkWritable(output.path); !writable && !m_createsDirectory) {
-            Terminal::problem(QString::fromStdString(writable.error().message));
-            return 3;
-        }
+        if (const auto writable = raft::files::checkWritable(output.path); !writable && !m_createsDirectory)
+            return reportFileProblem(writable.error(), 3);
         if (Location::ofOutput(output.path).isStandardOutput())
             app::console::leaveStandardOutput();
     }

@@ -1,38 +1,67 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/cli/filekind.h"
+#include "app/support/usage.h"
 #include "raftcore/files/reservation.h"
 
 #include <QString>
 
+#include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+class QCommandLineParser;
+
 namespace cli {
+
+// Every command with an output file has this option.
+app::Option forceOption();
+bool isForced(const QCommandLineParser& line);
+
+// A file that an output would replace.
+struct ExistingFile {
+    std::string path;
+    FileKind kind = FileKind::Other;
+    bool hasInputSuffix = false; // its name ends like that of an input, as after "-o *.log"
+};
 
 // The files that a command reads and writes. Its inputs are protected for as long as this object exists.
 class CommandFiles {
 public:
+    explicit CommandFiles(bool force) : m_force(force) { }
+
     void addInput(const std::string& path);
+    void protectInput(const std::string& path); // for one that the command can do without
+    void addProgram(const QStringList& command);
     void addCluster(const QString& directory);
-    void addOutput(const std::optional<std::string>& path);
-    void addScenarioOutput(const std::string& path); // only such an output may replace a scenario
+    // Submissions, scenarios, courses and translations are somebody's work, so an output replaces one only if
+    // it is of the kind that the command `writes` there.
+    void addOutput(const std::optional<std::string>& path, FileKind writes = FileKind::Other);
+    // In "-o *.log", the shell makes the first input the output. The test says which files the command reads.
+    void recognizeInputs(std::function<bool(const ExistingFile&)> looksLikeInput);
 
     // Call this before any work. It reports the first problem and returns the exit code: 2 if an output would
-    // destroy an input, a scenario or another output, 3 if it cannot be written, otherwise 0.
+    // destroy a protected file, 3 if an input cannot be read or an output cannot be written, otherwise 0.
     // If an output goes to standard output, the command's own text goes to standard error.
     int check(bool printsJson = false);
 
 private:
     struct Output {
         std::string path;
-        bool isScenario = false;
+        FileKind kind = FileKind::Other;
     };
     raft::Result<raft::Ok> checkConflicts(bool printsJson) const;
+    QString whyProtected(const Output& output) const; // empty if the existing file may be replaced
 
-    std::vector<raft::files::Reservation> m_inputs;
+    bool m_force;
+    std::vector<std::string> m_required;
+    std::set<QString> m_inputSuffixes;
+    std::vector<raft::files::Reservation> m_reservations;
     std::vector<Output> m_outputs;
+    std::function<bool(const ExistingFile&)> m_looksLikeInput;
     bool m_createsDirectory = false; // an output may be inside it, and cannot be tried yet
 };
 

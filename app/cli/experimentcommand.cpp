@@ -35,6 +35,7 @@ struct ExperimentArguments {
     std::vector<std::string> groups;
     std::uint64_t trials = 0, seed = 1, jobs = 1;
     QString csv;
+    bool force = false;
 };
 
 Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
@@ -53,6 +54,7 @@ Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
     if (result.experiment == nullptr)
         return error(app::withSuggestion(ExperimentTr::tr("there is no experiment “%1”.").arg(names[0]), names[0], experimentUsage().choices)
                      + QLatin1Char(' ') + ExperimentTr::tr("Choose one of:") + list);
+    result.force = isForced(parser);
     result.trials = result.experiment->trials;
     result.jobs = std::max(1U, std::thread::hardware_concurrency());
     const std::vector<std::string> known = result.experiment->groups();
@@ -96,7 +98,8 @@ Usage experimentUsage()
          Tr::tr("Run only this group, such as 150-200. Can be repeated.")},
         jobsOption(),
         {QStringLiteral("csv"), QStringLiteral("FILE"),
-         Tr::tr("Write all measurements to this file. “-” is standard output.")}};
+         Tr::tr("Write all measurements to this file. “-” is standard output.")},
+        forceOption()};
     return {QStringLiteral("raftarium-cli experiment"),
             QStringLiteral("NAME"),
             Tr::tr("Vary one setting over many runs in the Lab."),
@@ -115,7 +118,7 @@ int runExperiment(const QStringList& arguments)
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
-    CommandFiles files;
+    CommandFiles files(parsed->force);
     if (!parsed->csv.isEmpty())
         files.addOutput(parsed->csv.toStdString());
     if (const int code = files.check(); code != 0)

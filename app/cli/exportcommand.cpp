@@ -135,7 +135,8 @@ Usage traceExportUsage()
               {{QStringLiteral("format"), QStringLiteral("NAME"), ExportTr::tr("The format."), {}, formatNames()},
                {QStringLiteral("from"), QStringLiteral("TIME"), ExportTr::tr("Omit events before this time, such as 2s.")},
                {QStringLiteral("to"), QStringLiteral("TIME"), ExportTr::tr("Omit events after this time.")},
-               {QStringLiteral("out|output|o"), QStringLiteral("FILE"), ExportTr::tr("The file to write; - is standard output."), QStringLiteral("-")}}}},
+               {QStringLiteral("out|output|o"), QStringLiteral("FILE"), ExportTr::tr("The file to write; - is standard output."), QStringLiteral("-")},
+               forceOption()}}},
             {QStringLiteral("raftarium-cli trace export --format html run.raftlog -o run.html"),
              QStringLiteral("raftarium-cli trace export --format mermaid --to 300ms run.raftlog"),
              QStringLiteral("raftarium-cli trace export --format dslogs run.raftlog -o lab.log")}};
@@ -156,7 +157,8 @@ int runExport(const QStringList& arguments)
     if (!range)
         return wrong(QString::fromStdString(range.error().message));
     const std::string out = parser.value(QStringLiteral("out")).toStdString();
-    CommandFiles files;
+    CommandFiles files(isForced(parser));
+    files.recognizeInputs([](const ExistingFile& file) { return file.kind == FileKind::Recording; });
     files.addInput(words[0].toStdString());
     files.addOutput(out);
     if (const int code = files.check(); code != 0)

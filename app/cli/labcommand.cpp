@@ -50,7 +50,7 @@ struct LabArguments {
     raft::Duration runFor{60'000'000};
     std::vector<Timed> schedule;
     std::optional<std::string> saveTo; // what was given, as a schedule
-    CommandFiles files;
+    CommandFiles files{false};
     bool isChaotic = false;
     Show show;
 };
@@ -97,10 +97,12 @@ Result<LabArguments> parseLab(const QStringList& arguments)
     if (const auto possible = checkCommands(result.schedule, raft::cluster::numberedNodes(result.lab.nodes), result.lab.schedule); !possible)
         return possible.error();
     readShow(parser, result.show);
+    result.files = CommandFiles(result.show.force);
+    result.files.recognizeInputs([](const ExistingFile& file) { return file.kind == FileKind::Schedule; });
     for (const QString& path : parser.values(QStringLiteral("schedule")))
         result.files.addInput(path.toStdString());
     result.files.addOutput(result.show.trace);
-    result.files.addOutput(result.saveTo);
+    result.files.addOutput(result.saveTo, FileKind::Schedule);
     return result;
 }
 

@@ -145,7 +145,7 @@ int runLive(const QStringList& arguments)
     const bool isKept = !parsed->cluster.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(parsed->cluster.directory);
     if (!isKept && !isPossible(raft::cluster::numberedNodes(parsed->cluster.nodes)))
         return 2;
-    CommandFiles files;
+    CommandFiles files(parsed->show.force);
     files.addInput(parsed->keyFile.toStdString());
     files.addCluster(parsed->cluster.directory);
     files.addOutput(parsed->show.trace);

@@ -22,7 +22,7 @@ Usage traceMergeUsage()
         Tr::tr("Join the recordings of embedded nodes into one run."),
         Tr::tr("Events are ordered by time and by the messages between the nodes. See docs/embedding.md for "
                "how a node records."),
-        {{Tr::tr("Options"), {output}}},
+        {{Tr::tr("Options"), {output, forceOption()}}},
         {QStringLiteral("raftarium-cli trace merge members/*.raftlog --output all.raftlog"),
          QStringLiteral("raftarium-cli trace merge members/*.raftlog -o all.raftlog.gz"),
          QStringLiteral("raftarium-cli trace merge members/*.raftlog -o - | raftarium-cli trace check -")}};
@@ -39,7 +39,10 @@ int runTraceMerge(const QStringList& arguments)
                  : QString::fromStdString(read.error().message));
         return 2;
     }
-    CommandFiles files;
+    CommandFiles files(isForced(line));
+    files.recognizeInputs([](const ExistingFile& file) {
+        return file.kind == FileKind::Recording && raft::trace::isMemberRecording(file.path);
+    });
     std::vector<std::string> paths;
     for (const QString& path : line.words())
         files.addInput(paths.emplace_back(path.toStdString()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/runoptions.h"
 
+#include "app/cli/commandfiles.h"
 #include "app/cli/tr.h"
 #include "app/cli/limits.h"
 #include "app/cli/verboption.h"
@@ -17,15 +18,7 @@ using app::OptionGroup;
 
 using raft::cluster::Verb;
 
-OptionReader::OptionReader(const QCommandLineParser& parser) : m_parser(parser)
-{
-    // A script whose variable is empty must not run without what it asked for.
-    for (const char* name : {"trace", "data", "key-file", "schedule", "save-schedule", "scenario", "csv"}) {
-        const QString option = QLatin1String(name);
-        if (!m_error && parser.optionNames().contains(option) && parser.value(option).isEmpty())
-            m_error = error(Tr::tr("--%1: a name was expected, but the value is empty").arg(option));
-    }
-}
+OptionReader::OptionReader(const QCommandLineParser& parser) : m_parser(parser) { }
 
 void OptionReader::read(std::vector<Timed>& schedule)
 {
@@ -100,7 +93,8 @@ OptionGroup outputGroup()
              {QStringLiteral("json"), {}, Tr::tr("Print one line of JSON per event.")}},
             {{QStringLiteral("verbose"), {},
               Tr::tr("Print every event, including packets and timers. By default, a repeating event is printed once, and a count follows when the series ends.")},
-             {QStringLiteral("no-color"), {}, Tr::tr("Do not use colors. The NO_COLOR environment variable has the same effect.")}}};
+             {QStringLiteral("no-color"), {}, Tr::tr("Do not use colors. The NO_COLOR environment variable has the same effect.")},
+             forceOption()}};
 }
 
 std::vector<app::OptionGroup> scheduleGroups(const QStringList& common, const QStringList& only)
@@ -136,6 +130,7 @@ void readShow(const QCommandLineParser& parser, Show& show)
 {
     if (parser.isSet(QStringLiteral("trace")))
         show.trace = parser.value(QStringLiteral("trace")).toStdString();
+    show.force = isForced(parser);
     show.verbose = parser.isSet(QStringLiteral("verbose"));
     show.quiet = parser.isSet(QStringLiteral("quiet"));
     if (parser.isSet(QStringLiteral("json")))

@@ -47,6 +47,7 @@ struct Show {
     Style style = Style::Plain;
     bool verbose = false;
     bool quiet = false; // only the summary
+    bool force = false; // the recording may replace a protected file
 };
 
 // What readRun() reads, after the command's own options.

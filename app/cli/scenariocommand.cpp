@@ -41,7 +41,7 @@ struct Wanted {
     std::vector<Scenario> scenarios;
     QStringList variants; // empty = all
     std::optional<std::string> junit, trace;
-    bool json = false, live = false, quiet = false;
+    bool json = false, live = false, quiet = false, force = false;
 };
 
 QString qstring(const std::string& text)
@@ -169,7 +169,7 @@ Result<Report> runOne(const Wanted& wanted, const Scenario& scenario, const std:
 
 CommandFiles filesOf(const Wanted& wanted)
 {
-    CommandFiles files;
+    CommandFiles files(wanted.force);
     for (const Scenario& scenario : wanted.scenarios)
         addScenarioInput(files, scenario);
     files.addOutput(wanted.junit);
@@ -261,6 +261,8 @@ bool readScenarioLine(app::CommandLine& line, const QStringList& arguments, bool
 
 void addScenarioInput(CommandFiles& files, const Scenario& scenario)
 {
+    if (scenario.path.starts_with(':'))
+        return; // It is built in.
     files.addInput(scenario.path);
     const std::filesystem::path path(scenario.path);
     for (const std::string& language : raft::scenario::languagesBeside(scenario))
@@ -297,7 +299,8 @@ Usage scenarioRunUsage()
                {QStringLiteral("junit"), QStringLiteral("FILE"), ScenarioTr::tr("Write the reports to this file as JUnit XML.")},
                {QStringLiteral("trace"), QStringLiteral("FILE"), ScenarioTr::tr("Record the run to a file (.raftlog or .raftlog.gz). If there are several runs, the last one is recorded.")},
                {QStringLiteral("live"), {}, ScenarioTr::tr("Run over real sockets instead of in the Lab.")},
-               {QStringLiteral("quiet"), {}, ScenarioTr::tr("Print only results and failures.")}}}},
+               {QStringLiteral("quiet"), {}, ScenarioTr::tr("Print only results and failures.")},
+               forceOption()}}},
             {QStringLiteral("raftarium-cli scenario run figure-8"), QStringLiteral("raftarium-cli scenario run 9 --variant e --trace e.raftlog"),
              QStringLiteral("raftarium-cli scenario run all --quiet --junit report.xml")},
             meant({QStringLiteral("all")}) << QStringLiteral("all")};
@@ -327,6 +330,7 @@ int runScenarioRun(const QStringList& arguments)
     Wanted wanted;
     wanted.variants = parser.values(QStringLiteral("variant"));
     wanted.json = parser.isSet(QStringLiteral("json"));
+    wanted.force = isForced(parser);
     wanted.live = parser.isSet(QStringLiteral("live"));
     wanted.quiet = parser.isSet(QStringLiteral("quiet"));
     if (parser.isSet(QStringLiteral("junit")))

@@ -47,6 +47,7 @@ struct SoakArguments {
     std::optional<soak::Goal> goal;
     std::optional<std::string> trace; // a file to record to what was found
     bool isQuiet = false;
+    bool force = false;
 };
 
 // "100": that many; "20-99": those.
@@ -87,7 +88,8 @@ std::vector<app::OptionGroup> soakGroups()
              {{QStringLiteral("scenario"), QStringLiteral("FILE"), Tr::tr("Save the run that was found as this scenario. The default is found-SEED.json.")},
               {QStringLiteral("trace"), QStringLiteral("FILE"), Tr::tr("Record the run that was found.")},
               {QStringLiteral("no-shrink"), {}, Tr::tr("Do not shrink the run that was found.")},
-              {QStringLiteral("quiet"), {}, Tr::tr("Do not show progress.")}}}};
+              {QStringLiteral("quiet"), {}, Tr::tr("Do not show progress.")}},
+             {forceOption()}}};
 }
 
 Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
@@ -135,6 +137,7 @@ Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
     result.scenario = parser.value(QStringLiteral("scenario"));
     if (parser.isSet(QStringLiteral("trace")))
         result.trace = parser.value(QStringLiteral("trace")).toStdString();
+    result.force = isForced(parser);
     result.isQuiet = parser.isSet(QStringLiteral("quiet"));
     return result;
 }
@@ -310,9 +313,9 @@ int runSeeds(const QStringList& arguments, bool isSearch)
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
-    CommandFiles files;
+    CommandFiles files(parsed->force);
     if (!parsed->scenario.isEmpty())
-        files.addScenarioOutput(parsed->scenario.toStdString());
+        files.addOutput(parsed->scenario.toStdString(), FileKind::Scenario);
     files.addOutput(parsed->trace);
     if (const int code = files.check(); code != 0)
         return code;

@@ -5,9 +5,59 @@
 #include "app/support/tr.h"
 #include "raftcore/cluster/commands/nearestname.h"
 
+#include <QHash>
+#include <QRegularExpression>
+
 #include <cstdlib>
 
 namespace app {
+
+namespace {
+
+bool takesPath(const Option& option)
+{
+    return option.value == u"FILE" || option.value == u"DIR";
+}
+
+// Qt takes any word as a value, so "--trace --quiet" would write a file named "--quiet".
+raft::Result<raft::Ok> checkValues(const std::vector<Option>& options, const QStringList& arguments)
+{
+    QHash<QString, Option> bySpelling{{QStringLiteral("-h"), {}}};
+    for (const Option& option : options) {
+        for (const QString& spelling : spellingsOf(option))
+            bySpelling.insert(spelling, option);
+    }
+    // This matches "--" and a misspelled "--queit", but not the note "-- phase two@1s".
+    static const QRegularExpression longOption(QStringLiteral(R"(\A--([a-z][a-z0-9-]*)?\z)"));
+    for (qsizetype i = 0; i < arguments.size() && arguments[i] != u"--"; ++i) {
+        const QString name = arguments[i].section(u'=', 0, 0);
+        if (name.size() > 2 && bySpelling.contains(u'-' + name)) { // Qt reads "-out" as "-o ut".
+            const QString message = Tr::tr("Unknown option '%1'.").arg(name.mid(1));
+            return raft::Error{withSuggestion(message, name.mid(1), {u'-' + name}).toStdString()};
+        }
+        const Option option = bySpelling.value(name);
+        if (option.value.isEmpty())
+            continue;
+        const bool isAttached = name != arguments[i];
+        const QString value = isAttached ? arguments[i].section(u'=', 1) : arguments.value(++i);
+        // A script whose variable is empty must not run without what it asked for.
+        if (value.isEmpty() && takesPath(option))
+            return raft::Error{
+                Tr::tr("%1: a name was expected, but the value is empty").arg(name).toStdString()};
+        const bool isOption = takesPath(option)
+            ? value.size() > 1 && value.startsWith(u'-')
+            : value.contains(longOption) || bySpelling.contains(value.section(u'=', 0, 0));
+        if (isOption && !isAttached) {
+            const QString message =
+                Tr::tr("%1 needs a value, but “%2” looks like an option. If it is the value, "
+                       "write %3=%2");
+            return raft::Error{message.arg(name, value, spellingsOf(option).constFirst()).toStdString()};
+        }
+    }
+    return raft::Ok{};
+}
+
+} // namespace
 
 CommandLine::CommandLine(Usage usage) : m_usage(std::move(usage))
 {
@@ -35,6 +85,8 @@ raft::Result<raft::Ok> CommandLine::read(const QStringList& arguments)
         return raft::Error{
             withSuggestion(Tr::tr("Unknown option '%1'.").arg(typed), typed, names).toStdString()};
     }
+    if (auto checked = checkValues(optionsOf(m_usage), arguments); !checked)
+        return checked;
     const bool wantsAll = isSet(QStringLiteral("help-all"));
     if (wantsAll || isSet(QStringLiteral("help"))) {
         console::print(app::helpText(m_usage, wantsAll ? HelpLength::Full : HelpLength::OneScreen));

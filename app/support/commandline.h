@@ -14,7 +14,8 @@ public:
     explicit CommandLine(Usage usage);
 
     // `arguments` begin with the command: {"trace", "stats", "run.raftlog"}. Prints the help and ends the program if
-    // they ask for it. The error for an unknown option suggests the nearest one.
+    // they ask for it. The error for an unknown option suggests the nearest one. An option is never the value of
+    // another, and a FILE or DIR is never empty.
     raft::Result<raft::Ok> read(const QStringList& arguments);
 
     QStringList words() const; // the arguments that are neither options nor part of the command's name

@@ -9,7 +9,7 @@ _raftarium_cli()
     case "${COMP_WORDS[*]:1:COMP_CWORD-1} " in
     *'-- '*) options='' paths=default ;;
     'live '*)
-        options+=' --nodes --for --rate --data --rule-off --seed --chaos --memory --listen --key-file --rules --append --write --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color'
+        options+=' --nodes --for --rate --data --rule-off --seed --chaos --memory --listen --key-file --rules --append --write --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--rate|--seed|--chaos|--listen|--append|--write|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --key-file|--trace) paths=default ;;
@@ -19,7 +19,7 @@ _raftarium_cli()
         *) current=${current:--} ;;
         esac ;;
     'lab '*)
-        options+=' --nodes --for --seed --chaos --rule-off --beyond-model --schedule --save-schedule --rules --append --write --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color'
+        options+=' --nodes --for --seed --chaos --rule-off --beyond-model --schedule --save-schedule --rules --append --write --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--seed|--append|--write|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --schedule|--save-schedule|--trace) paths=default ;;
@@ -28,7 +28,7 @@ _raftarium_cli()
         *) current=${current:--} ;;
         esac ;;
     'soak '*)
-        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet'
+        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
@@ -37,7 +37,7 @@ _raftarium_cli()
         *) current=${current:--} ;;
         esac ;;
     'search '*)
-        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet'
+        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
@@ -46,28 +46,28 @@ _raftarium_cli()
         *) words=('two leaders at once' 'a violation' 'violates election safety' 'violates liveness' 'a split vote' 'three split votes' 'no leader for 3s' 'term 20' 'an election' '5 elections' 'an overwritten entry' '5 overwritten entries' 'an unknown outcome' '5 unknown outcomes' 'an installed snapshot' '5 installed snapshots' 'a joint configuration' '5 joint configurations' 'a lost quorum' '5 lost quorums' 'a duplicate' '5 duplicates' 'a crash' '5 crashes') ;;
         esac ;;
     'experiment '*)
-        options+=' --trials --seed --only --jobs --csv'
+        options+=' --trials --seed --only --jobs --csv --force'
         case $previous in
         --trials|--seed|--only|--jobs) ;;
         --csv) paths=default ;;
         *) words=(elections latency throughput flapping) ;;
         esac ;;
     'tap '*)
-        options+=' --play --until-failure --nodes --for --max-runs --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --reorder --rate-limit --rule-packet --kill --restart --packet --trace --quiet --json --verbose --no-color'
+        options+=' --play --until-failure --nodes --for --max-runs --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --reorder --rate-limit --rule-packet --kill --restart --packet --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--max-runs|--field|--chaos|--delay|--jitter|--seed|--append|--write|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--reorder|--rate-limit|--rule-packet|--kill|--restart|--packet) ;;
         --trace) paths=default ;;
         *) paths=default ;;
         esac ;;
     'exec '*)
-        options+=' --disks --nodes --for --requests --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color'
+        options+=' --disks --nodes --for --requests --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--requests|--field|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
         --trace) paths=default ;;
         *) paths=default ;;
         esac ;;
     'etcd '*)
-        options+=' --nodes --for --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color'
+        options+=' --nodes --for --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
         --trace) paths=default ;;
@@ -79,7 +79,7 @@ _raftarium_cli()
         *) current=${current:--} ;;
         esac ;;
     'scenario run '*)
-        options+=' --variant --json --junit --trace --live --quiet'
+        options+=' --variant --json --junit --trace --live --quiet --force'
         case $previous in
         --variant) ;;
         --junit|--trace) paths=default ;;
@@ -91,7 +91,7 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'scenario export '*)
-        options+=' --out --language --format'
+        options+=' --out --language --force --format'
         case $previous in
         --language) ;;
         --out|--output|-o) paths=default ;;
@@ -99,14 +99,14 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'scenario handout '*)
-        options+=' --out --solution --student'
+        options+=' --out --solution --student --force'
         case $previous in
         --student) ;;
         --out|--output|-o) paths=default ;;
         *) paths=default ;;
         esac ;;
     'grade '*)
-        options+=' --csv --json'
+        options+=' --csv --json --force'
         case $previous in
         --csv) paths=default ;;
         *) paths=default ;;
@@ -132,13 +132,13 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'trace merge '*)
-        options+=' --output'
+        options+=' --output --force'
         case $previous in
         --output|--out|-o) paths=default ;;
         *) paths=default ;;
         esac ;;
     'trace export '*)
-        options+=' --format --from --to --out'
+        options+=' --format --from --to --out --force'
         case $previous in
         --from|--to) ;;
         --out|--output|-o) paths=default ;;
@@ -146,7 +146,7 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'trace import '*)
-        options+=' --out --run --lines --pattern --save-patterns --patterns --format --json'
+        options+=' --out --run --lines --pattern --save-patterns --patterns --format --json --force'
         case $previous in
         --run|--pattern) ;;
         --out|--output|-o|--patterns) paths=default ;;

@@ -7,6 +7,7 @@
 #include "app/support/console.h"
 #include "app/support/progress.h"
 #include "raftcore/course/submission.h"
+#include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/trace/export/csv.h"
@@ -37,6 +38,15 @@ int cannotGrade(const std::string& reason, int code = 2)
 {
     Terminal::problem(app::console::oneLine(QString::fromStdString(reason)));
     return code;
+}
+
+bool isGradeTable(const QString& path)
+{
+    if (path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive))
+        return true;
+    QFile file(path);
+    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly)
+        && file.read(32).contains("file,student,result");
 }
 
 // Learning platforms give each student a subfolder. Every file gets a row, so that a wrong upload is noticed.
@@ -180,12 +190,14 @@ Usage gradeUsage()
             GradeTr::tr("Replays each submission against the lecturer's copy of the exercise. A folder "
                         "stands for all files in it and in its subfolders. Each file gets a row: solved, "
                         "unsolved, forbidden, changed, damaged or over-limit.\n"
-                        "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the "
+                        "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a "
+                        "missing file, 3 = the "
                         "table could not be written."),
             {{GradeTr::tr("Options"),
               {{QStringLiteral("csv"), QStringLiteral("FILE"),
                 GradeTr::tr("Also write the table to this file as CSV.")},
-               {QStringLiteral("json"), {}, GradeTr::tr("Print the table as JSON.")}}}},
+               {QStringLiteral("json"), {}, GradeTr::tr("Print the table as JSON.")},
+               forceOption()}}},
             {QStringLiteral("raftarium-cli grade e01 ada.json"),
              QStringLiteral("raftarium-cli grade e01 submissions --csv grades.csv"),
              QStringLiteral("raftarium-cli grade e01 ada.json alan.json --json")}};
@@ -208,21 +220,27 @@ int runGrade(const QStringList& arguments)
                                .arg(words.first())
                                .toStdString());
 
+    for (const QString& word : words.mid(1)) {
+        if (const auto readable = raft::files::checkReadable(word.toStdString()); !readable)
+            return cannotGrade(readable.error().message);
+    }
+
     const bool writesCsv = line.isSet(QStringLiteral("csv"));
     const bool printsJson = line.isSet(QStringLiteral("json"));
     const QString csv = line.value(QStringLiteral("csv"));
     QStringList ownFiles{QString::fromStdString(exercise->path)};
-    if (csv.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive))
-        ownFiles << csv; // the table of an earlier grading
+    const bool isTable = isGradeTable(csv);
+    if (isTable)
+        ownFiles << csv;
     std::vector<GradedFile> rows = filesToGrade(words.mid(1), ownFiles);
     if (rows.empty())
         return cannotGrade(GradeTr::tr("there are no submissions in “%1”").arg(words[1]).toStdString());
-    CommandFiles files;
+    CommandFiles files(isForced(line));
+    // Any file can be a student's upload, even a damaged one or one in the wrong format.
+    files.recognizeInputs([isTable](const ExistingFile&) { return !isTable; });
     addScenarioInput(files, *exercise);
     for (const GradedFile& row : rows)
-        files.addInput(row.file.toStdString());
-    if (writesCsv && raft::course::isSubmission(csv.toStdString()))
-        files.addInput(csv.toStdString()); // as in "--csv *.json"
+        files.protectInput(row.file.toStdString()); // An unreadable file in a folder gets a row.
     if (writesCsv)
         files.addOutput(csv.toStdString());
     if (const int code = files.check(printsJson); code != 0)

@@ -15,8 +15,11 @@
 #include "raftcore/scenario/texts.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 #include <QLocale>
 #include <QTranslator>
+
+#include <filesystem>
 
 namespace cli {
 
@@ -69,6 +72,28 @@ raft::Result<raft::course::Course> courseNamed(const std::string& name,
     return course;
 }
 
+// The window asks every student for an ID, so a submission without one is the lecturer's. One with an ID may be
+// replaced only if no work is lost.
+bool holdsEarlierSolution(const std::string& path, const raft::course::Submission& solution)
+{
+    auto earlier = raft::course::isSubmission(path) ? raft::course::loadSubmission(path) : raft::Error{};
+    if (!earlier)
+        return false;
+    earlier->exercise = solution.exercise; // The lecturer may have changed its texts.
+    return earlier->student.empty() || raft::course::toJson(*earlier) == raft::course::toJson(solution);
+}
+
+void addStudentsCopy(CommandFiles& files, const std::filesystem::path& path,
+                     const raft::scenario::Scenario& exercise)
+{
+    files.addOutput(path.string(), FileKind::Scenario);
+    for (const std::string& language : raft::scenario::languagesBeside(exercise)) {
+        const std::string translation = path.parent_path() / language / path.filename();
+        if (QFileInfo::exists(QString::fromStdString(translation)))
+            files.addOutput(translation, FileKind::Translation);
+    }
+}
+
 } // namespace
 
 Usage scenarioExportUsage()
@@ -84,7 +109,8 @@ Usage scenarioExportUsage()
         {{PublishTr::tr("Options"),
           {publishedFileOption(),
            {QStringLiteral("language"), QStringLiteral("CODE"),
-            PublishTr::tr("The page's language, such as de or zh_CN."), QStringLiteral("en")}},
+            PublishTr::tr("The page's language, such as de or zh_CN."), QStringLiteral("en")},
+           forceOption()},
           {{QStringLiteral("format"),
             QStringLiteral("FORMAT"),
             PublishTr::tr("The only format is html."),
@@ -117,8 +143,8 @@ int runScenarioExport(const QStringList& arguments)
 
     QTranslator translator;
     bool hasLanguage = translator.load(QStringLiteral(":/i18n/raftarium_") + locale);
-    CommandFiles files;
-    if (!course->path.empty())
+    CommandFiles files(isForced(line));
+    if (!course->path.empty() && !course->path.starts_with(':'))
         files.addInput(course->path);
     for (const auto& chapter : course->chapters) {
         for (const auto& lesson : chapter.lessons) {
@@ -169,7 +195,8 @@ Usage scenarioHandoutUsage()
                 PublishTr::tr(
                     "Write the solution instead, as a submission. Students can open it in the window.")},
                {QStringLiteral("student"), QStringLiteral("ID"),
-                PublishTr::tr("With --solution, solve it for this student.")}}}},
+                PublishTr::tr("With --solution, solve it for this student.")},
+               forceOption()}}},
             {QStringLiteral("raftarium-cli scenario handout e01 -o homework.json"),
              QStringLiteral("raftarium-cli scenario handout e01 --solution -o solution.json"),
              QStringLiteral("raftarium-cli scenario handout e01 --solution --student ada -o ada.json")}};
@@ -190,23 +217,19 @@ int runScenarioHandout(const QStringList& arguments)
         return cannotPublish(
             {PublishTr::tr("--student needs --solution; all students get the same copy").toStdString()});
     const std::string out = line.value(QStringLiteral("out")).toStdString();
-    CommandFiles files;
+    const auto solution = wantsSolution ? raft::course::solve(*assignment) : raft::course::Submission{};
+    if (!solution)
+        return cannotPublish(solution.error());
+    CommandFiles files(isForced(line));
     addScenarioInput(files, *exercise);
-    if (wantsSolution && !raft::course::isSubmission(out))
-        files.addOutput(out);
+    if (wantsSolution)
+        files.addOutput(out, holdsEarlierSolution(out, *solution) ? FileKind::Submission : FileKind::Other);
     else
-        files.addScenarioOutput(out);
+        addStudentsCopy(files, out, *exercise);
     if (const int code = files.check(); code != 0)
         return code;
-    raft::Result<raft::Ok> written = raft::Ok{};
-    if (wantsSolution) {
-        const auto solution = raft::course::solve(*assignment);
-        if (!solution)
-            return cannotPublish(solution.error());
-        written = raft::files::writeFile(out, raft::course::toJson(*solution));
-    } else {
-        written = raft::course::saveStudentsCopy(out, *exercise);
-    }
+    const auto written = wantsSolution ? raft::files::writeFile(out, raft::course::toJson(*solution))
+                                       : raft::course::saveStudentsCopy(out, *exercise);
     if (!written)
         return cannotPublish(written.error(), 3);
     if (out != "-")

@@ -73,10 +73,10 @@ int generateFiles(const QDir& folder)
         {"completion/_raftarium", zshCompletion(window)}};
     for (const auto& [name, text] : files) {
         const QString path = QString::fromLatin1(name);
-        folder.mkpath(path.section(u'/', 0, 0));
-        if (const auto written =
-                raft::files::writeFile(folder.filePath(path).toStdString(), text.toStdString());
-            !written) {
+        auto written = raft::files::makeFolder(folder.filePath(path.section(u'/', 0, 0)).toStdString());
+        if (written)
+            written = raft::files::writeFile(folder.filePath(path).toStdString(), text.toStdString());
+        if (!written) {
             Terminal::problem(QString::fromStdString(written.error().message));
             return 3;
         }

@@ -11,6 +11,7 @@
 #include "raftcore/trace/import/patterns.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -32,14 +33,9 @@ public:
         if (const auto read = readOptions(arguments); !read)
             return fail(2, read.error());
         const std::string out = m_line.value(QStringLiteral("out")).toStdString();
-        CommandFiles files;
-        for (const std::string& path : m_paths)
-            files.addInput(path);
-        files.addInput(m_patternFile);
-        if (!out.empty())
-            files.addOutput(out);
-        if (const int code = files.check(has("json")); code != 0)
+        if (const int code = checkFiles(out); code != 0)
             return code;
+        const std::vector<std::string> givenPatterns = m_options.patterns;
         if (const auto added = addSavedPatterns(); !added)
             return fail(3, added.error());
         app::Progress progress(tr("Reading"));
@@ -47,6 +43,8 @@ public:
         const auto log = logs::readLog(m_paths, m_options);
         if (!log)
             return fail(3, log.error());
+        if (const auto kept = has("save-patterns") ? keepPatterns(givenPatterns) : raft::Ok{}; !kept)
+            return fail(2, kept.error());
         if (log->problem)
             return fail(3, *log->problem);
         const auto chosen = pick(*log);
@@ -97,10 +95,41 @@ private:
         }
         m_patternFile = has("patterns") ? m_line.value(QStringLiteral("patterns")).toStdString()
                                         : logs::savedPatternsPath();
-        if (!has("save-patterns"))
-            return raft::Ok{};
+        return raft::Ok{};
+    }
+
+    int checkFiles(const std::string& out) const
+    {
+        CommandFiles files(isForced(m_line));
+        files.recognizeInputs([this](const ExistingFile& file) { return looksLikeLog(file); });
+        for (const std::string& path : m_paths)
+            files.addInput(path);
+        if (m_patternFile == logs::savedPatternsPath())
+            files.protectInput(m_patternFile);
+        else
+            files.addInput(m_patternFile);
+        if (!out.empty())
+            files.addOutput(out);
+        return files.check(has("json"));
+    }
+
+    bool looksLikeLog(const ExistingFile& file) const
+    {
+        if (file.kind == FileKind::Recording)
+            return false;
+        const QFileInfo place(QString::fromStdString(file.path));
+        const std::vector<std::string> logsBeside = logs::filesIn({place.path().toStdString()});
+        const auto isThisFile = [&place](const std::string& path) { return QFileInfo(text(path)) == place; };
+        if (file.hasInputSuffix || std::ranges::any_of(logsBeside, isThisFile))
+            return true;
+        const auto log = logs::readLog({file.path}, {{}, m_options.patterns});
+        return log && !log->problem;
+    }
+
+    static raft::Result<raft::Ok> keepPatterns(const std::vector<std::string>& patterns)
+    {
         const auto earlier = logs::loadPatterns(logs::savedPatternsPath());
-        return earlier ? logs::savePatterns(logs::savedPatternsPath(), joined(m_options.patterns, *earlier))
+        return earlier ? logs::savePatterns(logs::savedPatternsPath(), joined(patterns, *earlier))
                        : earlier.error();
     }
 
@@ -257,7 +286,8 @@ Usage traceImportUsage()
             ImportCommand::tr("Use this format instead of detecting it."),
             {},
             formats},
-           {QStringLiteral("json"), {}, ImportCommand::tr("Print one JSON object.")}}}},
+           {QStringLiteral("json"), {}, ImportCommand::tr("Print one JSON object.")},
+           forceOption()}}},
         {QStringLiteral("raftarium-cli trace import lab.log"),
          QStringLiteral("raftarium-cli trace import lab.log --run 1 -o lab.raftlog"),
          QStringLiteral("raftarium-cli trace import lab.log --pattern 'leader: {node} rules {term}'")}};

@@ -8,8 +8,6 @@
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/outside/program.h"
 
-#include <QFileInfo>
-
 namespace cli {
 
 using app::Usage;
@@ -121,11 +119,8 @@ int runOutside(OutsideKind kind, const app::Usage& usage, const QStringList& arg
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
-    CommandFiles files;
-    for (const QString& word : parsed->program.command) {
-        if (QFileInfo(word).isFile())
-            files.addInput(word.toStdString());
-    }
+    CommandFiles files(parsed->show.force);
+    files.addProgram(parsed->program.command);
     files.addOutput(parsed->show.trace);
     if (const int code = files.check(parsed->show.style == Style::Json); code != 0)
         return code;

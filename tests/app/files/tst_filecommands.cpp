@@ -95,7 +95,7 @@ private Q_SLOTS:
         const auto mode = QFile::permissions("x");
         for (const char* command :
              {"LAB --trace x", "LAB --save-schedule x", "R scenario run a.json --junit x",
-              "R scenario run a.json --trace x", "R trace export --format csv x.part -o x",
+              "R trace export --format csv x.part -o x", "R scenario run a.json --trace x",
               "R trace import --format dslogs d.log -o x"}) {
             const QByteArray before = contents("x");
             QVERIFY2(shell(command).code == 0 && contents("x") != before, command);
@@ -217,6 +217,24 @@ private Q_SLOTS:
         put("in", "a {\"a\":1}\nset x {\"x\":1}\n");
         const Run run = shell("R trace import --format shiviz in -o -");
         QVERIFY2(run.output.contains("\"nodes\":[\"a\"]") && run.output.contains("set x"), run.output);
+    }
+
+    void everyScriptReachesTheTerminal()
+    {
+        const Scratch scratch;
+        // Hebrew with a mark, Arabic, Persian with a non-joiner, Sinhala and emoji with joiners, and a flag with tags.
+        for (const QString words : {"שלום\u200F!", "مرحبا", "می\u200Cخواهم", "ශ්\u200Dරී", "👩\u200D💻",
+                                    "🏴\U000E0067\U000E0062\U000E007F", "\U0001FAE8"}) {
+            for (const char* option : {"--note '%1@1ms'", "--for 1s --verbose --write 'k=%1@500ms'"}) {
+                const QString printed = shell("LAB " + QString(option).arg(words)).output;
+                QVERIFY2(printed.contains(words), qPrintable(words + option));
+                QVERIFY(!printed.contains(QRegularExpression(R"([\x{FFFD}\x{2066}-\x{2069}])")));
+            }
+        }
+        for (const char16_t control : {u'\x202A', u'\x202D', u'\x202E', u'\x2066', u'\x2067', u'\x2028'}) {
+            const QString printed = shell(QString("LAB --note 'שלום%1x@1ms'").arg(QChar(control))).output;
+            QVERIFY2(printed.contains("שלום\uFFFDx"), qPrintable(printed));
+        }
     }
 
     void noEscapeFromAFileOrArgumentReachesTheTerminal()

@@ -36,8 +36,8 @@ class Grading(unittest.TestCase):
         for name, text in files.items():
             (self.folder / "in" / name).write_text(text, encoding="utf-16", newline="\r\n")
         self.assertNotIn("\x1b", self.cli("grade", "e01", "in", "--csv", "in/grades.csv"))
-        rows = json.loads(self.cli("grade", "e01", "in", "gone", "--csv", "in/grades.csv", "--json"))["submissions"]
-        results = ["solved", "damaged", "unsolved", "forbidden", "changed", "over-limit", "solved", "damaged"]
+        rows = json.loads(self.cli("grade", "e01", "in", "--csv", "in/grades.csv", "--json"))["submissions"]
+        results = ["solved", "damaged", "unsolved", "forbidden", "changed", "over-limit", "solved"]
         self.assertEqual([row["result"] for row in rows], results)
         self.assertEqual([not row["reason"] for row in rows], [result == "solved" for result in results])
         self.assertEqual([row["student"] for row in rows if row["duplicate_id"]], ["ada", "ADA"])
