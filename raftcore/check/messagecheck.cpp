@@ -11,8 +11,8 @@ using trace::Property;
 
 namespace {
 
-constexpr std::size_t mostUnanswered = 256;
-// A correct leader may be slow to read a reply, and may send requests that it built earlier, but not for this long.
+constexpr std::size_t mostUnanswered = 256, maxAnswered = 4'096;
+// A correct leader may be slow to read a reply, but not this slow.
 constexpr std::uint64_t mostWarnings = 10;
 constexpr Duration longestWarning{2'000'000};
 
@@ -59,6 +59,7 @@ void MessageCheck::observe(const trace::Event& event, std::vector<Breach>& found
         for (const Packet& request : std::exchange(node.pending, {}))
             absorb(node, request);
         node.floor = {};
+        node.answered.clear();
         node.asked.clear();
         node.candidacies.clear();
         if (const auto led = m_reigns.find({node.newestLeader, event.node});
@@ -102,6 +103,7 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
     }
     if (provesTerm && flight.term > node.floor.value)
         node.floor = {flight.term, m_n};
+    node.stated = std::max(node.stated, flight.term);
     m_flights.insert_or_assign(packet.id, std::move(flight));
 }
 
@@ -114,8 +116,8 @@ void MessageCheck::delivered(const NodeId& to, Packet packet, bool isCopy)
         // A grant may answer any of the candidate's requests of that term.
         Packet& first = node.asked.try_emplace({packet.term, packet.from}, packet).first->second;
         first.previous = std::max(first.previous, packet.previous);
-    } else if (packet.kind == MessageKind::EntriesRejected && !isCopy) {
-        warns(to, packet);
+    } else if (packet.request.event != 0 && !isCopy) {
+        hears(to, packet);
     } else if (packet.kind == MessageKind::AppendEntries || packet.kind == MessageKind::Heartbeat
                || packet.kind == MessageKind::InstallSnapshot) {
         if (packet.term > node.newestLeader) {
@@ -130,9 +132,12 @@ void MessageCheck::delivered(const NodeId& to, Packet packet, bool isCopy)
         }
         if (packet.round == 0)
             return absorb(node, packet);
-        if (const auto twin = std::ranges::find(node.pending, packet.round, &Packet::round);
-            twin != node.pending.end())
-            packet.floor = twin->floor; // duplicates may be answered in either order
+        // Duplicates may be answered in either order, and a node may answer a repeated request from a cache.
+        if (const auto first = node.answered.find(packet.round); first != node.answered.end())
+            packet.floor = first->second.floor;
+        else if (const auto twin = std::ranges::find(node.pending, packet.round, &Packet::round);
+                 twin != node.pending.end())
+            packet.floor = twin->floor;
         node.pending.push_back(std::move(packet));
         if (node.pending.size() > mostUnanswered) {
             absorb(node, node.pending.front());
@@ -204,13 +209,15 @@ void MessageCheck::leads(const NodeId& leader, const NodeId& to, Term term)
 {
     Reign& reign = m_reigns[{term, leader}];
     Node& node = m_nodes[leader];
-    if (const auto found = reign.warnings.find(to); found != reign.warnings.end()) {
-        const Warning& warning = found->second;
-        if (warning.rounds >= mostWarnings && warning.until - warning.since >= longestWarning
-            && (!m_hasInbox || node.handled > warning.first))
-            report(Property::Terms, "led-despite-higher-term", leader, {term, Index()}, {warning.reply},
-                   {{"higherTerm", warning.term.value()}, {"replies", warning.rounds}});
-    }
+    Link& link = reign.links[to];
+    if (link.requests++ == 0)
+        link.silentSince = m_now;
+    // A node that has named a later term did adopt it, so its requests of this term were built before that.
+    if (const Warning& warning = link.warning; node.stated <= term
+        && warning.rounds >= mostWarnings + warning.excusedRounds && warning.until >= warning.excusedUntil
+        && (!m_hasInbox || node.handled > warning.first))
+        report(Property::Terms, "led-despite-higher-term", leader, {term, Index()}, {warning.reply},
+               {{"higherTerm", warning.term.value()}, {"replies", warning.rounds}});
     if (std::exchange(reign.hasBegun, true))
         return;
     node.mayHold[term] = Index(Index::limit);
@@ -234,13 +241,21 @@ void MessageCheck::leads(const NodeId& leader, const NodeId& to, Term term)
                             term.value()});
 }
 
-void MessageCheck::warns(const NodeId& leader, const Packet& reply)
+void MessageCheck::hears(const NodeId& leader, const Packet& reply)
 {
-    if (reply.request.event == 0 || reply.term <= reply.request.value)
+    Link& link = m_reigns[{reply.request.value, leader}].links[reply.from];
+    link.replies = std::min(link.replies + 1, link.requests);
+    link.longestSilence = std::max(link.longestSilence, m_now - std::exchange(link.silentSince, m_now));
+    if (reply.kind != MessageKind::EntriesRejected || reply.term <= reply.request.value)
         return;
-    Warning& warning = m_reigns[{reply.request.value, leader}].warnings[reply.from];
-    if (warning.rounds == 0)
-        warning = {reply.term, reply.sent, m_n, 0, 0, m_now, m_now};
+    // A leader that steps down now may still repeat each unanswered request until it gets a reply. It may also have a
+    // queue of requests that it built while the follower was silent, and need as long again to send them.
+    Warning& warning = link.warning;
+    if (warning.rounds == 0) {
+        warning = {reply.term, reply.sent, m_n};
+        warning.excusedRounds = link.requests - link.replies;
+        warning.excusedUntil = m_now + link.longestSilence + longestWarning;
+    }
     if (reply.request.event > warning.latest) {
         warning.latest = m_n;
         warning.until = m_now;
@@ -269,8 +284,9 @@ void MessageCheck::appends(const AppendEntries& request, Packet& packet)
         shows(packet.from, request.term, packet.previous);
         for (const Position& end : packet.ends)
             shows(packet.from, request.term, end);
-        if (Node& node = m_nodes[packet.from];
-            request.term >= node.newestLeader && packet.ends.back() > node.holds.value) {
+        Node& node = m_nodes[packet.from];
+        absorb(node, packet); // it may have created them in a term in which it sent nothing
+        if (request.term >= node.newestLeader && packet.ends.back() > node.holds.value) {
             node.newestLeader = request.term;
             node.holds = {packet.ends.back(), m_n};
         }
@@ -364,10 +380,16 @@ void MessageCheck::answers(const NodeId& to, Packet& reply, Index match)
     const auto found = std::ranges::find(node.pending, reply.round, &Packet::round);
     if (found == node.pending.end()) {
         m_pairsReplies = m_pairsReplies && reply.round != 0;
+        // A repeated rejection may have been taken for the reply to a repeated request, and this is the true one.
+        if (const auto earlier = node.answered.find(reply.round); accepts && earlier != node.answered.end())
+            absorb(node, earlier->second);
         return;
     }
     const Packet request = std::move(*found);
     node.pending.erase(found);
+    node.answered.try_emplace(request.round, request);
+    if (node.answered.size() > maxAnswered)
+        node.answered.erase(node.answered.begin());
     node.handled = std::max(node.handled, request.delivered);
     reply.request = {request.term, request.sent};
     if (accepts) {

@@ -14,8 +14,9 @@ namespace raft::check {
 // Finds breaches of Figure 2 in the messages of another program (raftcore/trace/observe/messages.h).
 //
 // It assumes only this about time: a message was built at some point before it was sent, and a request was handled
-// at some point between its delivery and its reply. Handlers may overlap and finish in any order. So it keeps bounds
-// for each node, and reports a message only if no state within those bounds allows it.
+// at some point between its first delivery and its reply. Handlers may overlap and finish in any order, and a node may
+// repeat a request or a reply unchanged. So it keeps bounds for each node, and reports a message only if no state
+// within those bounds allows it.
 class MessageCheck {
 public:
     explicit MessageCheck(const trace::Header& header);
@@ -47,19 +48,28 @@ private:
         Proven<Term> floor{};         // the receiver's, at delivery
         Proven<Term> request{};       // the one that it answers
     };
-    struct
-        Warning { // replies that told a leader of a higher term, each to a request sent after the one before
+    // Replies that told a leader of a higher term, each to a request that was sent after the reply before.
+    struct Warning {
         Term term;
         std::uint64_t reply = 0, first = 0, latest = 0, rounds = 0;
-        Time since{}, until{};
+        std::uint64_t excusedRounds = 0;
+        Time excusedUntil{}, until{};
+    };
+    struct Link { // from a leader to one follower
+        std::uint64_t requests = 0, replies = 0;
+        Time silentSince{};
+        Duration longestSilence{};
+        Warning warning;
     };
     struct Node {
         Proven<Term> floor;            // its term is at least this
+        Term stated;                   // the highest term in its own messages
         Proven<Position> holds;        // its log is at least this up to date …
         Term newestLeader;             // … until it hears from a leader after this term
         std::map<Term, Index> mayHold; // it never had a later entry of that term, except from `pending`
         Index snapshot;
-        std::deque<Packet> pending; // a leader's requests, delivered and not answered
+        std::deque<Packet> pending;               // a leader's requests, delivered and not answered
+        std::map<std::uint64_t, Packet> answered; // the newest ones, by round
         std::map<std::pair<Term, NodeId>, Packet> asked;
         std::map<Term, Proven<NodeId>> votes;
         std::map<Term, std::uint64_t> candidacies;
@@ -73,12 +83,12 @@ private:
             Proven<Index> first, last;
         };
         std::map<Term, Span> log; // the entries of each term that the leader has shown
-        std::map<NodeId, Warning> warnings;
+        std::map<NodeId, Link> links;
     };
 
     void sent(const NodeId& from, const trace::PacketSent& packet);
     void delivered(const NodeId& to, Packet packet, bool isCopy);
-    void warns(const NodeId& leader, const Packet& reply);
+    void hears(const NodeId& leader, const Packet& reply);
     void grants(const NodeId& voter, const NodeId& candidate, Term term);
     void leads(const NodeId& leader, const NodeId& to, Term term);
     void appends(const AppendEntries& request, Packet& packet);

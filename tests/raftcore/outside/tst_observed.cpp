@@ -37,7 +37,7 @@ struct Wire {
 
     void record(const NodeId& id, EventBody body)
     {
-        const Event event{state.n + 1, Time(), id, std::move(body)};
+        const Event event{state.n + 1, now, id, std::move(body)};
         state.apply(event);
         checker.observe(event);
     }
@@ -89,6 +89,7 @@ struct Wire {
     }
 
     int base = 0;
+    Time now{};
     Header header;
     QStringList notices;
     Dialect dialect;
@@ -158,6 +159,40 @@ private Q_SLOTS:
         w.reply(w.vote(s1, s0, 2));
         w.append(s0, s2, 1, {0, 0}, {});
         QVERIFY(w.state.node(s0)->role == Role::Follower);
+        QCOMPARE(w.found(), "");
+    }
+
+    void aFormerLeaderMayFinishItsOldRequests()
+    {
+        enum Excuse : std::uint8_t { None, NamesNewTerm, HasUnansweredRequests, HasWaited };
+        for (const Excuse excuse : {None, NamesNewTerm, HasUnansweredRequests, HasWaited}) {
+            Wire w;
+            w.reply(w.vote(s0, s1, 1));
+            for (int count = excuse == HasUnansweredRequests ? 30 : 1; count > 0; --count)
+                w.append(s0, s1, 1, {0, 0}, {});
+            w.now += std::chrono::seconds(excuse == HasWaited ? 3 : 0);
+            const auto isRejected = [&w](int rounds) {
+                for (; rounds > 0; --rounds, w.now += std::chrono::milliseconds(100))
+                    w.reply(w.append(s0, s1, 1, {0, 0}, {}), {{"Term", 2}, {"Success", false}});
+            };
+            isRejected(1);
+            if (excuse == NamesNewTerm)
+                w.reply(w.vote(s2, s0, 2), {{"Term", 2}, {"VoteGranted", false}});
+            isRejected(30);
+            QCOMPARE(w.found(), excuse == None ? "led-despite-higher-term" : "");
+            isRejected(30);
+            QCOMPARE(w.found(), excuse == NamesNewTerm ? "" : "led-despite-higher-term");
+        }
+    }
+
+    void aLeaderHoldsEntriesOfATermInWhichItSentNothing()
+    {
+        Wire w;
+        w.reply(w.vote(s0, s1, 1));
+        w.reply(w.vote(s0, s1, 2, 1, 1));
+        w.reply(w.append(s0, s1, 2, {0, 0}, {1}));
+        w.reply(w.vote(s1, s2, 3, 1, 1));
+        w.reply(w.append(s1, s0, 3, {1, 1}, {3}));
         QCOMPARE(w.found(), "");
     }
 
