@@ -157,6 +157,9 @@ Message decodeMessage(std::string_view bytes, const NodeId& sender)
     case MsgHeartbeatResp:
         if (rejects)
             return EntriesRejected{term, index, fields.index(HintTag).next(), logTerm};
+        // A member answers a leader of an earlier term with an empty MsgAppResp. An acceptance names an entry.
+        if (type == MsgAppResp && index.isZero())
+            return EntriesRejected{term, {}, {}, {}};
         return EntriesAccepted{term, {}, index};
     case MsgSnap: {
         const Protobuf metadata = fields.part(SnapshotTag).part(MetadataTag);

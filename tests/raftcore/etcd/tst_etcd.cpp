@@ -60,6 +60,12 @@ public:
         return agreed;
     }
 
+    bool movesLeader(const NodeId& from, const NodeId& to) const
+    {
+        const QString id = statusOf(to).filter("\"MemberID\"").value(0).section(' ', -1);
+        return etcdctl(from, {"move-leader", QString::number(id.toULongLong(), 16)}).contains("transferred");
+    }
+
     // The result, or nothing if the outcome is unknown.
     std::string ask(const NodeId& node, const std::string& text) const
     {
@@ -106,13 +112,17 @@ private:
 
     QStringList statusOf(const NodeId& node) const
     {
+        return etcdctl(node, {"endpoint", "status", "-w", "fields"}).split('\n', Qt::SkipEmptyParts);
+    }
+
+    QString etcdctl(const NodeId& node, const QStringList& arguments) const
+    {
         const QStringList endpoints = m_notices.section('=', 1).section(' ', 0, 0).split(',');
-        QProcess etcdctl;
-        etcdctl.start(
-            "etcdctl",
-            {"--endpoints=" + endpoints.at(node.view().back() - '1'), "endpoint", "status", "-w", "fields"});
-        etcdctl.waitForFinished(patience);
-        return QString(etcdctl.readAll()).split('\n', Qt::SkipEmptyParts);
+        QProcess process;
+        process.start("etcdctl",
+                      QStringList{"--endpoints=" + endpoints.at(node.view().back() - '1')} + arguments);
+        process.waitForFinished(patience);
+        return process.readAll();
     }
 
     QString m_notices;
@@ -141,6 +151,30 @@ private Q_SLOTS:
             std::get<AppendEntries>(etcd::decodeMessage(receiver.next().value().message, NodeId("S1")));
         QVERIFY(append.term == Term(2) && append.prevLogIndex == Index(5) && append.prevLogTerm == Term(2));
         QVERIFY(append.entries.size() == 1 && append.leaderCommit == Index(5));
+    }
+
+    void anEmptyAppendResponseOnlyTellsATerm()
+    {
+        const auto decoded = [](const char* hex) {
+            return etcd::decodeMessage(QByteArray::fromHex(hex).toStdString(), NodeId("S1"));
+        };
+        const Message empty = decoded("0804 1002 1801 2003 2800 3000 5000");
+        QVERIFY(kindOf(empty) == MessageKind::EntriesRejected && termOf(empty) == Term(3));
+        QVERIFY(kindOf(decoded("0804 1002 1801 2003 2800 3005 5000")) == MessageKind::EntriesAccepted);
+        QVERIFY(kindOf(decoded("0809 1002 1801 2003 2800 3000 5000")) == MessageKind::EntriesAccepted);
+    }
+
+    // With this delay, the old leader's heartbeats reach its successor while that is a candidate.
+    void aMovedLeaderIsShown()
+    {
+        const Members members(3);
+        QVERIFY2(members.cluster, qPrintable(members.failure));
+        members.cluster->submit(command::Inflict{trace::fault::Delay{{}, {}, Duration(60'000), {}}});
+        const NodeId first = members.agreedLeader(), next(first == NodeId("S1") ? "S2" : "S1");
+        QVERIFY(!first.isEmpty());
+        QVERIFY(QTest::qWaitFor([&] { return members.movesLeader(first, next); }, patience));
+        QVERIFY(!members.agreedLeader(first).isEmpty());
+        QVERIFY(check::checkTrace(*members.cluster->trace()).holds());
     }
 
     void damagedStreamsAreSurvived()
