@@ -21,6 +21,19 @@ std::string_view categoryOf(const EventBody& body)
 
 } // namespace
 
+// Perfetto nests simultaneous slices and drops those beyond a depth of 512 (255 in older versions). So the rest of a
+// large burst moves to the next microsecond.
+Time ChromeTraceExporter::Stack::push(Time t)
+{
+    constexpr std::size_t maxDepth = 250;
+    if (t > time || depth == maxDepth) {
+        time = std::max(t, time + Duration(1));
+        depth = 0;
+    }
+    ++depth;
+    return time;
+}
+
 Result<> ChromeTraceExporter::begin(const Header& header, const ExportRange& range, std::ostream& out)
 {
     m_range = range;
@@ -89,12 +102,12 @@ void ChromeTraceExporter::enter(Process& process, std::string name, Time t)
     process.phase = Phase{std::move(name), t};
 }
 
-void ChromeTraceExporter::instant(const Event& event, std::uint64_t pid, std::uint64_t track)
+void ChromeTraceExporter::instant(const Event& event, std::uint64_t pid, std::uint64_t track, Stack& stack)
 {
     const std::string words = wordsOf(event.body);
     if (words.empty())
         return;
-    record(words, categoryOf(event.body), "i", pid, track, event.t).member("s", pid == world ? "g" : "t");
+    record(words, categoryOf(event.body), "i", pid, track, stack.push(event.t)).member("s", pid == world ? "g" : "t");
     m_line.open("args").member("n", event.n).close();
     put();
 }
@@ -105,7 +118,7 @@ Result<> ChromeTraceExporter::take(const Event& event)
     packet(event);
     if (event.node.isEmpty()) {
         if (m_range.holds(event.t) && !std::holds_alternative<Ended>(event.body))
-            instant(event, world, 0);
+            instant(event, world, 0, m_world);
     } else {
         node(event);
     }
@@ -149,11 +162,13 @@ void ChromeTraceExporter::node(const Event& event)
                        while (!process.writes.empty() && process.writes.begin()->first <= e.token) {
                            const Time since = process.writes.begin()->second;
                            if (isShown && since >= m_range.from) {
-                               const std::string name = "write " + std::to_string(process.writes.begin()->first.value());
-                               const std::uint64_t id = ++m_flow; // tokens begin anew with each start
-                               record(name, "disk", "b", process.pid, Disk, since).member("id", id);
+                               // Writes overlap, so they are async slices. Perfetto gives those a track for each name, and
+                               // puts the track into the process only if the id is local.
+                               const std::string id = std::to_string(++m_flow); // tokens begin anew with each start
+                               record("disk", "disk", "b", process.pid, Disk, since).open("id2").member("local", id).close();
+                               m_line.open("args").member("write", process.writes.begin()->first.value()).close();
                                put();
-                               record(name, "disk", "e", process.pid, Disk, event.t).member("id", id);
+                               record("disk", "disk", "e", process.pid, Disk, event.t).open("id2").member("local", id).close();
                                put();
                            }
                            process.writes.erase(process.writes.begin());
@@ -167,20 +182,21 @@ void ChromeTraceExporter::node(const Event& event)
                },
                event.body);
     if (isTold)
-        instant(event, process.pid, Decisions);
+        instant(event, process.pid, Decisions, process.decisions);
 }
 
-// A flow needs a slice at each of its ends: one of a microsecond where a packet leaves, and where it arrives.
+// A flow needs a slice at each of its ends: one of a microsecond where a packet leaves, and where it arrives. The slices
+// name the flow themselves, because Perfetto binds a separate flow event to the last slice of its microsecond.
 void ChromeTraceExporter::packet(const Event& event)
 {
     if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
         Sent flight{std::string(toString(kindOf(sent->msg))), wordsOf(sent->msg), ++m_flow};
         if (m_range.holds(event.t)) {
-            const std::uint64_t pid = processOf(event.node).pid;
-            record(flight.kind, "message", "X", pid, Messages, event.t).member("dur", std::uint64_t{1});
+            Process& process = processOf(event.node);
+            flight.shownAt = process.messages.push(event.t);
+            record(flight.kind, "message", "X", process.pid, Messages, flight.shownAt).member("dur", std::uint64_t{1});
+            m_line.member("bind_id", flight.flow).flag("flow_out", true);
             m_line.open("args").member("to", sent->to.view()).member("message", flight.words).member("n", event.n).close();
-            put();
-            record(flight.kind, "message", "s", pid, Messages, event.t).member("id", flight.flow);
             put();
         } else {
             flight.flow = 0;
@@ -200,20 +216,19 @@ void ChromeTraceExporter::arrives(const Event& event, PacketId id, std::optional
     const auto flight = m_flights.ended(id);
     if (!flight || event.node.isEmpty() || !m_range.holds(event.t))
         return;
-    const std::uint64_t pid = processOf(event.node).pid;
+    Process& process = processOf(event.node);
+    const Time t = process.messages.push(std::max(event.t, flight->data.shownAt));
     const std::string name = lost ? "lost: " + flight->data.kind : flight->data.kind;
     if (lost) {
-        record(name, "message", "i", pid, Messages, event.t).member("s", "t");
+        record(name, "message", "i", process.pid, Messages, t).member("s", "t");
         m_line.open("args").member("from", flight->from.view()).member("cause", toString(*lost)).close();
         put();
         return;
     }
-    record(name, "message", "X", pid, Messages, event.t).member("dur", std::uint64_t{1});
+    record(name, "message", "X", process.pid, Messages, t).member("dur", std::uint64_t{1});
+    if (flight->data.flow != 0) // otherwise it was sent before the part that is shown
+        m_line.member("bind_id", flight->data.flow).flag("flow_in", true);
     m_line.open("args").member("from", flight->from.view()).member("message", flight->data.words).member("n", event.n).close();
-    put();
-    if (flight->data.flow == 0)
-        return; // it was sent before the part that is shown
-    record(flight->data.kind, "message", "f", pid, Messages, event.t).member("bp", "e").member("id", flight->data.flow);
     put();
 }
 

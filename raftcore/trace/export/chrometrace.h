@@ -22,12 +22,18 @@ private:
         std::string name;
         Time since{};
     };
+    // The slices that begin in the same microsecond on one track.
+    struct Stack {
+        Time time{};
+        std::size_t depth = 0;
+        Time push(Time t); // returns when the slice begins
+    };
     struct Process {
         std::uint64_t pid = 0;
         std::optional<Phase> phase;
         Role role = Role::Follower; // outlasts a pause
         std::map<WriteToken, Time> writes;
-        bool isUp = false;
+        Stack decisions, messages;
     };
 
     Process& processOf(const NodeId& node);
@@ -39,17 +45,19 @@ private:
     void node(const Event& event);
     void packet(const Event& event);
     void arrives(const Event& event, PacketId id, std::optional<LossCause> lost);
-    void instant(const Event& event, std::uint64_t pid, std::uint64_t track);
+    void instant(const Event& event, std::uint64_t pid, std::uint64_t track, Stack& stack);
 
     ExportRange m_range;
     std::ostream* m_out = nullptr;
     JsonLine m_line;
     bool m_isFirst = true;
     Time m_last{};
+    Stack m_world;
     std::map<NodeId, Process> m_processes;
     struct Sent {
         std::string kind, words;
         std::uint64_t flow = 0;
+        Time shownAt{};
     };
     Flights<Sent> m_flights;
     std::uint64_t m_flow = 0;

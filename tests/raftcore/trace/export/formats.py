@@ -67,13 +67,13 @@ def check_shiviz(path):
 
 
 def check_chrome_trace(path):
-    """Trace Event Format: the phases that are used, with the members that each needs."""
+    """Trace Event Format: the phases that are used, with the members that each needs, and what Perfetto makes of them."""
     with open(path, encoding="utf-8") as file:
         document = json.load(file)
-    needs = {"M": {"args"}, "X": {"ts", "dur"}, "i": {"ts", "s"}, "C": {"ts", "args"}, "s": {"ts", "id", "cat"},
-             "f": {"ts", "id", "cat", "bp"}, "b": {"ts", "id", "cat"}, "e": {"ts", "id", "cat"}}
-    begun, slices, named, roles = {}, set(), set(), {}
-    counts = Counter()
+    needs = {"M": {"args"}, "X": {"ts", "dur"}, "i": {"ts", "s"}, "C": {"ts", "args"},
+             "b": {"ts", "id2", "cat"}, "e": {"ts", "id2", "cat"}}
+    begun, flows, named, roles = {}, {}, set(), {}
+    counts, depths = Counter(), Counter()
     for event in document["traceEvents"]:
         phase = event["ph"]
         counts[phase] += 1
@@ -83,9 +83,19 @@ def check_chrome_trace(path):
             named.add((event["pid"], event["tid"]))
             continue
         demand((event["pid"], event["tid"]) in named, "a track without a name", event)
+        if phase in "Xi":
+            place = (event["pid"], event["tid"], event["ts"])
+            depths[place] += 1
+            demand(depths[place] <= 255, "Perfetto drops a slice that is nested this deep", event)
         if phase == "X":
-            slices.add((event["pid"], event["tid"], event["ts"]))
-            if event["cat"] == "role":
+            if event.get("flow_out"):
+                demand(flows.setdefault(event["bind_id"], event) is event, "begins twice", event)
+            elif event.get("flow_in"):
+                sent = flows[event["bind_id"]]
+                demand(sent["ts"] <= event["ts"], "arrives before it leaves", event)
+                demand(sent["args"]["message"] == event["args"]["message"], "an arrow between two messages", event)
+                counts["arrows"] += 1
+            elif event["cat"] == "role":
                 demand(event["ts"] >= roles.get(event["pid"], 0), "roles overlap", event)
                 roles[event["pid"]] = event["ts"] + event["dur"]
         elif phase == "C":
@@ -93,14 +103,15 @@ def check_chrome_trace(path):
         elif phase == "i":
             demand(event["s"] in ("t", "p", "g"), event)
         else:
-            key = (event["cat"], event["id"], event["name"])
-            if phase in "sb":
+            # Perfetto has one track for each name, which is in the process if the id is local.
+            demand(event["name"] == "disk", "a track of its own", event)
+            key = (event["pid"], event["id2"]["local"])
+            if phase == "b":
                 demand(key not in begun, "begins twice", event)
                 begun[key] = event["ts"]
             else:
                 demand(key in begun and event["ts"] >= begun[key], "ends before it begins", event)
-            if phase in "sf":
-                demand((event["pid"], event["tid"], event["ts"]) in slices, "a flow without a slice", event)
+    demand(counts["arrows"] > 0, "no message has an arrow")
     return counts
 
 

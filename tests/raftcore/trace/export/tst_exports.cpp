@@ -190,6 +190,19 @@ private Q_SLOTS:
         }
     }
 
+    void simultaneousMessagesKeepTheirArrows()
+    {
+        TraceBuilder t({"S1", "S2"});
+        t.startAll();
+        for (std::uint64_t term = 1; term <= 600; ++term) {
+            t.exchange("S2", "S1", VoteRejected{Term(term), NodeId(), false});
+            t.add("S1", trace::Noted{"at the same time"});
+        }
+        const QString file = write("chrome-trace", EventsSource(t), {});
+        const Verdict verdict = judge(QStringLiteral("formats.py"), {"chrome-trace", file});
+        QVERIFY2(verdict.isFine && verdict.words.contains("arrows=600"), qPrintable(verdict.words));
+    }
+
     void everyFormatKeepsItsRules_data()
     {
         QTest::addColumn<QString>("format");
