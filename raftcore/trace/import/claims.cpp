@@ -15,14 +15,8 @@ bool givesRole(const Line& line)
     return line.meaning >= Meaning::Leader && line.meaning <= Meaning::Follower;
 }
 
-void forget(Line& line)
-{
-    line.term = line.mentionedTerm = Term();
-    line.meaning = Meaning::None;
-}
-
-// Weak evidence of a role counts only in a log that has no better.
-void keepBestEvidence(Run& run, Evidence best)
+// Weak evidence of a role counts only in a log that has no better, or if the tester confirms it.
+void keepBestEvidence(Run& run, Evidence best, Term contested)
 {
     std::set<std::pair<NodeId, Term>> leaders;
     for (const Line& line : run.lines) {
@@ -36,7 +30,9 @@ void keepBestEvidence(Run& run, Evidence best)
             std::swap(line.node, line.peer);
             line.meaning = Meaning::None;
         }
-        if (givesRole(line) && line.evidence < best)
+        const bool statesLeader = line.meaning == Meaning::Leader && line.evidence == Evidence::Status;
+        const bool isConfirmed = !contested.isZero() && line.term == contested && line.claimsToLead();
+        if (givesRole(line) && line.evidence < best && !isConfirmed)
             line.meaning = Meaning::None;
         const bool replicates = best == Evidence::Behavior && line.meaning == Meaning::Send
             && !line.isExported && std::holds_alternative<AppendEntries>(messageOf(line));
@@ -45,6 +41,7 @@ void keepBestEvidence(Run& run, Evidence best)
             line.meaning = Meaning::Leader;
             line.evidence = best;
         }
+        line.showsLeader = line.showsLeader || statesLeader;
     }
 }
 
@@ -62,7 +59,7 @@ void dropLeftovers(Run& run, Terms& earlier)
         if (continues && line.term.value() > highest.value() + 2 && !line.isElection()) {
             old = std::max(old, line.term);
             run.mayBeMixed = true;
-            forget(line);
+            line.forget();
         }
         hasElection = hasElection || line.meaning == Meaning::Leader;
         highest = std::max(highest, line.term);
@@ -84,12 +81,12 @@ void dropImpossibleTerms(Run& run)
         if (line->isElection())
             ceiling = line->term;
         else if (isTooHigh)
-            forget(*line);
+            line->forget();
     }
 }
 
-// The term that the node mentions next, if nothing suggests another election before that.
-Term nextTermOf(const Lines& lines, std::size_t election)
+// The node's next line with a term, if nothing suggests another election before that.
+const Line* nextWithTerm(const Lines& lines, std::size_t election)
 {
     for (std::size_t i = election + 1; i < std::min(lines.size(), election + 200); ++i) {
         const Line& line = lines[i];
@@ -98,9 +95,9 @@ Term nextTermOf(const Lines& lines, std::size_t election)
             || line.meaning == (isOwn ? Meaning::Follower : Meaning::Leader))
             break;
         if (isOwn && !line.term.isZero())
-            return line.term;
+            return &line;
     }
-    return {};
+    return nullptr;
 }
 
 // The nearest new term in a line that involves the winner, such as a request for its votes.
@@ -124,7 +121,8 @@ Term termAround(const Lines& lines, std::size_t election, Term newest)
 }
 
 // Gives elections and votes the terms that their lines leave out, and drops repeated or late claims.
-void inferTerms(Run& run)
+// The tester has found two leaders in the `contested` term, unless that is 0.
+void inferTerms(Run& run, Term contested)
 {
     struct Node {
         Term term;
@@ -162,22 +160,28 @@ void inferTerms(Run& run)
         }
         if (line.meaning == Meaning::Leader) {
             const bool isStated = !line.term.isZero();
+            const Line* later = isStated ? nullptr : nextWithTerm(run.lines, i);
             if (!isStated) {
                 // Some candidates print their term before they increment it.
-                const Term next = nextTermOf(run.lines, i);
+                const Term next = later != nullptr ? later->term : Term();
                 line.term =
                     node.isCurrent && node.term > newestTerm && next != node.term.next() ? node.term : next;
                 if (line.term.isZero())
                     line.term = termAround(run.lines, i, newestTerm);
+                if (line.term.isZero() && node.term == contested)
+                    line.term = contested;
             }
             const bool isTaken =
                 !line.term.isZero() && leaders.emplace(line.term, line.node).first->second != line.node;
-            if (!isStated && (isTaken || line.term < node.term))
+            // A guess that gives a term its second leader is probably wrong, unless another line agrees.
+            const bool isConfirmed = line.term == contested
+                || (later != nullptr && later->showsLeader && later->term == line.term);
+            if (!isStated && ((isTaken && !isConfirmed) || line.term < node.term))
                 line.term = Term();
             const bool isRepeated = node.leads
                 && (line.term.isZero() ? newest == line.node || node.announcesCampaigns || !line.isElection()
                                        : line.term == node.term);
-            if ((isStated && line.term < node.term) || (isTaken && !line.isElection())) {
+            if ((isStated && line.term < node.term) || (isTaken && !line.isElection() && !isConfirmed)) {
                 line.meaning = Meaning::None;
             } else if (isRepeated) {
                 line.meaning = Meaning::None;
@@ -258,11 +262,13 @@ bool isOneRun(const Run& run, const Line& first, const Line& second)
     return first.term > Term(3) || (!campaignsLater && &second - &first <= (overlaps ? 30 : isSoon ? 4 : 0));
 }
 
-void judgeRivals(Run& run, const Log& log)
+// `verdict` is the tester's line about a term with two leaders, if there is one.
+void judgeRivals(Run& run, const Log& log, const Line* verdict)
 {
+    const Term contested = verdict != nullptr ? termWithRivals(*verdict) : Term();
     auto circle = acquaintances(run);
     const auto provesViolation = [&](const Line& first, const Line& second) {
-        if (first.isExported && second.isExported)
+        if ((first.isExported && second.isExported) || first.term == contested)
             return true;
         const bool bothHavePeers = circle.contains(first.node) && circle.contains(second.node);
         const bool isOneCluster = bothHavePeers
@@ -278,9 +284,11 @@ void judgeRivals(Run& run, const Log& log)
         return path.substr(path.rfind('/') + 1).append(":").append(std::to_string(line.source.line));
     };
     std::map<Term, const Line*> leaders;
+    bool showsRivals = false;
     for (const std::size_t election : run.elections) {
         Line& line = run.lines[election];
         const Line& first = *leaders.emplace(line.term, &line).first->second;
+        showsRivals = showsRivals || (line.term == contested && first.node != line.node);
         if (line.term.isZero() || first.node == line.node || provesViolation(first, line))
             continue;
         line.isDisputed = true;
@@ -292,6 +300,14 @@ void judgeRivals(Run& run, const Log& log)
                                      "because the lines may be ambiguous or come from different clusters.")
                     .arg(place(first), place(line), line.term.value()));
         }
+    }
+    if (verdict != nullptr && !showsRivals) {
+        run.warnings.insert(
+            run.warnings.begin(),
+            files::ErrorText::tr(
+                "%1: the tester found two leaders in term %2, but the log does not show both. "
+                "Print the node and its term when it becomes leader.")
+                .arg(place(*verdict), contested.value()));
     }
 }
 
@@ -308,13 +324,16 @@ void settleClaims(Log& log)
     }
     Terms earlier;
     for (Run& run : log.runs) {
-        keepBestEvidence(run, best);
+        const auto verdict =
+            std::ranges::find_if(run.lines, [](const Line& line) { return !termWithRivals(line).isZero(); });
+        const Term contested = verdict != run.lines.end() ? termWithRivals(*verdict) : Term();
+        keepBestEvidence(run, best, contested);
         dropLeftovers(run, earlier);
         dropImpossibleTerms(run);
-        inferTerms(run);
+        inferTerms(run, contested);
         dropImpossibleTerms(run); // more elections have terms now
         dateVotes(run);
-        judgeRivals(run, log);
+        judgeRivals(run, log, contested.isZero() ? nullptr : &*verdict);
     }
 }
 

@@ -51,6 +51,37 @@ void giveToOnlyWriter(Lines& lines)
 
 } // namespace
 
+// Panics, timeouts and the race detector print stacks, whose frames name functions such as becomeLeader.
+void readStackTraces(Lines& lines)
+{
+    // "\t/lab/raft.go:88 +0x1d". Inlined calls have no offset.
+    static const auto location = expression(R"((?:^\s*\S+\.(?:go|s):\d+\s*$|[\w\]] ?\+0x[\da-f]+\b))");
+    // Other output may come between a frame and its location, so the usual forms are recognized alone:
+    // "lab/raft.(*Raft).becomeLeader(0xc0001a, ...)", "created by lab/raft.Make" and "goroutine 7 [running]:".
+    static const auto frame = expression(
+        R"((?:\.\(\*\w+(?:\[\.\.\.\])?\)\.[\w.-]+\((?:0x[\da-f]+|[{}, ?._])*\)|\w\.\w+\(\{?0x(?:0x|[\da-f{}, ?._])*\)|)"
+        R"(\bcreated by \S+\.\S+(?: in goroutine \d+)?|\bgoroutine \d+ (?:\w+=\S+ )*\[[^\]]+\]:|)"
+        R"((?:\bat 0x[\da-f]+ by (?:main )?goroutine(?: \d+)?|\bGoroutine \d+ \(\w+\) created at):)\s*$)");
+    static const auto call = expression(R"(^\s*\S+\.\S+\((?:\.\.\.)?\)\s*$)"); // "main.becomeLeader()"
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        Line& line = lines[i];
+        if (!mentions(line, "0x") && !mentions(line, ".go:") && !mentions(line, ".(*")
+            && !mentions(line, "oroutine ") && !mentions(line, "created by "))
+            continue;
+        const QString text = searchedPart(line.text);
+        const bool isLocation = text.contains(location);
+        line.isInterpreted = isLocation || text.contains(frame);
+        if (isLocation && i > 0 && searchedPart(lines[i - 1].text).contains(call))
+            lines[i - 1].isInterpreted = true;
+    }
+}
+
+Term termWithRivals(const Line& line)
+{
+    static const auto verdict = expression(R"(\bterm (\d+) has \d+ \(>1\) leaders)");
+    return mentions(line, "(>1)") ? termFrom(verdict.match(searchedPart(line.text)).captured(1)) : Term();
+}
+
 void readTestLines(Lines& lines)
 {
     static const std::vector<Phrase> phrases{
@@ -70,6 +101,7 @@ void readTestLines(Lines& lines)
     };
     const bool hasTitles = std::any_of(lines.begin(), lines.end(), isTitle);
     for (Line& line : lines) {
+        line.isInterpreted = line.isInterpreted || !termWithRivals(line).isZero(); // no node wrote it
         if (hasTitles && line.words.starts_with("Test") && !isTitle(line))
             continue;
         const QString text = searchedPart(std::string_view(line.words).substr(0, 200));

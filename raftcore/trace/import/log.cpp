@@ -99,6 +99,8 @@ private:
                 Line& line = lines.emplace_back();
                 line.text = bytes.isValidUtf8() ? onOneLine(kept)
                                                 : onOneLine(QString::fromLatin1(bytes).toStdString());
+                if (std::ranges::any_of(kept, [](char c) { return static_cast<unsigned char>(c) >= 0x80U; }))
+                    line.text = withPlainSpaces(QString::fromStdString(line.text)).toStdString();
                 line.source = source;
                 return Ok{};
             });
@@ -132,6 +134,7 @@ private:
             format = "hashicorp";
         bool hasTicks = false;
         for (Lines& lines : files) {
+            readStackTraces(lines);
             hasTicks = readTimes(lines) || hasTicks;
             readTestLines(lines);
             if (const auto applied = applyPatterns(lines, m_options, m_names); !applied)
@@ -269,6 +272,13 @@ QRegularExpression expression(const std::string& pattern)
 QString searchedPart(std::string_view text)
 {
     return QString::fromUtf8(QByteArrayView(leadingBytes(text, limit::logLineSearchedBytes)));
+}
+
+QString withPlainSpaces(QString text)
+{
+    std::ranges::replace_if(
+        text, [](QChar c) { return c.category() == QChar::Separator_Space; }, QChar(u' '));
+    return text;
 }
 
 Term termFrom(const QString& digits)

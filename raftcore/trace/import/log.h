@@ -52,6 +52,7 @@ struct Line {
     Evidence evidence = Evidence::Change;
     bool isInterpreted = false; // later readers leave it alone
     bool showsLeader = false;   // besides its meaning, the line gives its writer as the leader
+    bool isInTermZero = false;  // it says so, whereas a `term` of 0 is only unknown
     bool isExported = false;    // worded as in our own exports
     bool isHearsay = false;     // written by another node than `node`
     bool isDisputed = false;    // another node leads the same term, but the log proves no violation
@@ -60,6 +61,13 @@ struct Line {
 
     bool isUnderstood() const { return meaning != Meaning::None || !term.isZero(); }
     bool isElection() const { return meaning == Meaning::Leader && evidence >= Evidence::Change; }
+    bool claimsToLead() const { return meaning == Meaning::Leader || showsLeader; }
+    void forget() // it stays in the run as a note
+    {
+        term = mentionedTerm = Term();
+        meaning = Meaning::None;
+        showsLeader = false;
+    }
 };
 
 struct Transmission { // positions in Run::lines

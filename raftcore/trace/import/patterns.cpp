@@ -49,7 +49,7 @@ QString expandPlaceholders(const QString& text)
 
 Result<Pattern> compilePattern(const std::string& source)
 {
-    const QString whole = QString::fromStdString(source);
+    const QString whole = withPlainSpaces(QString::fromStdString(source));
     const QString name = whole.section(u':', 0, 0).trimmed().toLower(),
                   text = whole.section(u':', 1).trimmed();
     std::optional<Meaning> meaning;

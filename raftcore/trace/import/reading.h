@@ -27,6 +27,7 @@ private:
 
 QRegularExpression expression(const std::string& pattern);
 QString searchedPart(std::string_view text);
+QString withPlainSpaces(QString text); // no-break spaces and other wide or narrow ones become blanks
 Term termFrom(const QString& digits);
 Meaning roleNamed(const QString& word);
 Error tooManyNodes(const std::string& path);
@@ -34,9 +35,11 @@ Error tooManyNodes(const std::string& path);
 bool isShiviz(const Lines& lines);
 Result<std::vector<Run>> readShiviz(const Lines& lines, Log& log);
 
+void readStackTraces(Lines& lines);
 // Sets `time` and `words`. Returns whether the clock is that of dslogs.
 bool readTimes(Lines& lines);
 void readTestLines(Lines& lines);
+Term termWithRivals(const Line& line); // if it is the labs' "term 4 has 2 (>1) leaders"; otherwise 0
 Result<Ok> applyPatterns(Lines& lines, const Options& options, HostNames& names);
 bool isEtcd(const Lines& lines);
 bool isHashicorp(const Lines& lines);

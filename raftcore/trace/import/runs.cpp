@@ -2,6 +2,8 @@
 // Finds where one cluster's lines end and the next one's begin.
 #include "raftcore/trace/import/reading.h"
 
+#include <span>
+
 namespace raft::trace::logs {
 
 namespace {
@@ -208,6 +210,94 @@ void splitByTerms(Run& run, std::vector<Run>& runs)
     splitAt(run, starts, runs);
 }
 
+// The state of a cluster whose nodes may be about to return to term 0.
+struct Before {
+    std::map<NodeId, Term> terms;
+    std::map<Term, NodeId> leaders;
+
+    bool hasLed(const Line& line) const
+    {
+        const auto leader = leaders.find(line.term);
+        return leader != leaders.end() && leader->second == line.node;
+    }
+};
+
+// Nodes that restart also print term 0 before they read their disks, but then they go on where they were.
+bool beginsCluster(const Lines& lines, std::size_t start, const Before& before)
+{
+    constexpr std::size_t maxStartLines = 100, maxLines = 1'000, smallestCluster = 3;
+    std::set<NodeId> started;
+    for (std::size_t i = start; i < std::min(lines.size(), start + maxStartLines); ++i) {
+        if (lines[i].isInTermZero)
+            started.insert(lines[i].node);
+    }
+    if (started.size() < std::clamp<std::size_t>(before.terms.size(), 2, smallestCluster))
+        return false;
+    const Term lastLed = before.leaders.empty() ? Term() : before.leaders.rbegin()->first;
+    std::set<NodeId> notLeading;
+    for (std::size_t i = start; i < std::min(lines.size(), start + maxLines); ++i) {
+        const Line& line = lines[i];
+        const bool campaigns = line.meaning == Meaning::Candidate;
+        if (campaigns || line.meaning == Meaning::Follower)
+            notLeading.insert(line.node);
+        if (line.term.isZero())
+            continue;
+        const auto old = before.terms.find(line.node);
+        if (campaigns && line.term <= lastLed && old != before.terms.end() && line.term <= old->second
+            && started.contains(line.node))
+            return true;
+        if (line.claimsToLead() && (!before.hasLed(line) || notLeading.contains(line.node)))
+            return line.term <= lastLed;
+    }
+    return false;
+}
+
+// The old nodes print for a moment longer. Such a line has an old term that does not fit the new cluster's first leader.
+void forgetLeftovers(Lines& lines, std::size_t start, const Before& before)
+{
+    constexpr std::size_t maxLines = 200;
+    const auto isAsBefore = [&](const Line& line) {
+        const auto old = before.terms.find(line.node);
+        return old != before.terms.end() && line.term == old->second && !line.isElection()
+            && (!line.claimsToLead() || before.hasLed(line));
+    };
+    const std::span part = std::span(lines).subspan(start, std::min(maxLines, lines.size() - start));
+    const auto first = std::ranges::find_if(part, [&](const Line& line) {
+        return line.claimsToLead() && !line.term.isZero() && !isAsBefore(line);
+    });
+    for (auto line = part.begin(); first != part.end() && line != first; ++line) {
+        const bool isRival = line->term == first->term && line->claimsToLead() && line->node != first->node;
+        if (isAsBefore(*line) && (line->term > first->term || isRival))
+            line->forget();
+    }
+}
+
+// Without a test's title, a new cluster shows when the nodes return to term 0.
+void splitByTermZero(Run& run, std::vector<Run>& runs)
+{
+    std::vector<std::size_t> starts;
+    std::optional<std::size_t> firstZero; // since the last line with a higher term
+    Before before;
+    const bool hasTitle = std::ranges::count(run.lines, Meaning::RunStart, &Line::meaning) > 0;
+    for (std::size_t i = 0; i < run.lines.size() && !hasTitle; ++i) {
+        const Line& line = run.lines[i];
+        if (line.isInTermZero) {
+            const std::size_t start = firstZero.value_or(i);
+            firstZero = start;
+            if (!before.terms[line.node].isZero() && beginsCluster(run.lines, start, before)) {
+                starts.push_back(start);
+                forgetLeftovers(run.lines, start, std::exchange(before, {}));
+            }
+        } else if (!line.term.isZero() && !line.isHearsay) {
+            firstZero.reset();
+            before.terms[line.node] = line.term;
+            if (line.claimsToLead())
+                before.leaders.emplace(line.term, line.node);
+        }
+    }
+    splitAt(run, starts, runs);
+}
+
 void sortByTime(Lines& lines)
 {
     std::optional<Time> last;
@@ -236,7 +326,7 @@ std::vector<Run> splitRuns(std::vector<Lines> files)
     }
     sortByTime(merged.lines);
     runs.push_back(std::move(merged));
-    for (const auto split : {splitByGroup, splitByTerms}) {
+    for (const auto split : {splitByGroup, splitByTermZero, splitByTerms}) {
         for (Run& run : std::exchange(runs, {})) {
             if (run.mayBeMixed)
                 sortByTime(run.lines);

@@ -289,6 +289,7 @@ private:
         const std::int64_t term = termOf(each);
         if (term >= 0)
             line.term = Term(static_cast<std::uint64_t>(term + (form.printsOldTerm ? 1 : 0)));
+        line.isInTermZero = term == 0;
         const std::int64_t peer = each.at(sentence.peer);
         line.peer = nodeNumbered(peer);
         if (line.peer.isEmpty() && peer >= 0 && m_numbered.size() == 1) // the others have their own files

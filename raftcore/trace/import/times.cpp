@@ -84,12 +84,14 @@ bool readTimes(Lines& lines)
     std::array<std::size_t, ClockKinds> counts{};
     for (Line& line : lines) {
         line.words = line.text;
-        ++counts[stamps.emplace_back(takeStamp(line.words)).kind];
+        // The frames of a lab's stack trace begin with "6.5840/", which is no time.
+        ++counts[stamps.emplace_back(line.isInterpreted ? Stamp() : takeStamp(line.words)).kind];
         line.words.erase(0, line.words.find_first_not_of(' ', line.words.starts_with("[]") ? 2 : 0));
     }
     // Different clocks cannot be compared, so only the most common one counts.
     counts[NoClock] = 0;
-    if (counts[Elapsed] * 5 < lines.size()) // probably timeouts
+    if (counts[Elapsed] * 5 < static_cast<std::size_t>(
+            std::ranges::count(lines, false, &Line::isInterpreted))) // probably timeouts
         counts[Elapsed] = 0;
     const auto clock = std::max_element(counts.begin(), counts.end()) - counts.begin();
     Time days{}, last{};

@@ -205,6 +205,33 @@ private Q_SLOTS:
             "node 2 wins the election for term 4 with 3 votes\n--- FAIL: TestA",
             "S1:leader@4 S2:leader@4 VIOLATION");
 
+        const QByteArray guessed = "[1]: term=4, asks for votes\n[2]: term=4, asks for votes\n"
+                                   "[1]: becomes leader\n[2]: becomes leader\n";
+        for (const char* verdict : {"    config.go:9: term 4 has 2 (>1) leaders\n--- FAIL: TestA (1s)",
+                                    "--- FAIL: TestA (1s)\n    config.go:9: term 4 has 2 (>1) leaders",
+                                    "Fatal: term 4 has 2 (>1) leaders"})
+            row(verdict, guessed + verdict, "S1:leader@4 S2:leader@4 VIOLATION");
+        row("the tester confirms a status",
+            "S1 becomes leader in term 4\nS2 term 4 role Leader\nFatal: term 4 has 2 (>1) leaders",
+            "S1:leader@4 S2:leader@4 VIOLATION");
+
+        const QByteArray zeros = "id 0 term 0 role Follower\nid 1 term 0 role Follower\n",
+                         old = zeros + "id 1 term 1 role Leader\n";
+        row("terms return to 0", old + zeros + "id 0 term 1 role Leader", "S1:leader@1 | S0:leader@1");
+        row("the same node wins again", old + old, "S1:leader@1 | S1:leader@1");
+        row("the old leader still prints", old + old + "id 0 term 1 role Leader",
+            "S1:leader@1 | S0:leader@1");
+        row("leftovers of a later term",
+            zeros + "id 1 term 2 role Leader\nid 0 term 2 role Follower\n" + zeros
+                + "id 0 term 2 role Follower\nid 1 term 2 role Leader\nid 0 term 1 role Leader",
+            "S1:leader@2 | S0:leader@1");
+        row("all nodes restart from their disks",
+            old + zeros + "id 1 term 1 role Follower\nid 0 term 2 role Leader",
+            "S1:leader@1 S1:follower@1 S0:leader@2");
+        row("one node restarts",
+            old + "id 0 term 1 role Follower\nid 0 term 0 role Follower\nid 1 term 1 role Leader",
+            "S1:leader@1");
+
         row("a file per node",
             "10:00:01.5 became leader, term 1\n10:00:03.5 became follower, term 2\f10:00:02.5 became leader, "
             "term 2",
@@ -247,6 +274,52 @@ private Q_SLOTS:
         QFETCH(QByteArray, text);
         QFETCH(QString, expected);
         QCOMPARE(story(text), expected);
+    }
+
+    void rivalsWithoutProofGetAWarning()
+    {
+        const auto warningFor = [](const QByteArray& text) {
+            const auto log = logOf(text);
+            return log->runs.front().warnings.empty() ? std::string() : log->runs.front().warnings.front();
+        };
+        const QByteArray guessed = "S1 becomes leader in term 4\nS2 waits in term 4\nS2 becomes leader\n";
+        QCOMPARE(warningFor(guessed), "");
+        QVERIFY(warningFor(guessed + "S2 reports term 4, role Leader").starts_with("n0.log:1 and n0.log:3 "));
+        QVERIFY(warningFor("S1 becomes leader in term 4\nFatal: term 4 has 2 (>1) leaders")
+                    .starts_with("n0.log:2: the tester found two leaders in term 4"));
+    }
+
+    void aStackTraceSaysNothing()
+    {
+        for (const char* stack :
+             {"panic: oops\n\ngoroutine 7 [running]:\n6.5840/raft1.(*Raft).becomeLeader(0xc0001a2000, 0x2)\n"
+              "\t/home/s2/src/raft1/raft.go:88 +0x1d\ncreated by 6.5840/raft1.(*Raft).startElection in "
+              "goroutine 2\n",
+              "goroutine 2 [chan send, 2 minutes]:\nraft2.becomeLeader(...)\n\t/lab2/raft.go:3\n",
+              "raft.(*Node2).convertToLeader({0x1?, 0x2})\nnode2/raft.startElection.func1(0x2)\n",
+              "WARNING: DATA RACE\nWrite at 0x00c0001 by goroutine 2:\n  lab2.becomeLeader()\n"
+              "      /lab/raft.go:2 +0x44\n  s2/raft.(*Raft).becomeCandidate()\n"}) {
+            const QByteArray text = "10:00:01.5 S1 becomes leader in term 1\n" + QByteArray(stack).repeated(3)
+                + "10:00:01.75 S1 waits in term 1";
+            QCOMPARE(story(text), "S1:leader@1");
+            const auto log = logOf(text);
+            QCOMPARE(log->runs.front().nodes.size(), 1U);
+            QCOMPARE(log->runs.front().lines.back().time->count(), 250'000);
+        }
+    }
+
+    void everyKindOfSpaceIsASpace()
+    {
+        for (const char* space : {"\u00a0", "\u202f", "\u2003", "\u3000", "\xa0"}) {
+            const auto spaced = [space](QByteArray text) { return text.replace(' ', space); };
+            QCOMPARE(story(spaced("Test (3A): a ...\n000100 LEAD S1 becomes leader in T1\n"
+                                  "Test (3A): b ...\n000200 LEAD S2 becomes leader in T1")),
+                     "S1:leader@1 | S2:leader@1");
+            QCOMPARE(story(spaced("raft2024/03/05 10:00:01 INFO: 8e9e05c52164694d became leader at term 7")),
+                     "8e9e05:leader@7");
+            QCOMPARE(story(spaced("oak reigns in 3"), {{}, {"leader: {node} reigns\u00a0in {term}"}}),
+                     "oak:leader@3");
+        }
     }
 
     void everySavedFormIsDetected()
