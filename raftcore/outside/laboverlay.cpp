@@ -81,18 +81,54 @@ void hookTests(const QString& directory, Sources& overlay)
     }
 }
 
+// The path of labrpc with its quotation marks, or nothing if this file does not import it.
+QString labrpcImportIn(const QString& source)
+{
+    return linePattern(QStringLiteral(R"(^(?:import)?\s*("[^"\n]*labrpc"))")).match(source).captured(1);
+}
+
+// Since 2026, the tester starts each server from a program that make has built, which may be older than the code.
+// The shim builds it anew (resources/tap/server.go).
+void hookServers(const QString& directory, Sources& overlay)
+{
+    const Sources sources = sourcesIn(directory);
+    const QString start = QStringLiteral("exec.Command(");
+    QString labrpc;
+    for (const auto& [path, source] : sources)
+        labrpc = labrpc.isEmpty() ? labrpcImportIn(source) : labrpc;
+    for (const auto& [path, source] : sources) {
+        if (labrpc.isEmpty() || !source.contains(start))
+            continue;
+        overlay.try_emplace(path, source)
+            .first->second.replace(start, QStringLiteral("raftariumTap.TapServer(exec.Command)("))
+            .replace(linePattern(QStringLiteral(R"(^\x{FEFF}?package \w+\K)")),
+                     QStringLiteral("; import raftariumTap ") + labrpc);
+    }
+}
+
+// Annotations go to a running test. In play mode there is none, and they would follow a nil pointer.
+void muteAnnotations(const QString& directory, Sources& overlay)
+{
+    // The head of a function such as "func Annotate(tag string, details interface{}) {".
+    static const QRegularExpression head =
+        linePattern(QStringLiteral(R"(^(func \w*Annotat\w*\((?:(?:interface|struct)\s*\{\s*\}|[^{])*+\{))"));
+    for (const auto& [path, source] : sourcesIn(directory)) {
+        if (source.contains(head))
+            overlay.try_emplace(path, source)
+                .first->second.replace(head, QStringLiteral(R"(\1 defer func() { _ = recover() }();)"));
+    }
+}
+
 Result<Ok> addPlayTest(const QDir& directory, std::size_t nodes, Sources& overlay)
 {
     for (const auto& [path, source] : sourcesIn(directory.path())) {
         if (!source.contains(u"\nfunc Make("))
             continue;
         const QString package = linePattern(QStringLiteral(R"(^package \w+)")).match(source).captured();
-        const QString labrpc =
-            linePattern(QStringLiteral(R"(^(?:import)?\s*("[^"\n]*labrpc"))")).match(source).captured(1);
         overlay[directory.filePath(QStringLiteral("raftarium_play_test.go"))] =
             QStringLiteral("%1\nimport %2\nimport \"testing\"\nfunc TestRaftariumPlay(*testing.T) { "
                            "labrpc.TapPlay(%3, Make) }\n")
-                .arg(package, labrpc, QString::number(nodes));
+                .arg(package, labrpcImportIn(source), QString::number(nodes));
         return Ok{};
     }
     return Error{
@@ -124,6 +160,29 @@ Result<Ok> writeOverlay(const Sources& overlay, const QString& path)
                             QJsonDocument(QJsonObject{{QStringLiteral("Replace"), replacements}}).toJson());
 }
 
+// A variable hides the value that "go env -w" saved under its name, so we must carry that value over.
+QString goSetting(const QProcessEnvironment& environment, const QString& name)
+{
+    QString value = environment.value(name);
+    QString path = environment.value(QStringLiteral("GOENV"));
+    if (!value.isEmpty() || path == u"off")
+        return value;
+    if (path.isEmpty()) {
+        const QString configuration = environment.value(QStringLiteral("XDG_CONFIG_HOME"));
+        path = configuration.isEmpty()
+            ? environment.value(QStringLiteral("HOME")) + QStringLiteral("/.config")
+            : configuration;
+        path += QStringLiteral("/go/env");
+    }
+    QFile file(path);
+    const QString saved = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    for (const QString& line : saved.split(u'\n')) {
+        if (line.startsWith(name + u'='))
+            value = line.mid(name.size() + 1).trimmed();
+    }
+    return value;
+}
+
 // Labs up to 2020 have no go.mod. They import either "labrpc" from the GOPATH, or "../labrpc".
 void useOldLayout(const QDir& source, QProcessEnvironment& environment)
 {
@@ -132,8 +191,8 @@ void useOldLayout(const QDir& source, QProcessEnvironment& environment)
         if (!text.contains(linePattern(QStringLiteral(R"(^(import)?\s*"labrpc")"))))
             continue;
         const QString name = QStringLiteral("GOPATH"), root = QFileInfo(source.path()).path();
-        environment.insert(name,
-                           environment.value(name).isEmpty() ? root : root + u':' + environment.value(name));
+        const QString others = goSetting(environment, name);
+        environment.insert(name, others.isEmpty() ? root : root + u':' + others);
         return;
     }
 }
@@ -160,6 +219,11 @@ Result<Child::Setup> overlayLab(const Options& options, const QString& scratch)
     for (const QFileInfo& sibling : source.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         if (sibling.filePath() != labrpc.path())
             hookTests(sibling.filePath(), overlay);
+        if (!sibling.fileName().startsWith(u"tester"))
+            continue;
+        hookServers(sibling.filePath(), overlay);
+        if (options.play)
+            muteAnnotations(sibling.filePath(), overlay);
     }
 
     Child::Setup setup;
@@ -177,7 +241,8 @@ Result<Child::Setup> overlayLab(const Options& options, const QString& scratch)
     // GOFLAGS also reaches Go through make or a script. Cached tests would not run, and vet cannot read overlays.
     const QString flags = QStringLiteral("GOFLAGS");
     setup.environment.insert(
-        flags, setup.environment.value(flags) + QStringLiteral(" -overlay=%1 -count=1 -vet=off").arg(file));
+        flags,
+        QStringLiteral("-count=1 %1 -overlay=%2 -vet=off").arg(goSetting(setup.environment, flags), file));
     setup.environment.insert(QStringLiteral("GOTMPDIR"), scratch);
     setup.environment.insert(QStringLiteral("PWD"), directory.path()); // Go prefers it to the real path
     if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()
