@@ -5,6 +5,8 @@
 #include "app/support/tr.h"
 #include "raftcore/outside/dialect.h"
 
+#include <QRegularExpression>
+
 namespace app {
 
 namespace {
@@ -50,6 +52,20 @@ QString misplacedOption(const QCommandLineParser& parser, raft::outside::Kind ki
     return {};
 }
 
+// With a configuration file, etcd ignores all flags, including those that keep it on loopback and in our directory.
+QString etcdConfigFile(const raft::outside::Options& options)
+{
+    // "--config-file x.yml", "-config-file=x.yml" and "env ETCD_CONFIG_FILE=x.yml etcd", also inside "sh -c".
+    static const QRegularExpression spelling(
+        QStringLiteral(R"((?<![\w/.-])(?:--?config-file(?![\w-])|ETCD_CONFIG_FILE(?==)))"));
+    const QRegularExpressionMatch found = spelling.match(options.command.join(u' '));
+    if (options.kind != raft::outside::Kind::Etcd || !found.hasMatch())
+        return {};
+    return Tr::tr("%1 cannot be used, because etcd would ignore the loopback addresses and data directories "
+                  "that Raftarium gives it. Pass the settings as flags.")
+        .arg(found.captured());
+}
+
 } // namespace
 
 OptionGroup outsideOptions(std::optional<raft::outside::Kind> only)
@@ -72,6 +88,9 @@ OptionGroup outsideOptions(std::optional<raft::outside::Kind> only)
         group.more.push_back({QStringLiteral("requests"), QStringLiteral("N"),
                               Tr::tr("Random client requests per second, or 0 for none."),
                               QStringLiteral("5")});
+        group.more.push_back({QStringLiteral("first-node"), QStringLiteral("N"),
+                              Tr::tr("Name the nodes from n1, or with 0 from n0, as Maelstrom does."),
+                              QStringLiteral("1")});
     }
     if (only != Etcd)
         group.more.push_back({QStringLiteral("field"), QStringLiteral("YOURS=NAME"),
@@ -90,6 +109,8 @@ raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft
     options.attempts = options.untilFailure ? usualRuns : 1;
     for (const QString& problem :
          {misplacedOption(parser, options.kind), readFieldNames(parser, options.fields),
+          etcdConfigFile(options),
+          readBounded(parser, QStringLiteral("first-node"), {0, 1}, options.firstNode),
           readBounded(parser, QStringLiteral("max-runs"), {1, 1'000'000}, options.attempts),
           readBounded(parser, QStringLiteral("requests"), {0, 1'000}, options.requestsPerSecond)}) {
         if (!problem.isEmpty())

@@ -71,13 +71,24 @@ QString jsonText(const QJsonValue& value)
         QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact).mid(1).chopped(1));
 }
 
-QString keyValueCommand(const QJsonValue& value)
+int Dialect::keyNumber(const QString& key)
+{
+    constexpr int firstNamed = 1'000'000'000;
+    if (const int number = key.toInt(); number >= 0 && number < firstNamed && QString::number(number) == key)
+        return number;
+    const int number = m_keyNumbers.value(key, firstNamed + static_cast<int>(m_keyNumbers.size()));
+    m_keyNumbers.insert(key, number);
+    m_keyNames.insert(number, key);
+    return number;
+}
+
+QString Dialect::keyValueCommand(const QJsonValue& value) const
 {
     const QJsonValue body = value[u"body"].isObject() ? value[u"body"] : value;
     const QString type = body[u"type"].toString();
     if (body[u"key"].isUndefined())
         return {};
-    const QString key = jsonText(body[u"key"]);
+    const QString key = m_keyNames.value(body[u"key"].toInt(), jsonText(body[u"key"]));
     if (type == u"write")
         return QStringLiteral("set %1 %2").arg(key, jsonText(body[u"value"]));
     if (type == u"cas")
@@ -193,14 +204,21 @@ Message Dialect::checked(Message message, const Fields& fields, const QString& t
     const QString text = (type + u' ' + jsonText(body)).left(longestText);
     if (m_noticed.size() < mostNotices && !m_noticed.contains(type)) {
         m_noticed.insert(type);
-        m_notice(
-            *fields.unclear() == 0
-                ? OutsideText::tr("A message was not recognized, so fewer properties are judged. You can "
-                                  "name it with --field, as in --field Sync=AppendEntries. The message: %1")
-                      .arg(text)
-                : OutsideText::tr("The field %1 is missing or unclear in a message, so fewer properties are "
-                                  "judged. If it has another name, use --field NAME=%1. The message: %2")
-                      .arg(QLatin1String(fields.unclear()), text));
+        if (*fields.unclear() != 0)
+            m_notice(
+                OutsideText::tr("The field %1 is missing or unclear in a message, so fewer properties are "
+                                "judged. If it has another name, use --field NAME=%1. The message: %2")
+                    .arg(QLatin1String(fields.unclear()), text));
+        else if (type.isEmpty())
+            m_notice(
+                OutsideText::tr("Raftarium delivers a message without a “type”, but cannot read it, so it "
+                                "skips some checks. The message: %1")
+                    .arg(text.trimmed()));
+        else
+            m_notice(
+                OutsideText::tr("A message was not recognized, so fewer properties are judged. You can "
+                                "name it with --field, as in --field Sync=AppendEntries. The message: %1")
+                    .arg(text));
     }
     return trace::unrecognizedMessage(text.toStdString());
 }

@@ -36,6 +36,12 @@ public:
     // The term in which an unrecognized AppendEntries shows that its sender leads, or 0.
     Term ledTerm(const QString& type, const QJsonObject& body);
 
+    // The keys of Maelstrom's lin-kv workload are integers, and many nodes accept nothing else. So a key such as "x"
+    // travels as a large number, which no other key has.
+    int keyNumber(const QString& key);
+    // "set x 3", "get x" or "cas x 3 4" for a request of that workload; empty for other values.
+    QString keyValueCommand(const QJsonValue& value) const;
+
 private:
     class Fields;
 
@@ -48,6 +54,8 @@ private:
     qint64 base() const { return m_appendBase.value_or(m_voteBase.value_or(0)); }
 
     QHash<QString, QString> m_names, m_plain;
+    QHash<QString, int> m_keyNumbers;
+    QHash<int, QString> m_keyNames;
     Notice m_notice;
     QSet<QString> m_noticed;
     std::optional<qint64> m_voteBase, m_appendBase, m_commitBase; // what these indexes are for an empty log
@@ -56,7 +64,5 @@ private:
 };
 
 QString jsonText(const QJsonValue& value); // a string without its quotes, and anything else as compact JSON
-// "set x 3", "get x" or "cas x 3 4" for a request of Maelstrom's lin-kv workload; empty for other values.
-QString keyValueCommand(const QJsonValue& value);
 
 } // namespace raft::outside

@@ -10,6 +10,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRandomGenerator>
+#include <QRegularExpression>
 #include <QTimer>
 
 #include <deque>
@@ -19,6 +20,7 @@ namespace raft::outside {
 namespace {
 
 constexpr std::chrono::milliseconds execTick{20};
+constexpr std::size_t maxCalls = 4'096;
 // A node floods if it gets this far ahead of a generous rate and of what the clients' requests explain.
 constexpr qint64 mostExcessLines = 20'000, linesPerTick = 20, linesPerPeerAndRequest = 8;
 
@@ -35,11 +37,11 @@ QJsonValue numberOrText(const QString& word)
     return QString::number(word.toInt()) == word ? QJsonValue(word.toInt()) : QJsonValue(word);
 }
 
-QJsonObject requestBody(const QString& command)
+QJsonObject requestBody(const QString& command, Dialect& dialect)
 {
     const QStringList words = command.split(u' ');
     const QString type = QStringLiteral("type");
-    QJsonObject body{{QStringLiteral("key"), numberOrText(words.value(1))}};
+    QJsonObject body{{QStringLiteral("key"), dialect.keyNumber(words.value(1))}};
     if (words[0] == u"get" && words.size() == 2) {
         body[type] = QStringLiteral("read");
     } else if (words[0] == u"set" && words.size() >= 3) {
@@ -53,7 +55,34 @@ QJsonObject requestBody(const QString& command)
     return body.contains(type) ? body : QJsonObject();
 }
 
-Answer answerTo(const QJsonObject& request, const QJsonObject& reply)
+// "error 11: no leader", in the node's own words.
+QString errorText(const QJsonObject& reply)
+{
+    constexpr qsizetype maxLength = 200;
+    QString text = reply[u"type"].toString();
+    if (reply.contains(u"code"))
+        text += u' ' + jsonText(reply[u"code"]);
+    if (reply.contains(u"text"))
+        text += QStringLiteral(": ") + jsonText(reply[u"text"]);
+    return text.left(maxLength);
+}
+
+// Maelstrom prescribes nothing for bodies between servers. If another field names the message, it becomes "type".
+QJsonObject typedBody(const QJsonValue& value)
+{
+    QJsonObject body = value.isObject() ? value.toObject() : QJsonObject{{QStringLiteral("body"), value}};
+    static const QRegularExpression naming(QStringLiteral("(?i)^(?:(?:msg|message|rpc)_?)?(?:type|kind)$"));
+    if (body.contains(u"type"))
+        return body;
+    const QStringList names = body.keys().filter(naming);
+    if (names.size() == 1 && body[names.first()].isString()) {
+        const QJsonValue type = body.take(names.first());
+        body[u"type"] = type;
+    }
+    return body;
+}
+
+Answer answerTo(const QJsonObject& request, const QString& key, const QJsonObject& reply)
 {
     constexpr int noSuchKey = 20, mismatch = 22;
     static const QList<int> definiteErrors{1, 10, 11, 12, 14, 20, 21, 22, 30};
@@ -64,12 +93,12 @@ Answer answerTo(const QJsonObject& request, const QJsonObject& reply)
         return RequestAccepted{{}, Index(), result.toStdString()};
     };
     if ((code == noSuchKey && asked != u"write") || (isOk && asked == u"read" && reply[u"value"].isNull()))
-        return accepted(QStringLiteral("error: no such key: ") + jsonText(request[u"key"]));
+        return accepted(QStringLiteral("error: no such key: ") + key);
     if (code == mismatch && asked == u"cas")
         return accepted(QStringLiteral("error: mismatch"));
     if (isOk && (asked != u"read" || reply.contains(u"value")))
         return accepted(asked == u"read" ? jsonText(reply[u"value"]) : QStringLiteral("ok"));
-    return RequestRejected{why::Unknown{},
+    return RequestRejected{why::BadRequest{errorText(reply).toStdString()},
                            definiteErrors.contains(code) ? RequestRejected::Class::Refused
                                                          : RequestRejected::Class::OutcomeUnknown};
 }
@@ -87,8 +116,8 @@ public:
     Result<Ok> launch() override
     {
         std::vector<NodeId> ids;
-        for (std::size_t k = 1; k <= m_options.nodes; ++k) {
-            m_names << QStringLiteral("n%1").arg(k);
+        for (std::size_t k = 0; k < m_options.nodes; ++k) {
+            m_names << QStringLiteral("n%1").arg(m_options.firstNode + k);
             Node& node = m_nodes[ids.emplace_back(m_names.last().toStdString())];
             node.id = ids.back();
             node.name = m_names.last();
@@ -123,20 +152,26 @@ public:
     void ask(const NodeId& id, std::uint64_t request, const std::string& command) override
     {
         constexpr std::size_t mostOpen = 100'000;
-        QJsonObject body = requestBody(QString::fromStdString(command));
+        const QString words = QString::fromStdString(command);
+        QJsonObject body = requestBody(words, m_dialect);
         if (body.isEmpty())
             return m_host.answer(
                 request,
                 RequestRejected{why::BadRequest{"expected set KEY VALUE, get KEY or cas KEY OLD NEW"}});
         const auto number = static_cast<qint64>(request);
         body[u"msg_id"] = number;
-        m_requests[number] = body;
+        m_requests[number] = {body, words.section(u' ', 1, 1)};
         if (m_requests.size() > mostOpen)
             m_requests.erase(m_requests.begin());
         for (auto& [other, node] : m_nodes)
             node.excess -= linesPerPeerAndRequest * m_names.size();
         // A Maelstrom client has one request open at a time, and nodes may rely on that.
-        write(m_nodes.at(id), envelope(QStringLiteral("c%1").arg(number), m_nodes.at(id).name, body));
+        Node& node = m_nodes.at(id);
+        const QByteArray line = envelope(QStringLiteral("c%1").arg(number), node.name, body);
+        if (node.state == State::Starting)
+            node.earlyRequests << line;
+        else
+            write(node, line);
     }
 
 private:
@@ -148,6 +183,10 @@ private:
         bool isForClient = false;
         Incarnation life; // of its sender
     };
+    struct Request {
+        QJsonObject body;
+        QString key; // as the client wrote it
+    };
     struct Node {
         NodeId id;
         QString name;
@@ -157,7 +196,12 @@ private:
         bool isPaused = false;
         qint64 excess = 0, unanswered = 0; // lines
         Duration silence{};
-        std::deque<Call> calls; // delivered to it, and not answered
+        bool hasSpoken = false;                      // so it has read init
+        QByteArrayList earlyMessages, earlyRequests; // these wait until it has spoken, and until init_ok
+        std::deque<Call> calls;                      // delivered to it, and not answered
+        std::deque<Call> answered;                   // the newest ones
+        std::map<std::size_t, std::uint64_t> rounds; // of its newest requests, by the hash of their line
+        std::deque<std::size_t> sent;                // the same hashes, oldest first
     };
 
     Result<Ok> spawn(Node& node)
@@ -179,8 +223,11 @@ private:
         auto child = Child::start(std::move(setup));
         if (!child)
             return child.error();
-        node = Node{node.id, node.name, std::move(*child), State::Starting, node.life.next(), false, 0, 0,
-                    {},      {}};
+        const Node previous = std::exchange(node, {});
+        node.id = previous.id;
+        node.name = previous.name;
+        node.life = previous.life.next();
+        node.child = std::move(*child);
         node.child->write(envelope(QStringLiteral("c0"), node.name,
                                    {{QStringLiteral("type"), QStringLiteral("init")},
                                     {QStringLiteral("msg_id"), 1},
@@ -203,7 +250,9 @@ private:
     void write(Node& node, const QByteArray& line)
     {
         ++node.unanswered;
-        if (node.state == State::Up && !node.child->write(line))
+        if (node.state == State::Starting && !node.hasSpoken)
+            node.earlyMessages << line;
+        else if ((node.state == State::Starting || node.state == State::Up) && !node.child->write(line))
             fail(node,
                  OutsideText::tr("%1 was stopped because it does not read its standard input.")
                      .arg(node.name));
@@ -219,8 +268,9 @@ private:
         for (auto& [id, node] : m_nodes) {
             node.excess = std::max(node.excess - linesPerTick - m_names.size(), -mostExcessLines);
             isReady = isReady || node.state == State::Up;
-            const bool owesOutput = node.state == State::Starting
-                || (node.state == State::Up && !node.isPaused && node.unanswered >= fewInputs);
+            const bool owesOutput = !node.isPaused
+                && (node.state == State::Starting
+                    || (node.state == State::Up && node.unanswered >= fewInputs));
             node.silence += owesOutput ? execTick : Duration();
             if (!owesOutput || node.silence < m_options.startTimeout)
                 continue;
@@ -268,30 +318,64 @@ private:
         const QJsonObject message = QJsonDocument::fromJson(line).object();
         const QJsonObject body = message[u"body"].toObject();
         const QString to = message[u"dest"].toString();
-        if (to.isEmpty() || !body[u"type"].isString())
+        const bool isForNode = m_names.contains(to);
+        if (isForNode ? !message.contains(u"body") : to.isEmpty() || !body[u"type"].isString())
             return fail(node,
                         OutsideText::tr("%1 printed a line that is not a Maelstrom message: “%2”. Print "
                                         "debug output to standard error.")
                             .arg(node.name, QString::fromUtf8(line.left(longestQuote))));
-        if (node.state == State::Starting && body[u"type"].toString() == u"init_ok") {
-            node.state = State::Up;
-            m_host.up(node.id);
-        }
-        if (node.state != State::Up)
+        if (node.state == State::Starting)
+            readEarly(node, to, body);
+        if (node.state == State::Up) {
+            node.unanswered = 0;
+            node.silence = {};
+        } else if (node.state != State::Starting) {
             return;
-        node.unanswered = 0;
-        node.silence = {};
+        }
         if (to == node.name)
             return write(node, line + '\n');
-        if (m_names.contains(to))
-            return route(node, m_nodes.at(NodeId(to.toStdString())), body, line + '\n');
+        if (isForNode)
+            return route(node, m_nodes.at(NodeId(to.toStdString())), typedBody(message[u"body"]),
+                         line + '\n');
         if (!to.startsWith(u'c'))
             return fail(node,
                         OutsideText::tr("%1 sent a message to “%2”, which is neither a node nor a client. "
                                         "Maelstrom's services are not available.")
                             .arg(node.name, to.left(longestQuote)));
         if (const auto request = m_requests.extract(to.mid(1).toLongLong()))
-            m_host.answer(static_cast<std::uint64_t>(request.key()), answerTo(request.mapped(), body));
+            m_host.answer(static_cast<std::uint64_t>(request.key()),
+                          answerTo(request.mapped().body, request.mapped().key, body));
+    }
+
+    // A node may talk to its peers before it answers init, and may even wait for their replies.
+    void readEarly(Node& node, const QString& to, const QJsonObject& body)
+    {
+        const QString type = body[u"type"].toString();
+        if (to == u"c0" && type == u"error")
+            return fail(node, OutsideText::tr("%1 answered init with “%2”.").arg(node.name, errorText(body)));
+        node.hasSpoken = true;
+        m_host.up(node.id);
+        QByteArrayList lines = std::exchange(node.earlyMessages, {});
+        if (type == u"init_ok" && !m_names.contains(to)) {
+            node.state = State::Up;
+            lines += std::exchange(node.earlyRequests, {});
+        }
+        for (const QByteArray& line : std::as_const(lines))
+            write(node, line);
+    }
+
+    // A request that repeats an earlier one, with the same msg_id, is the same request.
+    std::uint64_t roundOf(Node& from, const QByteArray& line)
+    {
+        const auto [known, isNew] = from.rounds.try_emplace(qHash(line), m_rounds);
+        const std::uint64_t round = known->second;
+        if (isNew)
+            from.sent.push_back(known->first);
+        if (from.sent.size() > maxCalls) {
+            from.rounds.erase(from.sent.front());
+            from.sent.pop_front();
+        }
+        return round;
     }
 
     // Takes the request that a reply names. Nothing if the id is unknown, or fits requests that differ.
@@ -299,20 +383,25 @@ private:
     {
         const auto matches = [&](const Call& call) { return call.from == to && call.id == id; };
         const auto found = std::ranges::find_if(from.calls, matches);
-        if (found == from.calls.end() || std::any_of(found, from.calls.end(), [&](const Call& call) {
-                return matches(call) && call.request != found->request;
-            }))
+        if (found == from.calls.end()) { // the node repeats a reply
+            const auto earlier = std::ranges::find_if(from.answered, matches);
+            return earlier == from.answered.end() ? std::nullopt : std::optional(*earlier);
+        }
+        if (std::any_of(found, from.calls.end(),
+                        [&](const Call& call) { return matches(call) && call.request != found->request; }))
             return std::nullopt;
-        Call call = *found;
+        from.answered.push_front(*found);
         from.calls.erase(found);
-        return call;
+        if (from.answered.size() > maxCalls)
+            from.answered.pop_back();
+        return from.answered.front();
     }
 
     void route(Node& from, Node& to, const QJsonObject& body, const QByteArray& line)
     {
         static const QStringList clientReplies{QStringLiteral("read_ok"), QStringLiteral("write_ok"),
                                                QStringLiteral("cas_ok"), QStringLiteral("error")};
-        const QString type = body[u"type"].toString(), command = keyValueCommand(body);
+        const QString type = body[u"type"].toString(), command = m_dialect.keyValueCommand(body);
         const std::optional<Call> answered =
             body.contains(u"in_reply_to") ? takeCall(from, to.id, body[u"in_reply_to"]) : std::nullopt;
         std::optional<Call> call;
@@ -331,21 +420,24 @@ private:
             Forward forward;
             forward.request = ++m_rounds;
             forward.entries.emplace_back().data = (command.isEmpty() ? type : command).toStdString();
-            message = isForClient ? forward : m_dialect.read(from.id, type, body, hasId ? m_rounds : 0);
+            message =
+                isForClient ? forward : m_dialect.read(from.id, type, body, hasId ? roundOf(from, line) : 0);
             if (hasId)
                 call = Call{body[u"msg_id"], from.id, Dialect::summary(message), isForClient, from.life};
             if (const Term led = trace::unrecognizedText(message) ? m_dialect.ledTerm(type, body) : Term();
                 !led.isZero())
                 m_host.facts().role(from.id, Role::Leader, led);
         }
+        // At the first start, a slow node has not crashed, so messages wait for it.
+        if (to.state == State::Starting && to.life == Incarnation(1))
+            m_host.up(to.id);
         m_host.send(from.id, to.id, std::move(message), [this, &to, line, call, answered](bool deliver) {
-            constexpr std::size_t mostCalls = 4'096;
             // A restarted node numbers its requests from the start, and would mistake an old reply for a new one.
             if (!deliver || (answered && answered->life != to.life))
                 return;
             if (call)
                 to.calls.push_back(*call);
-            if (to.calls.size() > mostCalls)
+            if (to.calls.size() > maxCalls)
                 to.calls.pop_front();
             write(to, line);
         });
@@ -356,7 +448,7 @@ private:
     Dialect m_dialect;
     QStringList m_names;
     std::map<NodeId, Node> m_nodes;
-    std::map<qint64, QJsonObject> m_requests;
+    std::map<qint64, Request> m_requests;
     QTimer m_timer;
     Duration m_owed{};
     int m_generated = 0, m_written = 0;

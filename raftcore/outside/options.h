@@ -28,6 +28,7 @@ struct Options {
     bool hasDisks = false;               // Exec: the nodes persist their state, so they can be killed
     std::uint64_t requestsPerSecond = 5; // Exec: random reads, writes and compare-and-sets
     Duration startTimeout{10'000'000};   // how long a node may take to come up
+    std::uint64_t firstNode = 1;         // Exec: the nodes are n1, n2 and so on, or n0, n1 and so on
 };
 
 } // namespace raft::outside

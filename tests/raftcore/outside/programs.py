@@ -117,6 +117,36 @@ class Tap(Case):
                 path.write_text(path.read_text().replace(old, new))
             self.assertIn("term 1, leader S0", self.tap(0, "Commands").stdout)
 
+    def use_layout_of_2026(self):
+        shutil.copytree(HERE / "lab2026", self.root / "src", dirs_exist_ok=True)
+
+    def test_server_is_built_from_the_present_code(self):
+        self.use_layout_of_2026()
+        stale = self.root / "src/main/raftd"
+        for is_missing in True, False:
+            self.assertIn("server built from the code", self.tap(0, "Server").stdout)
+            self.assertEqual(stale.exists(), not is_missing)
+            stale.write_text("#!/bin/sh\necho stale\n")
+            stale.chmod(0o700)
+        (self.root / "src/main/raftd.go").write_text("package main\nfunc main() { nothing() }\n")
+        self.assertIn("undefined: nothing", self.tap(3, "Server").stdout)
+        self.assertIn("echo stale", stale.read_text())
+
+    def test_play_with_annotations(self):
+        self.use_layout_of_2026()
+        source = self.cwd / "raft.go"
+        source.write_text(source.read_text().replace('"lab/labrpc"', '"lab/labrpc"\n"lab/tester1"').replace(
+            "r.votedFor = r.me", 'r.votedFor = r.me; tester.Annotate("campaign", r.me)'))
+        self.assertEqual(self.until([{"kind": "role", "to": "leader"}], "tap", "--play")[0], 0)
+
+    def test_saved_go_flags_are_kept(self):
+        self.env.pop("GOFLAGS", None)
+        self.env["XDG_CONFIG_HOME"] = str(self.root / "config")
+        for name, test in ("", "TestCommands"), (str(self.root / "goenv"), "TestBugOldLeader"):
+            self.env["GOENV"] = name
+            subprocess.run(["go", "env", "-w", f"GOFLAGS=-run={test} -count=2"], env=self.env, check=True)
+            self.assertEqual(self.cli(0, "tap").stdout.count(test + ": time"), 2)
+
     def test_until_failure(self):
         self.assertIn("Runs: 2", self.tap(0, "Commands", "--until-failure", "--max-runs", "2").stdout)
         self.assertIn("Run 2 of 100 failed", self.tap(1, "Commands|Flaky", "--until-failure").stderr)
@@ -153,6 +183,83 @@ class Exec(Case):
             code, _ = self.until([{"property": broken}], "exec", "--requests", "40", "--delay", "50ms",
                                  sys.executable, "node.py")
             self.assertEqual(code, 1)
+
+    def variant(self, *changes):
+        source = EXAMPLE.read_text()
+        for old, new in zip(changes[::2], changes[1::2]):
+            self.assertIn(old, source)
+            source = source.replace(old, new)
+        (self.root / "node.py").write_text(source)
+        return sys.executable, "node.py"
+
+    def test_any_body_reaches_its_node(self):
+        send = '{**body, "msg_id": self.sent}'
+        receive = 'body = message["body"]\n'
+        for wrap, unwrap, judged in [
+                ('{"wrapped": %s}', 'body.get("wrapped", body)', "judge 2 of"),
+                ('[%s]', 'body[0] if isinstance(body, list) else body', "judge 2 of"),
+                ('{k.replace("type", "kind"): v for k, v in %s.items()}',
+                 '{k.replace("kind", "type"): v for k, v in body.items()}', "judge 9 of")]:
+            node = self.variant(send, f"({wrap % send} if dest in self.peers else {send})",
+                                receive, f'{receive}        body = message["body"] = {unwrap}\n')
+            steps = [{"kind": "response", "ok": True}]
+            self.assertEqual(self.until(steps, "exec", "--trace", "r", *node)[0], 0)
+            self.assertIn(judged, self.cli(0, "trace", "check", "r").stdout)
+
+    def test_repeated_requests_and_cached_replies(self):
+        node = self.variant(
+            'print(json.dumps({"src": self.name, "dest": dest, "body": {**body, "msg_id": self.sent}}), flush=True)',
+            'self.said.append(json.dumps({"src": self.name, "dest": dest, "body": {**body, "msg_id": self.sent}}))\n'
+            '        self.cache[dest, body.get("in_reply_to")] = self.said[-1]\n'
+            '        print(self.said[-1], random.choice(self.said), sep="\\n", flush=True)',
+            "self.sent = 0", "self.sent, self.said, self.cache = 0, [], {}",
+            '        if body.get("term", 0) > self.term:',
+            '        if (message["src"], body["msg_id"]) in self.cache:\n'
+            '            return print(self.cache[message["src"], body["msg_id"]], flush=True)\n'
+            '        if body.get("term", 0) > self.term:')
+        leads, accepted = {"kind": "role", "to": "leader"}, {"kind": "response", "ok": True}
+        faults = [word for k in range(2, 60, 3) for word in ("--isolate", f"leader,for=1500ms@{k}s")]
+        code, events = self.until([leads, accepted, leads] + [accepted] * 20, "exec", "--requests", "20",
+                                  "--trace", "r", *faults, *node)
+        self.assertEqual((code, violations(events)), (0, []))
+        self.assertIn("judge 9 of", self.cli(0, "trace", "check", "r").stdout)
+
+    def test_keys_are_integers_and_names_stay_apart(self):
+        node = self.variant('key = body["key"]', 'key = body["key"] + 0')
+        writes = [word for k in range(2, 60) for word in ("--write", f"cas 1000000000 0 1@{k}s")]
+        steps = [{"kind": "response", "result": "ok"}, {"result": "error: no such key: 1000000000"}]
+        code, events = self.until(steps, "exec", "--requests", "0", "--append", "10/s", *writes, *node)
+        self.assertEqual(code, 0)
+        self.assertTrue(any(event["entry"]["data"].startswith("set k") for event in events if "entry" in event))
+
+    def test_error_text_is_shown(self):
+        node = self.variant('self.on_client(message)', 'self.reply(message, type="error", code=12, text="no\\x1bpe")')
+        process = self.start("exec", "--for", "90s", *node)
+        self.assertRegex(next(line for line in process.stdout if "rejects" in line), "error 12: no[^\x1b]+pe")
+        script = """read line; echo '{"dest":"c0","body":{"type":"error","code":13,"text":"no disk"}}'; sleep 600"""
+        self.assertIn("error 13: no disk", self.cli(3, "exec", "--", "sh", "-c", script).stderr)
+
+    def test_messages_before_init_ok_and_names_from_n0(self):
+        node = self.variant('    node.reply(init, type="init_ok")\n', """
+    assert init["body"]["node_ids"] == ["n0", "n1", "n2"]
+    time.sleep(0.3 * int(node.name[1:]))
+    for name in init["body"]["node_ids"]:
+        print(json.dumps({"src": node.name, "dest": name, "body": {"type": "hello"}}), flush=True)
+    greeted = 0
+    while greeted < 3:
+        greeted += json.loads(sys.stdin.readline())["body"]["type"] == "hello"
+    node.reply(init, type="init_ok")
+""")
+        steps = [{"kind": "response", "ok": True, "node": "n0"}]
+        writes = [word for k in range(60) for word in ("--write", f"set x 1,node=n0@{k}s")]
+        self.assertEqual(self.until(steps, "exec", "--first-node", "0", *writes, *node)[0], 0)
+
+    def test_etcd_gets_no_configuration_file(self):
+        for words in (["--config-file", "x"], ["--config-file=x"], ["-config-file", "x"], ["-config-file=x"],
+                      ["ETCD_CONFIG_FILE=x", "true"], ["-c", "true --config-file x"]):
+            self.assertIn("loopback", self.cli(2, "etcd", "--", "false", *words).stderr)
+        self.env["ETCD_CONFIG_FILE"] = "x"
+        self.assertIn("file: []", self.cli(3, "etcd", "--", "sh", "-c", 'echo "file: [$ETCD_CONFIG_FILE]"').stderr)
 
     def test_refusals(self):
         self.assertIn("--disks", self.cli(2, "exec", "cat", "--kill-leader-at", "1s").stderr)
