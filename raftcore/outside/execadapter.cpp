@@ -335,8 +335,7 @@ private:
         if (to == node.name)
             return write(node, line + '\n');
         if (isForNode)
-            return route(node, m_nodes.at(NodeId(to.toStdString())), typedBody(message[u"body"]),
-                         line + '\n');
+            return route(node, m_nodes.at(NodeId(to.toStdString())), message, line + '\n');
         if (!to.startsWith(u'c'))
             return fail(node,
                         OutsideText::tr("%1 sent a message to “%2”, which is neither a node nor a client. "
@@ -397,8 +396,10 @@ private:
         return from.answered.front();
     }
 
-    void route(Node& from, Node& to, const QJsonObject& body, const QByteArray& line)
+    void route(Node& from, Node& to, const QJsonObject& whole, const QByteArray& line)
     {
+        const QJsonObject body = typedBody(whole[u"body"]);
+        const QString source = whole[u"src"].toString();
         static const QStringList clientReplies{QStringLiteral("read_ok"), QStringLiteral("write_ok"),
                                                QStringLiteral("cas_ok"), QStringLiteral("error")};
         const QString type = body[u"type"].toString(), command = m_dialect.keyValueCommand(body);
@@ -416,7 +417,8 @@ private:
         } else {
             const bool isForClient = !command.isEmpty() || type.contains(u"forward", Qt::CaseInsensitive)
                 || type.contains(u"proxy", Qt::CaseInsensitive);
-            const bool hasId = body.contains(u"msg_id");
+            // A client's request that is passed on unchanged has the client's id, and the reply goes to the client.
+            const bool hasId = body.contains(u"msg_id") && !source.startsWith(u'c');
             Forward forward;
             forward.request = ++m_rounds;
             forward.entries.emplace_back().data = (command.isEmpty() ? type : command).toStdString();

@@ -210,7 +210,7 @@ private Q_SLOTS:
         for (const char* verdict : {"    config.go:9: term 4 has 2 (>1) leaders\n--- FAIL: TestA (1s)",
                                     "--- FAIL: TestA (1s)\n    config.go:9: term 4 has 2 (>1) leaders",
                                     "Fatal: term 4 has 2 (>1) leaders"})
-            row(verdict, guessed + verdict, "S1:leader@4 S2:leader@4 VIOLATION");
+            row(QByteArray(verdict).simplified(), guessed + verdict, "S1:leader@4 S2:leader@4 VIOLATION");
         row("the tester confirms a status",
             "S1 becomes leader in term 4\nS2 term 4 role Leader\nFatal: term 4 has 2 (>1) leaders",
             "S1:leader@4 S2:leader@4 VIOLATION");

@@ -236,6 +236,8 @@ class Exec(Case):
         node = self.variant('self.on_client(message)', 'self.reply(message, type="error", code=12, text="no\\x1bpe")')
         process = self.start("exec", "--for", "90s", *node)
         self.assertRegex(next(line for line in process.stdout if "rejects" in line), "error 12: no[^\x1b]+pe")
+
+    def test_error_in_reply_to_init_is_shown(self):
         script = """read line; echo '{"dest":"c0","body":{"type":"error","code":13,"text":"no disk"}}'; sleep 600"""
         self.assertIn("error 13: no disk", self.cli(3, "exec", "--", "sh", "-c", script).stderr)
 

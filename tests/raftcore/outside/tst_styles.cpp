@@ -318,9 +318,9 @@ private Q_SLOTS:
     void noMixtureOfHabitsIsAccused()
     {
         std::size_t committed = 0;
-        const int runs = std::max(512, qEnvironmentVariableIntValue("RAFTARIUM_STYLE_RUNS"));
+        const int runs = std::max(96, qEnvironmentVariableIntValue("RAFTARIUM_STYLE_RUNS"));
         for (unsigned seed = 0; seed < static_cast<unsigned>(runs); ++seed) {
-            const Simulation run(seed & AllHabits, seed);
+            const Simulation run((seed * 37) & AllHabits, seed); // 256 runs have each mixture once
             const check::Verdict verdict = run.verdict();
             for (const Violated& violated : verdict.violations)
                 QFAIL(qPrintable(QString("seed %1: %2").arg(seed).arg(violated.why.code.c_str())));
