@@ -5731,6 +5731,14 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
         <source>More: --help-all, or raftarium-cli help %1</source>
         <translation>Mehr: --help-all oder raftarium-cli help %1</translation>
     </message>
+    <message>
+        <source>%1 cannot be used, because etcd would ignore the loopback addresses and data directories that Raftarium gives it. Pass the settings as flags.</source>
+        <translation>%1 ist nicht möglich, weil etcd dann die Loopback-Adressen und Datenverzeichnisse von Raftarium ignorieren würde. Geben Sie die Einstellungen als Optionen an.</translation>
+    </message>
+    <message>
+        <source>Name the nodes from n1, or with 0 from n0, as Maelstrom does.</source>
+        <translation>Knoten ab n1 benennen, oder mit 0 ab n0 wie in Maelstrom.</translation>
+    </message>
 </context>
 <context>
     <name>app::synonyms</name>
@@ -8733,6 +8741,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>No reply yet</source>
         <translation>Noch keine Antwort</translation>
     </message>
+    <message>
+        <source>%1: the tester found two leaders in term %2, but the log does not show both. Print the node and its term when it becomes leader.</source>
+        <translation>%1: Der Tester hat in Term %2 zwei Leader gefunden, aber das Log zeigt nicht beide. Geben Sie Knoten und Term aus, wenn ein Knoten Leader wird.</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -8915,6 +8927,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>This test connects its nodes in an unfamiliar way, so the rest of it is not recorded.</source>
         <translation>Dieser Test verbindet seine Knoten auf unbekannte Weise und wird daher nicht weiter aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>Raftarium delivers a message without a “type”, but cannot read it, so it skips some checks. The message: %1</source>
+        <translation>Raftarium stellt eine Nachricht ohne „type“ zu, kann sie aber nicht lesen und lässt daher einige Prüfungen aus. Die Nachricht: %1</translation>
+    </message>
+    <message>
+        <source>%1 answered init with “%2”.</source>
+        <translation>%1 hat auf init mit „%2“ geantwortet.</translation>
     </message>
 </context>
 <context>

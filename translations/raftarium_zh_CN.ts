@@ -5723,6 +5723,14 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <source>More: --help-all, or raftarium-cli help %1</source>
         <translation>更多：--help-all 或 raftarium-cli help %1</translation>
     </message>
+    <message>
+        <source>%1 cannot be used, because etcd would ignore the loopback addresses and data directories that Raftarium gives it. Pass the settings as flags.</source>
+        <translation>不能使用 %1，否则 etcd 会忽略 Raftarium 指定的回环地址和数据目录。请改用命令行选项传入设置。</translation>
+    </message>
+    <message>
+        <source>Name the nodes from n1, or with 0 from n0, as Maelstrom does.</source>
+        <translation>节点从 n1 开始命名；设为 0 则与 Maelstrom 一样从 n0 开始。</translation>
+    </message>
 </context>
 <context>
     <name>app::synonyms</name>
@@ -8713,6 +8721,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>No reply yet</source>
         <translation>尚无回复</translation>
     </message>
+    <message>
+        <source>%1: the tester found two leaders in term %2, but the log does not show both. Print the node and its term when it becomes leader.</source>
+        <translation>%1：测试程序发现任期 %2 有两个领导者，但日志没有同时显示两者。请在节点成为领导者时打印节点及其任期。</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -8895,6 +8907,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>This test connects its nodes in an unfamiliar way, so the rest of it is not recorded.</source>
         <translation>无法识别此测试连接节点的方式，因此不记录其余部分。</translation>
+    </message>
+    <message>
+        <source>Raftarium delivers a message without a “type”, but cannot read it, so it skips some checks. The message: %1</source>
+        <translation>Raftarium 会投递没有“type”的消息，但无法解读，因此跳过部分检查。该消息：%1</translation>
+    </message>
+    <message>
+        <source>%1 answered init with “%2”.</source>
+        <translation>%1 对 init 的回复是“%2”。</translation>
     </message>
 </context>
 <context>

@@ -60,9 +60,9 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'exec '*)
-        options+=' --disks --nodes --for --requests --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color'
+        options+=' --disks --nodes --for --requests --first-node --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color'
         case $previous in
-        --nodes|--for|--requests|--field|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
+        --nodes|--for|--requests|--first-node|--field|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
         --trace) paths=default ;;
         *) paths=default ;;
         esac ;;
