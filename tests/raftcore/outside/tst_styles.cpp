@@ -15,7 +15,7 @@ using namespace raft::trace;
 
 namespace {
 
-enum Habit : unsigned {
+enum Habit : std::uint16_t {
     Retries = 1U << 0,      // repeats a request unchanged until it gets a reply
     Queues = 1U << 1,       // has one request open to each peer, and the others wait
     SendsLate = 1U << 2,    // some requests leave seconds after they were built
