@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/noderecorder.h"
 
+#include "raftcore/files/output.h"
 #include "raftcore/node/nodeevents.h"
 #include "raftcore/trace/merge.h"
 
 #include <QDateTime>
-#include <QDir>
+#include <QFile>
 #include <QUrl>
 
 namespace raft {
@@ -66,7 +67,8 @@ Result<Ok> NodeRecorder::start(const NodeOptions& options, const RaftOptions& ra
     m_epoch = std::chrono::steady_clock::now();
     header.started = wallClockText();
 
-    QDir().mkpath(options.recordings); // if it fails, creating the file says why
+    if (auto made = files::makeFolder(QFile::encodeName(options.recordings).toStdString()); !made)
+        return made;
     auto file =
         trace::FileWriter::create(QFile::encodeName(unusedRecordingPath(options)).toStdString(), header);
     if (!file)

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 // Nodes that speak Maelstrom's protocol: one JSON object per line on standard input and output.
+#include "raftcore/files/output.h"
 #include "raftcore/outside/adapter.h"
 #include "raftcore/outside/child.h"
 #include "raftcore/outside/dialect.h"
 #include "raftcore/outside/tr.h"
 #include "raftcore/trace/observe/messages.h"
 
-#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRandomGenerator>
@@ -208,8 +208,10 @@ private:
     {
         const QString data = m_host.scratch() + u'/' + node.name,
                       temporary = m_host.scratch() + QStringLiteral("/tmp");
-        QDir().mkpath(data);
-        QDir().mkpath(temporary);
+        for (const QString& folder : {data, temporary}) {
+            if (auto made = files::makeFolder(folder.toStdString()); !made)
+                return made;
+        }
         Child::Setup setup;
         setup.command = m_options.command;
         setup.directory = m_options.directory;

@@ -4,6 +4,7 @@
 #include "app/window/panels.h"
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/statusline.h"
+#include "raftcore/files/output.h"
 #include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
@@ -238,7 +239,8 @@ void OutsideController::review()
 void OutsideController::keep(const Run& run)
 {
     const QDir folder(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation));
-    folder.mkpath(QStringLiteral("."));
+    if (const auto made = raft::files::makeFolder(folder.path().toStdString()); !made)
+        return print(QString::fromStdString(made.error().message));
     const QString path = folder.filePath(QStringLiteral("last-failure.raftlog"));
     const auto save = [this, path, trace = run->cluster->trace()](const BackgroundWork::Progress& progress) {
         return [this, path, saved = raft::trace::saveFile(path.toStdString(), *trace, progress)] {
