@@ -154,6 +154,10 @@ bool LinearityCheck::takeEffect(RequestBook::Handle handle, Index index)
         record->output = outputOf(operation, now.value);
     else
         key.isDoubted = true;
+    if (mayRead && record->kind != Kind::Get) {
+        record->result = record->output;
+        record->resultAt = index;
+    }
     const KeyState then = after(operation, now.value);
     const bool isChange = record->kind != Kind::Get && (!now.isKnown || then != now.value);
     if (isChange)
@@ -240,6 +244,51 @@ void LinearityCheck::returned(RequestBook::Handle handle, std::string_view outpu
     const std::uint64_t grown = key.next() - key.searchedTo;
     if (key.isDoubted && grown >= std::max<std::uint64_t>(16, key.records.size() / 4))
         search(key);
+}
+
+// A reply must say what the state machine said. Linearizability is weaker: it accepts an empty reply, and one that
+// another order explains.
+void LinearityCheck::told(RequestBook::Handle handle, std::string_view text, bool isOfBatch)
+{
+    Record* record = find(handle);
+    // After another violation, nodes may hold different states, and a wrong result says nothing new.
+    if (!record || !record->isAnswered || m_world.reporter.reported() > m_wrongResults)
+        return;
+    const std::optional<std::string> result = resultOf(m_keys[handle >> keyShift], *record);
+    record->result = std::string();
+    if (!result || (isOfBatch ? text.find(*result) != std::string_view::npos : text == *result))
+        return;
+    reportResult(m_event->node, record->called, record->serial, record->index, text.size());
+}
+
+// Every command has a result, even one that the monitor does not understand.
+void LinearityCheck::lacksLines(const trace::Responded& response)
+{
+    if (m_world.reporter.reported() == m_wrongResults)
+        reportResult(m_event->node, 0, response.serial, response.index, response.result.size());
+}
+
+void LinearityCheck::reportResult(const NodeId& node, std::uint64_t called, std::uint64_t serial, Index index, std::size_t bytes)
+{
+    const ChosenLog::Record* entry = m_world.chosen.at(index);
+    m_world.report({.property = Property::Acknowledged, .code = "acknowledged-other-result", .nodes = {node},
+                    .index = index, .term = m_world.node(node).term,
+                    .events = {called, entry ? entry->applyEvent : 0, m_world.n},
+                    .numbers = {{"serial", serial}, {"bytes", bytes}}, .scope = m_world.n});
+    m_wrongResults = m_world.reporter.reported();
+}
+
+// What the state machine gave at the index that the reply names; nothing if the trace does not tell.
+std::optional<std::string> LinearityCheck::resultOf(const KeyRecord& key, const Record& record) const
+{
+    if (record.kind != Kind::Get)
+        return !record.result.empty() && record.resultAt == record.index ? std::optional(record.result) : std::nullopt;
+    const ChosenLog::Record* entry = m_world.chosen.at(record.index);
+    const auto version = std::find_if(key.versions.rbegin(), key.versions.rend(),
+                                      [&](const Version& each) { return each.index <= record.index; });
+    if (m_world.isBlind || !entry || entry->applyEvent == 0 || version == key.versions.rend() || !version->isKnown)
+        return std::nullopt;
+    return outputOf(operationLike(Kind::Get, *key.name, {}, {}), version->value);
 }
 
 // What the key was after `index`, as far as that is remembered.

@@ -52,6 +52,8 @@ private:
         NodeIndex node = noNode;
         std::uint64_t serial = 0, called = 0, returned = 0;
         std::string value, expected, output;
+        std::string result;         // what the state machine gave for a write at `resultAt`, until it is answered
+        Index resultAt;
         Index index;                // at which it took effect, or by the answer
         Index place;                // in the witness's order: of the version that it made or saw
         Index floor;                // what had returned when it was called lies at or before it
@@ -76,6 +78,8 @@ private:
 
     RequestBook::Handle called(Operation&& operation, RequestBook::Handle before) override;
     void returned(RequestBook::Handle handle, std::string_view output, Index index) override;
+    void told(RequestBook::Handle handle, std::string_view text, bool isOfBatch) override;
+    void lacksLines(const trace::Responded& response) override;
     void dropped(RequestBook::Handle handle) override;
     void refused(RequestBook::Handle handle) override;
     bool isAt(RequestBook::Handle handle, Index index) const override;
@@ -87,6 +91,8 @@ private:
     void takeChanges(Index index, const trace::Applied& applied);
     void setVersion(KeyRecord& key, Index index, bool isKnown, KeyState value);
     void readAt(KeyRecord& key, Record& record, Index index);
+    std::optional<std::string> resultOf(const KeyRecord& key, const Record& record) const;
+    void reportResult(const NodeId& node, std::uint64_t called, std::uint64_t serial, Index index, std::size_t bytes);
     void doubt(KeyRecord& key);
     void search(KeyRecord& key);
     bool searchOnce(KeyRecord& key);
@@ -102,6 +108,7 @@ private:
     const trace::Event* m_event = nullptr;
     bool m_startsAbsent = true;
     std::uint64_t m_steps = 0;
+    std::size_t m_wrongResults = 0; // reported
     LinearizabilitySummary m_summary;
 };
 

@@ -157,17 +157,25 @@ void RequestBook::on(ClientNumber client, const trace::Event& event, const trace
 void RequestBook::complete(const Attempt& attempt, std::uint32_t size, const trace::Responded& response)
 {
     if (size <= 1) {
-        if (attempt.operation != noOperation)
+        if (attempt.operation != noOperation) {
             m_sink.returned(attempt.operation, response.result, response.index);
+            m_sink.told(attempt.operation, response.result, false);
+        }
         return;
     }
     const std::vector<std::string_view> lines = linesOf(response.result, size);
+    const auto lineCount = std::count(response.result.begin(), response.result.end(), '\n') + 1;
+    const bool hasOneLineEach = lineCount == size;
     for (std::uint32_t part = 0; part < size; ++part) {
         const std::uint64_t behind = size - 1 - part;
         const Index index(response.index.value() > behind ? response.index.value() - behind : 0);
-        if (attempt.at(part) != noOperation)
-            m_sink.returned(attempt.at(part), lines[part], index);
+        if (attempt.at(part) == noOperation)
+            continue;
+        m_sink.returned(attempt.at(part), lines[part], index);
+        m_sink.told(attempt.at(part), hasOneLineEach ? lines[part] : response.result, !hasOneLineEach);
     }
+    if (lineCount < size)
+        m_sink.lacksLines(response);
 }
 
 void RequestBook::drop(const Attempt& attempt)

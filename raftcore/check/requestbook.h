@@ -27,6 +27,10 @@ public:
         // `before`: the operation of the same batch on the same key, or noOperation.
         virtual Handle called(Operation&& operation, Handle before) = 0;
         virtual void returned(Handle operation, std::string_view output, Index index) = 0;
+        // After `returned`: the reply's text, which the operation's result must equal. If the text is that of a
+        // whole batch, it must contain the result.
+        virtual void told(Handle, std::string_view /*text*/, bool /*isOfBatch*/) {}
+        virtual void lacksLines(const trace::Responded&) {} // the reply to a batch has fewer lines than entries
         virtual void dropped(Handle operation) = 0; // it was certainly not done, or nobody learned what it read
         virtual void refused(Handle) {} // and nobody has asked for it but once
         virtual bool isAt(Handle, Index) const { return false; } // it is known to have taken effect there

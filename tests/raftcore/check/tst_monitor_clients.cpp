@@ -19,6 +19,9 @@ private Q_SLOTS:
     void aDoubtThatAnOrderExplainsIsNoViolation();
     void aValueThatNobodyWrote();
     void aSwapThatSaysItFoundWhatWasNotThere();
+    void aResultThatWasLeftOut();
+    void aResultThatOnlyAnotherOrderExplains();
+    void theResultsOfABatch();
     void anUnknownCommandMayTakeEffectLater();
     void anAnswerThatComesAgainIsNoNewOperation();
     void aRefusedCommandMustNotTakeEffect();
@@ -193,6 +196,63 @@ void MonitorClientsTest::aSwapThatSaysItFoundWhatWasNotThere()
     write(t, "a", 3, "cas x 1 3");
     QVERIFY2(found(t).startsWith(QStringLiteral("linearizable/no-order-explains S1 term 1 index 3")),
              qPrintable(found(t)));
+}
+
+void MonitorClientsTest::aResultThatWasLeftOut()
+{
+    const std::string value(4'000, 'v');
+    const std::string failed = "error: x is " + value + ", not w";
+    const std::pair<const char*, std::string> cases[] = {
+        {"cas x w 2", failed}, {"get x", value}, {"set x 2", "ok"}, {"del y", "error: no such key: y"}};
+    for (const auto& [command, result] : cases) {
+        TraceBuilder whole = led(), empty = led();
+        write(whole, "a", 1, ("set x " + value).c_str());
+        write(whole, "a", 2, command, result.c_str());
+        QCOMPARE(verdictOn(whole), QString());
+        write(empty, "a", 1, ("set x " + value).c_str());
+        const Pair wrong = write(empty, "a", 2, command, "");
+        QCOMPARE(verdictOn(empty), finding("acknowledged/acknowledged-other-result", "S1", 1, 2,
+                                           {wrong.called, wrong.returned - 1, wrong.returned}));
+    }
+
+    TraceBuilder t = led();
+    write(t, "a", 1, "set x ");
+    read(t, "b", 1, 1, "");
+    write(t, "a", 2, ("set x " + value).c_str());
+    read(t, "b", 2, 2, value.c_str());
+    QCOMPARE(verdictOn(t), QString());
+    read(t, "b", 3, 2, "");
+    read(t, "b", 4, 2, "");
+    QCOMPARE(verdictOn(t).count(QStringLiteral("acknowledged-other-result")), 2);
+}
+
+void MonitorClientsTest::aResultThatOnlyAnotherOrderExplains()
+{
+    TraceBuilder t = led();
+    write(t, "a", 1, "set x 1");
+    t.request("S1", "c", 1, {"set x 2"}); // it is not in the log yet, so the swap failed
+    write(t, "a", 2, "cas x 2 3", "ok");
+    QCOMPARE(found(t), QString());
+    QVERIFY2(verdictOn(t).startsWith(QStringLiteral("acknowledged/acknowledged-other-result S1 term 1 index 2")), qPrintable(verdictOn(t)));
+}
+
+void MonitorClientsTest::theResultsOfABatch()
+{
+    const auto verdict = [](const char* first, const char* second, const char* result) {
+        TraceBuilder t = led();
+        t.request("S1", "a", 1, {first, second});
+        takesEffect(t, "a", 1, first);
+        t.add("S1", trace::Responded{"a", 1, trace::Outcome::Ok, Index(takesEffect(t, "a", 2, second)), {}, result, {}});
+        return verdictOn(t).section(u' ', 0, 0);
+    };
+    const QString wrong = QStringLiteral("acknowledged/acknowledged-other-result");
+    QCOMPARE(verdict("set x 1", "get x", "ok\n1"), QString());
+    QCOMPARE(verdict("set x 1", "get x", "ok\n"), wrong);
+    QCOMPARE(verdict("set x 1", "get x", ""), wrong);
+    QCOMPARE(verdict("set x 1\n2", "get x", "ok\n1\n2"), QString());
+    QCOMPARE(verdict("set x 1\n2", "get x", "ok\n1\n3"), wrong);
+    QCOMPARE(verdict("hello", "world", "error\nerror"), QString());
+    QCOMPARE(verdict("hello", "world", ""), wrong);
 }
 
 void MonitorClientsTest::anUnknownCommandMayTakeEffectLater()
