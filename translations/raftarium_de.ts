@@ -6635,6 +6635,10 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3
         <translation>Festplatten während Konfigurationsänderungen löschen. Ersetzt die üblichen Störungen; Standard für --for ist dann 8s. Nicht mit --beyond-model kombinierbar.</translation>
     </message>
     <message>
+        <source>Delay packets so that they cross a wipe, and deliver them. This implies --lost-disks.</source>
+        <translation>Pakete verzögern, sodass sie erst nach dem Löschen einer Festplatte ankommen, und sie zustellen. Schließt --lost-disks ein.</translation>
+    </message>
+    <message>
         <source>Output</source>
         <translation>Ausgabe</translation>
     </message>
@@ -6749,6 +6753,10 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig, 3
     <message>
         <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
         <translation>Mit --chaos: auch Störungen außerhalb des Fehlermodells von Raft auslösen.</translation>
+    </message>
+    <message>
+        <source>Deliver packets that cross a wipe, instead of dropping them.</source>
+        <translation>Pakete, die beim Löschen einer Festplatte unterwegs sind, zustellen statt verwerfen.</translation>
     </message>
     <message>
         <source>Run the timed commands in this file (docs/scenarios.md).</source>

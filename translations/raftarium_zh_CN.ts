@@ -6622,6 +6622,10 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the 
         <translation>在成员变更期间清空磁盘。这会取代常规故障，且 --for 默认为 8s。不能与 --beyond-model 同用。</translation>
     </message>
     <message>
+        <source>Delay packets so that they cross a wipe, and deliver them. This implies --lost-disks.</source>
+        <translation>延迟数据包，使其在磁盘清空后才到达，并照常投递。此选项隐含 --lost-disks。</translation>
+    </message>
+    <message>
         <source>Output</source>
         <translation>输出</translation>
     </message>
@@ -6736,6 +6740,10 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, 3 = the 
     <message>
         <source>With --chaos: also inject faults outside Raft&apos;s fault model.</source>
         <translation>与 --chaos 同用：也注入 Raft 故障模型之外的故障。</translation>
+    </message>
+    <message>
+        <source>Deliver packets that cross a wipe, instead of dropping them.</source>
+        <translation>投递磁盘清空时仍在途中的数据包，而不是丢弃。</translation>
     </message>
     <message>
         <source>Run the timed commands in this file (docs/scenarios.md).</source>

@@ -77,6 +77,7 @@ Result<LabArguments> parseLab(const QStringList& arguments)
     OptionReader reader(parser);
     readRun(reader, result.lab);
     readSeed(reader, result.lab.seed);
+    result.lab.latePackets = parser.isSet(QStringLiteral("late-packets"));
     reader.read(result.schedule);
     reader.read(QStringLiteral("for"), result.runFor, app::parseDuration);
     reader.read(QStringLiteral("schedule"), result.lab.schedule,
@@ -199,6 +200,9 @@ Usage labUsage()
                      {{QStringLiteral("beyond-model"),
                        {},
                        Tr::tr("With --chaos: also inject faults outside Raft's fault model.")},
+                      {QStringLiteral("late-packets"),
+                       {},
+                       Tr::tr("Deliver packets that cross a wipe, instead of dropping them.")},
                       {QStringLiteral("schedule"), QStringLiteral("FILE"),
                        Tr::tr("Run the timed commands in this file (docs/scenarios.md).")},
                       {QStringLiteral("save-schedule"), QStringLiteral("FILE"),

@@ -81,7 +81,9 @@ std::vector<app::OptionGroup> soakGroups()
               {QStringLiteral("beyond-model"), {},
                Tr::tr("Also inject faults outside Raft's fault model. Lying disks and large clock drift are examples. The violations they cause are not bugs.")},
               {QStringLiteral("lost-disks"), {},
-               Tr::tr("Wipe disks while the membership changes. This replaces the usual faults, and --for defaults to 8s. Cannot be used with --beyond-model.")}}},
+               Tr::tr("Wipe disks while the membership changes. This replaces the usual faults, and --for defaults to 8s. Cannot be used with --beyond-model.")},
+              {QStringLiteral("late-packets"), {},
+               Tr::tr("Delay packets so that they cross a wipe, and deliver them. This implies --lost-disks.")}}},
             tuning,
             {Tr::tr("Output"),
              {{QStringLiteral("scenario"), QStringLiteral("FILE"), Tr::tr("Save the run that was found as this scenario. The default is found-SEED.json.")},
@@ -109,7 +111,8 @@ Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
     result.lab.jitter = raft::Duration(4'000);
     result.lab.diskLatency = raft::Duration(2'000);
     result.lab.snapshotEntries = 200; // so that there are some
-    result.lostDisks = parser.isSet(QStringLiteral("lost-disks"));
+    result.lab.latePackets = parser.isSet(QStringLiteral("late-packets"));
+    result.lostDisks = parser.isSet(QStringLiteral("lost-disks")) || result.lab.latePackets;
     if (result.lostDisks && parser.isSet(QStringLiteral("beyond-model")))
         return error(SoakTr::tr("--lost-disks cannot be combined with --beyond-model"));
     if (result.lostDisks)

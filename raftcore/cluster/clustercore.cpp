@@ -185,7 +185,7 @@ bool ClusterCore::handle(const item::PacketDue& packet)
 
 bool ClusterCore::handle(item::PacketAtNode& packet)
 {
-    if (!m_diskSince.empty() && isOfOldDisk(packet)) {
+    if (!m_options.latePackets && !m_diskSince.empty() && isOfOldDisk(packet)) {
         losePacket(packet.id, LossCause::StaleDisk);
         return false;
     }
@@ -414,6 +414,7 @@ void ClusterCore::stop(ServerNode& node, Why why)
     node.requests.clear();
     node.requestsQueued = false; // what stood in line for them goes
     node.hasForgotten = node.replica && node.replica->raft().hasForgotten();
+    m_broken = brokenInvariant();
     record(node.id(), trace::Stopped{std::move(why)});
     // What the disk had reported while the node was paused is durable all the same.
     std::vector<Item> backlog = std::exchange(node.backlog, {});
@@ -429,6 +430,15 @@ void ClusterCore::stop(ServerNode& node, Why why)
     Fates fates;
     m_network.setUp(node.id(), false, fates);
     carryOutFates(fates, nullptr);
+}
+
+const char* ClusterCore::brokenInvariant() const
+{
+    for (const auto& [id, node] : m_nodes) {
+        if (m_broken == nullptr && node->replica && node->replica->raft().brokenInvariant() != nullptr)
+            return node->replica->raft().brokenInvariant();
+    }
+    return m_broken;
 }
 
 void ClusterCore::shutDown()

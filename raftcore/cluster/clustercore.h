@@ -33,6 +33,7 @@ struct CoreOptions {
     // The n-th election timeout of an incarnation, when it is known from a recording; else it is drawn by the seed.
     std::function<std::optional<Duration>(const NodeId& node, Incarnation incarnation, std::uint64_t n)> recordedDraw;
     std::set<NodeId> newcomers;   // nodes that were added later: they know of no members but from their log
+    bool latePackets = false;     // as in ClusterOptions
 };
 
 // A cluster without a clock of its own, sockets and files: the nodes, the network and the one queue of all that
@@ -69,6 +70,7 @@ public:
     bool hasIntactDisk(const NodeId& id) const;              // false from a wipe until the node is readmitted
     NodeId nodeWithBestLog() const;                          // among those that run
     bool allowsAbstentions() const { return m_options.replica.raft.mayAbstain; }
+    const char* brokenInvariant() const; // an assertion that failed in any node so far; null = none
     // The disk says, at this instant, that this write and all before it are durable.
     void writeFinished(Time at, const NodeId& node, WriteToken token);
     bool isWriting() const; // some write was handed to a disk that has not answered yet
@@ -224,6 +226,7 @@ private:
     bool mustRecover(const ServerNode& node) const;
     bool legacyOthersSuffice(const ServerNode& wiped) const;
     void endLegacyRecovery();
+    void endLegacyBehavior();
     void noteChangeRequest(const Raft& leading, const ChangeMembers& change);
     Result<Ok> forceRecovery(const NodeId& wanted);
     bool isOfOldDisk(const item::PacketAtNode& packet) const;
@@ -263,6 +266,7 @@ private:
     const ServerNode* m_serving = nullptr;   // a slow node, in its turn
     Aside m_aside;
     Fates m_spareFates;
+    const char* m_broken = nullptr; // of the nodes that have stopped
 };
 
 } // namespace raft::cluster

@@ -64,6 +64,8 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
     header.diskLatency = options.diskLatency;
     header.firstElectionAfter = options.firstElectionAfter;
     header.recoveryFrom = options.legacyRecovery ? 0 : 1;
+    header.revisedFrom = options.legacyBehavior ? 0 : 1;
+    header.latePackets = options.latePackets;
     header.noAbstentions = options.noAbstentions;
     for (const Rule rule : options.rules.off())
         header.rulesOff.emplace_back(toString(rule));
@@ -77,6 +79,7 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
     core.seed = options.seed;
     core.link = LinkConditions{options.delay, options.jitter, 0, 0};
     core.diskLatency = options.diskLatency;
+    core.latePackets = options.latePackets;
     RaftOptions& raft = core.replica.raft;
     raft.bootstrap = bootstrap;
     for (const NodeId& id : nodes) {
@@ -90,6 +93,7 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
     raft.encodedSize = &wire::encodedSize;
     raft.mayAbstain = !options.noAbstentions;
     raft.legacyRecovery = options.legacyRecovery;
+    raft.legacyBehavior = options.legacyBehavior;
     raft.maxAppendBytes = wire::appendBudget(codec);
     raft.maxChunkBytes = wire::chunkBudget(codec);
     core.replica.maxResultBytes = wire::resultBudget(codec);

@@ -23,6 +23,8 @@ struct ClusterOptions : RaftTuning { // timers and limits of all nodes
     trace::StoreLimits trace;
     bool noAbstentions = false;  // as in trace::Header
     bool legacyRecovery = false; // unsafe; see RaftOptions
+    bool legacyBehavior = false; // see RaftOptions
+    bool latePackets = false;    // packets sent by or to a disk that was wiped since are delivered, not dropped
 };
 
 // Whether a cluster can be made of them; the error is for a person.

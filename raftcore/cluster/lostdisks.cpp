@@ -38,6 +38,15 @@ void ClusterCore::endLegacyRecovery()
     }
 }
 
+void ClusterCore::endLegacyBehavior()
+{
+    m_options.replica.raft.legacyBehavior = false;
+    for (const auto& [id, each] : m_nodes) {
+        if (each->isUp())
+            each->replica->endLegacyBehavior();
+    }
+}
+
 bool ClusterCore::hasIntactDisk(const NodeId& id) const
 {
     const ServerNode* found = node(id);

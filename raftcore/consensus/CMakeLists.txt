@@ -2,6 +2,7 @@
 raftarium_library(raftcore_consensus
   SOURCES
     append.cpp
+    assertions.cpp
     commitment.cpp
     configuration.cpp
     durability.cpp

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 #include <cassert>
 
@@ -51,6 +53,8 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
 // §5.2: a word from the leader of the own term.
 void Raft::hearLeader(Step& step, const NodeId& from, Term term)
 {
+    RAFT_ASSERT(term == m_currentTerm);
+    RAFT_ASSERT(from != m_options.id);
     if (auto* follower = std::get_if<Follower>(&m_role))
         follower->leader = from;
     else
@@ -100,6 +104,7 @@ void Raft::refuseEntries(Step& step, const NodeId& from, const AppendEntries& re
 // §5.3: an old, shorter request may arrive after a newer one: only a real conflict removes anything.
 void Raft::takeEntries(Step& step, const NodeId& from, const AppendEntries& request)
 {
+    RAFT_ASSERT(request.prevLogIndex >= m_commitIndex);
     Index index = request.prevLogIndex;
     if (!request.entries.empty() && !m_options.rules.isOn(Rule::TruncateOnConflictOnly))
         truncate(step, index.next(), why::Conflict{from, index.next(), m_log.lastTerm(), request.term});
@@ -129,6 +134,7 @@ void Raft::acceptEntries(Step& step, const NodeId& from, const AppendEntries& re
     persist(step);
     if (m_hasForgotten && request.readmits == m_incarnation.value())
         rejoin(step);
+    RAFT_ASSERT(match <= m_log.lastIndex());
     Index prev = request.prevLogIndex;
     WriteToken token = promisedLog(match);
     const WriteToken ofTerm = promisedTermAndVote();
@@ -144,6 +150,8 @@ void Raft::truncate(Step& step, Index from, Why why)
 {
     if (from > m_log.lastIndex())
         return;
+    RAFT_ASSERT(from > m_commitIndex);
+    RAFT_ASSERT(!std::holds_alternative<Leader>(m_role));
     step.out.emplace_back(LogTruncated{from, std::move(why)});
     m_log.truncateFrom(from);
     m_durability.truncated(from);
@@ -156,6 +164,9 @@ void Raft::truncate(Step& step, Index from, Why why)
 
 void Raft::appendToLog(Step& step, EntryPtr entry)
 {
+    RAFT_ASSERT(entry->term >= m_log.lastTerm());
+    RAFT_ASSERT(entry->term <= m_currentTerm);
+    RAFT_ASSERT(entry->term == m_currentTerm || !std::holds_alternative<Leader>(m_role));
     step.out.emplace_back(EntryAppended{m_log.lastIndex().next(), entry});
     m_bytesAppended += entry->data.size();
     m_log.append(std::move(entry));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 #include <cassert>
 
@@ -23,6 +25,8 @@ void Raft::advanceCommitByQuorum(Step& step)
     }
     why.have = why.nodes.size();
 
+    RAFT_ASSERT(why.have >= why.needed);
+    RAFT_ASSERT(m_log.termAt(index) == m_currentTerm || !m_options.rules.isOn(Rule::CommitOwnTermOnly));
     auto& leader = std::get<Leader>(m_role);
     for (Index each = m_commitIndex.next(); each <= index; each = each.next()) {
         if (const Entry& entry = *m_log.at(each); entry.term == m_currentTerm)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -29,6 +31,8 @@ Needed Raft::needed() const
 // §5.2: increment currentTerm, vote for self, reset the election timer, ask all others.
 void Raft::campaign(Step& step, const Why& why, bool transfer)
 {
+    RAFT_ASSERT(mayCampaign());
+    RAFT_ASSERT(!std::holds_alternative<Leader>(m_role));
     stopAsking(step);
     step.out.emplace_back(TermChanged{m_currentTerm, m_currentTerm.next(), why});
     m_currentTerm = m_currentTerm.next();
@@ -97,6 +101,8 @@ void Raft::requestVote(Step& step, const NodeId& from, const RequestVote& reques
         reply(step, from, voteDenial(false));
         return;
     }
+    RAFT_ASSERT(request.term == m_currentTerm);
+    RAFT_ASSERT(!m_hasForgotten);
     if (m_votedFor != from) {
         m_votedFor = from;
         m_termOrVoteChanged = true;
@@ -202,6 +208,8 @@ void Raft::tally(Step& step)
 
 void Raft::becomeLeader(Step& step)
 {
+    RAFT_ASSERT(m_votedFor == m_options.id);
+    RAFT_ASSERT(m_durability.isDurable(promisedTermAndVote()));
     const why::ElectionWon why{votesGranted(), needed()(configuration().voters.size())};
     // Figure 2: nextIndex starts after the own last entry, matchIndex at 0.
     Leader leader;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -70,6 +72,7 @@ void Raft::transferLeadership(Step& step, const TransferLeadership& input)
             return;
         abortTransfer(step, TransferChanged::What::GivenUp, why::Aborted{});
     }
+    RAFT_ASSERT(progressOf(to) != nullptr);
     leader->transfer = LeadershipTransfer{to, step.now, false};
     step.out.emplace_back(TransferChanged{TransferChanged::What::Begun, to, why::Asked{}});
     step.out.emplace_back(SetTimer{Timer::Transfer, step.now + m_options.electionTimeoutMax});

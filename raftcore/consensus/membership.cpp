@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 #include <iterator>
 
@@ -55,7 +57,7 @@ void Raft::changeMembers(Step& step, const ChangeMembers& input)
     ChangeMembers change = input;
     normalize(change.target.voters);
     normalize(change.target.learners);
-    if (std::optional<Why> why = reasonToRefuse(change)) {
+    if (std::optional<Why> why = reasonToRefuse(step.now, change)) {
         step.out.emplace_back(MembersChanging{MembersChanging::What::Refused, {}, 0, {}, std::move(*why)});
         return;
     }
@@ -81,7 +83,7 @@ void Raft::changeMembers(Step& step, const ChangeMembers& input)
     continueChange(step);
 }
 
-std::optional<Why> Raft::reasonToRefuse(const ChangeMembers& input) const
+std::optional<Why> Raft::reasonToRefuse(Time time, const ChangeMembers& input) const
 {
     const auto* leader = std::get_if<Leader>(&m_role);
     if (leader == nullptr)
@@ -90,11 +92,8 @@ std::optional<Why> Raft::reasonToRefuse(const ChangeMembers& input) const
         return why::Transferring{leader->transfer->to};
     if (std::optional<why::BadMembers> flaw = flawOf(input.target))
         return *flaw;
-    // A smaller majority might need the one that counts for none.
-    for (const Progress& progress : leader->progress) {
-        if (progress.rejoinsWith && !progress.leaving)
-            return why::NotCaughtUp{progress.peer, progress.match, m_log.lastIndex()};
-    }
+    if (const Progress* obstacle = recoveringObstacle(time, input.target, m_options.rules.isOn(Rule::CatchUpFirst)))
+        return why::NotCaughtUp{obstacle->peer, obstacle->match, m_log.lastIndex()};
     const Configuration& now = configuration();
     const bool isUnderWay = configurationIndex() > m_commitIndex || now.isJoint() || leader->change;
     if (isUnderWay && m_options.rules.isOn(Rule::OneChangeAtATime))
@@ -192,13 +191,13 @@ void Raft::continueChange(Step& step)
     }
     if (!leader->change)
         return;
-    // The new majority might need one that has lost its disk, and counts for none yet.
-    const bool isSomeoneRejoining = std::any_of(leader->progress.begin(), leader->progress.end(),
-                                                [](const Progress& progress) { return progress.rejoinsWith && !progress.leaving; });
-    bool isReady = !isSomeoneRejoining;
+    bool isReady = true;
+    Time newestRound{};
     for (CatchUp& newcomer : leader->change->newcomers) {
-        if (isCaughtUp(step, newcomer))
+        if (isCaughtUp(step, newcomer)) {
+            newestRound = std::max(newestRound, newcomer.since);
             continue;
+        }
         isReady = false;
         const Duration took = step.now - newcomer.since;
         const Progress* const progress = progressOf(newcomer.peer);
@@ -210,10 +209,18 @@ void Raft::continueChange(Step& step)
             return;
         }
     }
-    if (isReady) {
+    if (!isReady)
+        return;
+    const Progress* const obstacle = recoveringObstacle(step.now, leader->change->target, false);
+    if (obstacle == nullptr) {
         const PendingChange change = std::move(*leader->change);
         leader->change.reset();
         appendTarget(step, change);
+    } else if (!m_options.legacyBehavior && step.now - newestRound > maxTimeouts * m_options.electionTimeoutMax) {
+        // The recovering node may never return, and a change that waits blocks all others.
+        const Why why = why::NotCaughtUp{obstacle->peer, obstacle->match, m_log.lastIndex()};
+        step.out.emplace_back(MembersChanging{MembersChanging::What::GivenUp, obstacle->peer, 0, {}, why});
+        leader->change.reset();
     }
 }
 
@@ -231,6 +238,9 @@ void Raft::appendTarget(Step& step, const PendingChange& change)
 
 void Raft::appendConfiguration(Step& step, Configuration next, MembersChanging::What what)
 {
+    RAFT_ASSERT(!next.voters.empty());
+    RAFT_ASSERT(isOwnTermCommitted());
+    RAFT_ASSERT(configurationIndex() <= m_commitIndex || !m_options.rules.isOn(Rule::OneChangeAtATime));
     auto entry = std::make_shared<Entry>();
     entry->term = m_currentTerm;
     entry->type = EntryType::Configuration;
@@ -270,6 +280,7 @@ void Raft::fallBackConfiguration(Step& step)
     const bool mightCampaign = mayCampaign();
     bool any = false;
     while (m_configurations.size() > 1 && configurationIndex() > m_log.lastIndex()) {
+        RAFT_ASSERT(configurationIndex() > m_commitIndex);
         m_configurations.pop_back();
         any = true;
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 #include <cassert>
 
@@ -49,6 +51,8 @@ void Raft::persist(Step& step)
     if (!m_termOrVoteChanged && !m_truncateFrom && m_firstUnwritten > last && commit <= m_savedCommit
         && !m_snapshotUnwritten && m_savedFirst == m_log.firstIndex() && m_savedForgotten == m_hasForgotten)
         return;
+    RAFT_ASSERT(m_firstUnwritten <= last.next());
+    RAFT_ASSERT(m_firstUnwritten >= m_log.firstIndex());
     const WriteToken token = m_durability.begin(last, m_termOrVoteChanged, m_bytesAppended);
     if (m_snapshotUnwritten) {
         m_snapshotWrite = token;
@@ -112,6 +116,8 @@ void Raft::releaseHeldReplies(Step& step)
 // Sends a message now, or when the write that makes it true is durable.
 void Raft::promise(Step& step, WriteToken token, const NodeId& to, RaftMessage message)
 {
+    RAFT_ASSERT(termOf(message) == m_currentTerm);
+    RAFT_ASSERT(token <= m_durability.lastWrite());
     if (m_hasForgotten)
         markRejoining(message, m_incarnation.value());
     if (m_durability.isDurable(token)) {

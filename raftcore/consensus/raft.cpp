@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -57,7 +59,7 @@ Raft::Raft(RaftOptions options, Restored restored, DrawElectionTimeout draw)
 
 void Raft::start(Time now, Effects& out)
 {
-    Step step{now, out};
+    Step step = beginStep(now, out);
     if (!m_currentTerm.isZero())
         m_heard = Heard{NodeId(), now};
     out.emplace_back(ConfigurationTaken{configurationIndex(), configuration()});
@@ -68,11 +70,14 @@ void Raft::start(Time now, Effects& out)
         out.emplace_back(RestoreSnapshot{m_snapshot, NodeId()});
     armElectionTimer(step);
     applyCommitted(step);
+    checkStep(step);
 }
 
 void Raft::step(Time now, const Input& input, Effects& out)
 {
-    Step step{now, out};
+    if (isStopped())
+        return;
+    Step step = beginStep(now, out);
     std::visit(Overloaded{
                    [&](const Receive& receive) { this->receive(step, receive); },
                    [&](const TimerExpired& expired) { timerExpired(step, expired.timer); },
@@ -108,6 +113,7 @@ void Raft::finishStep(Step& step)
     persist(step);
     applyCommitted(step);
     takeSnapshotWhenDue(step);
+    checkStep(step);
 }
 
 // §5.1: the rule of terms stands here, before any role sees the message.
@@ -281,6 +287,7 @@ void Raft::heartbeat(Step& step)
 // §5.1: the only place where a term is taken over from others, and where the vote is cleared.
 void Raft::takeTerm(Step& step, Term term, const Why& why)
 {
+    RAFT_ASSERT(term > m_currentTerm);
     step.out.emplace_back(TermChanged{m_currentTerm, term, why});
     m_currentTerm = term;
     m_distantTerms.clear();

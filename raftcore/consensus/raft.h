@@ -153,7 +153,15 @@ struct RaftOptions : RaftTuning {
     // Whether this node, while it recovers a lost disk, lets half of the voters elect a leader. Set it only if no
     // single-server change has ever been requested for an even number of voters (docs/recovery.md).
     bool mayAbstain = false;
+    // Whether a leader refuses even a harmless membership change while a recovery is about to end (docs/recovery.md).
+    bool finishesRecoveryFirst = true;
     bool legacyRecovery = false; // no recovery quorums: for replaying recordings made without them
+    // Acts as release 0.2.0 did, to replay its recordings: a recovering node blocks every membership change, and
+    // a leader keeps no entries for a follower that has installed a snapshot.
+    bool legacyBehavior = false;
+    // After a failed assertion, the step has no effects and all later inputs are ignored. Without this the node
+    // goes on, because a lesson may break a rule on purpose.
+    bool stopsWhenBroken = false;
 };
 
 // What a node finds on its disk when it comes up.
@@ -198,6 +206,11 @@ public:
     // then gives them its log. Committed entries that are missing from this log are lost.
     void forceRecovery(Time now, Effects& out);
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
+    void endLegacyBehavior() { m_options.legacyBehavior = false; }
+
+    // The first assertion that failed (assertions.h), or null. With the default rules, no input can cause one.
+    const char* brokenInvariant() const { return m_broken; }
+    bool isStopped() const { return m_broken != nullptr && m_options.stopsWhenBroken; }
 
     const RaftOptions& options() const;
     NodeId id() const;
@@ -222,9 +235,21 @@ public:
     const RuleBook& rules() const;
 
 private:
+    friend struct StateDigest; // the tests' exhaustive search recognizes states that it has seen
+
+    struct Before { // what the assertions at the end of a step compare with
+        Term term;
+        std::optional<NodeId> vote;
+        Index commit, last;
+        std::optional<Term> commitTerm;
+        Term lastTerm;
+        bool leads = false;
+        std::size_t effects = 0;
+    };
     struct Step { // one input: when it happens, and where its effects go
         Time now;
         Effects& out;
+        Before before;
     };
     struct HeldReply { // waits for the write that makes it true
         WriteToken token;
@@ -256,6 +281,14 @@ private:
     void armElectionTimer(Step& step);
     void armHeartbeatTimer(Step& step);
     void ignore(Step& step, const NodeId& from, const RaftMessage& message, Why why);
+
+    // assertions.cpp: what holds between any two steps
+    Step beginStep(Time now, Effects& out) const;
+    void checkStep(Step& step);
+    void checkHistory(const Before& before);
+    void checkState();
+    void checkLeader(const Leader& leader);
+    void noteBroken(const char* condition);
 
     // persistence.cpp: what goes to the disk, and what waits for it
     void persist(Step& step);
@@ -299,6 +332,7 @@ private:
     bool isReadmitted(const Progress& progress) const;
     static void noteLoss(Progress& progress, const EntriesRejected& reply);
     void letRejoin(Step& step);
+    const Progress* recoveringObstacle(Time now, const Configuration& target, bool waitsForNewcomers) const;
 
     // recoveryquorum.cpp: when the intact disks are not a majority
     enum class Recovery : std::uint8_t { Impossible, NeedsElection, UnderWay };
@@ -325,7 +359,7 @@ private:
 
     // membership.cpp: dissertation §4
     void changeMembers(Step& step, const ChangeMembers& input);
-    std::optional<Why> reasonToRefuse(const ChangeMembers& input) const;
+    std::optional<Why> reasonToRefuse(Time time, const ChangeMembers& input) const;
     std::size_t largestEntryOf(const ChangeMembers& input) const;
     bool isOwnTermCommitted() const;
     void abortChange(Step& step);
@@ -348,6 +382,9 @@ private:
     void snapshotMade(Step& step, const SnapshotPtr& snapshot);
     void compact(Step& step);
     Index compactableUpTo() const;
+    void keepEntriesFor(Progress& progress) const;
+    void limitKeptEntries(Step& step, Progress& progress);
+    bool isTooMuchToKeep(Index after) const;
     const Placed& configurationAsOf(Index index) const;
     bool sendSnapshot(Step& step, Progress& progress); // false when the log serves it
     void beginTransfer(Step& step, Progress& progress);
@@ -476,6 +513,8 @@ private:
     bool m_mustDraw = true; // a new timeout before the election timer is armed again
     Duration m_electionTimeout{};
     Time m_electionArmedAt{};
+
+    const char* m_broken = nullptr;
 };
 
 } // namespace raft

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -114,6 +116,8 @@ void Raft::answerReads(Step& step)
                 read.index = m_commitIndex;
             if (!read.index || *read.index > m_lastApplied || read.round > confirmed)
                 return false;
+            RAFT_ASSERT(*read.index <= m_commitIndex);
+            RAFT_ASSERT(read.round <= leader->round);
             step.out.emplace_back(ReadReady{read.request, *read.index, read.mode});
             return true;
         });

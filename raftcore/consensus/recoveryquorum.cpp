@@ -9,6 +9,8 @@
 // With fewer intact voters, a committed entry may be gone, and only ForceRecovery continues.
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -129,6 +131,7 @@ void Raft::readmitEarly()
     const auto holdsEntry = [&](const NodeId& id) { return durableOn(id) >= entry; };
     if (recoveryQuorum(holdsEntry, hasCaughtUp) != QuorumState::Won)
         return;
+    RAFT_ASSERT(entry <= m_log.lastIndex());
     for (Progress& progress : leader.progress)
         progress.isReadmittedEarly = progress.isReadmittedEarly || hasCaughtUp(progress.peer);
 }
@@ -137,7 +140,9 @@ void Raft::readmitEarly()
 
 void Raft::forceRecovery(Time now, Effects& out)
 {
-    Step forced{now, out};
+    if (isStopped())
+        return;
+    Step forced = beginStep(now, out);
     m_isForced = true;
     if (m_hasForgotten)
         rejoin(forced);

@@ -8,6 +8,8 @@
 // more. When the node holds the entry too, it is told that it is a voter again.
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -18,6 +20,8 @@ bool Raft::hasForgotten() const { return m_hasForgotten; }
 
 void Raft::rejoin(Step& step)
 {
+    RAFT_ASSERT(m_hasForgotten);
+    RAFT_ASSERT(std::holds_alternative<Follower>(m_role));
     const Role before = role();
     m_hasForgotten = false;
     if (role() != before)
@@ -33,12 +37,19 @@ bool Raft::noteStanding(Progress& progress, std::uint64_t round, std::uint64_t r
 {
     if (rejoining == 0 && !progress.rejoinsWith)
         return true;
+    // A late answer can mislead the leader about the node's standing. The answer to a later round corrects that.
+    const bool isNewer = round > progress.standingSince && !m_options.legacyBehavior;
     if (rejoining == 0) {
-        if (!isReadmitted(progress) || progress.readmittedIn == 0 || round < progress.readmittedIn)
+        if (isNewer && progress.readmittedIn == 0) {
+            progress.match = Index();
+            progress.rejoining = 0;
+        } else if (!isReadmitted(progress) || progress.readmittedIn == 0 || round < progress.readmittedIn) {
             return false;
+        }
         progress.rejoinsWith.reset();
         progress.ackedRound = 0;
-    } else if (rejoining != progress.rejoining) {
+        progress.standingSince = std::get<Leader>(m_role).round;
+    } else if (rejoining != progress.rejoining || (isNewer && !progress.rejoinsWith)) {
         if (round < progress.readmittedIn)
             return false;
         progress.match = Index();
@@ -46,6 +57,7 @@ bool Raft::noteStanding(Progress& progress, std::uint64_t round, std::uint64_t r
         progress.readmittedIn = 0;
         progress.isReadmittedEarly = false;
         progress.rejoinsWith = m_log.lastIndex().next();
+        progress.standingSince = std::get<Leader>(m_role).round;
     }
     return progress.rejoinsWith || rejoining == 0;
 }
@@ -75,6 +87,40 @@ void Raft::letRejoin(Step& step)
         return;
     appendNoOp(step);
     replicate(step);
+}
+
+// A recovering node counts again only after a commit, so a configuration that needs it for a commit would never make one.
+// Returns the recovering node that keeps the leader from changing to `target` now, or null. A change that
+// `waitsForNewcomers` asks again when they have caught up, so it may assume that they will answer.
+const Progress* Raft::recoveringObstacle(Time now, const Configuration& target, bool waitsForNewcomers) const
+{
+    const auto& leader = std::get<Leader>(m_role);
+    const std::vector<Progress>& peers = leader.progress;
+    const auto isAboutToEnd = [&](const Progress& progress) {
+        constexpr std::uint64_t patienceRounds = 40;
+        return progress.answeredSince(now - 2 * m_options.heartbeatInterval) && leader.round < progress.standingSince + patienceRounds;
+    };
+    const auto isNewcomer = [&](const NodeId& id) { return target.isVoter(id) && !configuration().isVoter(id); };
+    const Progress* recovering = nullptr;
+    for (const Progress& progress : peers) {
+        if (!progress.rejoinsWith || progress.leaving)
+            continue;
+        if (recovering == nullptr)
+            recovering = &progress;
+        if (m_options.legacyBehavior || (m_options.finishesRecoveryFirst && isAboutToEnd(progress)) || isNewcomer(progress.peer))
+            return recovering;
+    }
+    if (recovering == nullptr)
+        return nullptr;
+    const auto counts = [&](const NodeId& id) {
+        if (id == m_options.id || (waitsForNewcomers && isNewcomer(id)))
+            return true;
+        return std::any_of(peers.begin(), peers.end(), [&](const Progress& progress) {
+            return progress.peer == id && !progress.rejoinsWith && progress.answeredSince(now - m_options.electionTimeoutMax);
+        });
+    };
+    const bool canCommit = quorumState(configuration(), counts) == QuorumState::Won && quorumState(target, counts) == QuorumState::Won;
+    return canCommit ? nullptr : recovering;
 }
 
 } // namespace raft

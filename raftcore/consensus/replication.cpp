@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -38,6 +40,8 @@ void Raft::sendHeartbeats(Step& step)
 {
     beginRound(step);
     dropLeavers();
+    for (Progress& progress : std::get<Leader>(m_role).progress)
+        limitKeptEntries(step, progress);
     compact(step); // a transfer may have ended that held it up
     letRejoin(step);
     for (Progress& progress : std::get<Leader>(m_role).progress) {
@@ -91,6 +95,7 @@ bool Raft::hearFrom(Step& step, Progress& progress, std::uint64_t round, std::ui
     if (!noteStanding(progress, round, rejoining))
         return false;
     progress.heard = true;
+    progress.heardAt = step.now;
     roundAnswered(step, progress, round);
     return true;
 }
@@ -122,6 +127,8 @@ void Raft::replicateTo(Step& step, Progress& progress)
 
 void Raft::sendEntries(Step& step, Progress& progress)
 {
+    RAFT_ASSERT(m_log.contains(progress.next));
+    RAFT_ASSERT(progress.state != ProgressState::Snapshot);
     const auto& leader = std::get<Leader>(m_role);
     const Index prev = progress.next.previous();
     std::size_t bytes = 0;
@@ -192,8 +199,10 @@ void Raft::entriesAccepted(Step& step, const NodeId& from, const EntriesAccepted
                   [&](const auto& each) { return each.first == from && reply.matchIndex > each.second; });
     // A follower that holds what the log begins behind needs no snapshot any more, even if the answer to it was lost.
     const bool isPastSnapshot = progress->state == ProgressState::Snapshot && progress->match >= m_log.baseIndex();
-    if (isPastSnapshot)
+    if (isPastSnapshot) {
         progress->transfer.reset();
+        keepEntriesFor(*progress);
+    }
     if (progress->state == ProgressState::Probe || isPastSnapshot || wasCutShort(*progress, reply)) {
         progress->state = ProgressState::Replicate;
         progress->probeSent = false;

@@ -60,6 +60,12 @@ struct SnapshotTransfer {
     std::uint64_t repeats = 0;   // answers since then that lack the same byte: three of them mean that a chunk was lost
 };
 
+// A follower has installed a snapshot, and the leader keeps the entries that follow it.
+struct KeptEntries {
+    std::uint64_t maxLag = 0;       // a follower that lacks more entries is not catching up
+    bool untilAcknowledged = false; // else only until they are sent
+};
+
 // What a leader knows of one follower.
 struct Progress {
     NodeId peer;
@@ -75,11 +81,16 @@ struct Progress {
     std::optional<Index> rejoinsWith;
     std::uint64_t rejoining = 0;    // its number then; kept, since late answers bear it
     std::uint64_t readmittedIn = 0; // the round in which it was first told that it counts again; 0 = not yet
+    std::uint64_t standingSince = 0; // the round in which `rejoinsWith` was last set or cleared
     bool isReadmittedEarly = false; // a recovery quorum holds that entry, so it need not be committed first
     std::uint64_t ackedRound = 0;   // the highest heartbeat round of this term that it answered
     bool leaving = false;           // no member any more: told of it, then dropped
     std::uint64_t leavingSince = 0; // the round in which its removal was found committed; 0 = not yet
     std::optional<SnapshotTransfer> transfer; // Snapshot
+    std::optional<KeptEntries> kept;
+    std::optional<Time> heardAt; // of its latest answer
+
+    bool answeredSince(Time time) const { return heardAt && *heardAt >= time; }
 };
 
 // Dissertation §3.10.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -63,6 +65,8 @@ void Raft::compact(Step& step)
     const bool isDurable = !m_snapshotUnwritten && m_durability.isDurable(m_snapshotWrite);
     if (!isDurable && m_options.rules.isOn(Rule::SnapshotNeedsDisk))
         return;
+    RAFT_ASSERT(upTo <= m_snapshot->index);
+    RAFT_ASSERT(upTo <= m_lastApplied);
     m_log.compactTo(upTo);
     step.out.emplace_back(LogCompacted{m_log.firstIndex()});
     if (!isDurable) { // what the rule forbids: the log goes first, and the snapshot may never come
@@ -73,7 +77,7 @@ void Raft::compact(Step& step)
 }
 
 // Some entries stay for followers that are a little behind, and all that a follower needs after the snapshot that
-// is on its way to it.
+// is on its way to it, or that it has installed.
 Index Raft::compactableUpTo() const
 {
     const std::uint64_t end = m_snapshot->index.value();
@@ -82,9 +86,48 @@ Index Raft::compactableUpTo() const
         for (const Progress& progress : leader->progress) {
             if (progress.transfer)
                 upTo = std::min(upTo, progress.transfer->snapshot->index);
+            else if (progress.kept)
+                upTo = std::min(upTo, progress.kept->untilAcknowledged ? progress.match : progress.next.previous());
         }
     }
     return upTo;
+}
+
+// A follower that has installed a snapshot is still a round trip behind. If compaction overtook it, it would need one
+// snapshot after another. Keeping what has not been sent is enough unless packets get lost, which a second snapshot shows.
+void Raft::keepEntriesFor(Progress& progress) const
+{
+    constexpr std::uint64_t slack = 4'096;
+    if (!m_options.legacyBehavior)
+        progress.kept = KeptEntries{2 * distance(progress.match, m_log.lastIndex()) + slack, progress.kept.has_value()};
+}
+
+// One follower must not make the log grow without bound. It gets a newer snapshot instead.
+void Raft::limitKeptEntries(Step& step, Progress& progress)
+{
+    if (progress.kept && !progress.answeredSince(step.now - m_options.electionTimeoutMax))
+        progress.kept.reset();
+    if (progress.transfer) {
+        if (!m_options.legacyBehavior && isTooMuchToKeep(progress.transfer->snapshot->index)) {
+            progress.next = progress.match.next();
+            beginTransfer(step, progress);
+        }
+    } else if (progress.kept) {
+        if (distance(progress.match, m_log.lastIndex()) > progress.kept->maxLag || isTooMuchToKeep(progress.match))
+            progress.kept.reset();
+    }
+}
+
+// Whether the entries from `after` to the end of the newest snapshot exceed its size by more than the log may grow
+// between two snapshots.
+bool Raft::isTooMuchToKeep(Index after) const
+{
+    constexpr std::uint64_t bytesPerEntry = 128; // beside its data, roughly
+    const std::uint64_t allowance = m_options.snapshotBytes > 0 ? m_options.snapshotBytes : RaftTuning().snapshotBytes;
+    std::uint64_t bytes = 0;
+    for (Index index = std::max(after, m_log.baseIndex()).next(); index <= m_snapshot->index; index = index.next())
+        bytes += bytesPerEntry + m_log.at(index)->data.size();
+    return bytes > m_snapshot->data.size() + std::max(allowance, m_options.maxUncommittedBytes);
 }
 
 // ---------------------------------------------------------------- a leader's side
@@ -101,6 +144,7 @@ bool Raft::sendSnapshot(Step& step, Progress& progress)
 
 void Raft::beginTransfer(Step& step, Progress& progress)
 {
+    RAFT_ASSERT(m_snapshot->index >= m_log.baseIndex());
     const why::FollowerBehind reason{progress.peer, progress.next, m_log.firstIndex()};
     progress.state = ProgressState::Snapshot;
     progress.next = m_snapshot->index.next();
@@ -125,7 +169,10 @@ void Raft::resendSnapshot(Step& step, Progress& progress)
     const std::uint64_t quiet = round - std::min(round, transfer.lastRound);
     const bool isStuck = quiet >= patience + transfer.lateBy;
     // A newer one takes its place only now: otherwise a busy leader would begin anew for ever.
-    if (isStuck && quiet >= 2 * patience + transfer.lateBy && m_snapshot->index > transfer.snapshot->index) {
+    // On a long link, the follower may still be answering earlier rounds, so the transfer has not failed.
+    const bool isUnderWay = !m_options.legacyBehavior && progress.ackedRound <= transfer.lastRound
+        && progress.answeredSince(step.now - 2 * m_options.heartbeatInterval);
+    if (isStuck && !isUnderWay && quiet >= 2 * patience + transfer.lateBy && m_snapshot->index > transfer.snapshot->index) {
         progress.next = progress.match.next();
         beginTransfer(step, progress);
         return;
@@ -361,6 +408,9 @@ void Raft::install(Step& step, const NodeId& from)
     snapshot->data = std::move(partial.data);
     snapshot->crc = partial.head.crc;
 
+    RAFT_ASSERT(snapshot->index > m_commitIndex);
+    RAFT_ASSERT(snapshot->term <= m_currentTerm);
+    RAFT_ASSERT(m_log.termAt(snapshot->index) != snapshot->term);
     if (!m_log.isEmpty())
         m_truncateFrom = std::min(m_log.firstIndex(), m_truncateFrom.value_or(m_log.firstIndex()));
     m_log = Log(snapshot->index, snapshot->term);

@@ -104,6 +104,8 @@ void Replica::feed(Time now, const Input& input, ReplicaHost& host)
 
 void Replica::carryOut(ReplicaHost& host)
 {
+    if (m_raft.isStopped())
+        return host.failed(std::string("an assertion failed in the consensus core: ") + m_raft.brokenInvariant());
     Effects effects = std::exchange(m_effects, {});
     for (Effect& effect : effects) {
         std::visit(

@@ -56,6 +56,7 @@ public:
     void forgetLeader(Time now, ReplicaHost& host);
     void forceRecovery(Time now, ReplicaHost& host); // see Raft::forceRecovery
     void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
+    void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
     void expireRequests(Time now, ReplicaHost& host);

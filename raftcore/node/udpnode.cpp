@@ -123,6 +123,8 @@ void UdpNode::start(storage::Contents contents)
     raft.keptEntries = m_options.keptEntries;
     raft.encodedSize = &wire::encodedSize;
     raft.mayAbstain = true; // an embedded cluster changes its members only by joint consensus
+    raft.stopsWhenBroken = true;
+    raft.finishesRecoveryFirst = false; // a program may replace a member the moment it dies
     contents.restored.hasForgotten = contents.restored.hasForgotten || (m_options.lostFile && contents.isNew);
     if (!m_options.recordings.isEmpty()) {
         if (const auto started = m_recorder.start(m_options, raft, contents.restored, m_diskId, *makeMachine()); !started) {

@@ -62,7 +62,7 @@ public:
     {
         if (!m_object.IsObject())
             return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
-        std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes"};
+        std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets"};
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -80,6 +80,10 @@ public:
         m_out.maxAppendBytes = static_cast<std::size_t>(appendBytes);
         for (const NamedTime& each : timesOf(m_out))
             time(each.name, each.value);
+        if (const Json* late = trace::find(m_object, "latePackets"); late != nullptr && late->IsBool())
+            m_out.latePackets = late->GetBool();
+        else if (late != nullptr)
+            fail("latePackets", ErrorText::tr("should be true or false"));
         readRules();
         readDisks();
         if (m_error)
@@ -316,6 +320,8 @@ std::string toJson(const LabOptions& given)
     }
     if (options.maxAppendBytes != 0)
         out.member("maxAppendBytes", std::uint64_t{options.maxAppendBytes});
+    if (options.latePackets)
+        out.member("latePackets", true);
     std::vector<Rule> on;
     for (const RuleInfo& info : allRules()) {
         if (options.rules.isOn(info.rule) && !info.onByDefault)

@@ -70,6 +70,8 @@ public:
             if (m_dice.oneIn(wipeOneIn)) {
                 const NodeId id = node();
                 until(now, command::Inflict{fault::Wipe{id}}, command::StartNode{id});
+                if (m_options.latePackets)
+                    delayAcrossWipe(now, id);
             } else if (m_dice.oneIn(30)) {
                 for (const NodeId& id : m_nodes)
                     until(now, command::KillNode{id}, command::StartNode{id});
@@ -232,6 +234,30 @@ private:
         auto [from, to] = links();
         const Duration delay = m_dice.time(Duration(1'000), Duration(120'000));
         lasting(now, fault::Delay{std::move(from), std::move(to), delay, delay * static_cast<std::int64_t>(m_dice.below(101)) / 100, {}});
+    }
+    // Shortly before the wipe, the node's packets start to take up to two seconds. Those sent afterwards overtake them, so
+    // they arrive during the recovery and after it. An election puts votes among them, and copies arrive at other times.
+    void delayAcrossWipe(Time wipe, const NodeId& id)
+    {
+        const Time begin = wipe - m_dice.time(Duration(5'000), Duration(200'000));
+        const auto untilWipe = [&](const trace::Fault& of) {
+            m_plan.push_back(Operation{begin, wipe, command::Inflict{of}, command::HealSame{of}});
+        };
+        const Duration delay = m_dice.time(Duration(20'000), Duration(1'000'000));
+        const std::uint64_t directions = m_dice.between(1, 3);
+        if (directions != 1)
+            untilWipe(fault::Delay{{id}, {}, delay, delay, {}});
+        if (directions != 2)
+            untilWipe(fault::Delay{{}, {id}, delay, delay, {}});
+        if (m_dice.oneIn(2))
+            untilWipe(fault::Duplicate{{}, {}, 500'000});
+        if (m_dice.oneIn(2)) {
+            const NodeId to = node();
+            if (m_dice.oneIn(2))
+                once(begin, command::Transfer{to});
+            else
+                once(begin, command::TimeOutNode{to});
+        }
     }
     void members(Time now)
     {

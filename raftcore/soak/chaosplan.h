@@ -24,6 +24,7 @@ struct ChaosOptions {
     Duration most{4'000'000};        // … and at most
     bool members = true;             // changes of members, transfers, snapshots
     bool beyondModel = false;        // also what Raft promises nothing under: disks that lie or forget, clocks far apart
+    bool latePackets = false;        // planLostDisks delays a node's packets before its wipe, so that they cross it
 };
 
 // A seed, written out: which kinds of faults are on is drawn first, then their rates (swarm testing), then when and

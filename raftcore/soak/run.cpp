@@ -292,7 +292,8 @@ Case lostDisksCaseOf(std::uint64_t seed, const cluster::LabOptions& like, Durati
     made.lab.schedule.clear();
     if (members && like.nodes > 2)
         made.lab.nodes = 2 + static_cast<std::size_t>(seed % (like.nodes - 1));
-    const ChaosOptions options{.seed = seed, .nodes = like.nodes, .length = length, .least = Duration(1'000), .most = Duration(900'000), .members = members};
+    const ChaosOptions options{.seed = seed, .nodes = like.nodes, .length = length, .least = Duration(1'000), .most = Duration(900'000), .members = members,
+                               .latePackets = like.latePackets};
     made.operations = planClients(options);
     for (Operation& operation : planLostDisks(options, made.lab.nodes))
         made.operations.push_back(std::move(operation));
@@ -311,6 +312,9 @@ Outcome run(const Case& of, const Goal* goal, std::vector<std::unique_ptr<cluste
     lab.runUntil(of.length, [&seen] { return seen.found.has_value(); });
     if (!seen.found && of.isHealed && (goal == nullptr || goal->isOfRecovery))
         Aftermath(lab, of, seen).run();
+    // With a rule off, the core is meant to break its invariants.
+    if (const char* broken = lab.core().brokenInvariant(); broken != nullptr && !seen.found && goal == nullptr && of.lab.rules == RuleBook())
+        seen.found = Found{"fails an assertion", broken, lab.now(), lab.trace()->size()};
     Outcome outcome;
     outcome.found = seen.found;
     outcome.events = lab.trace()->size();

@@ -42,7 +42,10 @@ struct Header : RaftTuning {
     std::optional<Origin> origin;
     // The first event at which lost disks follow docs/recovery.md. 0 = never: the file predates that protocol.
     std::uint64_t recoveryFrom = 1;
+    // The first event at which nodes no longer act as in release 0.2.0 (RaftOptions::legacyBehavior). 0 = never.
+    std::uint64_t revisedFrom = 1;
     bool noAbstentions = false; // an earlier run of this cluster ruled them out (RaftOptions::mayAbstain)
+    bool latePackets = false;   // packets that cross a wipe were delivered
     std::optional<KnownFacts> known;  // none: all facts, or only terms and roles for Mode::Imported
     std::vector<std::string> sources; // the log files that events were read from (Event::source)
 

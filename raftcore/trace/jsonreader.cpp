@@ -117,6 +117,10 @@ Result<Header> headerFromJson(std::string_view line)
     header.recoveryFrom = 0;
     if (find(document, "recoveryFrom"))
         in.member(document, "recoveryFrom", header.recoveryFrom);
+    header.revisedFrom = 0;
+    if (find(document, "revisedFrom"))
+        in.member(document, "revisedFrom", header.revisedFrom);
+    in.member(document, "latePackets", header.latePackets);
     in.member(document, "noAbstentions", header.noAbstentions);
     in.member(document, "rulesOff", header.rulesOff);
     readKnown(in, document, header);

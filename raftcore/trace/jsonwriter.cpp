@@ -98,6 +98,10 @@ std::string toJsonLine(const Header& header)
     out.member("rulesOff", header.rulesOff);
     if (header.recoveryFrom != 0)
         out.member("recoveryFrom", header.recoveryFrom);
+    if (header.revisedFrom != 0)
+        out.member("revisedFrom", header.revisedFrom);
+    if (header.latePackets)
+        out.member("latePackets", true);
     if (header.noAbstentions)
         out.member("noAbstentions", true);
     if (header.known) {

@@ -83,6 +83,7 @@ bool fuzzMessages(std::string_view text)
         const Index commit = raft.commitIndex();
         const std::optional<NodeId> vote = raft.votedFor();
         give(bytes, machine);
+        expect(raft.brokenInvariant() == nullptr, "no message can stop a node");
         expect(raft.currentTerm() >= term, "a term never falls");
         expect(raft.currentTerm() > term || !vote || raft.votedFor() == vote, "a vote is given once in a term");
         expect(raft.commitIndex() >= commit, "commitIndex never falls");

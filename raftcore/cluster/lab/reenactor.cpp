@@ -36,6 +36,8 @@ LabOptions labOptionsOf(const trace::Header& header)
     options.started = header.started;
     options.noAbstentions = header.noAbstentions;
     options.legacyRecovery = header.recoveryFrom != 1;
+    options.legacyBehavior = header.revisedFrom != 1;
+    options.latePackets = header.latePackets;
     for (const std::string& name : header.rulesOff) {
         if (const auto rule = ruleFromString(name))
             options.rules.set(*rule, false);
@@ -105,9 +107,11 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     trace::Header header = recorded;
     header.mode = trace::Mode::Lab;
     header.origin = options.origin;
-    // A fork of an older recording continues with the safe recovery of lost disks.
-    if (options.origin && (header.recoveryFrom == 0 || header.recoveryFrom > options.until))
-        header.recoveryFrom = options.until + 1;
+    // A fork of an older recording continues as today's nodes act.
+    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom}) {
+        if (options.origin && (*from == 0 || *from > options.until))
+            *from = options.until + 1;
+    }
 
     const bool isLed = comesFromLive(recorded);
     self->m_ledUntil = !isLed ? 0 : recorded.mode == trace::Mode::Live ? ~std::uint64_t{0} : recorded.origin->events;
@@ -274,6 +278,10 @@ void Reenactor::drive(const trace::Event& event)
         if (const std::uint64_t from = m_lab->trace()->header().recoveryFrom; from != 0 && event.n >= from)
             core().endLegacyRecovery();
     }
+    if (core().m_options.replica.raft.legacyBehavior) {
+        if (const std::uint64_t from = m_lab->trace()->header().revisedFrom; from != 0 && event.n >= from)
+            core().endLegacyBehavior();
+    }
     if (!event.node.isEmpty() && core().node(event.node) == nullptr)
         return differ(event, nullptr);
     const std::optional<Time> next = core().nextTime();
@@ -329,6 +337,7 @@ std::unique_ptr<Lab> Reenactor::release()
         letGo();
     core().m_options.recordedDraw = {};
     core().endLegacyRecovery();
+    core().endLegacyBehavior();
     m_lab->m_recorder.putAside({});
     for (trace::Event& event : std::exchange(m_made, {}))
         m_lab->m_recorder.record(event.t, event.node, std::move(event.body));

@@ -26,6 +26,28 @@ class TestRejoining : public QObject {
                 cluster.deliverAll();
             }
         }
+        // The leader learns that the node is recovering, and never hears from it again.
+        void diesWhileRecovering(std::uint64_t number)
+        {
+            cluster.replaceDisk(S(number));
+            beat(1);
+            cluster.crash(S(number));
+            cluster.advance(Duration(101'000));
+        }
+        // Returns the reason of the refusal, or nothing.
+        std::string change(std::vector<NodeId> voters, std::vector<NodeId> learners = {}, bool isJoint = true)
+        {
+            cluster.step(1, ChangeMembers{Configuration{std::move(voters), {}, std::move(learners)}, isJoint});
+            const MembersChanging first = only<MembersChanging>(cluster.lastEffects()).at(0);
+            return std::string(first.what == MembersChanging::What::Refused ? codeOf(first.why) : "");
+        }
+        bool hasCommitted(const std::vector<NodeId>& voters, const std::vector<NodeId>& learners = {})
+        {
+            beat(1, 3);
+            const Raft& leader = cluster.raft(1);
+            return leader.configuration() == Configuration{voters, {}, learners} && leader.commitIndex() == leader.log().lastIndex()
+                && !invariants.isBroken();
+        }
         TestCluster cluster;
         Invariants invariants;
     };
@@ -203,6 +225,160 @@ private Q_SLOTS:
         all.cluster.propose(1, "with S2 alone");
         all.cluster.deliverAll();
         QVERIFY(all.cluster.raft(1).commitIndex() == all.cluster.raft(1).log().lastIndex());
+    }
+
+    // S2 acknowledges an entry and loses its disk, and the acknowledgment arrives after the leader has noticed.
+    void aLateAcknowledgmentOfTheOldDiskCommitsNothing()
+    {
+        Watched all(3);
+        all.cluster.isolate(3);
+        all.cluster.propose(1, "x");
+        all.cluster.deliverTo(S(2));
+        all.cluster.replaceDisk(S(2), TestCluster::Crossing::Kept);
+        QCOMPARE(all.cluster.packets().size(), 1U);
+        all.cluster.heartbeat(1);
+        all.cluster.deliverTo(S(2));
+        all.cluster.deliver(1);
+        all.cluster.deliverAll();
+        QCOMPARE(all.cluster.raft(1).commitIndex().value(), 1U);
+    }
+
+    // S2 votes for S3 and loses its disk. The vote is valid, and S2 must not give S1 another one in that term.
+    void aLateVoteOfTheOldDiskMakesNoSecondLeader()
+    {
+        Watched all(3);
+        all.cluster.cut(3, 1);
+        all.cluster.campaign(3);
+        all.cluster.deliverTo(S(2));
+        all.cluster.replaceDisk(S(2), TestCluster::Crossing::Kept);
+        all.cluster.restart(S(1));
+        all.cluster.campaign(1);
+        all.cluster.deliverAll();
+        QVERIFY(all.cluster.raft(3).role() == Role::Leader && all.cluster.raft(1).role() != Role::Leader);
+        QVERIFY2(!all.invariants.isBroken(), all.invariants.breach().c_str());
+    }
+
+    void itIsReadmittedOnlyWhenItHoldsTheEntry()
+    {
+        Machine machine(3);
+        machine.becomeLeader().receive(2, EntriesAccepted{Term(1), Index(0), Index(1), 1, 7});
+        machine.fire(Timer::Heartbeat).acknowledge(3, 2).fire(Timer::Heartbeat);
+        QCOMPARE(machine->commitIndex().value(), 2U);
+        QCOMPARE(machine.sent<AppendEntries>().at(0).second.readmits, 0U);
+        machine.receive(2, EntriesAccepted{Term(1), Index(2), Index(2), 3, 7}).fire(Timer::Heartbeat);
+        QCOMPARE(machine.sent<AppendEntries>().at(0).second.readmits, 7U);
+
+        // An answer of the old disk to an earlier round does not show that the news has arrived.
+        machine.receive(2, EntriesAccepted{Term(1), Index(1), Index(1), 1}).fire(Timer::Heartbeat);
+        QCOMPARE(machine.sent<AppendEntries>().at(0).second.readmits, 7U);
+    }
+
+    // The leader took a late answer for news. The node has long been intact, and will never wait for a readmission.
+    void aLateAnswerDoesNotExcludeAnIntactNode()
+    {
+        Machine machine(3);
+        machine.becomeLeader().receive(2, EntriesAccepted{Term(1), Index(0), Index(1), 1, 7}).fire(Timer::Heartbeat);
+        machine.receive(2, EntriesAccepted{Term(1), Index(1), Index(2), 2});
+        QCOMPARE(machine->commitIndex().value(), 2U);
+    }
+
+    // An answer to a request of an earlier term repeats that term's round, so the old disk can seem to be up to date.
+    void aLateAnswerDoesNotHideARecoveringNode()
+    {
+        Machine machine(3);
+        machine.becomeLeader().receive(2, EntriesAccepted{Term(1), Index(0), Index(1), 1, 7}).fire(Timer::Heartbeat);
+        machine.acknowledge(3, 2).receive(2, EntriesAccepted{Term(1), Index(1), Index(2), 2, 7}).fire(Timer::Heartbeat);
+        machine.receive(2, EntriesRejected{Term(1), Index(9), Index(1), Term(), 40}).fire(Timer::Heartbeat);
+        machine.receive(2, EntriesAccepted{Term(1), Index(2), Index(2), 4, 7}).fire(Timer::Heartbeat);
+        machine.acknowledge(3, 3).receive(2, EntriesAccepted{Term(1), Index(2), Index(3), 5, 7}).fire(Timer::Heartbeat);
+        QCOMPARE(machine.sent<AppendEntries>().at(0).second.readmits, 7U);
+    }
+
+    void oneThatDiedWhileRecoveringIsRemovedAndReplaced()
+    {
+        for (const bool isJoint : {true, false}) {
+            for (const bool addsFirst : {true, false}) {
+                Watched all(3);
+                all.cluster.add(S(4));
+                all.diesWhileRecovering(2);
+                const auto between = addsFirst ? std::vector{S(1), S(2), S(3), S(4)} : std::vector{S(1), S(3)};
+                QCOMPARE(all.change(between, {}, isJoint), "");
+                QVERIFY(all.hasCommitted(between));
+                QCOMPARE(all.change({S(1), S(3), S(4)}, {}, isJoint), "");
+                QVERIFY(all.hasCommitted({S(1), S(3), S(4)}));
+            }
+        }
+    }
+
+    void oneThatAnswersButNeverCatchesUpIsRemoved()
+    {
+        Machine machine(3);
+        machine.becomeLeader();
+        for (std::uint64_t round = 1; round <= 41; ++round) {
+            machine.acknowledge(3, machine->log().lastIndex().value()).receive(2, EntriesAccepted{Term(1), {}, {}, round, 7});
+            machine.step(ChangeMembers{Configuration::ofVoters({S(1), S(3)}), true});
+            QCOMPARE(machine->configuration().isJoint(), round == 41);
+            machine.fire(Timer::Heartbeat);
+        }
+    }
+
+    void aChangeThatWaitsForNewcomersGoesOnWithoutIt()
+    {
+        Watched all(3);
+        all.cluster.add(S(4));
+        all.cluster.isolate(4);
+        QCOMPARE(all.change({S(1), S(3), S(4)}), "");
+        all.diesWhileRecovering(2);
+        all.cluster.heal();
+        QVERIFY(all.hasCommitted({S(1), S(3), S(4)}));
+    }
+
+    void aLearnerThatDiedWhileRecoveringIsRemovedButNotPromoted()
+    {
+        Watched all(3);
+        all.cluster.add(S(4));
+        QCOMPARE(all.change({S(1), S(2), S(3)}, {S(4)}), "");
+        all.beat(1);
+        all.diesWhileRecovering(4);
+        QCOMPARE(all.change({S(1), S(2), S(3), S(4)}), "not-caught-up");
+        QCOMPARE(all.change({S(1), S(2)}, {S(4)}), "");
+        QVERIFY(all.hasCommitted({S(1), S(2)}, {S(4)}));
+        QCOMPARE(all.change({S(1), S(2)}), "");
+        QVERIFY(all.hasCommitted({S(1), S(2)}));
+    }
+
+    void aChangeNeedsMajoritiesThatAreIntactAndAnswer()
+    {
+        Watched all(5);
+        all.diesWhileRecovering(2);
+        all.cluster.crash(S(5));
+        all.cluster.advance(Duration(400'000));
+        all.beat(1);
+        QCOMPARE(all.change({S(1), S(2)}), "not-caught-up");
+        QCOMPARE(all.change({S(1), S(2), S(3), S(5)}), "not-caught-up");
+        all.cluster.isolate(4); // now the present voters cannot commit the joint configuration
+        all.cluster.advance(Duration(400'000));
+        all.beat(1);
+        QCOMPARE(all.change({S(1), S(3)}), "not-caught-up");
+        all.cluster.heal();
+        all.beat(1);
+        QCOMPARE(all.change({S(1), S(3)}), "");
+        QVERIFY(all.hasCommitted({S(1), S(3)}));
+    }
+
+    void aWaitingChangeThatNeedsItIsGivenUp()
+    {
+        Watched all(3);
+        all.cluster.add(S(4));
+        all.cluster.isolate(4);
+        QCOMPARE(all.change({S(2), S(4)}), "");
+        all.diesWhileRecovering(2);
+        all.cluster.heal();
+        QVERIFY(all.hasCommitted({S(1), S(2), S(3)}, {S(4)}));
+        all.cluster.advance(std::chrono::seconds(31));
+        all.beat(1);
+        QCOMPARE(all.change({S(1), S(3), S(4)}), "");
+        QVERIFY(all.hasCommitted({S(1), S(3), S(4)}));
     }
 
     void membersDoNotChangeMeanwhile() // a smaller majority might need it

@@ -64,12 +64,14 @@ struct Members {
             start(id);
     }
 
-    void start(const NodeId& id)
+    void start(const NodeId& id, bool hasLostFile = false)
     {
         NodeOptions options{.id = id, .members = addresses, .keptEntries = 0, .joins = id == s4};
+        options.lostFile = hasLostFile;
         if (!options.joins)
             options.members.erase(s4);
-        options.file = place.filePath(QString::fromStdString(id.toString() + ".db"));
+        options.file =
+            place.filePath(QString::fromStdString(id.toString() + (hasLostFile ? "-new.db" : ".db")));
         options.recordings = place.path();
         auto channel = RaftNode::spinUp(options);
         if (!channel)
@@ -138,6 +140,24 @@ class EmbeddedTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aMemberThatDiedWhileRecoveringIsReplaced()
+    {
+        Members all;
+        IS(all.ask(s1, client::TransferLeader{s1}), "ok");
+        all.nodes.erase(s3);
+        all.start(s3, true);
+        // S3 gets entries once the leader has heard its number, and two heartbeats before its readmission.
+        for (const QDeadlineTimer end(patienceMs); all.nodes.at(s3).status().lastIndex.isZero();) {
+            QVERIFY(!end.hasExpired());
+            QTest::qSleep(1);
+        }
+        all.nodes.erase(s3);
+        all.start(s4);
+        IS(all.ask(s2, client::AddMember{s4, all.addresses.at(s4)}), "ok");
+        IS(all.ask(s2, client::RemoveMember{s3}), "ok");
+        IS(all.append(s4, "set x 1"), "ok");
+    }
+
     void theFirstExampleIsTheDocumentedOne()
     {
         const QByteArray source = contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/first.cpp");

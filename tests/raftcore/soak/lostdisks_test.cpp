@@ -38,7 +38,8 @@ QString codesOf(const std::vector<trace::Violated>& violations)
 
 // A cluster that S1 leads.
 struct Scene {
-    explicit Scene(std::size_t nodes, bool isFigure2 = false) : lab(labOf(nodes, isFigure2), judges())
+    explicit Scene(std::size_t nodes, bool isFigure2 = false) : Scene(labOf(nodes, isFigure2)) { }
+    explicit Scene(const LabOptions& options) : lab(options, judges())
     {
         wait(1ms);
         give(command::TimeOutNode{s1}, 200ms);
@@ -271,6 +272,95 @@ private Q_SLOTS:
         QVERIFY(fork.lab->core().hasIntactDisk(s3));
         QCOMPARE(stateOf(*fork.lab->trace()).violationCount, 0U);
         QCOMPARE(QString::fromStdString(replayStore(*fork.lab->trace()).reason), "");
+    }
+
+    // Release 0.2.0 refused the change at 2 s in this recording, because S1 had died while recovering.
+    void aNodeThatDiedWhileRecoveringIsRemovedInAFork()
+    {
+        QCOMPARE(QString::fromStdString(replayFile(oldRecording("blocked-change"))->reason), "");
+        const auto loaded = trace::loadFile(oldRecording("blocked-change"));
+        const Rebuilt fork = rebuildLab(*loaded->store, loaded->store->size() - 1, judges());
+        QVERIFY2(fork.lab, fork.report.reason.c_str());
+        const Raft& remaining = fork.lab->core().node(s2)->replica->raft();
+        QVERIFY(remaining.configuration().isVoter(s1));
+        QVERIFY(fork.lab->give(command::ChangeMembers{{s2, s3}, {}, true}));
+        fork.lab->runUntil(3s);
+        QVERIFY(remaining.configuration() == Configuration::ofVoters({s2, s3}));
+        QCOMPARE(QString::fromStdString(replayStore(*fork.lab->trace()).reason), "");
+    }
+
+    void packetsCrossAWipeOnlyOnRequest()
+    {
+        for (const bool latePackets : {false, true}) {
+            LabOptions options = labOf(3);
+            options.latePackets = latePackets;
+            Scene scene(options);
+            scene.give(command::Inflict{trace::fault::Delay{{s2}, {}, 500ms, {}, {}}}, 100ms);
+            scene.wipe(s2);
+            scene.give(command::HealAll{}); // it restarts S2 too
+            std::size_t dropped = 0;
+            scene.lab.setWatcher([&](const trace::Event& event) {
+                const auto* lost = std::get_if<trace::PacketLost>(&event.body);
+                dropped += lost != nullptr && lost->cause == LossCause::StaleDisk ? 1 : 0;
+            });
+            scene.wait(1s);
+            scene.lab.setWatcher({});
+            QCOMPARE(dropped == 0, latePackets);
+            QVERIFY(scene.lab.core().hasIntactDisk(s2));
+            QCOMPARE(scene.verdict(), "");
+        }
+    }
+
+    void theSoakFindsNothingWithLatePackets()
+    {
+        LabOptions options = labOf(5);
+        options.latePackets = true;
+        std::size_t wouldBeDropped = 0;
+        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+            soak::Case of = soak::lostDisksCaseOf(seed, options, 8s);
+            const auto found = soak::run(of).found;
+            QVERIFY2(!found, found ? (std::to_string(seed) + ": " + found->code).c_str() : "");
+            if (seed > 5)
+                continue;
+            of.lab.latePackets = false;
+            of.lab.schedule = soak::scheduleOf(of.operations);
+            Lab lab(of.lab);
+            lab.setWatcher([&](const trace::Event& event) {
+                const auto* lost = std::get_if<trace::PacketLost>(&event.body);
+                wouldBeDropped += lost != nullptr && lost->cause == LossCause::StaleDisk ? 1 : 0;
+            });
+            lab.runUntil(8s);
+        }
+        QVERIFY2(wouldBeDropped > 50, "the plan must make packets cross its wipes");
+    }
+
+    // S1 returns behind a long link, while the leader compacts its log three times a second.
+    void aDistantFollowerDoesNotInstallOneSnapshotAfterAnother()
+    {
+        const auto installs = [](Duration delay, std::uint64_t lossPpm, bool isLegacy) {
+            LabOptions options = labOf(3);
+            options.snapshotEntries = 100;
+            options.keptEntries = 10;
+            options.legacyBehavior = isLegacy;
+            Scene scene(options);
+            scene.give(command::AppendStream{s1, "stream", 300});
+            scene.give(command::KillNode{s3}, 1s);
+            scene.give(command::Inflict{trace::fault::Delay{{}, {s3}, delay, {}, {}}});
+            scene.give(command::Inflict{trace::fault::Loss{{}, {s3}, lossPpm}}, 1s);
+            int count = 0;
+            scene.lab.setWatcher([&](const trace::Event& event) {
+                const auto* noted = std::get_if<SnapshotNoted>(&event.body);
+                count += noted != nullptr && noted->what == SnapshotNoted::What::Installed ? 1 : 0;
+            });
+            scene.give(command::StartNode{s3}, 8s);
+            scene.lab.setWatcher({});
+            return scene.verdict().isEmpty() ? count : 1'000;
+        };
+        const int before = installs(250ms, 0, true);
+        QVERIFY(before > 15 && before < 1'000);
+        QVERIFY(installs(250ms, 0, false) <= 2);
+        QVERIFY(installs(250ms, 50'000, false) <= 3);
+        QVERIFY(installs(700ms, 0, false) <= 4);
     }
 
     void theSoakFindsNothing()

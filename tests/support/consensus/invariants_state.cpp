@@ -98,6 +98,8 @@ void Invariants::afterEffects(const Member& member)
     checkTimers(member);
     if (member.raft->role() == Role::Leader)
         checkLeader(member);
+    if (const char* broken = member.raft->brokenInvariant())
+        fail(member, "own assertions", broken);
 }
 
 void Invariants::checkMonotone(const Member& member, const Known& known)

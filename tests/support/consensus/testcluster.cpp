@@ -214,14 +214,14 @@ void TestCluster::restart(const NodeId& id)
     begin(member(id));
 }
 
-// What the old disk said, or was to hear, is lost with it.
-void TestCluster::replaceDisk(const NodeId& id)
+void TestCluster::replaceDisk(const NodeId& id, Crossing packets)
 {
     crash(id);
     Member& of = member(id);
     of.disk = MemoryDisk();
     of.lostDisk = true;
-    dropIf([&](const Packet& packet) { return packet.from == id || packet.to == id; });
+    if (packets == Crossing::Dropped)
+        dropIf([&](const Packet& packet) { return packet.from == id || packet.to == id; });
     begin(of);
 }
 

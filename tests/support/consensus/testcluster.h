@@ -74,7 +74,9 @@ public:
     void crashAfterEffects(std::size_t n, bool writesSurvive);
     std::size_t effectsCarriedOut() const { return m_carriedOut; }
     void restart(const NodeId& id);
-    void replaceDisk(const NodeId& id); // by an empty one; and restarts
+    // By an empty one; and restarts. The packets on their way from and to the node are dropped, unless they are kept.
+    enum class Crossing : std::uint8_t { Dropped, Kept };
+    void replaceDisk(const NodeId& id, Crossing packets = Crossing::Dropped);
 
     // Packets, in the order in which they were sent.
     std::deque<Packet>& packets() { return m_packets; }
