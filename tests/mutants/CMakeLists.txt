@@ -4,5 +4,5 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME mutants-can-be-made
   COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants.py check ${PROJECT_SOURCE_DIR})
 add_test(NAME mutants-are-noticed
-  COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants.py run ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/work)
-set_tests_properties(mutants-are-noticed PROPERTIES LABELS long TIMEOUT 14400 RUN_SERIAL ON)
+  COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants.py run ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
+set_tests_properties(mutants-are-noticed PROPERTIES LABELS long TIMEOUT 3600 RUN_SERIAL ON)

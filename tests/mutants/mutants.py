@@ -2,16 +2,20 @@
 # SPDX-License-Identifier: MIT
 """Small wrong changes to the core, each of which some test must notice.
 
-  mutants.py check SOURCE            every change can still be made: its text stands in its file, once
-  mutants.py run SOURCE WORK [N ...] copies the sources to WORK, makes one change after another, builds what judges
-                                     it and runs the judges, in order, until one fails; prints a table (Markdown)
+  mutants.py check SOURCE              every change can still be made: its text stands in its file, once
+  mutants.py run SOURCE BUILD [N ...]  makes one change after another, links it into the tests of the Ninja build in
+                                       BUILD and runs them, in order, until one fails; prints a table (Markdown)
 
 A mutant that no judge notices survives, and the exit code is 1.
 """
+import functools
+import json
 import os
-import shutil
+import re
+import shlex
 import subprocess
 import sys
+import tempfile
 import time
 
 C = "raftcore/consensus/"
@@ -124,11 +128,53 @@ MUTANTS = [
      "    return session.replies.contains(entry.serial) ? Standing::Repeated : Standing::New;", "    return session.replies.contains(entry.serial + 1) ? Standing::Repeated : Standing::New;"),
     ("a session forgets what was acknowledged", "raftcore/node/sessiontable.cpp",
      "    session.acknowledged = std::max(session.acknowledged, entry.acknowledged);", "    session.acknowledged = entry.acknowledged;"),
+    ("an abstention counts in the election that first saw it", C + "recoveryquorum.cpp",
+     "peer.seenIn < m_currentTerm", "peer.seenIn <= m_currentTerm"),
+    ("fewer than half of the voters make a recovery quorum", C + "recoveryquorum.cpp", "return (count + 1) / 2;", "return count / 2;"),
+    ("a node abstains although abstentions are off", C + "recoveryquorum.cpp",
+     "denial.abstains = m_options.mayAbstain;", "denial.abstains = true;"),
+    ("a recovery quorum ignores the previous voters", C + "recoveryquorum.cpp",
+     "both.outgoing = previous.voters;", "both.outgoing.clear();"),
+    ("a node is readmitted early without a recovery quorum", C + "recoveryquorum.cpp",
+     "    if (recoveryQuorum(holdsEntry, hasCaughtUp) != QuorumState::Won)\n        return;\n", ""),
+    ("a leader readmits early before it has committed in its term", C + "recoveryquorum.cpp",
+     "leader.readmitsEarly || m_log.termAt(m_commitIndex) == m_currentTerm;", "true;"),
+    ("a forced recovery never ends", C + "recoveryquorum.cpp", "std::exchange(m_isForced, false)", "m_isForced"),
+    ("a node is readmitted before its entry is committed", C + "rejoining.cpp",
+     "std::min(m_commitIndex, progress.match)", "progress.match"),
+    ("a node is readmitted before it holds its entry", C + "rejoining.cpp",
+     "std::min(m_commitIndex, progress.match)", "m_commitIndex"),
+    ("an entry from before the loss readmits a node", C + "rejoining.cpp",
+     "progress.rejoinsWith = m_log.lastIndex().next();", "progress.rejoinsWith = m_log.lastIndex();"),
+    ("a late answer of the old disk ends the recovery", C + "rejoining.cpp",
+     "progress.readmittedIn == 0 || round < progress.readmittedIn", "progress.readmittedIn == 0"),
+    ("any answer shows that a node is intact", C + "rejoining.cpp",
+     "round > progress.standingSince && !m_options", "!m_options"),
+    ("an idle leader appends nothing for a recovering node", C + "rejoining.cpp", "    appendNoOp(step);\n", ""),
+    ("the new voters may need a recovering node", C + "rejoining.cpp", " && quorumState(target, counts) == QuorumState::Won", ""),
+    ("the old voters may need a recovering node", C + "rejoining.cpp", "quorumState(configuration(), counts) == QuorumState::Won && ", ""),
+    ("a silent voter counts for a change", C + "rejoining.cpp",
+     " && progress.answeredSince(now - m_options.electionTimeoutMax)", ""),
+    ("a recovering learner is promoted", C + "rejoining.cpp", " || isNewcomer(progress.peer))", ")"),
+    ("a recovering node counts for a commit", C + "commitment.cpp",
+     "progress.rejoinsWith ? Index() : progress.match", "progress.match"),
+    ("entries of earlier terms are committed by counting", C + "commitment.cpp",
+     "m_log.termAt(index) != m_currentTerm && m_options", "m_log.termAt(index) > m_currentTerm && m_options"),
+    ("the leader counts what its disk does not hold yet", C + "commitment.cpp",
+     "? m_durability.durableIndex() : m_log.lastIndex();", "? m_log.lastIndex() : m_log.lastIndex();"),
+    ("committed entries still cause back-pressure", C + "commitment.cpp",
+     "leader.uncommittedBytes -= std::min(leader.uncommittedBytes, encodedSize(entry));", "(void)leader;"),
+    ("a committed configuration is not acted on", C + "commitment.cpp", "    configurationCommitted(step, before, index);\n", ""),
+    ("a removed server keeps its election timer", C + "commitment.cpp",
+     "if (mightCampaign && !mayCampaign() && ", "if (false && mightCampaign && "),
+    ("nothing is kept for a follower after its snapshot", C + "replication.cpp", "        keepEntriesFor(*progress);\n", ""),
+    ("entries are kept for a follower without a bound", C + "replication.cpp",
+     "        limitKeptEntries(step, progress);\n", "        (void)progress;\n"),
 ]
 
 CONSENSUS = ["elections", "electionrestriction", "replication", "commitment", "persistence", "durability", "datagrams", "figures",
              "configuration", "configurationacts", "membership", "prevote", "checkquorum", "transfer", "reads", "snapshots",
-             "rejoining", "proposals", "values", "scripts", "crashes"]
+             "rejoining", "recoveryquorum", "catchingup", "assertions", "proposals", "values", "scripts", "crashes"]
 
 
 def check(source):
@@ -155,54 +201,94 @@ def quietly(command, seconds, cwd):
         return -1
 
 
-def judges(build):
-    """Cheap ones first."""
-    for name in CONSENSUS:
-        yield f"tst_consensus_{name}", [os.path.join(build, "tests", f"tst_consensus_{name}")], 120
-    for name in ("sessions_test",):
-        yield name, [os.path.join(build, "tests", name)], 120
-    cli = os.path.join(build, "bin", "raftarium-cli")
+def judges(path):
+    """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
+    stem = os.path.splitext(os.path.basename(path))[0]
+    if path.startswith(C):
+        for name in sorted(CONSENSUS, key=lambda each: not each.startswith(stem)):
+            yield f"tst_consensus_{name}", f"tst_consensus_{name}", [], 60
+    yield "sessions_test", "sessions_test", [], 120
     for nodes in ("3", "5"):
-        yield f"soak of {nodes}", [cli, "soak", "--nodes", nodes, "--seeds", "24", "--for", "20s", "--no-shrink", "--quiet"], 600
+        yield f"soak of {nodes}", "raftarium-cli", ["soak", "--nodes", nodes, "--seeds", "24", "--for", "20s", "--no-shrink", "--quiet"], 600
 
 
-def judge(build, work):
-    for name, command, seconds in judges(build):
-        target = os.path.basename(command[0])
-        if quietly(["cmake", "--build", build, "--target", target], 3600, work) != 0:
-            return "the compiler"
-        if quietly(command, seconds, work) != 0:
+class Workshop:
+    """Compiles only the changed file, and links it with everything else that the build has made already."""
+
+    def __init__(self, source, build, work):
+        self.source, self.build, self.work = source, build, work
+
+    @functools.cache
+    def link_command(self, target):
+        subprocess.run(["cmake", "--build", self.build, "--target", target], check=True, stdout=subprocess.DEVNULL)
+        line = subprocess.check_output(["ninja", "-t", "commands", "-s", target], cwd=self.build, text=True)
+        if not line.strip():  # the target's name is an alias of its file
+            line = subprocess.check_output(["ninja", "-t", "commands", target], cwd=self.build, text=True).splitlines()[-1]
+        return shlex.split(line.split("&&")[1])
+
+    @functools.cache
+    def compiler(self, folder):
+        """With the library's own flags, but for its precompiled header and the time spent on optimizing."""
+        with open(os.path.join(self.build, "compile_commands.json"), encoding="utf-8") as file:
+            commands = [each["command"] for each in json.load(file)]
+        command = next(each for each in commands if f" -o {folder}/CMakeFiles/" in each and "cmake_pch" not in each.split()[-1])
+        return shlex.split(re.sub(r" -include \S+| -o .*", "", command)) + ["-Og", "-w"]
+
+    def compile(self, folder, name, text):
+        stem = os.path.join(self.work, name.replace("/", "_"))
+        with open(stem + ".cpp", "w", encoding="utf-8") as file:
+            file.write(text)
+        subprocess.run(self.compiler(folder) + ["-c", stem + ".cpp", "-o", stem + ".o"], cwd=self.build, check=True)
+        return stem + ".o"
+
+    @functools.cache
+    def unchanged(self, folder, *paths):
+        return self.compile(folder, paths[0], "".join(f'#include "{path}"\n' for path in paths))
+
+    def library(self, path, mutant=None):
+        """The objects of the library that holds `path`. Files without mutants are compiled as one."""
+        folder = os.path.dirname(path)
+        files = sorted(f"{folder}/{name}" for name in os.listdir(os.path.join(self.source, folder)) if name.endswith(".cpp"))
+        mutable = {each for _, each, *_ in MUTANTS}
+        objects = [self.unchanged(folder, *(each for each in files if each not in mutable))]
+        objects += [self.unchanged(folder, each) for each in files if each in mutable and each != path]
+        return objects + [mutant or self.unchanged(folder, path)]
+
+    def passes(self, path, mutant, target, arguments, seconds):
+        program = os.path.join(self.work, target)
+        archive = "lib" + os.path.dirname(path).replace("/", "_") + ".a"
+        command = list(self.link_command(target))
+        command[command.index("-o") + 1] = program
+        first = next(k for k, word in enumerate(command) if word.endswith(archive))
+        command[first:] = self.library(path, mutant) + [word for word in command[first:] if not word.endswith(archive)]
+        subprocess.run(command, cwd=self.build, check=True)
+        return quietly([program] + arguments, seconds, self.work) == 0
+
+    @functools.cache
+    def passes_unchanged(self, path, target, arguments, seconds):
+        return self.passes(path, None, target, list(arguments), seconds)
+
+    def judge(self, path, text, replacement):
+        """The first judge that fails with the change and passes without it."""
+        with open(os.path.join(self.source, path), encoding="utf-8") as file:
+            mutant = self.compile(os.path.dirname(path), "mutant", file.read().replace(text, replacement))
+        for name, target, arguments, seconds in judges(path):
+            if self.passes(path, mutant, target, arguments, seconds):
+                continue
+            if not self.passes_unchanged(path, target, tuple(arguments), seconds):
+                sys.exit(f"the unchanged sources fail already: {name}")
             return name
-    return None
+        return None
 
 
-def run(source, work, chosen):
-    tree, build = os.path.join(work, "tree"), os.path.join(work, "build")
-    shutil.rmtree(tree, ignore_errors=True)
-    shutil.copytree(source, tree, symlinks=True, ignore=shutil.ignore_patterns("build", ".git"))
-    for path in {path for _, path, *_ in MUTANTS}:  # what an earlier run left in WORK was built with its last mutant
-        os.utime(os.path.join(tree, path))
-    configure = ["cmake", "-S", tree, "-B", build, "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_CXX_FLAGS_RELEASE=-O1",
-                 "-DRAFTARIUM_BENCHMARKS=OFF"]
-    if quietly(configure, 600, work) != 0:
-        sys.exit("the copy cannot be configured: " + " ".join(configure))
-    clean = judge(build, work)
-    if clean is not None:
-        sys.exit(f"the unchanged sources fail already: {clean}")
+def run(workshop, chosen):
     print("| # | what is wrong | file | noticed by |\n|--:|---|---|---|", flush=True)
     survivors = 0
     for number, (name, path, text, replacement) in enumerate(MUTANTS, 1):
         if chosen and number not in chosen:
             continue
-        place = os.path.join(tree, path)
-        with open(place, encoding="utf-8") as file:
-            original = file.read()
-        with open(place, "w", encoding="utf-8") as file:
-            file.write(original.replace(text, replacement))
         began = time.monotonic()
-        by = judge(build, work)
-        with open(place, "w", encoding="utf-8") as file:
-            file.write(original)
+        by = workshop.judge(path, text, replacement)
         survivors += by is None
         print(f"| {number} | {name} | `{os.path.basename(path)}` | {by or '**nobody**'} |", flush=True)
         print(f"{number}: {time.monotonic() - began:.0f} s", file=sys.stderr, flush=True)
@@ -214,6 +300,6 @@ if __name__ == "__main__":
     if len(sys.argv) >= 3 and sys.argv[1] == "check":
         sys.exit(check(sys.argv[2]))
     if len(sys.argv) >= 4 and sys.argv[1] == "run":
-        os.makedirs(sys.argv[3], exist_ok=True)
-        sys.exit(run(os.path.abspath(sys.argv[2]), os.path.abspath(sys.argv[3]), {int(n) for n in sys.argv[4:]}))
+        with tempfile.TemporaryDirectory() as scratch:
+            sys.exit(run(Workshop(os.path.abspath(sys.argv[2]), os.path.abspath(sys.argv[3]), scratch), {int(n) for n in sys.argv[4:]}))
     sys.exit(__doc__)
