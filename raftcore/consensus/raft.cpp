@@ -207,6 +207,7 @@ bool Raft::takeHigherTerm(Step& step, const NodeId& from, const RaftMessage& mes
 void Raft::answerStaleTerm(Step& step, const NodeId& from, const RaftMessage& message)
 {
     const why::StaleTerm reason{termOf(message), m_currentTerm};
+    const auto roundOf = [this](const auto& request) { return m_options.repeatsStaleRounds ? request.round : 0; };
     std::visit(Overloaded{
                    [&](const RequestVote& request) {
                        step.out.emplace_back(VoteDecided{from, request.term, false, false, reason});
@@ -216,12 +217,12 @@ void Raft::answerStaleTerm(Step& step, const NodeId& from, const RaftMessage& me
                        ignore(step, from, message, reason);
                        reply(step, from,
                              EntriesRejected{m_currentTerm, request.prevLogIndex, m_log.lastIndex().next(), Term(),
-                                             request.round});
+                                             roundOf(request)});
                    },
                    [&](const InstallSnapshot& request) {
                        ignore(step, from, message, reason);
                        reply(step, from, SnapshotReceived{m_currentTerm, request.lastIncludedIndex,
-                                                          request.lastIncludedTerm, 0, request.round});
+                                                          request.lastIncludedTerm, 0, roundOf(request)});
                    },
                    [&](const auto&) { ignore(step, from, message, reason); },
                },

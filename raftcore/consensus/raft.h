@@ -159,6 +159,10 @@ struct RaftOptions : RaftTuning {
     // Acts as release 0.2.0 did, to replay its recordings: a recovering node blocks every membership change, and
     // a leader keeps no entries for a follower that has installed a snapshot.
     bool legacyBehavior = false;
+    // Whether the answer to a request of an earlier term repeats that request's round. If its sender leads again, it
+    // takes the round for one of the new term, and may confirm a read that is stale. Turn it off unless the event
+    // hashes of existing seeds must stay the same.
+    bool repeatsStaleRounds = true;
     // After a failed assertion, the step has no effects and all later inputs are ignored. Without this the node
     // goes on, because a lesson may break a rule on purpose.
     bool stopsWhenBroken = false;

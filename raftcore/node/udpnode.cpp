@@ -124,6 +124,7 @@ void UdpNode::start(storage::Contents contents)
     raft.encodedSize = &wire::encodedSize;
     raft.mayAbstain = true; // an embedded cluster changes its members only by joint consensus
     raft.stopsWhenBroken = true;
+    raft.repeatsStaleRounds = false;
     raft.finishesRecoveryFirst = false; // a program may replace a member the moment it dies
     contents.restored.hasForgotten = contents.restored.hasForgotten || (m_options.lostFile && contents.isNew);
     if (!m_options.recordings.isEmpty()) {

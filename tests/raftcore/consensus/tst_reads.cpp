@@ -360,6 +360,32 @@ private Q_SLOTS:
         machine.receive(2, append(2, 2, 1, 1));
         QVERIFY(!machine.only<LeaseChanged>().at(0).until);
     }
+
+    // S1 leads terms 1 and 2. S2's answer to a late heartbeat of term 1 reaches S1 after S3 has taken over.
+    void aRoundOfAnEarlierTermConfirmsNoRead()
+    {
+        ClusterSetup setup = ClusterSetup::ofSize(3);
+        setup.adjust = [](RaftOptions& options) { options.repeatsStaleRounds = false; };
+        TestCluster cluster(setup);
+        cluster.start();
+        cluster.campaign(1);
+        cluster.deliverAll();
+        cluster.heartbeat(1);
+        const Packet heartbeat = cluster.packets().at(0);
+        cluster.deliverAll();
+        cluster.restart(S(1));
+        cluster.campaign(1);
+        cluster.deliverAll();
+        cluster.step(2, Receive{heartbeat.from, heartbeat.message});
+        const Packet answer = cluster.packets().at(0);
+        cluster.isolate(1);
+        cluster.campaign(3);
+        cluster.deliverAll();
+        cluster.step(1, Read{1, ReadMode::ReadIndex});
+        cluster.step(1, Receive{answer.from, answer.message});
+        QVERIFY(cluster.raft(1).role() == Role::Leader && cluster.raft(3).commitIndex() > cluster.raft(1).commitIndex());
+        QVERIFY(only<ReadReady>(cluster.lastEffects()).empty());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestReads)
