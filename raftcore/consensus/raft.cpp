@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/raft.h"
 
+#include "raftcore/consensus/assertions.h"
+
 #include <algorithm>
 
 namespace raft {
@@ -57,7 +59,7 @@ Raft::Raft(RaftOptions options, Restored restored, DrawElectionTimeout draw)
 
 void Raft::start(Time now, Effects& out)
 {
-    Step step{now, out};
+    Step step = beginStep(now, out);
     if (!m_currentTerm.isZero())
         m_heard = Heard{NodeId(), now};
     out.emplace_back(ConfigurationTaken{configurationIndex(), configuration()});
@@ -68,11 +70,14 @@ void Raft::start(Time now, Effects& out)
         out.emplace_back(RestoreSnapshot{m_snapshot, NodeId()});
     armElectionTimer(step);
     applyCommitted(step);
+    checkStep(step);
 }
 
 void Raft::step(Time now, const Input& input, Effects& out)
 {
-    Step step{now, out};
+    if (isStopped())
+        return;
+    Step step = beginStep(now, out);
     std::visit(Overloaded{
                    [&](const Receive& receive) { this->receive(step, receive); },
                    [&](const TimerExpired& expired) { timerExpired(step, expired.timer); },
@@ -108,6 +113,7 @@ void Raft::finishStep(Step& step)
     persist(step);
     applyCommitted(step);
     takeSnapshotWhenDue(step);
+    checkStep(step);
 }
 
 // §5.1: the rule of terms stands here, before any role sees the message.
@@ -201,6 +207,7 @@ bool Raft::takeHigherTerm(Step& step, const NodeId& from, const RaftMessage& mes
 void Raft::answerStaleTerm(Step& step, const NodeId& from, const RaftMessage& message)
 {
     const why::StaleTerm reason{termOf(message), m_currentTerm};
+    const auto roundOf = [this](const auto& request) { return m_options.repeatsStaleRounds ? request.round : 0; };
     std::visit(Overloaded{
                    [&](const RequestVote& request) {
                        step.out.emplace_back(VoteDecided{from, request.term, false, false, reason});
@@ -210,12 +217,12 @@ void Raft::answerStaleTerm(Step& step, const NodeId& from, const RaftMessage& me
                        ignore(step, from, message, reason);
                        reply(step, from,
                              EntriesRejected{m_currentTerm, request.prevLogIndex, m_log.lastIndex().next(), Term(),
-                                             request.round});
+                                             roundOf(request)});
                    },
                    [&](const InstallSnapshot& request) {
                        ignore(step, from, message, reason);
                        reply(step, from, SnapshotReceived{m_currentTerm, request.lastIncludedIndex,
-                                                          request.lastIncludedTerm, 0, request.round});
+                                                          request.lastIncludedTerm, 0, roundOf(request)});
                    },
                    [&](const auto&) { ignore(step, from, message, reason); },
                },
@@ -281,6 +288,7 @@ void Raft::heartbeat(Step& step)
 // §5.1: the only place where a term is taken over from others, and where the vote is cleared.
 void Raft::takeTerm(Step& step, Term term, const Why& why)
 {
+    RAFT_ASSERT(term > m_currentTerm);
     step.out.emplace_back(TermChanged{m_currentTerm, term, why});
     m_currentTerm = term;
     m_distantTerms.clear();

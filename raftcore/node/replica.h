@@ -64,6 +64,7 @@ public:
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
     void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
+    void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
     void expireRequests(Time now, ReplicaHost& host);

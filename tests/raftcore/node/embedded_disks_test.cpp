@@ -107,8 +107,15 @@ private Q_SLOTS:
         QVERIFY(!cluster.nodes.at(s2).status().isRecovering);
     }
 
+    void aMemberThatDiedWhileRecoveringIsReplaced_data()
+    {
+        QTest::addColumn<bool>("addsFirst");
+        QTest::newRow("add, then remove") << true;
+        QTest::newRow("remove, then add") << false;
+    }
     void aMemberThatDiedWhileRecoveringIsReplaced()
     {
+        QFETCH(const bool, addsFirst);
         std::atomic<bool> hasAnswered = false;
         Members cluster;
         IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
@@ -123,8 +130,11 @@ private Q_SLOTS:
             QTest::qSleep(1);
         cluster.nodes.erase(s3);
         cluster.start(s4);
-        IS(cluster.ask(s2, client::RemoveMember{s3}), "ok");
-        IS(cluster.ask(s2, client::AddMember{s4, cluster.addresses[s4]}), "ok");
+        const client::AdminRequest add = client::AddMember{s4, cluster.addresses[s4]};
+        const client::AdminRequest remove = client::RemoveMember{s3};
+        IS(cluster.ask(s2, addsFirst ? add : remove), "ok");
+        IS(cluster.ask(s2, addsFirst ? remove : add), "ok");
+        IS(cluster.append(s4, "set x 1"), "ok");
     }
 
     void otherFoundersAreRefused()
