@@ -6998,6 +6998,14 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <source>the file looks like one more input of this command; choose another name, or add --force</source>
         <translation>die Datei sieht wie eine weitere Eingabe dieses Befehls aus; wählen Sie einen anderen Namen oder ergänzen Sie --force</translation>
     </message>
+    <message>
+        <source>Deliver packets that cross a wipe, instead of dropping them.</source>
+        <translation>Pakete, die beim Löschen einer Festplatte unterwegs sind, zustellen statt verwerfen.</translation>
+    </message>
+    <message>
+        <source>Delay packets so that they cross a wipe, and deliver them. This implies --lost-disks.</source>
+        <translation>Pakete verzögern, sodass sie erst nach dem Löschen einer Festplatte ankommen, und sie zustellen. Schließt --lost-disks ein.</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>

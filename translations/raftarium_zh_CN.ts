@@ -6985,6 +6985,14 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <source>the file looks like one more input of this command; choose another name, or add --force</source>
         <translation>该文件看起来也是本命令的输入；请改用其他名称或加上 --force</translation>
     </message>
+    <message>
+        <source>Deliver packets that cross a wipe, instead of dropping them.</source>
+        <translation>投递磁盘清空时仍在途中的数据包，而不是丢弃。</translation>
+    </message>
+    <message>
+        <source>Delay packets so that they cross a wipe, and deliver them. This implies --lost-disks.</source>
+        <translation>延迟数据包，使其在磁盘清空后才到达，并照常投递。此选项隐含 --lost-disks。</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>

@@ -127,7 +127,7 @@ void Replica::takeForwardResult(Time now, const NodeId& from, const ForwardResul
     if (it == m_pending.end() || it->second.stage != Stage::Forwarded || it->second.leader != from
         || it->second.number != result.request)
         return; // answered, given up, or never asked
-    if (result.ok && result.reason == resultTooLarge)
+    if (result.ok && result.reason == resultTooLarge && !m_raft.options().legacyBehavior)
         awaitOwnResult(it, result, host);
     else if (result.ok)
         forwardAccepted(now, it, result, host);

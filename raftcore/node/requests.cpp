@@ -79,7 +79,7 @@ std::optional<Why> Replica::reasonOfSize(const ClientRequest& request, bool mayB
                                 : wire::encodedSize(ForwardedEntry{EntryType::Command, request.client, largest,
                                                                    append->session, append->acknowledged, data});
         }
-    } else if (const auto* read = std::get_if<ReadRequest>(&request.body); read != nullptr && read->mode != ReadMode::Local) {
+    } else if (const auto* read = std::get_if<ReadRequest>(&request.body); read != nullptr && m_options.maxBatchBytes != 0) {
         bytes = mayBeLarge ? read->query.size() : wire::encodedQuerySize(read->query);
     }
     const std::size_t limit = mayBeLarge ? m_options.maxBatchBytes : m_options.raft.maxAppendBytes;
