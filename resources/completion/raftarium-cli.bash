@@ -19,7 +19,7 @@ _raftarium_cli()
         *) current=${current:--} ;;
         esac ;;
     'lab '*)
-        options+=' --nodes --for --seed --chaos --rule-off --beyond-model --schedule --save-schedule --rules --append --write --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
+        options+=' --nodes --for --seed --chaos --rule-off --beyond-model --late-packets --schedule --save-schedule --rules --append --write --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--seed|--append|--write|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --schedule|--save-schedule|--trace) paths=default ;;
@@ -28,7 +28,7 @@ _raftarium_cli()
         *) current=${current:--} ;;
         esac ;;
     'soak '*)
-        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
+        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
@@ -37,7 +37,7 @@ _raftarium_cli()
         *) current=${current:--} ;;
         esac ;;
     'search '*)
-        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
+        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
@@ -60,9 +60,9 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'exec '*)
-        options+=' --disks --nodes --for --requests --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
+        options+=' --disks --nodes --for --requests --first-node --field --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
         case $previous in
-        --nodes|--for|--requests|--field|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
+        --nodes|--for|--requests|--first-node|--field|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
         --trace) paths=default ;;
         *) paths=default ;;
         esac ;;
