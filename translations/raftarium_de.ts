@@ -8821,6 +8821,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>%1: the tester found two leaders in term %2, but the log does not show both. Print the node and its term when it becomes leader.</source>
         <translation>%1: Der Tester hat in Term %2 zwei Leader gefunden, aber das Log zeigt nicht beide. Geben Sie Knoten und Term aus, wenn ein Knoten Leader wird.</translation>
     </message>
+    <message>
+        <source>%1 is from a new cluster: all nodes started again with empty disks. Merge each cluster&apos;s recordings separately</source>
+        <translation>%1 stammt aus einem neuen Cluster: Alle Knoten wurden mit leeren Festplatten neu gestartet. Führen Sie die Aufzeichnungen jedes Clusters getrennt zusammen</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -9261,6 +9265,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 is missing, but %2 shows that the node has written to it. %3</source>
         <translation>%1 fehlt, laut %2 hat der Knoten aber hineingeschrieben. %3</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes: it was not closed, and %2 and %3 are missing. If you moved it, move them too. %4</source>
+        <translation>%1 enthält womöglich nicht die letzten Schreibvorgänge: Die Datei wurde nicht geschlossen, und %2 und %3 fehlen. Falls Sie sie verschoben haben, verschieben Sie auch diese Dateien. %4</translation>
     </message>
 </context>
 <context>

@@ -8801,6 +8801,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>%1: the tester found two leaders in term %2, but the log does not show both. Print the node and its term when it becomes leader.</source>
         <translation>%1：测试程序发现任期 %2 有两个领导者，但日志没有同时显示两者。请在节点成为领导者时打印节点及其任期。</translation>
     </message>
+    <message>
+        <source>%1 is from a new cluster: all nodes started again with empty disks. Merge each cluster&apos;s recordings separately</source>
+        <translation>%1 来自一个新集群：所有节点都以空磁盘重新启动。请分别合并各集群的运行记录</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -9241,6 +9245,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 is missing, but %2 shows that the node has written to it. %3</source>
         <translation>%1 缺失，但 %2 表明节点曾写入过它。%3</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes: it was not closed, and %2 and %3 are missing. If you moved it, move them too. %4</source>
+        <translation>%1 可能缺少最新的写入：它未被正常关闭，且 %2 和 %3 缺失。如果移动过它，请一并移动这两个文件。%4</translation>
     </message>
 </context>
 <context>

@@ -43,6 +43,7 @@ struct NodeStatus {
     Index firstIndex, lastIndex;      // of its log
     std::map<NodeId, Member> members; // of its latest configuration, which may be uncommitted
     bool isRecovering = false; // it lost its file or is joining, and has no vote until a leader admits it
+    Term lastTerm{};           // of its log
 };
 
 // An IPv4 socket cannot reach an IPv6 one. A socket at QHostAddress::Any reaches both.

@@ -23,7 +23,7 @@ struct NodeOptions {
     QByteArray key{};             // for HMAC; needed unless every address is a loopback address
     QString file{};               // the node's database; empty: in memory, and gone with the node
     // The node was a member before, and its file is lost: it may have forgotten votes and entries, so it has no vote until
-    // it has caught up. The new file remembers that over restarts; where a file is there, this says nothing. If more than
+    // it has caught up. The new file remembers that over restarts; where a whole file is there, this says nothing. If more than
     // half of the nodes have lost their files, the cluster stops until NodeChannel::forceRecovery(). Members that knew the
     // old file notice the loss without this option, but they may all be down.
     bool lostFile = false;

@@ -88,7 +88,7 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
         file.clusterId = m_options.cluster;
         file.rejoining = m_options.lostFile || m_options.joins;
         file.notes = Roster::firstNotes(founders());
-        file.compactsInSlices = true;
+        file.compactsInSlices = file.marksOpen = true;
         m_disk = std::make_unique<storage::SqliteDisk>(std::move(file));
     }
     m_disk->setHandlers({[this](WriteToken token) {
@@ -225,6 +225,7 @@ void UdpNode::publishStatus()
     status.commitIndex = raft.commitIndex();
     status.firstIndex = raft.log().firstIndex();
     status.lastIndex = raft.log().lastIndex();
+    status.lastTerm = raft.log().lastTerm();
     const Addresses& known = addresses();
     if (!std::exchange(m_membersChanged, false))
         return;

@@ -30,6 +30,7 @@ struct Inspected {
     SnapshotPtr snapshot;
     int version = schema::formatVersion; // of the file's format
     std::string notes{};
+    bool isMarkedOpen = false; // see SqliteFileOptions::marksOpen
 };
 
 // Reads everything and believes nothing: whose file it is and in which format, SQLite's own check of its pages,

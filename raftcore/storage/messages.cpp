@@ -111,6 +111,14 @@ Error databaseMissing(const QString& path, const QString& left)
                      .arg(forPerson(path), forPerson(left), startEmpty()));
 }
 
+Error movedAlone(const QString& path, const QString& witness)
+{
+    return error(QCoreApplication::translate("raft::storage",
+                                             "%1 may lack its newest writes: it was not closed, and %2 and %3 are "
+                                             "missing. If you moved it, move them too. %4")
+                     .arg(forPerson(path), forPerson(path + QStringLiteral("-wal")), forPerson(witness), startEmpty()));
+}
+
 Error diskLost(const QString& path)
 {
     return error(QCoreApplication::translate(

@@ -17,6 +17,7 @@ Error wrongCluster(const QString& path, const QString& found, const QString& exp
 Error damaged(const QString& path, const QString& detail);
 Error writesMissing(const QString& path, quint64 found, quint64 promised);
 Error databaseMissing(const QString& path, const QString& left);
+Error movedAlone(const QString& path, const QString& witness);
 Error diskLost(const QString& path); // all of its files
 Error readOnlyFile(const QString& path);
 Error readOnlyDirectory(const QString& path);

@@ -54,6 +54,12 @@ Result<Contents> SqliteFile::open()
             return found.error();
         if (const auto whole = compareWithWitness(*found, contents.remarks); !whole)
             return whole.error();
+        const bool isAlone = QFileInfo(m_options.path + QStringLiteral("-wal")).size() == 0 && !QFile::exists(m_witness->path());
+        if (found->isMarkedOpen && isAlone) {
+            if (!m_options.rejoining)
+                return message::movedAlone(m_options.path, m_witness->path());
+            found->meta.rejoining = true;
+        }
         m_state = found->state;
         contents.isNew = found->meta.incarnation == 0;
         if (const auto opened = openForWriting(found->version); !opened)
@@ -62,6 +68,8 @@ Result<Contents> SqliteFile::open()
             return counted.error();
         m_witness->open(found->meta.disk);
         m_witness->write(m_state.writes);
+        if (const auto marked = m_options.marksOpen ? markOpen() : Ok{}; !marked)
+            return marked.error();
         m_meta = found->meta;
         contents.notes = std::move(found->notes);
         contents.diskId = found->meta.disk;
@@ -182,6 +190,17 @@ Result<Ok> SqliteFile::makeContentsDurable()
     const auto rewritten = rewriteDurably(QFileInfo(m_options.path).canonicalFilePath() + QStringLiteral("-wal"));
     const auto unlocked = m_connection->execute(QStringLiteral("ROLLBACK"));
     return rewritten ? unlocked : rewritten;
+}
+
+// The mark must be in the database itself, not only in its write-ahead log.
+Result<Ok> SqliteFile::markOpen()
+{
+    const auto marked = m_connection->execute(QStringLiteral("INSERT OR REPLACE INTO meta VALUES ('open', '1')"));
+    if (!marked)
+        return marked.error();
+    m_isMarked = true;
+    const auto checkpointed = checkpoint();
+    return checkpointed ? Result<Ok>(Ok{}) : checkpointed.error();
 }
 
 Result<Ok> SqliteFile::openForWriting(int format)
@@ -374,6 +393,8 @@ Result<bool> SqliteFile::checkpointIfLong()
 
 void SqliteFile::close()
 {
+    if (std::exchange(m_isMarked, false) && m_writer) // if this fails, the mark stays, which is the safe side
+        (void)m_connection->execute(QStringLiteral("DELETE FROM meta WHERE key = 'open'"));
     m_slices.reset();
     m_writer.reset();
     m_connection.reset();

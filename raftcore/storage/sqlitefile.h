@@ -21,6 +21,9 @@ struct SqliteFileOptions {
     std::shared_ptr<Opening> opening = {}; // told how far it is
     std::string notes = {};        // of a file that has to be made; see Disk::setNotes()
     bool compactsInSlices = false; // writeSlice() deletes compacted entries if there are many
+    // The database says whether it was closed, so that it is refused if it was not and has been moved without its
+    // other files. With `rejoining`, the node recovers on it instead.
+    bool marksOpen = false;
 };
 
 // The file of one node: opened with suspicion, written in whole transactions. Belongs to one thread, the one
@@ -68,6 +71,7 @@ private:
     Result<Ok> transact(const std::function<Result<Ok>()>& change);
     Result<bool> checkpoint();
     Result<Ok> makeContentsDurable();
+    Result<Ok> markOpen();
     Result<Ok> countIncarnation(Inspected& found);
     Result<Ok> carryOver(const Inspected& found);
     Result<Ok> writeRows(std::span<const Persist> batch, schema::State& state);
@@ -82,6 +86,7 @@ private:
     schema::State m_state;                  // as it is in the file
     schema::Meta m_meta;                    // likewise
     std::size_t m_pagesSinceCheckpoint = 0; // estimated
+    bool m_isMarked = false;
 };
 
 } // namespace raft::storage

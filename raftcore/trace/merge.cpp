@@ -30,6 +30,7 @@ struct MemberPart {
     Time began{}; // by its host's clock
     std::uint64_t firstPacket = 0;
     std::vector<SentPacket> packets; // a node numbers them consecutively
+    bool recovers = false;           // from a lost disk
 };
 
 // "2026-01-31T12:00:00.123456Z"
@@ -59,6 +60,8 @@ Result<MemberPart> readPart(const std::string& path)
             if (part.packets.empty())
                 part.firstPacket = sent->id.number;
             part.packets.emplace_back();
+        } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
+            part.recovers = part.recovers || std::holds_alternative<why::DiskReplaced>(role->why);
         }
         return true;
     });
@@ -154,6 +157,15 @@ public:
 
     Result<Ok> write(const std::string& path)
     {
+        for (const auto& [node, parts] : m_parts) {
+            for (std::size_t k = 1; k < parts.size(); ++k) {
+                if (parts[k].started.disk != parts[k - 1].started.disk && beginsNewCluster(parts[k]))
+                    return Error{files::ErrorText::tr(
+                                     "%1 is from a new cluster: all nodes started again with empty disks. "
+                                     "Merge each cluster's recordings separately")
+                                     .arg(parts[k].path)};
+            }
+        }
         // The first pass finds out when each packet arrives, which a trace states when it is sent.
         if (auto ordered = pass(); !ordered)
             return ordered;
@@ -166,6 +178,20 @@ public:
     }
 
 private:
+    // Nothing outlasts its start: no node is running then, no earlier disk is used again, and no node recovers.
+    bool beginsNewCluster(const MemberPart& first) const
+    {
+        return std::ranges::all_of(m_parts, [&first](const auto& ofNode) {
+            const std::vector<MemberPart>& parts = ofNode.second;
+            const auto after = std::ranges::lower_bound(parts, first.began, {}, &MemberPart::began);
+            if (after == parts.begin())
+                return true;
+            const MemberPart& before = *std::prev(after);
+            return before.began + before.store->lastTime() < first.began
+                && (after == parts.end() || (after->started.disk != before.started.disk && !after->recovers));
+        });
+    }
+
     Header mergedHeader() const
     {
         Header header = m_header;

@@ -12,11 +12,13 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/trace/export/csv.h"
 
-#include <QDirIterator>
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QThreadPool>
+
+#include <filesystem>
 
 namespace cli {
 
@@ -29,7 +31,7 @@ struct GradeTr {
 };
 
 struct GradedFile {
-    QString file;
+    std::string path; // not always UTF-8: archives from Windows have names in other encodings
     raft::course::Grade grade{};
     bool isDuplicate = false; // another file has the same student id
 };
@@ -49,24 +51,36 @@ bool isGradeTable(const QString& path)
         && file.read(32).contains("file,student,result");
 }
 
-// Learning platforms give each student a subfolder. Every file gets a row, so that a wrong upload is noticed.
+// Learning platforms give each student a subfolder. Every file gets a row, so that a wrong upload is noticed. So does
+// a broken link, and a folder that cannot be read.
+void addFolder(const std::filesystem::path& folder, const QStringList& ownFiles,
+               std::vector<GradedFile>& rows)
+{
+    std::error_code error, ignored;
+    for (std::filesystem::directory_iterator each(folder, error), end; each != end; each.increment(error)) {
+        const std::filesystem::path& path = each->path();
+        const auto isThis = [&](const QString& own) { return equivalent(path, own.toStdString(), ignored); };
+        if (path.filename().native().starts_with('.') || std::ranges::any_of(ownFiles, isThis))
+            continue;
+        if (each->is_directory(ignored) && !each->is_symlink(ignored))
+            addFolder(path, ownFiles, rows);
+        else if (each->is_regular_file(ignored) || !each->exists(ignored))
+            rows.push_back({path});
+    }
+    if (error)
+        rows.push_back({folder});
+}
+
 std::vector<GradedFile> filesToGrade(const QStringList& arguments, const QStringList& ownFiles)
 {
     std::vector<GradedFile> rows;
     for (const QString& argument : arguments) {
-        QStringList found;
-        if (!QFileInfo(argument).isDir())
-            found << argument;
+        const auto first = std::ssize(rows);
+        if (QFileInfo(argument).isDir())
+            addFolder(argument.toStdString(), ownFiles, rows);
         else
-            for (QDirIterator each(argument, QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
-                const QFileInfo file(each.next());
-                if (std::none_of(ownFiles.begin(), ownFiles.end(),
-                                 [&file](const QString& own) { return QFileInfo(own) == file; }))
-                    found << file.filePath();
-            }
-        found.sort();
-        for (const QString& file : found)
-            rows.push_back({file});
+            rows.push_back({argument.toStdString()});
+        std::ranges::sort(rows.begin() + first, rows.end(), {}, &GradedFile::path);
     }
     return rows;
 }
@@ -78,7 +92,7 @@ void gradeFiles(const raft::scenario::Scenario& exercise, std::vector<GradedFile
     QThreadPool pool;
     for (GradedFile& row : rows) {
         pool.start([&] {
-            if (const auto submission = raft::course::loadSubmission(row.file.toStdString()))
+            if (const auto submission = raft::course::loadSubmission(row.path))
                 row.grade = raft::course::grade(exercise, *submission);
             else
                 row.grade.reason = submission.error().message;
@@ -99,7 +113,7 @@ std::vector<std::pair<const char*, QVariant>> gradeColumns(const raft::scenario:
                                                            const GradedFile& row)
 {
     const auto text = [](std::string_view bytes) { return QString::fromStdString(std::string(bytes)); };
-    return {{"file", row.file},
+    return {{"file", text(row.path)},
             {"student", text(row.grade.student)},
             {"result", text(toString(row.grade.verdict))},
             {"goals_met", qulonglong{row.grade.partsMet}},
@@ -157,9 +171,10 @@ void printGrades(const raft::scenario::Scenario& exercise, const std::vector<Gra
     QList<QStringList> table{{GradeTr::tr("File"), GradeTr::tr("Student"), GradeTr::tr("Result"),
                               GradeTr::tr("Goals"), GradeTr::tr("Moves"), GradeTr::tr("Answers"),
                               GradeTr::tr("Reason")}};
-    for (const auto& [file, grade, isDuplicate] : rows) {
+    for (const auto& [path, grade, isDuplicate] : rows) {
         const QString student = QString::fromStdString(grade.student);
-        table.append({file, isDuplicate ? GradeTr::tr("%1 (duplicate)").arg(student) : student,
+        table.append({QString::fromStdString(path),
+                      isDuplicate ? GradeTr::tr("%1 (duplicate)").arg(student) : student,
                       QString::fromStdString(std::string(toString(grade.verdict))),
                       share(grade.partsMet, exercise.exercise->goal.size()), QString::number(grade.moves),
                       share(grade.rightAnswers, raft::course::questionsOf(exercise).size()),
@@ -240,7 +255,7 @@ int runGrade(const QStringList& arguments)
     files.recognizeInputs([isTable](const ExistingFile&) { return !isTable; });
     addScenarioInput(files, *exercise);
     for (const GradedFile& row : rows)
-        files.protectInput(row.file.toStdString()); // An unreadable file in a folder gets a row.
+        files.protectInput(row.path); // An unreadable file in a folder gets a row.
     if (writesCsv)
         files.addOutput(csv.toStdString());
     if (const int code = files.check(printsJson); code != 0)

@@ -42,6 +42,12 @@ std::string describe(const raft::NodeStatus& status)
     return out.str();
 }
 
+std::string describeLog(const raft::NodeStatus& status)
+{
+    return "last_term=" + std::to_string(status.lastTerm.value())
+        + " last_index=" + std::to_string(status.lastIndex.value());
+}
+
 // One client. It sends a command per line, and gets one line back for each, in order.
 class Connection : public QObject {
 public:
@@ -89,6 +95,8 @@ private:
         raft::NodeChannel& channel = m_node.channel();
         if (verb == "status")
             say(describe(m_node.status()));
+        else if (verb == "log")
+            say(describeLog(m_node.status()));
         else if (verb == "get")
             channel.request(Node::encode(Read{line}), waitFor(&Connection::reply));
         else if (verb == "set" || verb == "del" || verb == "cas")
@@ -103,7 +111,8 @@ private:
             m_subscription = channel.subscribe(raft::Index(QByteArray(first.c_str()).toULongLong()),
                                                waitFor(&Connection::list));
         else
-            say("commands: set KEY VALUE, get KEY, del KEY, cas KEY OLD NEW, status, watch INDEX, add ID "
+            say("commands: set KEY VALUE, get KEY, del KEY, cas KEY OLD NEW, status, log, watch INDEX, add "
+                "ID "
                 "HOST:PORT, "
                 "remove ID, transfer [ID]");
     }
@@ -158,14 +167,15 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     parser.addHelpOption();
     parser.addPositionalArgument("ID", "This node.");
     parser.addPositionalArgument("ID=HOST:PORT...", "The UDP address of each member, including this node.");
-    parser.addOptions(
-        {{"data", "Keep the database in this directory.", "DIR", "."},
-         {"join", "Wait to be added to a running cluster."},
-         {"lost-file", "This member's database was lost or deleted."},
-         {"force-recovery", "Lead although most members lost their databases. This can lose writes."},
-         {"datagram-size", "Send no larger datagrams than this.", "BYTES"},
-         {"key", "Authenticate messages with this key.", "FILE"},
-         {"record", "Write a recording to this directory.", "DIR"}});
+    parser.addOptions({{"data", "Keep the database in this directory.", "DIR", "."},
+                       {"join", "Wait to be added to a running cluster."},
+                       {"lost-file", "This member's database was lost or deleted."},
+                       {"force-recovery",
+                        "Lead although most members lost their databases. This can lose writes. Use it once, "
+                        "on the node with the best log, while all others run."},
+                       {"datagram-size", "Send no larger datagrams than this.", "BYTES"},
+                       {"key", "Authenticate messages with this key.", "FILE"},
+                       {"record", "Write a recording to this directory.", "DIR"}});
     parser.process(*qApp);
     const QStringList arguments = parser.positionalArguments();
     if (arguments.size() < 2)
@@ -192,6 +202,8 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
         if (!key.open(QIODevice::ReadOnly))
             return raft::Error{"cannot read the key: " + key.errorString().toStdString()};
         options.key = key.readAll().trimmed();
+        if (options.key.isEmpty())
+            return raft::Error{"the key file is empty"};
     }
     QDir().mkpath(parser.value("data"));
     options.file = QDir(parser.value("data")).filePath(arguments.first() + ".db");

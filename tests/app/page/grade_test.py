@@ -2,6 +2,7 @@
 """Hands out an exercise and grades a folder, as a lecturer would. usage: grade_test.py RAFTARIUM_CLI"""
 import csv
 import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -44,6 +45,14 @@ class Grading(unittest.TestCase):
         table = list(csv.DictReader((self.folder / "in" / "grades.csv").read_text(encoding="utf-8").splitlines()))
         self.assertEqual([row["result"] for row in table], results)
         self.assertEqual(table[2]["student"], "'=1+1  [2J")
+
+    def test_odd_names_get_a_row(self):
+        folder = self.folder / "in" / os.fsdecode(b"M\xfcller")
+        folder.mkdir()
+        (folder / os.fsdecode(b"\xc0\xee.json")).write_text(self.good)
+        (folder / "link.json").symlink_to("gone.json")
+        rows = json.loads(self.cli("grade", "e01", "in", "--json"))["submissions"]
+        self.assertEqual([row["result"] for row in rows], ["damaged", "solved", "solved"])
 
     def test_mistakes_destroy_nothing(self):
         self.cli("scenario", "handout", "e01", "-o", "homework.json")

@@ -109,6 +109,12 @@ private Q_SLOTS:
                                  "INFO S2 [becomeLeader] T1 too few votes",
                                  "LEAD S2 T1 Leader->Follower",
                                  "VOTE S2 wins the pre-vote election for T1",
+                                 "节点2 试图成为领导者，任期 1",
+                                 "节点2 准备成为领导者，任期 1",
+                                 "节点2 竞选成为领导者，任期 1",
+                                 "节点2 放弃成为领导者，任期 1",
+                                 "节点2 判断是否成为领导者，任期 1",
+                                 "节点2 可能成为领导者，任期 1",
                                  "LEAD S2 不能成为leader T1"}) {
             const QString told = story(QByteArray("000010 LEAD S1 becomes leader T1\n000020 ") + line);
             QVERIFY2(told.startsWith("S1:leader@1") && told.count("leader") == 1,

@@ -195,6 +195,37 @@ private Q_SLOTS:
         QVERIFY(mentions(errorOf(options), "lostFile"));
     }
 
+    void aDatabaseThatWasMovedWithoutItsLogIsNoticed()
+    {
+        Members cluster;
+        IS(cluster.append(s1, "set x 1"), "ok");
+        NodeOptions options = cluster.optionsOf(s1);
+        const QString original = std::exchange(options.file, cluster.place.filePath("killed.db"));
+        QVERIFY(QFile::copy(original, options.file));
+        cluster.nodes.clear();
+        QVERIFY(mentions(errorOf(options), "move them too"));
+        options.lostFile = true;
+        cluster.start(options);
+        QVERIFY(cluster.nodes.at(s1).status().isRecovering);
+        cluster.nodes.clear();
+        options.file = cluster.place.filePath("closed.db"); // a closed one is whole
+        QVERIFY(QFile::copy(original, options.file));
+        cluster.start(options);
+        QVERIFY(!cluster.nodes.at(s1).status().isRecovering);
+    }
+
+    void recordingsOfTwoClustersAreNotMerged()
+    {
+        Members cluster;
+        IS(cluster.append(s1, "set x 1"), "ok");
+        for (const NodeId& id : {s1, s2, s3})
+            cluster.deleteFilesOf(id);
+        cluster.start(s2);
+        cluster.start(s3);
+        IS(cluster.append(s2, "set x 2"), "ok");
+        QVERIFY(mentions(cluster.verdict(), "S2-2.raftlog is from a new cluster"));
+    }
+
     void addressesThatCannotWorkAreRefused()
     {
         Members cluster;

@@ -160,6 +160,7 @@ class Server(unittest.TestCase):
         for name in ("S2", "S3"):
             self.start(name, FOUNDERS, "--data", "empty", "--lost-file")
             self.assertIn("recovering=yes", self.answer(name, "status"))
+            self.assertEqual(self.answer(name, "log"), "last_term=0 last_index=0")
         self.start("S1", FOUNDERS, "--force-recovery")
         self.assertEqual(self.answer("S2", "get x"), "1")
         self.start("S4", ["S1", "S2", "S3", "S4"], "--join")
