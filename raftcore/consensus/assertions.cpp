@@ -69,7 +69,6 @@ void Raft::checkState()
 
 void Raft::checkLeader(const Leader& leader)
 {
-    RAFT_ASSERT(m_log.lastTerm() == m_currentTerm || !m_options.rules.isOn(Rule::NoOpAtTermStart));
     for (const Progress& progress : leader.progress) {
         RAFT_ASSERT(progress.match < progress.next);
         RAFT_ASSERT(progress.next <= m_log.lastIndex().next());

@@ -264,7 +264,7 @@ private Q_SLOTS:
         QVERIFY(contains(errorOf("hello\n"), "line 1"));
         QVERIFY(contains(errorOf(head + "\nhello\n"), "line 3"));
         QVERIFY(contains(errorOf(head + "{\"n\":1,\"x\":\"" + QByteArray(9'000'000, 'x') + "\"}\n"),
-                         "longer than 4 MiB"));
+                         "longer than 8 MiB"));
     }
 
     void filesThatCannotBeOpenedSayWhy()
