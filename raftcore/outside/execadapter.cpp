@@ -7,6 +7,7 @@
 #include "raftcore/outside/tr.h"
 #include "raftcore/trace/observe/messages.h"
 
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRandomGenerator>

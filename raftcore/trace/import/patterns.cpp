@@ -155,7 +155,8 @@ Result<Ok> savePatterns(const std::string& path, const std::vector<std::string>&
     std::string text;
     for (const std::string& pattern : patterns)
         text.append(pattern).append("\n");
-    if (auto made = files::makeFolder(QFileInfo(QString::fromStdString(path)).absolutePath().toStdString()); !made)
+    if (auto made = files::makeFolder(QFileInfo(QString::fromStdString(path)).absolutePath().toStdString());
+        !made)
         return made;
     return files::writeFile(path, text);
 }
