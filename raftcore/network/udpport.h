@@ -54,7 +54,7 @@ public:
     // False: the kernel did not take it, which is a loss and no failure.
     bool send(std::string_view datagram, const UdpAddress& to);
 
-    // A sender on this thread calls this before it sends to this port, since nobody reads during its burst. If the
+    // A sender on this thread calls this before it sends to this port, since nothing reads during its burst. If the
     // kernel's buffer could overflow, its datagrams move to a backlog in memory. Nothing is delivered here.
     void makeRoomFor(std::size_t bytes);
     // Called once, if the system granted a smaller buffer than we asked for and then dropped datagrams. The message

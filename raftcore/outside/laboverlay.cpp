@@ -88,7 +88,7 @@ QString labrpcImportIn(const QString& source)
 }
 
 // Since 2026, the tester starts each server from a program that make has built, which may be older than the code.
-// The shim builds it anew (resources/tap/server.go).
+// The shim rebuilds it (resources/tap/server.go).
 void hookServers(const QString& directory, Sources& overlay)
 {
     const Sources sources = sourcesIn(directory);

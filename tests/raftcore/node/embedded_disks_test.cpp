@@ -83,7 +83,7 @@ private Q_SLOTS:
     {
         Members cluster;
         cluster.nodes.clear();
-        cluster.deleteFilesOf(s1); // so that S1 knows nobody's disk
+        cluster.deleteFilesOf(s1); // so that S1 knows no other disk
         cluster.deleteFilesOf(s2);
         cluster.deleteFilesOf(s3);
         for (const NodeId& id : {s2, s3, s4})
