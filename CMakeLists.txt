@@ -4,6 +4,7 @@ project(Raftarium VERSION 0.3.0 DESCRIPTION "A desktop program in which a real R
 
 set(RAFTARIUM_WERROR OFF CACHE STRING "Treat compiler warnings as errors: ON, OFF, or AUTO (only with GCC 12)")
 option(RAFTARIUM_PROGRAMS "Build the window and the command line, and not only the libraries" ${PROJECT_IS_TOP_LEVEL})
+option(RAFTARIUM_ENGINE "Build the engine even if Qt is missing" OFF)
 option(RAFTARIUM_INSTALL "Add install rules" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_BENCHMARKS "Build tests/benchmarks" ON)
@@ -18,7 +19,9 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_AUTOMOC OFF) # see make_own_mocs
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 # The static libraries may end up in a shared one, but nothing replaces their functions at run time.
-add_compile_options(-fPIC -fno-semantic-interposition)
+if(NOT RAFTARIUM_WEBASSEMBLY)
+  add_compile_options(-fPIC $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+endif()
 
 # A parent project makes these choices itself.
 if(PROJECT_IS_TOP_LEVEL)
@@ -39,24 +42,30 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=gold RAFTARIUM_HAS_GOLD) # takes half the time
-  if(RAFTARIUM_HAS_GOLD)
+  if(RAFTARIUM_HAS_GOLD AND NOT RAFTARIUM_WEBASSEMBLY)
     add_link_options(-fuse-ld=gold)
   endif()
 endif()
 
 if(RAFTARIUM_PROGRAMS)
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Sql Svg Charts Test LinguistTools)
+  find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Svg Charts Test LinguistTools)
   find_package(GIF REQUIRED)
-else()
-  find_package(Qt6 6.4 QUIET COMPONENTS Core Network Sql)
+elseif(NOT RAFTARIUM_WEBASSEMBLY)
+  find_package(Qt6 6.4 QUIET COMPONENTS Core Network)
 endif()
 if(Qt6_FOUND)
   find_package(ZLIB REQUIRED)
   find_package(Threads REQUIRED)
-  find_path(RAFTARIUM_RAPIDJSON rapidjson/reader.h REQUIRED)
-  include_directories(SYSTEM ${RAFTARIUM_RAPIDJSON})
+  set(RAFTARIUM_ENGINE ON)
 else()
-  message(STATUS "Raftarium: Qt 6.4 (Core, Network, Sql) was not found, so only Raftarium::consensus is available")
+  message(STATUS "Raftarium: without Qt 6.4 (Core, Network), there is no Raftarium::node")
+endif()
+if(RAFTARIUM_ENGINE)
+  include(resources/cmake/rapidjson.cmake)
+  if(NOT RAFTARIUM_WEBASSEMBLY)
+    find_path(B2_INCLUDE_DIR blake2.h REQUIRED) # libb2
+    find_library(B2_LIBRARY b2 REQUIRED)
+  endif()
 endif()
 
 # ./run and ./test share one build, so they need the same flags. AUTO keeps the new warnings of a compiler
@@ -74,10 +83,11 @@ target_compile_options(raftarium_warnings INTERFACE
   $<$<NOT:$<CONFIG:Debug>>:-Wno-null-dereference>
   # Of several files compiled as one, gcc takes all but the first for headers.
   $<$<AND:$<BOOL:${RAFTARIUM_UNITY}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
+  # Clang finds a capture unused if only some instances of a generic lambda use it.
+  $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-unused-lambda-capture>
   $<$<BOOL:${RAFTARIUM_WERROR}>:-Werror>)
-if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  # Else it emits one of the two kinds of each constructor of raftcore/consensus/sealed.h, and other files need both.
-  add_compile_options("SHELL:-Xclang -mno-constructor-aliases")
+if(RAFTARIUM_WEBASSEMBLY) # Sizes have 32 bits there, and the files of raftcore/platform/spill.h do not exist.
+  target_compile_options(raftarium_warnings INTERFACE -Wno-shorten-64-to-32 -Wno-sign-compare -Wno-unused-private-field)
 endif()
 if(RAFTARIUM_SANITIZE)
   target_compile_options(raftarium_warnings INTERFACE -Wno-null-dereference) # optimized too
@@ -98,6 +108,9 @@ function(use_precompiled_headers name headers)
     $<TARGET_PROPERTY:${headers},INTERFACE_COMPILE_OPTIONS>)
   target_precompile_headers(${name} REUSE_FROM ${headers})
 endfunction()
+# Code that does not run for every event or frame compiles a third faster with light optimization. Only such code
+# uses the precompiled headers, because a compiler rejects them at another level of optimization.
+set(RAFTARIUM_COLD_OPTIONS $<$<CONFIG:Release>:-Og>)
 if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
   file(CONFIGURE OUTPUT precompiled.cpp CONTENT "// A library needs a file.\n")
   precompiled_headers(headers_core raftcore/precompiled.h Qt6::Core)
@@ -106,40 +119,56 @@ if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
   target_precompile_headers(headers_gui PRIVATE ui/session/session.h ui/theme/thememanager.h)
   target_compile_definitions(headers_core PRIVATE QT_NO_CAST_FROM_ASCII)
   target_compile_definitions(headers_gui PRIVATE QT_NO_CAST_FROM_ASCII)
-  target_compile_options(headers_gui PUBLIC -fno-exceptions) # the window neither throws nor catches
+  target_compile_options(headers_core PUBLIC ${RAFTARIUM_COLD_OPTIONS})
+  target_compile_options(headers_gui PUBLIC ${RAFTARIUM_COLD_OPTIONS} -fno-exceptions) # the window neither throws nor catches
 endif()
 
-set(RAFTARIUM_LIGHT_OPTIMIZATION -Og)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
-  list(APPEND RAFTARIUM_LIGHT_OPTIMIZATION -munroll-only-small-loops -mvzeroupper) # as at -O2, or GCC rejects the precompiled headers
-endif()
+function(static_library name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "COLD" "SOURCES;LINK;PRIVATE_LINK")
+  add_library(${name} STATIC ${arg_SOURCES})
+  set_target_properties(${name} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
+  target_include_directories(${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+  target_compile_features(${name} PUBLIC cxx_std_20)
+  target_link_libraries(${name} PUBLIC ${arg_LINK} PRIVATE $<BUILD_INTERFACE:raftarium_warnings> ${arg_PRIVATE_LINK})
+  target_compile_definitions(${name} PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
+  if(arg_COLD)
+    target_compile_options(${name} PRIVATE ${RAFTARIUM_COLD_OPTIONS})
+  endif()
+endfunction()
 
-# raftarium_library(name SOURCES a.cpp … LINK other …)
-# One library a folder. Headers are included by their path from the top: "raftcore/consensus/types.h".
+# raftarium_library(name [COLD] [ENGINE a.cpp …] [SOURCES b.cpp …] LINK other …)
+# Headers are included by their path from the top: "raftcore/consensus/types.h".
+# The ENGINE sources of raftcore_x become engine_x, which links only the engine's parts of the other libraries.
+# raftcore_x links engine_x and adds the SOURCES, which may use Qt, threads and files.
 function(raftarium_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;LINK;PRIVATE_LINK")
-  if(arg_SOURCES)
-    add_library(${name} STATIC ${arg_SOURCES})
-    set_target_properties(${name} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
-    cmake_language(EVAL CODE "cmake_language(DEFER CALL make_own_mocs ${name})") # subfolders may still add sources
-    target_include_directories(${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-    target_compile_features(${name} PUBLIC cxx_std_20)
-    target_link_libraries(${name} PUBLIC ${arg_LINK} PRIVATE $<BUILD_INTERFACE:raftarium_warnings> ${arg_PRIVATE_LINK})
-    target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
-      RAFTARIUM_VERSION="${PROJECT_VERSION}")
-    # Code that does not run for every event or frame compiles a third faster with light optimization.
-    if(name MATCHES "^(app|ui)_|^raftcore_(course|export|import|outside|scenario|soak)$" AND NOT name MATCHES "^ui_(cluster|session|spacetime)$")
-      target_compile_options(${name} PRIVATE "$<$<CONFIG:Release>:${RAFTARIUM_LIGHT_OPTIMIZATION}>")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "COLD" "" "ENGINE;SOURCES;LINK;PRIVATE_LINK")
+  if(arg_ENGINE)
+    set(engine_link raftcore_consensus raftcore_platform)
+    foreach(other ${arg_LINK})
+      string(REPLACE raftcore_ engine_ other ${other})
+      if(other MATCHES ^engine_ AND TARGET ${other})
+        list(APPEND engine_link ${other})
+      endif()
+    endforeach()
+    string(REPLACE raftcore_ engine_ engine ${name})
+    static_library(${engine} COLD ${arg_COLD} SOURCES ${arg_ENGINE} LINK ${engine_link})
+    if(NOT Qt6_FOUND)
+      return()
     endif()
-    if(RAFTARIUM_UNITY AND "Qt6::Widgets" IN_LIST arg_LINK)
-      use_precompiled_headers(${name} headers_gui)
-    elseif(TARGET headers_core AND "Qt6::Core" IN_LIST arg_LINK)
-      use_precompiled_headers(${name} headers_core)
-    endif()
-  else()
+    list(PREPEND arg_LINK ${engine})
+  endif()
+  if(NOT arg_SOURCES)
     add_library(${name} INTERFACE)
-    target_include_directories(${name} INTERFACE ${PROJECT_SOURCE_DIR})
     target_link_libraries(${name} INTERFACE ${arg_LINK})
+    return()
+  endif()
+  static_library(${name} COLD ${arg_COLD} SOURCES ${arg_SOURCES} LINK ${arg_LINK} PRIVATE_LINK ${arg_PRIVATE_LINK})
+  cmake_language(EVAL CODE "cmake_language(DEFER CALL make_own_mocs ${name})") # subfolders may still add sources
+  target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH)
+  if(arg_COLD AND TARGET headers_gui AND "Qt6::Widgets" IN_LIST arg_LINK)
+    use_precompiled_headers(${name} headers_gui)
+  elseif(arg_COLD AND TARGET headers_core AND "Qt6::Core" IN_LIST arg_LINK)
+    use_precompiled_headers(${name} headers_core)
   endif()
 endfunction()
 
@@ -179,15 +208,10 @@ function(raftarium_program name)
   target_link_libraries(${name} PRIVATE raftarium_warnings ${arg_LINK})
   target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
     RAFTARIUM_VERSION="${PROJECT_VERSION}")
-  if(RAFTARIUM_UNITY AND arg_LINK MATCHES "ui_|app_window")
-    use_precompiled_headers(${name} headers_gui)
-  elseif(RAFTARIUM_UNITY AND arg_LINK MATCHES "app_cli")
-    use_precompiled_headers(${name} headers_core)
-  endif()
 endfunction()
 
 # Tests exercise optimized libraries; optimizing the tests themselves would only take time. They are stripped, too.
-set(RAFTARIUM_TEST_OPTIONS $<$<CONFIG:Release,RelWithDebInfo>:-O0> $<$<CONFIG:RelWithDebInfo>:-g0>)
+set(RAFTARIUM_TEST_OPTIONS -O0 $<$<CONFIG:RelWithDebInfo>:-g0>)
 
 # raftarium_test(name SOURCES … LINK … [LABELS …] [TIMEOUT seconds] [GUI])
 # A Qt Test program that ctest runs. GUI tests run on Qt's offscreen platform.
@@ -235,4 +259,6 @@ endif()
 if(RAFTARIUM_PROGRAMS AND RAFTARIUM_TESTS)
   enable_testing()
   add_subdirectory(tests)
+elseif(RAFTARIUM_WEBASSEMBLY AND RAFTARIUM_TESTS)
+  add_subdirectory(tests/webassembly)
 endif()

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 # What ./run and ./test share: installing, configuring, building. Sourced by bash with $top, the top of the
 # repository, set. All of it speaks on stderr, so that stdout is the program's alone.
+# macOS has bash 3.2, which lacks associative arrays, and in which an empty array counts as unset.
 
 package_lists=("$top/resources/debian-packages.txt")
 
@@ -20,22 +21,31 @@ quietly() {
 
 listed_packages() { sed 's/#.*//' "${package_lists[@]}" | tr -s '[:space:]' '\n' | sed '/^$/d'; }
 
-# Here-strings and no <(…): those need /dev/fd, which a bare chroot does not have.
+is_macos() { [[ $OSTYPE == darwin* || $(uname 2>/dev/null) == Darwin ]]; }
+
+# A name that ends with "?" is needed only where apt knows it.
 missing_packages() {
-    local -A installed=()
-    local name state provides
-    while read -r name state provides; do # newer releases have merged some packages into others
-        [[ $state == ii ]] || continue
-        for name in $name ${provides//,/}; do installed[$name]=yes; done
-    done <<<"$(dpkg-query -W -f '${Package} ${db:Status-Abbrev} ${Provides}\n' 2>/dev/null)"
-    for name in $(listed_packages); do
-        [[ -v installed[$name] ]] || printf '%s\n' "$name"
+    local name installed
+    # The names that a package provides count too, because newer releases have merged some packages into others.
+    installed=" $(dpkg-query -W -f '${Package} ${db:Status-Abbrev} ${Provides}\n' 2>/dev/null |
+        sed -n 's/^\([^ ]*\) ii/\1 /p' | tr ',\n' '  ' || true) "
+    listed_packages | while read -r name; do
+        [[ $installed != *" ${name%\?} "* ]] || continue
+        [[ $name != *\? || $(apt-cache show "${name%\?}" 2>/dev/null) ]] || continue
+        printf '%s\n' "${name%\?}"
     done
 }
 
 # Installs what is missing from the package list: as root, or with sudo; else it prints the command and stops.
 install_missing() {
     local missing as_root=()
+    if is_macos; then
+        [[ -e $top/build/build.ninja ]] ||
+            say "On macOS, install Apple's compiler and the libraries first:" "" "    xcode-select --install" \
+                "    brew install cmake ninja ccache qt giflib libb2 protozero rapidjson" ""
+        command -v cmake >/dev/null || exit 1
+        return
+    fi
     if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
         [[ -e $top/build/build.ninja ]] ||
             say "This system has no apt, so please install these yourself, with their development files:" \
@@ -43,7 +53,7 @@ install_missing() {
                 "  Qt 6.4 or newer: Base, Svg, Charts and the Linguist tools" \
                 "  SQLite, zlib, libb2, giflib, RapidJSON, protozero" \
                 "If they are outside the usual paths, set CMAKE_PREFIX_PATH. Debian calls the packages:" \
-                "  $(listed_packages | tr '\n' ' ')" ""
+                "  $(listed_packages | tr -d '?' | tr '\n' ' ')" ""
         return
     fi
     missing=($(missing_packages))
@@ -66,14 +76,20 @@ install_missing() {
     # A failing update is not the end: the packages may be at hand already. The install tells.
     quietly "$top/build/apt-update.log" "${as_root[@]}" apt-get "${options[@]}" update ||
         say "Going on with the package index that is here."
-    quietly "$top/build/apt-install.log" "${as_root[@]}" apt-get "${options[@]}" "${install[@]:1}" || exit 1
+    missing=($(missing_packages)) # The new index may know more of the optional ones.
+    quietly "$top/build/apt-install.log" "${as_root[@]}" apt-get "${options[@]}" "${install[@]:1:3}" "${missing[@]}" || exit 1
 }
 
 # One compiler takes up to 2.5 GB, most of them half as much: no more of them than there is memory for.
 compile_jobs() {
     local cores memory
-    cores=$(nproc)
-    memory=$(awk '/^MemAvailable/ { print int($2 / 2621440) + 1 }' /proc/meminfo 2>/dev/null)
+    if is_macos; then
+        cores=$(sysctl -n hw.ncpu 2>/dev/null || echo 2)
+        memory=$(sysctl -n hw.memsize 2>/dev/null | awk '{ print int($1 / 2684354560) + 1 }' || true)
+    else
+        cores=$(nproc)
+        memory=$(awk '/^MemAvailable/ { print int($2 / 2621440) + 1 }' /proc/meminfo 2>/dev/null || true)
+    fi
     (( ${memory:-$cores} < cores )) && cores=$memory
     printf '%s\n' "$cores"
 }
@@ -94,7 +110,7 @@ build() {
     [[ -t 1 ]] || quiet=(-- --quiet) # a terminal shows ninja's one line of progress
     # GCC allocates so much that these settings of glibc's malloc save it almost a tenth of its time.
     local -x GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=1000}
-    (cd "$top" && cmake --build --preset "$1" --parallel "$(compile_jobs)" "${@:2}" "${quiet[@]}" >&2) || exit 1
+    (cd "$top" && cmake --build --preset "$1" --parallel "$(compile_jobs)" "${@:2}" ${quiet[@]+"${quiet[@]}"} >&2) || exit 1
 }
 
 # Qt wants a UTF-8 locale, and a bare system has none chosen.

@@ -13,13 +13,19 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import NamedTuple
 
 CLANG_TIDY = "clang-tidy-22"  # skips system headers, where older versions spend most of their time
 SHALLOW_ANALYSIS = ("-Xclang", "-analyzer-config", "-Xclang", "mode=shallow")
-CLANG_FORMAT = "clang-format-14"
+CLANG_FORMAT = "clang-format-22"
 FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell", ".bash": "shell", ".js": "js", ".go": "go"}
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
+
+
+class Compilation(NamedTuple):
+    unit: Path
+    flags: list[str]  # include paths and macros
 
 
 def language_of(file: Path) -> str | None:
@@ -35,9 +41,9 @@ def new_files() -> list[Path]:
     return sorted(file for file in files if file.is_file() and str(file) not in old and language_of(file))
 
 
-def compile_flags(build: Path) -> dict[Path, list[str]]:
-    """The include paths and macros of each source. A unity build lists only the files that include the sources."""
-    flags = {}
+def compilations(build: Path) -> dict[Path, Compilation]:
+    """How each source is compiled. A unity build lists only the files that include the sources."""
+    found = {}
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         words = shlex.split(entry["command"])
         kept = [word for before, word in zip(words, words[1:])
@@ -45,8 +51,8 @@ def compile_flags(build: Path) -> dict[Path, list[str]]:
         file = Path(entry["file"])
         sources = INCLUDE.findall(file.read_text(encoding="utf-8")) if file.parent.name == "Unity" else [file]
         for source in sources:
-            flags[Path(os.path.relpath(source))] = kept
-    return flags
+            found[Path(os.path.relpath(source))] = Compilation(file, kept)
+    return found
 
 
 def with_includes(file: Path) -> set[Path]:
@@ -72,21 +78,30 @@ def passes(command: list[str]) -> bool:
 
 
 def tidy_passes(files: list[Path], build: Path) -> bool:
-    """A header is checked with a new source that includes it, or else by itself. Clean results are remembered."""
-    flags = compile_flags(build)
+    """Sources that are compiled as one unit are checked as one, because most of the time goes into their headers.
+    A header is checked with a new source that includes it, or else by itself. Clean results are remembered."""
+    compiled = compilations(build)
     includes = {file: with_includes(file) for file in files}
     covered = {header for file in files if file.suffix == ".cpp" for header in includes[file] - {file}}
+    units: dict[Path, list[Path]] = {}
+    for file in files:
+        if file not in covered:
+            units.setdefault(compiled[file].unit if file in compiled else file, []).append(file)
     (build / "lint").mkdir(exist_ok=True)
 
-    def check(file: Path) -> bool:
-        nearest = file if file in flags else max(flags, key=lambda other: len(os.path.commonpath([file, other])))
-        only = json.dumps([{"name": f"/{each}"} for each in sorted(includes[file].intersection(files))])
-        command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--line-filter={only}", str(file),
-                   "--", "-xc++", "-w", "-Wno-everything", *SHALLOW_ANALYSIS, *flags[nearest]]
-        if any(b"<rapidjson/" in each.read_bytes() for each in includes[file]):
-            command.append("-fdelayed-template-parsing")  # RapidJSON 1.1 has an unused template that is invalid
+    def check(sources: list[Path]) -> bool:
+        file = sources[0]
+        nearest = file if file in compiled else max(compiled, key=lambda other: len(os.path.commonpath([file, other])))
+        if len(sources) > 1:  # The analyzer looks into included sources only if the unit has this name.
+            file = build / "lint" / f"UnifiedSource-{'-'.join(file.parts)}"
+            file.write_text("".join(f'#include "{each.resolve()}"\n' for each in sources), encoding="utf-8")
+        read = sorted({each for source in sources for each in includes[source]})
+        only = json.dumps([{"name": f"/{each}"} for each in read if each in files])
+        command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", "--config-file=.clang-tidy", "--header-filter=.*",
+                   f"--line-filter={only}", str(file),
+                   "--", "-xc++", "-w", "-Wno-everything", *SHALLOW_ANALYSIS, *compiled[nearest].flags]
         digest = hashlib.sha256(repr(command).encode())
-        for each in [Path(".clang-tidy"), *sorted(includes[file])]:
+        for each in [Path(".clang-tidy"), *read]:
             digest.update(each.read_bytes())
         stamp = build / "lint" / digest.hexdigest()
         if not stamp.exists() and passes(command):
@@ -94,7 +109,7 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         return stamp.exists()
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        return all(list(pool.map(check, [file for file in files if file not in covered])))
+        return all(list(pool.map(check, sorted(units.values(), key=len, reverse=True))))
 
 
 def main(build: Path, named: list[str]) -> int:

@@ -7006,6 +7006,82 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <source>Delay packets so that they cross a wipe, and deliver them. This implies --lost-disks.</source>
         <translation>Pakete verzögern, sodass sie erst nach dem Löschen einer Festplatte ankommen, und sie zustellen. Schließt --lost-disks ein.</translation>
     </message>
+    <message>
+        <source>expected one recording; see raftarium-cli why --help</source>
+        <translation>genau eine Aufzeichnung erwartet; siehe raftarium-cli why --help</translation>
+    </message>
+    <message>
+        <source>--entry: “%1” is not a log index: expected a number from 1</source>
+        <translation>--entry: „%1“ ist kein Logindex: erwartet wird eine Zahl ab 1</translation>
+    </message>
+    <message>
+        <source>--node: “%1” matches several nodes; choose one of %2</source>
+        <translation>--node: „%1“ trifft auf mehrere Knoten zu; zur Wahl stehen %2</translation>
+    </message>
+    <message>
+        <source>--node: no node matches “%1” at that time; the nodes are %2</source>
+        <translation>--node: Zu dieser Zeit trifft „%1“ auf keinen Knoten zu; die Knoten sind %2</translation>
+    </message>
+    <message>
+        <source>Reading events</source>
+        <translation>Ereignisse lesen</translation>
+    </message>
+    <message>
+        <source>--at: the recording ends at %1</source>
+        <translation>--at: Die Aufzeichnung endet bei %1</translation>
+    </message>
+    <message>
+        <source>nothing has happened yet at that time</source>
+        <translation>zu dieser Zeit ist noch nichts geschehen</translation>
+    </message>
+    <message>
+        <source>At %1: %2</source>
+        <comment>a time, a question</comment>
+        <translation>Bei %1: %2</translation>
+    </message>
+    <message>
+        <source>Explain what happened in a recording.</source>
+        <translation>Erklären, was in einer Aufzeichnung geschah.</translation>
+    </message>
+    <message>
+        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. Each step cites its event. Use - to read standard input.
+Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
+        <translation>Gibt dieselbe Antwort wie „Warum“ im Fenster. Ohne Optionen geht es um den Cluster am Ende des Laufs. Jeder Schritt nennt sein Ereignis. Mit - wird die Standardeingabe gelesen.
+Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>Ask at this cluster time.</source>
+        <translation>Zu dieser Clusterzeit fragen.</translation>
+    </message>
+    <message>
+        <source>Ask about this node, such as S2 or leader.</source>
+        <translation>Nach diesem Knoten fragen, etwa S2 oder leader.</translation>
+    </message>
+    <message>
+        <source>Ask about the entry at this index. Without --node, it is the one in the leader&apos;s log.</source>
+        <translation>Nach dem Eintrag an diesem Index fragen. Ohne --node ist der im Log des Leaders gemeint.</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>Ein JSON-Objekt ausgeben.</translation>
+    </message>
+    <message>
+        <source>state after event %1</source>
+        <translation>Zustand nach Ereignis %1</translation>
+    </message>
+    <message>
+        <source>event %1 at %2</source>
+        <translation>Ereignis %1 bei %2</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>Abhilfe: %1</translation>
+    </message>
+    <message>
+        <source>The run ended stuck. %1</source>
+        <comment>a question</comment>
+        <translation>Am Ende kam der Lauf nicht mehr voran. %1</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7602,6 +7678,34 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.</source>
         <translation>es gibt keine Regel „%1“. Meinten Sie „%2“? raftarium-cli help rules listet alle auf.</translation>
+    </message>
+</context>
+<context>
+    <name>raft::Catalog</name>
+    <message>
+        <source>.</source>
+        <comment>the decimal point</comment>
+        <translation>,</translation>
+    </message>
+    <message>
+        <source>,</source>
+        <comment>between thousands</comment>
+        <translation>.</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>a list of two</comment>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <comment>the end of a longer list</comment>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between the items of a list</comment>
+        <translation>, </translation>
     </message>
 </context>
 <context>
@@ -11674,18 +11778,6 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>local, may be stale</source>
         <translation>lokal, evtl. veraltet</translation>
-    </message>
-    <message>
-        <source>probing</source>
-        <translation>sondiert</translation>
-    </message>
-    <message>
-        <source>replicating</source>
-        <translation>repliziert</translation>
-    </message>
-    <message>
-        <source>sending a snapshot</source>
-        <translation>sendet einen Snapshot</translation>
     </message>
     <message>
         <source>Members</source>
@@ -18202,6 +18294,10 @@ ab %2</translation>
     <message>
         <source>durable, not known to be committed</source>
         <translation>persistent, Commit nicht bekannt</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 Bytes</translation>
     </message>
 </context>
 <context>

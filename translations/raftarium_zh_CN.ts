@@ -6993,6 +6993,82 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <source>Delay packets so that they cross a wipe, and deliver them. This implies --lost-disks.</source>
         <translation>延迟数据包，使其在磁盘清空后才到达，并照常投递。此选项隐含 --lost-disks。</translation>
     </message>
+    <message>
+        <source>expected one recording; see raftarium-cli why --help</source>
+        <translation>需要一个运行记录；参见 raftarium-cli why --help</translation>
+    </message>
+    <message>
+        <source>--entry: “%1” is not a log index: expected a number from 1</source>
+        <translation>--entry：“%1”不是日志索引：应为从 1 开始的数字</translation>
+    </message>
+    <message>
+        <source>--node: “%1” matches several nodes; choose one of %2</source>
+        <translation>--node：“%1”匹配多个节点；请从 %2 中选择一个</translation>
+    </message>
+    <message>
+        <source>--node: no node matches “%1” at that time; the nodes are %2</source>
+        <translation>--node：此时没有节点匹配“%1”；现有节点为 %2</translation>
+    </message>
+    <message>
+        <source>Reading events</source>
+        <translation>正在读取事件</translation>
+    </message>
+    <message>
+        <source>--at: the recording ends at %1</source>
+        <translation>--at：运行记录在 %1 结束</translation>
+    </message>
+    <message>
+        <source>nothing has happened yet at that time</source>
+        <translation>此时尚未发生任何事</translation>
+    </message>
+    <message>
+        <source>At %1: %2</source>
+        <comment>a time, a question</comment>
+        <translation>在 %1：%2</translation>
+    </message>
+    <message>
+        <source>Explain what happened in a recording.</source>
+        <translation>解释运行记录中发生的事。</translation>
+    </message>
+    <message>
+        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. Each step cites its event. Use - to read standard input.
+Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
+        <translation>给出与窗口中“为什么”相同的回答。默认解释运行结束时的集群。每一步都注明对应的事件。用 - 读取标准输入。
+退出码：0 = 已回答，2 = 参数无效，3 = 无法读取运行记录。</translation>
+    </message>
+    <message>
+        <source>Ask at this cluster time.</source>
+        <translation>在此集群时间提问。</translation>
+    </message>
+    <message>
+        <source>Ask about this node, such as S2 or leader.</source>
+        <translation>询问此节点，例如 S2 或 leader。</translation>
+    </message>
+    <message>
+        <source>Ask about the entry at this index. Without --node, it is the one in the leader&apos;s log.</source>
+        <translation>询问此索引处的条目。未指定 --node 时，指领导者日志中的条目。</translation>
+    </message>
+    <message>
+        <source>Print one JSON object.</source>
+        <translation>输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>state after event %1</source>
+        <translation>事件 %1 之后的状态</translation>
+    </message>
+    <message>
+        <source>event %1 at %2</source>
+        <translation>%2 时的事件 %1</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>解决办法：%1</translation>
+    </message>
+    <message>
+        <source>The run ended stuck. %1</source>
+        <comment>a question</comment>
+        <translation>运行结束时已停滞。%1</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7582,6 +7658,34 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.</source>
         <translation>没有名为“%1”的规则。是指“%2”吗？raftarium-cli help rules 可列出所有规则。</translation>
+    </message>
+</context>
+<context>
+    <name>raft::Catalog</name>
+    <message>
+        <source>.</source>
+        <comment>the decimal point</comment>
+        <translation>.</translation>
+    </message>
+    <message>
+        <source>,</source>
+        <comment>between thousands</comment>
+        <translation>,</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>a list of two</comment>
+        <translation>%1和%2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <comment>the end of a longer list</comment>
+        <translation>%1和%2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between the items of a list</comment>
+        <translation>、</translation>
     </message>
 </context>
 <context>
@@ -11651,18 +11755,6 @@ Click to restart it.</source>
     <message>
         <source>local, may be stale</source>
         <translation>本地，可能过期</translation>
-    </message>
-    <message>
-        <source>probing</source>
-        <translation>探测中</translation>
-    </message>
-    <message>
-        <source>replicating</source>
-        <translation>复制中</translation>
-    </message>
-    <message>
-        <source>sending a snapshot</source>
-        <translation>发送快照中</translation>
     </message>
     <message>
         <source>Members</source>
@@ -18158,6 +18250,10 @@ since %2</source>
     <message>
         <source>durable, not known to be committed</source>
         <translation>已持久化，尚不知是否已提交</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 字节</translation>
     </message>
 </context>
 <context>

@@ -10,6 +10,8 @@ import subprocess
 import sys
 
 FOLDERS = ("app", "ui", "raftcore")
+# The engine has no Qt, so raftcore/text/text.h has its own names for these.
+ENGINE_MACROS = "Q_DECLARE_TR_FUNCTIONS+=RAFT_TR_CONTEXT,QT_TR_NOOP+=RAFT_TR_NOOP,QT_TRANSLATE_NOOP+=RAFT_TRANSLATE_NOOP"
 
 
 def update(lupdate, root, files):
@@ -22,7 +24,8 @@ def update(lupdate, root, files):
         only = ["-pluralonly"] if path.stem.endswith("_en") else []
         # "-I ." lets lupdate find the headers, and so the namespaces of the classes: without, contexts are wrong.
         run = subprocess.run([lupdate, "-silent", "-I", ".", "-locations", "none", "-no-obsolete", *only, "-source-language", "en",
-                              "-target-language", path.stem.split("_", 1)[1], "-extensions", "cpp,h", *folders, "-ts", str(path)],
+                              "-target-language", path.stem.split("_", 1)[1], "-extensions", "cpp,h",
+                              "-tr-function-alias", ENGINE_MACROS, *folders, "-ts", str(path)],
                              cwd=root, capture_output=True, text=True)
         if run.returncode != 0:
             raise RuntimeError(f"lupdate failed on {path}: {run.stderr or run.stdout}")

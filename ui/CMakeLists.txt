@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: MIT
 add_subdirectory(theme)
-add_subdirectory(narration)
 add_subdirectory(session)
 add_subdirectory(actions)
 add_subdirectory(cluster)

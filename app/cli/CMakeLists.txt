@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # All but main(): so that tests can parse arguments and read what is written without a process.
-raftarium_library(app_cli
+raftarium_library(app_cli COLD
   SOURCES
     banner.cpp
     banner.h
@@ -43,8 +43,10 @@ raftarium_library(app_cli
     values.cpp
     values.h
     verboption.cpp verboption.h
+    whycommand.cpp whycommand.h
+    whytext.cpp whytext.h
     tr.h
-  LINK app_support ui_narration raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
+  LINK app_support raftcore_narration raftcore_why raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
 raftarium_program(raftarium-cli
   SOURCES
     main.cpp

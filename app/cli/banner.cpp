@@ -2,7 +2,7 @@
 #include "app/cli/banner.h"
 
 #include "app/support/console.h"
-#include "ui/narration/rules.h"
+#include "raftcore/narration/rules.h"
 
 #include <QCoreApplication>
 

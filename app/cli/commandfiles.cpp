@@ -16,8 +16,8 @@
 namespace cli {
 
 using app::Option;
-using raft::files::Location;
 using raft::files::Reservation;
+using raft::platform::Location;
 using raft::storage::ClusterDirectory;
 
 namespace {

@@ -76,7 +76,7 @@ raft::Result<raft::trace::ExportRange> rangeOf(const QString& from, const QStrin
 raft::Result<std::unique_ptr<raft::trace::EventSource>> sourceOf(const QString& file)
 {
     const std::string path = file.toStdString();
-    if (const auto location = raft::files::Location::ofInput(path); location.isRegularFile() && location.descriptor < 0)
+    if (const auto location = raft::platform::Location::ofInput(path); location.isRegularFile() && location.descriptor < 0)
         return std::unique_ptr<raft::trace::EventSource>(new raft::trace::FileSource(path));
     auto loaded = raft::trace::loadFile(path);
     if (!loaded)

@@ -9,17 +9,19 @@
 #include "app/cli/summary.h"
 #include "app/cli/timingwatch.h"
 #include "app/cli/tr.h"
+#include "app/cli/whytext.h"
 #include "app/support/progress.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/files/output.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/soak/chaosplan.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsontext.h"
 #include "raftcore/trace/rulesoff.h"
-#include "ui/narration/text.h"
+#include "raftcore/why/ending.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -183,6 +185,7 @@ void summarize(const Lab& lab, Follower& follower, std::int64_t nanoseconds)
         terminal.line(LabTr::tr("Event hash %1").arg(QString::fromStdString(raft::trace::toHex16(follower.hash()))));
         terminal.line(LabTr::tr("Speed: %1 events per second, %2 times real time")
                           .arg(QString::number(static_cast<double>(state.n) / seconds, 'f', 0), QString::number(cluster / seconds, 'f', 0)));
+        tellWhyStuck(terminal, ui::why::questionIfStuck(state, lab.now(), lab.trace()), state, lab.now(), *lab.trace());
     });
 }
 

@@ -1,28 +1,30 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/livecommand.h"
 
-#include "app/cli/commandfiles.h"
-#include "app/cli/tr.h"
 #include "app/cli/banner.h"
+#include "app/cli/commandfiles.h"
 #include "app/cli/interrupt.h"
 #include "app/cli/liveoptions.h"
 #include "app/cli/schedulecheck.h"
 #include "app/cli/summary.h"
 #include "app/cli/timingwatch.h"
+#include "app/cli/tr.h"
+#include "app/cli/whytext.h"
 #include "app/support/chaos.h"
+#include "app/support/console.h"
 #include "app/support/recorder.h"
 #include "app/support/refusaltext.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/rulesoff.h"
-#include "ui/narration/text.h"
+#include "raftcore/why/ending.h"
 
 #include <QCoreApplication>
 #include <QTimer>
 
 #include <deque>
-#include <unistd.h>
 
 namespace cli {
 
@@ -123,7 +125,7 @@ private:
 // After the first election a cluster that is left alone has nothing to tell.
 bool looksDead(const LiveArguments& arguments)
 {
-    return isatty(STDOUT_FILENO) == 1 && !arguments.runFor && arguments.schedule.empty() && !arguments.chaosSeed;
+    return app::console::isTerminal() && !arguments.runFor && arguments.schedule.empty() && !arguments.chaosSeed;
 }
 
 } // namespace
@@ -185,15 +187,16 @@ int runLive(const QStringList& arguments)
     }
     QCoreApplication::exec();
     run.readAll();
-    const QString leading = leaderText(run.state()); // at the end all nodes are down
+    const raft::trace::ClusterState running = run.state(); // at the end all nodes are down
     const raft::Time now = cluster->clock().now;
     const raft::cluster::Refusals refusals = cluster->refusals();
     cluster.reset(); // the nodes stop, and the trace gets its last events
     run.readAll();
-    summarize(run.terminal(), run.state(), std::max(now, run.state().t), leading, run.rulesOff(), [&] {
+    summarize(run.terminal(), run.state(), std::max(now, run.state().t), leaderText(running), run.rulesOff(), [&] {
         if (refusals.total() > 0)
             run.terminal().line(Tr::tr("Packets rejected: %1 (%2)")
                                     .arg(ui::text::of(refusals.total()), app::refusalLines(refusals).join(QStringLiteral(", "))));
+        tellWhyStuck(run.terminal(), ui::why::questionIfStuck(running, now, store), running, now, *store);
     });
     if (recorder) {
         if (const auto finished = recorder->finish(now); !finished) {

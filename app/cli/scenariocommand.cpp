@@ -10,13 +10,13 @@
 #include "raftcore/cluster/live/livecluster.h"
 #include "raftcore/course/authoring.h"
 #include "raftcore/files/output.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/player.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsontext.h"
-#include "ui/narration/text.h"
 
 #include <QCoreApplication>
 #include <QEventLoop>

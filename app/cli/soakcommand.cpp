@@ -6,13 +6,17 @@
 #include "app/cli/interrupt.h"
 #include "app/cli/runoptions.h"
 #include "app/cli/tr.h"
+#include "app/cli/whytext.h"
 #include "app/support/progress.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/soak/asscenario.h"
 #include "raftcore/soak/shrink.h"
 #include "raftcore/trace/file.h"
+#include "raftcore/trace/history.h"
 #include "raftcore/trace/jsontext.h"
-#include "ui/narration/text.h"
+#include "raftcore/why/ending.h"
+#include "raftcore/why/questions.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -278,6 +282,19 @@ void makeSmall(Terminal& terminal, const SoakArguments& arguments, Seeds::Hit& h
     tell(terminal, hit);
 }
 
+// A cluster that has a leader but does not settle is held up by a node that the liveness monitor names.
+void tellWhyNotLive(Terminal& terminal, const soak::Found& found, const raft::cluster::Lab& lab)
+{
+    raft::trace::History history(lab.trace());
+    const raft::trace::ClusterState& state = history.walkTo(lab.trace()->size());
+    auto question = ui::why::questionIfStuck(state, lab.now(), lab.trace());
+    if (!question) {
+        const ui::Subject subject = found.nodes.empty() ? ui::Subject() : ui::NodeRef{found.nodes.front()};
+        question = ui::why::questionsFor(subject, state, *lab.trace()).front();
+    }
+    tellWhyStuck(terminal, question, state, lab.now(), *lab.trace());
+}
+
 // As a scenario, which is tried at once: whoever opens the file must see what was found.
 int keep(Terminal& terminal, const SoakArguments& arguments, const Seeds::Hit& hit)
 {
@@ -297,6 +314,8 @@ int keep(Terminal& terminal, const SoakArguments& arguments, const Seeds::Hit& h
         Terminal::problem(SoakTr::tr("the scenario does not reproduce the result: %1").arg(QString::fromStdString(why)));
         return 3;
     }
+    if (hit.found().what == "violates " + std::string(toString(raft::trace::Property::Liveness)))
+        tellWhyNotLive(terminal, hit.found(), *played->lab);
     terminal.line(SoakTr::tr("Open it in the window, or run: raftarium-cli scenario run %1").arg(path));
     if (!arguments.trace)
         return 0;

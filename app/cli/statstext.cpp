@@ -4,8 +4,8 @@
 #include "app/cli/banner.h"
 #include "app/support/console.h"
 #include "raftcore/index/runindex.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -145,11 +145,11 @@ QString toJson(const raft::index::RunIndex& run)
         rulesOff.append(QString::fromStdString(name));
     for (const raft::index::Reign& reign : s.reigns)
         reigns.append(QJsonObject{{QStringLiteral("term"), static_cast<qint64>(reign.term.value())},
-                                  {QStringLiteral("leader"), text::of(reign.leader)},
+                                  {QStringLiteral("leader"), QString(text::of(reign.leader))},
                                   {QStringLiteral("fromUs"), static_cast<qint64>(reign.from.count())},
                                   {QStringLiteral("toUs"), reign.to ? QJsonValue(static_cast<qint64>(reign.to->count())) : QJsonValue()}});
     for (const raft::index::NodeStatistics& node : s.nodes)
-        nodes.append(QJsonObject{{QStringLiteral("node"), text::of(node.node)},
+        nodes.append(QJsonObject{{QStringLiteral("node"), QString(text::of(node.node))},
                                  {QStringLiteral("term"), static_cast<qint64>(node.term.value())},
                                  {QStringLiteral("commitIndex"), static_cast<qint64>(node.commitIndex.value())},
                                  {QStringLiteral("leadingUs"), static_cast<qint64>(node.leading.count())},

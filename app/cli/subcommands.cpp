@@ -14,6 +14,7 @@
 #include "app/cli/terminal.h"
 #include "app/cli/tr.h"
 #include "app/cli/tracecommand.h"
+#include "app/cli/whycommand.h"
 #include "app/support/commandline.h"
 #include "app/support/console.h"
 
@@ -30,6 +31,7 @@ struct Subcommand {
 constexpr Subcommand subcommands[] = {
     {u"live", liveUsage, runLive},
     {u"lab", labUsage, runLab},
+    {u"why", whyUsage, runWhy},
     {u"soak", soakUsage, runSoak},
     {u"search", searchUsage, runSearch},
     {u"experiment", experimentUsage, runExperiment},

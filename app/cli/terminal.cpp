@@ -2,8 +2,8 @@
 #include "app/cli/terminal.h"
 
 #include "app/support/console.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/trace/file.h"
-#include "ui/narration/text.h"
 
 #include <QByteArray>
 
@@ -96,7 +96,7 @@ void Terminal::summarizeRepeats(const std::vector<ui::Repeats::Series>& ended)
             continue;
         Row& row = first.mapped();
         row.story.sentence = QCoreApplication::translate("cli", "[%1 more like this since %2] %3", "count, time, an event")
-                                 .arg(ui::text::of(series.repeats), ui::text::clock(row.time), row.story.sentence);
+                                 .arg(ui::text::of(series.repeats), ui::text::clock(row.time), row.story.sentence).toStdString();
         row.time = m_now;
         printRow(row);
     }
@@ -108,8 +108,8 @@ void Terminal::printRow(const Row& row) const
         console::printStyled(console::oneLine(words), m_style == Style::Plain ? QString() : style);
     };
     const QString gap = QStringLiteral("  "), faint = QStringLiteral("2"), alarm = QStringLiteral("1;31");
-    put(ui::text::clock(row.time).rightJustified(10) + gap, faint);
-    put(row.story.subject.leftJustified(8) + gap, row.isAlarm ? alarm : QString::number(row.node.isEmpty() ? 33 : colourOf(row.node)));
+    put(QString(ui::text::clock(row.time)).rightJustified(10) + gap, faint);
+    put(QString(row.story.subject).leftJustified(8) + gap, row.isAlarm ? alarm : QString::number(row.node.isEmpty() ? 33 : colourOf(row.node)));
     put(row.story.sentence, row.isAlarm ? alarm : QString());
     if (!row.story.section.isEmpty())
         put(QStringLiteral("  (%1)").arg(row.story.section), faint);

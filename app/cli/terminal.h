@@ -2,8 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/types.h"
-#include "ui/narration/repeats.h"
-#include "ui/narration/streamnarrator.h"
+#include "raftcore/narration/repeats.h"
+#include "raftcore/narration/streamnarrator.h"
 
 #include <QString>
 

@@ -10,9 +10,9 @@
 #include "raftcore/check/verdict.h"
 #include "raftcore/cluster/lab/replay.h"
 #include "raftcore/index/indexer.h"
+#include "raftcore/narration/diagnosis.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/trace/file.h"
-#include "ui/narration/diagnosis.h"
-#include "ui/narration/text.h"
 
 #include <QCoreApplication>
 

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "app/page/film.h"
 
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/trace/store.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 
+#include <QCoreApplication>
 #include <QHash>
 #include <QJsonArray>
 
@@ -157,7 +158,7 @@ public:
         QJsonArray nodes;
         for (const NodeState& node : m_state.nodes) {
             const NodeTracks& tracks = m_nodes[node.id];
-            nodes.append(QJsonObject{{u"name"_s, ui::text::of(node.id)},
+            nodes.append(QJsonObject{{u"name"_s, QString(ui::text::of(node.id))},
                                      {u"state"_s, relative(tracks.state.rows)},
                                      {u"timer"_s, relative(tracks.timer.rows, 2)},
                                      {u"log"_s, relative(tracks.log.rows)},

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # What both programs need: recording to a file, chaos, units and refusals in words. No widgets.
-raftarium_library(app_support
+raftarium_library(app_support COLD
   SOURCES
     chaos.cpp
     chaos.h

@@ -2,14 +2,16 @@
 #include "app/support/console.h"
 
 #include "raftcore/files/terminaltext.h"
+#include "raftcore/platform/descriptors.h"
+#include "raftcore/platform/process.h"
 
 #include <cerrno>
 #include <cstdio>
 #include <mutex>
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 namespace app::console {
+
+namespace platform = raft::platform;
 
 namespace {
 
@@ -63,19 +65,17 @@ void printError(const QString& text)
 bool hasStatusLine()
 {
     // The reader of a pipe, such as less or grep, may write to the same terminal.
-    const bool isPiped = isatty(STDOUT_FILENO) == 0 && lseek(STDOUT_FILENO, 0, SEEK_CUR) < 0;
-    return isatty(STDERR_FILENO) == 1 && !isPiped && qgetenv("TERM") != "dumb";
+    return platform::isTerminal(platform::standardError) && !platform::isPipe(platform::standardOutput)
+        && qgetenv("TERM") != "dumb";
 }
 
 void showStatus(const QString& text)
 {
     const std::lock_guard lock(screen);
     eraseStatus();
-    const pid_t foreground = tcgetpgrp(STDERR_FILENO);
-    if (text.isEmpty() || (foreground > 0 && foreground != getpgrp()))
+    if (text.isEmpty() || !platform::isInForeground(platform::standardError))
         return;
-    winsize size{};
-    const int columns = ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
+    const int columns = platform::terminalColumns(platform::standardError);
     std::fputs(raft::files::printable(oneLine(text).left(columns - 1).toStdString()).c_str(), stderr);
     showsStatus = true;
 }
@@ -92,7 +92,7 @@ void leaveStandardOutput()
 
 bool isTerminal()
 {
-    return isatty(fileno(destination)) == 1;
+    return platform::isTerminal(destination == stdout ? platform::standardOutput : platform::standardError);
 }
 
 int outputError()

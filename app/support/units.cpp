@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/support/units.h"
 
+#include "raftcore/trace/durationtext.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -14,6 +16,8 @@ using raft::Result;
 
 namespace {
 
+constexpr Duration longest{1'000'000'000'000'000};
+
 Error wrong(const char* text, const QString& given)
 {
     return Error{QCoreApplication::translate("app::units", text).arg(given).toStdString()};
@@ -23,32 +27,18 @@ Error wrong(const char* text, const QString& given)
 
 Result<Duration> parseDuration(const QString& text)
 {
-    static const QRegularExpression pattern(QStringLiteral("^(\\d+(?:\\.\\d+)?)(us|ms|s|min|h)$"));
-    const QRegularExpressionMatch match = pattern.match(text.trimmed());
-    const QString unit = match.captured(2);
-    double factor = 1.0;
-    if (unit == QLatin1String("ms"))
-        factor = 1e3;
-    else if (unit == QLatin1String("s"))
-        factor = 1e6;
-    else if (unit == QLatin1String("min"))
-        factor = 60e6;
-    else if (unit == QLatin1String("h"))
-        factor = 3600e6;
-    const double us = match.captured(1).toDouble() * factor;
-    if (!match.hasMatch() || us > 1e15)
+    const auto duration = raft::trace::durationFromText(text.trimmed().toStdString(), longest);
+    if (!duration)
         return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is not a duration: expected a number with a unit, such as 250us, 12ms, 3s, 2min or 1h"), text);
-    return Duration(std::llround(us));
+    return *duration;
 }
 
 Result<std::pair<Duration, Duration>> parseDurationRange(const QString& text)
 {
-    const qsizetype dash = text.indexOf(QLatin1Char('-'));
-    auto first = parseDuration(dash < 0 ? text : text.left(dash));
-    auto second = parseDuration(dash < 0 ? text : text.mid(dash + 1));
-    if (!first || !second || *second < *first)
+    const auto range = raft::trace::durationRangeFromText(text.trimmed().toStdString(), longest);
+    if (!range || range->second < range->first)
         return wrong(QT_TRANSLATE_NOOP("app::units", "“%1” is not a range of durations: expected a minimum and a maximum, such as 150ms-300ms"), text);
-    return std::pair{*first, *second};
+    return *range;
 }
 
 Result<std::uint64_t> parseShare(const QString& text)

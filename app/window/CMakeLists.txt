@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 # All of the window but main(), so that a test can build it too.
-raftarium_library(app_window
+raftarium_library(app_window COLD
   SOURCES
     bookmarkcontroller.cpp bookmarkcontroller.h
     complaint.cpp complaint.h
@@ -41,7 +41,7 @@ raftarium_library(app_window
     runs/runcontroller.cpp runs/runcontroller.h
     runs/whatif.cpp runs/whatif.h
     tour/tourcontroller.cpp tour/tourcontroller.h
-  LINK app_page app_support app_window_tour ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector ui_logs ui_machines ui_members ui_narration ui_packets
+  LINK app_page app_support app_window_tour ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector ui_logs ui_machines ui_members raftcore_narration ui_packets
        ui_rules ui_scenarios ui_session ui_spacetime ui_theme ui_timeline ui_tuning ui_why raftcore_index raftcore_outside raftcore_scenario raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/bookmarkcontroller.h"
 
+#include "raftcore/narration/labels.h"
+#include "raftcore/narration/narrator.h"
 #include "ui/dialogs/bookmarksdialog.h"
-#include "ui/narration/narrator.h"
-#include "ui/session/labels.h"
 #include "ui/session/session.h"
 
 #include <QInputDialog>

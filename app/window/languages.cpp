@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/languages.h"
 
-#include "raftcore/files/errortext.h"
+#include "raftcore/text/language.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -20,7 +20,7 @@ const QString prefix = QStringLiteral("raftarium_");
 
 Languages::Languages(QObject* parent) : QObject(parent)
 {
-    raft::files::setTranslator([](const char* context, const char* source) { return QCoreApplication::translate(context, source).toStdString(); });
+    raft::useQtLanguage();
 }
 
 Languages::~Languages() = default;

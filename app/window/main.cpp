@@ -3,6 +3,8 @@
 #include "app/window/languages.h"
 #include "app/window/mainwindow.h"
 #include "app/window/startoptions.h"
+#include "raftcore/platform/process.h"
+#include "raftcore/platform/supervisor.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/thememanager.h"
 #include "ui/theme/wheelguard.h"
@@ -17,7 +19,6 @@
 #include <functional>
 #include <string>
 #include <string_view>
-#include <unistd.h>
 #include <vector>
 
 namespace {
@@ -55,7 +56,7 @@ Closing openWayland()
 
 // Without one, Qt would end the program with an abort. Whoever names a platform knows what it needs. What was opened is to be
 // closed when Qt has a connection of its own: an X server begins anew when its last client goes.
-bool findDisplay(int argc, char** argv, Closing& close)
+bool findDisplay([[maybe_unused]] int argc, [[maybe_unused]] char** argv, [[maybe_unused]] Closing& close)
 {
 #ifdef Q_OS_LINUX
     const bool isNamed = qEnvironmentVariableIsSet("QT_QPA_PLATFORM") ||
@@ -79,13 +80,14 @@ void showInTerminal(const std::string& program, char** arguments)
     for (; *arguments; ++arguments)
         all.push_back(*arguments);
     all.push_back(nullptr);
-    execv(narrator.c_str(), all.data());
+    raft::platform::execute(all.data());
 }
 
 } // namespace
 
 int main(int argc, char** argv)
 {
+    raft::platform::superviseIfAsked(argc, argv);
     Closing closeDisplay;
     const bool hasDisplay = findDisplay(argc, argv, closeDisplay);
     if (argc > 1 && argv[1] == std::string_view("--or-terminal")) { // what ./run asks for

@@ -2,10 +2,10 @@
 #include "app/window/topbar.h"
 
 #include "app/window/verdict.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -122,7 +122,7 @@ void TopBar::refreshNodes()
     m_target->clear();
     m_target->addItem(tr("to any node"), QString());
     for (const raft::trace::NodeState& node : m_session.state().nodes)
-        m_target->addItem(tr("to %1").arg(ui::text::of(node.id)), ui::text::of(node.id));
+        m_target->addItem(tr("to %1").arg(ui::text::of(node.id)), QString(ui::text::of(node.id)));
     m_target->setCurrentIndex(std::max(0, m_target->findData(chosen)));
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/verdict.h"
 
-#include "ui/narration/diagnosis.h"
+#include "raftcore/narration/diagnosis.h"
 #include "ui/session/session.h"
 
 #include <QCoreApplication>

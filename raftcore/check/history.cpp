@@ -85,36 +85,4 @@ void HistoryGatherer::observe(const trace::Event& event) { m_impl->observe(event
 std::vector<Operation> HistoryGatherer::operations() const { return m_impl->operations(); }
 bool HistoryGatherer::beganEmpty() const { return m_impl->beganEmpty(); }
 
-namespace {
-
-HistoryGatherer gather(const trace::TraceStore& store, const std::function<bool(double)>& progress)
-{
-    constexpr std::uint64_t every = 20'000;
-    HistoryGatherer gatherer;
-    const std::uint64_t size = store.size();
-    store.forEach(1, size, [&](const trace::Event& event) {
-        gatherer.observe(event);
-        return !progress || event.n % every != 0
-            || progress(static_cast<double>(event.n) / static_cast<double>(size));
-    });
-    return gatherer;
-}
-
-} // namespace
-
-std::vector<Operation> historyOf(const trace::TraceStore& store, const std::function<bool(double)>& progress)
-{
-    return gather(store, progress).operations();
-}
-
-JudgedHistory judgeClients(const trace::TraceStore& store, SearchOptions options)
-{
-    const HistoryGatherer gatherer = gather(store, {});
-    options.startsAbsent = options.startsAbsent && gatherer.beganEmpty();
-    JudgedHistory judged;
-    judged.history = gatherer.operations();
-    judged.verdict = judgeHistory(judged.history, options);
-    return judged;
-}
-
 } // namespace raft::check

@@ -27,15 +27,4 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-// `progress` gets 0 … 1 and may return false to cancel; the history is then that of what was read.
-std::vector<Operation> historyOf(const trace::TraceStore& store, const std::function<bool(double)>& progress = {});
-
-// The verdict on a finished trace by what its clients saw and nothing else, with the history that it speaks of: the
-// places in `verdict.offences` are places in `history`, and each operation names its events.
-struct JudgedHistory {
-    std::vector<Operation> history;
-    HistoryVerdict verdict;
-};
-JudgedHistory judgeClients(const trace::TraceStore& store, SearchOptions options = {});
-
 } // namespace raft::check

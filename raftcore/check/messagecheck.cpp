@@ -21,8 +21,8 @@ constexpr Duration longestWarning{2'000'000};
 MessageCheck::MessageCheck(const trace::Header& header)
     : m_size(header.configuration.voters.size())
     , m_majority(m_size / 2 + 1)
-    , m_pairsReplies(header.importedFrom != "etcd")
-    , m_hasInbox(header.importedFrom != "tap")
+    , m_pairsReplies(header.knows(trace::Known::Replies))
+    , m_hasInbox(!header.knows(trace::Known::Handling))
 { }
 
 void MessageCheck::report(Property property, std::string_view code, const NodeId& node, Position at,
@@ -165,10 +165,7 @@ bool MessageCheck::mayHold(const Node& node, Position entry, bool orLaterTerm) c
     const auto covers = [&](const Position& end) {
         return end >= entry && (orLaterTerm || end.term == entry.term);
     };
-    return std::ranges::any_of(node.mayHold,
-                               [&](const auto& end) {
-                                   return covers({end.first, end.second});
-                               })
+    return std::ranges::any_of(node.mayHold, [&](const auto& end) { return covers({end.first, end.second}); })
         || std::ranges::any_of(node.pending, [&](const Packet& request) {
                return std::ranges::any_of(request.ends, covers);
            });

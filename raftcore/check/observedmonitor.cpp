@@ -17,7 +17,7 @@ ObservedMonitor::ObservedMonitor(const trace::Header& header) : m_knowsVotes(hea
     if (!header.knows(Known::Messages) || !m_knowsVotes || !header.sources.empty())
         return;
     m_messages.emplace(header);
-    if (header.knows(Known::Clients) && header.importedFrom != "tap") // a lab's Raft has no state machine
+    if (header.knows(Known::Clients) && header.knows(Known::Results))
         m_history.emplace();
 }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/check/verdict.h"
 
-#include "raftcore/trace/file.h"
 #include "raftcore/trace/rulesoff.h"
 
 #include <algorithm>
@@ -76,24 +75,6 @@ Verdict checkTrace(const trace::TraceStore& store, const std::function<bool(doub
     });
     checker.conclude();
     return checker.verdict();
-}
-
-Result<Verdict> checkFile(const std::string& path)
-{
-    std::optional<TraceChecker> checker;
-    auto remark = trace::streamFile(
-        path, [&](const trace::Header& header) { checker.emplace(header); },
-        [&](const trace::Event& event) {
-            checker->observe(event);
-            return true;
-        });
-    if (!remark)
-        return remark.error();
-    if (checker)
-        checker->conclude();
-    Verdict verdict = checker ? checker->verdict() : Verdict{};
-    verdict.remark = remark.value();
-    return verdict;
 }
 
 } // namespace raft::check

@@ -26,7 +26,6 @@ struct Verdict {
     std::vector<trace::Property> judged;     // as in SafetyMonitor
     bool hasEnd = false;        // the trace was closed properly
     LinearizabilitySummary linearizability;
-    std::string remark;         // for a person: what the reader of a file had to say; empty if nothing
 
     // Violations that follow from a fault outside Raft's model: an assumption was broken, and there is no bug in them.
     std::size_t excused() const;
@@ -53,7 +52,5 @@ private:
 
 // `progress` gets 0 … 1 and may return false to cancel; the verdict is then about what was read.
 Verdict checkTrace(const trace::TraceStore& store, const std::function<bool(double)>& progress = {});
-// Streams a `.raftlog` or `.raftlog.gz`; an error names file and line.
-Result<Verdict> checkFile(const std::string& path);
 
 } // namespace raft::check

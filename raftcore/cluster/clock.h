@@ -38,8 +38,6 @@ public:
 
     double rate() const { return m_rate; }
     bool isPaused() const { return m_paused; }
-    Time anchorTime() const { return m_time; }
-    Wall anchorWall() const { return m_wall; }
 
     Time read(Wall wall) const
     {

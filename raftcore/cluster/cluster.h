@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/cluster/commands/command.h"
+#include "raftcore/cluster/eventobserver.h"
 #include "raftcore/cluster/refusals.h"
 #include "raftcore/trace/store.h"
 
@@ -19,15 +20,6 @@ struct ClockReading {
     double rate = 1.0;   // cluster seconds a wall second
     bool paused = false; // frozen; `running` says whether a step is under way
     bool stepping = false;
-};
-
-// Judges every event as it is recorded, on the cluster's thread; what it adds to `out` is recorded behind the event.
-class EventObserver {
-public:
-    virtual ~EventObserver() = default;
-    virtual void begin(const trace::Header& header) = 0; // once, before the first event
-    virtual void observe(const trace::Event& event, std::vector<trace::EventBody>& out) = 0;
-    virtual void conclude(Time /*end*/, std::vector<trace::EventBody>& /*out*/) {} // after the last event
 };
 
 // A source of a cluster's life, and the one way to reach into it. Lives on the cluster thread; the functions marked

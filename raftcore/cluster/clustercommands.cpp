@@ -79,14 +79,8 @@ Result<std::vector<Command>> ClusterCore::resolveSelectors(const Command& comman
     }
     SelectorContext context{nodeIds(), parties(), m_options.seed, now()};
     for (const NodeId& id : nodeIds()) {
-        if (!at(id).isUp())
-            continue;
-        context.up.push_back(id);
-        const Role role = at(id).role();
-        if (role == Role::Follower)
-            context.followers.push_back(id);
-        else if (role == Role::Candidate || role == Role::PreCandidate)
-            context.candidates.push_back(id);
+        if (at(id).isUp())
+            context.addRunning(id, at(id).role());
     }
     Result<std::vector<Command>> commands = withNodesChosen(command, context);
     if (const NodeId selector = struckBy(command); commands && !selector.isEmpty()) {

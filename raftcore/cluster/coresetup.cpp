@@ -4,7 +4,7 @@
 #include "raftcore/cluster/commands/commandtexts.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/trace/jsontext.h"
-#include "raftcore/wire/codec.h"
+#include "raftcore/wire/budget.h"
 #include "raftcore/wire/encoder.h"
 
 #include <algorithm>
@@ -73,7 +73,7 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
 }
 
 CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bootstrap,
-                          const std::vector<NodeId>& nodes, const wire::CodecOptions& codec)
+                          const std::vector<NodeId>& nodes, const wire::Framing& codec)
 {
     CoreOptions core;
     core.seed = options.seed;

@@ -6,7 +6,7 @@
 #include "raftcore/trace/store.h"
 
 namespace raft::wire {
-struct CodecOptions;
+struct Framing;
 }
 
 namespace raft::cluster {
@@ -40,7 +40,7 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
 // The core of these nodes; those that are no members in `bootstrap` are newcomers. Messages are cut as the codec cuts
 // them, so that what is seen is the same with and without sockets.
 CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bootstrap,
-                          const std::vector<NodeId>& nodes, const wire::CodecOptions& codec);
+                          const std::vector<NodeId>& nodes, const wire::Framing& codec);
 
 // Switches that a header does not know: rules that are off by default and on here. The core begins without them, and is
 // told first of all: so they are in the trace.

@@ -2,7 +2,7 @@
 // What the operator of a cluster does about lost disks (docs/recovery.md). The nodes decide everything else.
 #include "raftcore/cluster/clustercore.h"
 
-#include <QCoreApplication>
+#include "raftcore/text/text.h"
 
 namespace raft::cluster {
 
@@ -88,13 +88,13 @@ Result<Ok> ClusterCore::forceRecovery(const NodeId& wanted)
     const Configuration& voters = survivor.replica->raft().configuration();
     const auto isIntact = [this](const NodeId& id) { return hasIntactDisk(id); };
     const auto isRunning = [this](const NodeId& id) { return node(id) != nullptr && node(id)->isRunning(); };
-    QString refusal;
+    Text refusal;
     if (!survivor.replica->raft().hasForgotten() && quorumState(voters, isIntact) == QuorumState::Won) {
-        refusal = QCoreApplication::translate(
-            "Cluster", "Force recovery is not needed: a majority of the voters still have their disks.");
+        refusal = translate("Cluster",
+                            "Force recovery is not needed: a majority of the voters still have their disks.");
     } else if (quorumState(voters, isRunning) != QuorumState::Won) {
-        refusal = QCoreApplication::translate(
-            "Cluster", "Force recovery needs a majority of the voters running. Restart them first.");
+        refusal = translate("Cluster",
+                            "Force recovery needs a majority of the voters running. Restart them first.");
     }
     if (!refusal.isEmpty())
         return Error{refusal.toStdString()};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/cluster/cluster.h"
+#include "raftcore/cluster/eventobserver.h"
+#include "raftcore/trace/store.h"
 
 #include <functional>
 #include <memory>

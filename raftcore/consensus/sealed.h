@@ -55,6 +55,36 @@ template <class... Alternatives>
     return address;
 }
 
+// A value to move into a variant, and the index of its alternative.
+struct Movable {
+    std::size_t index;
+    void* value;
+};
+
+template <class T, class... Alternatives>
+consteval std::size_t indexIn(const std::variant<Alternatives...>*)
+{
+    constexpr bool isIt[] = {std::is_same_v<T, Alternatives>...};
+    std::size_t index = 0;
+    while (!isIt[index])
+        ++index;
+    return index;
+}
+
+template <class Variant, class T>
+void moveAs(Variant& variant, void* value)
+{
+    variant.template emplace<T>(std::move(*static_cast<T*>(value)));
+}
+
+template <class... Alternatives>
+void moveInto(std::variant<Alternatives...>& variant, Movable movable)
+{
+    using Variant = std::variant<Alternatives...>;
+    static constexpr void (*table[])(Variant&, void*) = {&moveAs<Variant, Alternatives>...};
+    table[movable.index](variant, movable.value);
+}
+
 } // namespace raft::sealed
 
 // std::visit for a sealed variant. It instantiates one function per alternative instead of about twenty.
@@ -68,7 +98,11 @@ decltype(auto) visitSealed(Visitor&& visitor, Variant& variant)
 #define RAFT_SEALED_VARIANT(Name)                                                                                    \
     using Sealed = variant;                                                                                          \
     template <AlternativeOf<variant> T>                                                                              \
-    [[gnu::used]] Name(T value);                                                                                     \
+    Name(T value)                                                                                                    \
+        : Name(raft::sealed::Movable{raft::sealed::indexIn<T>(static_cast<Sealed*>(nullptr)), &value})               \
+    {                                                                                                                \
+    }                                                                                                                \
+    explicit Name(raft::sealed::Movable movable);                                                                    \
     Name();                                                                                                          \
     Name(const Name&);                                                                                               \
     Name(Name&&) noexcept;                                                                                           \
@@ -78,12 +112,8 @@ decltype(auto) visitSealed(Visitor&& visitor, Variant& variant)
     ~Name();
 
 // Copies and assignments reuse the move constructor, because each defaulted member costs thousands of instantiations.
-// The copy constructor also instantiates the constructor of every alternative, and "used" emits those for other files.
 #define RAFT_SEALED_VARIANT_MEMBERS(Name)                                                                            \
-    template <AlternativeOf<Name::Sealed> T>                                                                         \
-    [[gnu::used]] Name::Name(T value) : variant(std::move(value))                                                    \
-    {                                                                                                                \
-    }                                                                                                                \
+    Name::Name(raft::sealed::Movable movable) { raft::sealed::moveInto(*this, movable); }                            \
     Name::Name() = default;                                                                                          \
     Name::Name(const Name& other) : Name(visitSealed([](const auto& value) { return Name(value); }, other)) { }       \
     [[gnu::noinline]] Name::Name(Name&&) noexcept = default;                                                         \

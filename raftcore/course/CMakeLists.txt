@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_course
+raftarium_library(raftcore_course COLD
+  ENGINE
+    authoring.cpp exercise.cpp grading.cpp sha256.cpp submission.cpp
   SOURCES
-    authoring.cpp authoring.h
-    course.cpp course.h
-    exercise.cpp exercise.h
-    grading.cpp
-    submission.cpp submission.h
+    course.cpp coursefiles.cpp studentid.cpp
   LINK raftcore_scenario raftcore_cluster raftcore_trace Qt6::Core)

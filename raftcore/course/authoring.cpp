@@ -3,12 +3,10 @@
 
 #include "raftcore/course/submission.h"
 #include "raftcore/files/errortext.h"
-#include "raftcore/files/output.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/json.h"
 
 #include <algorithm>
-#include <filesystem>
 
 namespace raft::course {
 
@@ -37,7 +35,7 @@ public:
         add("node", jsonString(node.view()).append(",").append(jsonString(member)).append(":").append(value),
             std::move(say));
     }
-    void addAtLeast(std::string_view member, std::uint64_t number, const ErrorText& say)
+    void addAtLeast(std::string_view member, std::uint64_t number, const Text& say)
     {
         if (number > 0)
             add(member, jsonString(std::string(">= ").append(std::to_string(number))), say.arg(number));
@@ -136,7 +134,8 @@ std::vector<std::string> problemsOf(const Scenario& exercise)
         problems.push_back(ErrorText::tr("the goal is reached without any move"));
     if (!exercise.exercise->solution.empty() || !exercise.exercise->solutionSchedule.empty()) {
         const Result<Submission> solution = solve(*assignment);
-        const std::string reason = solution ? grade(exercise, *solution).reason : solution.error().message;
+        const std::string reason =
+            solution ? grade(exercise, *solution, {}).reason : solution.error().message;
         if (!reason.empty())
             problems.push_back(ErrorText::tr("the solution fails (%1)").arg(reason));
     }
@@ -169,37 +168,6 @@ Scenario studentsCopy(Scenario exercise)
     task.isForStudents = true;
     exercise.path.clear(); // the translations there belong to the lecturer's copy
     return exercise;
-}
-
-Result<Ok> saveStudentsCopy(const std::string& path, const Scenario& exercise)
-{
-    namespace fs = std::filesystem;
-    if (const Result<Assignment> assignment = assign(exercise); !assignment)
-        return assignment.error();
-    std::error_code error;
-    if (path != "-" && fs::is_regular_file(path, error)) {
-        if (const auto old = scenario::load(path); old && !(old->exercise && old->exercise->isForStudents))
-            return files::cannotWrite(
-                path,
-                ErrorText::tr("that would overwrite a lesson or a lecturer's copy; choose another name"));
-    }
-    const Scenario copy = studentsCopy(exercise);
-    if (Result<Ok> saved = scenario::save(path, copy);
-        !saved || !fs::is_regular_file(fs::symlink_status(path, error)))
-        return saved;
-    for (const std::string& language : scenario::languagesBeside(exercise)) {
-        const Result<scenario::Texts> texts = scenario::textsBeside(exercise, {language});
-        if (!texts)
-            return texts.error();
-        const fs::path folder = fs::path(path).parent_path() / language;
-        if (Result<Ok> made = files::makeFolder(folder); !made)
-            return made;
-        if (Result<Ok> saved =
-                files::writeFile(folder / fs::path(path).filename(), scenario::toJson(*texts, copy));
-            !saved)
-            return saved;
-    }
-    return Ok{};
 }
 
 } // namespace raft::course

@@ -203,7 +203,7 @@ private:
         std::erase_if(m_course.chapters, [](const Chapter& chapter) { return chapter.lessons.empty(); });
         if (m_course.chapters.empty())
             return Error{m_course.problems.empty() ? ErrorText::tr("“%1” contains no lessons").arg(path)
-                                                   : m_course.problems.front()};
+                                                   : Text(m_course.problems.front())};
         return std::move(m_course);
     }
 

@@ -3,11 +3,10 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/course/authoring.h"
+#include "raftcore/course/sha256.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/moves.h"
-
-#include <QCryptographicHash>
 
 #include <algorithm>
 
@@ -21,9 +20,7 @@ namespace {
 std::uint64_t seedFor(std::uint64_t seed, const std::string& id, int attempt)
 {
     const std::string text = std::to_string(seed) + ' ' + std::to_string(attempt) + ' ' + id;
-    const QByteArray hash =
-        QCryptographicHash::hash(QByteArray::fromStdString(text), QCryptographicHash::Sha256);
-    return hash.left(4).toHex().toUInt(nullptr, 16);
+    return sha256(text).front();
 }
 
 Result<Ok> prepare(Assignment& assignment, std::uint64_t seed)
@@ -69,15 +66,6 @@ void reseed(cluster::LabOptions& options, std::uint64_t seed)
         planned.step.reset();
 }
 
-std::string normalizedId(const std::string& student)
-{
-    return QString::fromStdString(student)
-        .normalized(QString::NormalizationForm_KC)
-        .simplified()
-        .toCaseFolded()
-        .toStdString();
-}
-
 std::string Assignment::filled(const std::string& text) const
 {
     std::map<std::string, std::string> nodes;
@@ -90,7 +78,7 @@ std::string Assignment::filled(const std::string& text) const
     return scenario::filled(text, nodes);
 }
 
-Result<Assignment> assign(Scenario exercise, const std::string& student)
+Result<Assignment> assign(Scenario exercise, const std::string& student, const std::string& normalized)
 {
     if (!exercise.exercise)
         return Error{ErrorText::tr("“%1” is a lesson, not an exercise: it has no goal").arg(exercise.title)};
@@ -98,12 +86,12 @@ Result<Assignment> assign(Scenario exercise, const std::string& student)
     assignment.scenario = std::move(exercise);
     assignment.student = student;
     const std::uint64_t seed = assignment.scenario.cluster.seed;
-    if (const std::string id = normalizedId(student); assignment.exercise().seedByStudent && !id.empty()) {
+    if (assignment.exercise().seedByStudent && !normalized.empty()) {
         // A seed is unfair if the preparation fails with it, or if it gives the goal away.
         constexpr int attempts = 16;
         constexpr Duration idleTime{2'000'000};
         for (int attempt = 0; attempt < attempts; ++attempt) {
-            if (prepare(assignment, seedFor(seed, id, attempt))
+            if (prepare(assignment, seedFor(seed, normalized, attempt))
                 && !runToGoal(assignment, *startLab(assignment), assignment.startTime + idleTime).isSolved)
                 return assignment;
         }

@@ -22,7 +22,14 @@ struct Assignment {
 
 // Runs the preparing steps, which takes milliseconds. Letter case and surrounding blanks of the id do not affect the
 // seed, and an empty id keeps the file's seed.
-Result<Assignment> assign(scenario::Scenario exercise, const std::string& student = {});
+Result<Assignment> assign(scenario::Scenario exercise, const std::string& student);
+// The engine's part of it, for a host that has normalized the id.
+Result<Assignment> assign(scenario::Scenario exercise, const std::string& student,
+                          const std::string& normalized);
+inline Result<Assignment> assign(scenario::Scenario exercise)
+{
+    return assign(std::move(exercise), {}, {});
+}
 
 // With another seed, scheduled commands keep their times but not their exact places.
 void reseed(cluster::LabOptions& options, std::uint64_t seed);

@@ -126,7 +126,8 @@ std::string_view toString(Verdict verdict)
     return names.at(static_cast<std::size_t>(verdict));
 }
 
-Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission)
+Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission,
+            const std::string& normalized)
 {
     Grade result;
     result.student = submission.student;
@@ -141,7 +142,7 @@ Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submissio
     if (scenario::toJson(studentsCopy(submission.exercise)) != scenario::toJson(studentsCopy(lecturersCopy)))
         return conclude(Verdict::Changed,
                         ErrorText::tr("the student's exercise differs from the lecturer's copy"));
-    const Result<Assignment> assignment = assign(lecturersCopy, submission.student);
+    const Result<Assignment> assignment = assign(lecturersCopy, submission.student, normalized);
     if (!assignment)
         return conclude(Verdict::Damaged, assignment.error().message);
     const scenario::Exercise& exercise = assignment->exercise();

@@ -5,7 +5,6 @@
 #include "raftcore/course/authoring.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
-#include "raftcore/scenario/library.h"
 #include "raftcore/trace/json.h"
 
 namespace raft::course {
@@ -123,17 +122,6 @@ Result<Submission> submissionFromJson(std::string_view text)
         return invalid("exercise");
     submission.exercise = std::move(*exercise);
     return submission;
-}
-
-Result<Submission> loadSubmission(const std::string& path)
-{
-    const Result<std::string> text = files::readText(path, files::limit::scenarioBytes);
-    return text ? submissionFromJson(*text) : text.error();
-}
-
-bool isSubmission(const std::string& path)
-{
-    return scenario::declaresFormat(path, QStringLiteral("submission"));
 }
 
 } // namespace raft::course

@@ -54,5 +54,8 @@ struct Grade {
     std::size_t rightAnswers = 0;
 };
 Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission);
+// The engine's part of it, for a host that has normalized the student's id.
+Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission,
+            const std::string& normalized);
 
 } // namespace raft::course

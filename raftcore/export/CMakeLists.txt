@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_export
+raftarium_library(raftcore_export COLD
   SOURCES
     formats.cpp
     pcapng.cpp

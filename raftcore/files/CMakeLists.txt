@@ -1,14 +1,7 @@
 # SPDX-License-Identifier: MIT
-# Reads and writes the user's files. It uses no Qt, because raftcore/trace depends on it.
 raftarium_library(raftcore_files
+  ENGINE
+    cleaning.cpp decoder.cpp encoding.cpp errortext.cpp terminaltext.cpp
   SOURCES
-    decoder.cpp
-    encoding.cpp
-    errortext.cpp
-    input.cpp
-    linereader.cpp
-    location.cpp
-    output.cpp
-    reservation.cpp
-    terminaltext.cpp
-  LINK ZLIB::ZLIB Threads::Threads)
+    input.cpp linereader.cpp output.cpp reservation.cpp
+  LINK raftcore_text raftcore_platform ZLIB::ZLIB Threads::Threads)

@@ -2,16 +2,11 @@
 #include "raftcore/files/decoder.h"
 
 #include "raftcore/files/terminaltext.h"
+#include "raftcore/text/utf8.h"
 
 #include <utility>
 
 namespace raft::files {
-
-namespace {
-
-constexpr char32_t replacementCharacter = 0xFFFD;
-
-} // namespace
 
 void Decoder::detect(std::string_view bytes)
 {
@@ -75,10 +70,8 @@ void Decoder::addCharacter(char32_t code, std::string& text)
 {
     if (code < 0x80)
         return addByte(static_cast<char>(code), text);
-    unsigned following = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-    addByte(static_cast<char>(0xFF80U >> following | code >> (6 * following)), text);
-    while (following-- > 0)
-        text += static_cast<char>(0x80U | (code >> (6 * following) & 0x3FU));
+    text.append(std::exchange(m_returns, 0), '\n');
+    appendUtf8(text, code);
 }
 
 // CR CR LF is one line break too: Windows writes it when a program prints CR LF in text mode.

@@ -3,43 +3,10 @@
 
 #include "raftcore/files/limits.h"
 
-#include <atomic>
 #include <cerrno>
 #include <system_error>
 
 namespace raft::files {
-
-namespace {
-
-std::atomic<Translator> currentTranslator{nullptr};
-
-} // namespace
-
-void setTranslator(Translator translator)
-{
-    currentTranslator = translator;
-}
-
-ErrorText ErrorText::tr(const char* source)
-{
-    const Translator translator = currentTranslator;
-    return ErrorText(translator ? translator("raft::files", source) : std::string(source));
-}
-
-std::string ErrorText::filled(std::initializer_list<std::string> values) const
-{
-    std::string text;
-    for (const char* c = c_str(); *c != '\0'; ++c) {
-        const auto index = static_cast<std::size_t>(c[1] - '1');
-        if (*c == '%' && index < values.size()) {
-            text += values.begin()[index];
-            ++c;
-        } else {
-            text += *c;
-        }
-    }
-    return text;
-}
 
 // The C library follows the system's language, not the one chosen in the window.
 std::string systemReason(int errorNumber)

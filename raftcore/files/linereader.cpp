@@ -2,34 +2,30 @@
 #include "raftcore/files/linereader.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/platform/descriptors.h"
 
 #include <zlib.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace raft::files {
 
 Result<std::unique_ptr<LineReader>> LineReader::open(const std::string& path, std::size_t maxLineBytes)
 {
     const int descriptor =
-        path == "-" ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0) : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+        path == "-" ? platform::duplicate(platform::standardInput) : platform::openForReading(path);
     if (descriptor < 0)
         return cannotRead(path, systemReason(errno));
     std::unique_ptr<LineReader> reader(new LineReader);
     reader->m_file = gzdopen(descriptor, "rb");
     if (!reader->m_file) {
-        close(descriptor);
+        platform::closeDescriptor(descriptor);
         return cannotRead(path, systemReason(ENOMEM));
     }
     gzbuffer(reader->m_file, 32 * limit::KiB);
-    struct stat status = {};
-    if (fstat(descriptor, &status) == 0 && S_ISREG(status.st_mode))
-        reader->m_fileBytes = static_cast<std::uint64_t>(status.st_size);
+    reader->m_fileBytes = platform::regularFileSize(descriptor);
     reader->m_maxLineBytes = maxLineBytes;
     reader->fill();
     if (!reader->m_failure.empty())

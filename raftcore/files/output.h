@@ -2,8 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/result.h"
-#include "raftcore/files/location.h"
 #include "raftcore/files/reservation.h"
+#include "raftcore/platform/replacement.h"
 
 #include <memory>
 #include <ostream>
@@ -35,11 +35,6 @@ public:
 
 private:
     OutputFile(const std::string& path, Reservation reservation);
-    bool open();
-    bool openTemporary(const std::string& folder);
-    bool nameTemporary();
-    bool replaceTarget();
-    bool copyToTarget();
     bool drain(std::size_t count);
     bool check(bool succeeded);
     Result<Ok> result() const;
@@ -49,11 +44,8 @@ private:
     int sync() override;
 
     std::string m_path; // as the user gave it
-    Location m_target;
     Reservation m_reservation;
-    std::string m_temporary;  // empty when writing to the target itself
-    bool m_isUnnamed = false; // the temporary file has no directory entry yet
-    int m_descriptor = -1;
+    platform::Replacement m_file;
     int m_error = 0; // the first errno
     std::string m_buffer;
     std::ostream m_stream{this};

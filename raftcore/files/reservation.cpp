@@ -2,13 +2,15 @@
 #include "raftcore/files/reservation.h"
 
 #include "raftcore/files/errortext.h"
-#include "raftcore/files/location.h"
+#include "raftcore/platform/location.h"
 
 #include <filesystem>
 #include <mutex>
 #include <vector>
 
 namespace raft::files {
+
+using platform::Location;
 
 // Holds a name, not an inode: the file may be replaced while it is reserved.
 struct Reservation::Entry {

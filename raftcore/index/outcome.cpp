@@ -46,9 +46,9 @@ std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safet
     std::vector<OutcomeRow> rows{{"safety", ErrorText::tr("Safety"), safetyText(safety)}};
     const auto count = [&](const char* key, const std::string& label, bool isKnown, std::uint64_t number) {
         rows.push_back(
-            isKnown
-                ? OutcomeRow{key, label, std::to_string(number), static_cast<std::int64_t>(number)}
-                : OutcomeRow{key, label, number > 0 ? ErrorText::tr("at least %1").arg(number) : unknown});
+            isKnown ? OutcomeRow{key, label, std::to_string(number), static_cast<std::int64_t>(number)}
+                    : OutcomeRow{key, label,
+                                 number > 0 ? ErrorText::tr("at least %1").arg(number) : Text(unknown)});
     };
     const auto time = [&](const char* key, const std::string& label, bool isKnown, Duration duration) {
         rows.push_back(isKnown ? OutcomeRow{key, label, durationText(duration), duration.count()}

@@ -1,12 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_network
+  ENGINE
+    coin.cpp linkconditions.cpp network.cpp networkhand.cpp packetrule.cpp
   SOURCES
-    coin.cpp coin.h
-    hostnames.cpp
-    linkconditions.cpp linkconditions.h
-    network.cpp network.h
-    networkhand.cpp
-    packetrule.cpp packetrule.h
-    udpport.cpp udpport.h
-    udpswitch.cpp udpswitch.h
+    hostnames.cpp udpport.cpp udpswitch.cpp
   LINK raftcore_consensus raftcore_wire Qt6::Core Qt6::Network)

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/network/udpport.h"
 
+#include "raftcore/platform/descriptors.h"
+
 #include <QCoreApplication>
 #include <QNetworkProxy>
 
 #include <algorithm>
-#include <sys/socket.h>
 #include <utility>
-
-#ifdef Q_OS_LINUX
-#include <linux/sock_diag.h>
-#endif
 
 namespace raft {
 
@@ -18,26 +15,9 @@ namespace {
 
 constexpr int wantedBufferBytes = 4 << 20;
 constexpr std::size_t maxBacklogBytes = 16U << 20U;
-#ifdef Q_OS_LINUX
-constexpr std::size_t reportedPerGranted = 2; // Linux doubles the size to allow for its own bookkeeping.
-#else
-constexpr std::size_t reportedPerGranted = 1;
-#endif
 
 // The kernel rounds a datagram's memory up to a power of two, and adds a header.
 std::size_t bufferCost(std::size_t datagramBytes) { return 2 * datagramBytes + 1'024; }
-
-bool hasDroppedDatagrams([[maybe_unused]] const QUdpSocket& socket)
-{
-#ifdef Q_OS_LINUX
-    std::array<std::uint32_t, SK_MEMINFO_VARS> counters{};
-    socklen_t size = sizeof counters;
-    return getsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_MEMINFO, counters.data(), &size) == 0
-        && counters[SK_MEMINFO_DROPS] > 0;
-#else
-    return false;
-#endif
-}
 
 } // namespace
 
@@ -75,7 +55,7 @@ Result<UdpAddress> UdpPort::bind(const QHostAddress& host, quint16 port)
     const int limit = qEnvironmentVariableIntValue("RAFTARIUM_SOCKET_BUFFER");
     constexpr auto receiveBuffer = QAbstractSocket::ReceiveBufferSizeSocketOption;
     m_socket.setSocketOption(receiveBuffer, limit > 0 ? std::min(limit, wantedBufferBytes) : wantedBufferBytes);
-    m_grantedBytes = m_socket.socketOption(receiveBuffer).toUInt() / reportedPerGranted;
+    m_grantedBytes = platform::grantedBufferBytes(m_socket.socketOption(receiveBuffer).toUInt());
     m_watchesOverflow = m_grantedBytes < wantedBufferBytes;
     m_socket.setSocketOption(QAbstractSocket::SendBufferSizeSocketOption, 1 << 20);
     m_address = UdpAddress{m_socket.localAddress(), m_socket.localPort()};
@@ -111,7 +91,7 @@ void UdpPort::makeRoomFor(std::size_t bytes)
 
 void UdpPort::reportOverflow()
 {
-    if (!m_watchesOverflow || !hasDroppedDatagrams(m_socket))
+    if (!m_watchesOverflow || !platform::hasDroppedDatagrams(static_cast<int>(descriptor())))
         return;
     m_watchesOverflow = false;
     const QString message =

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/keepalive.h"
 
-#include <fcntl.h>
+#include "raftcore/platform/descriptors.h"
 
 namespace raft {
 
 // Peers accept datagrams only from the node's own address, so the thread needs the same socket.
 KeepAlive::KeepAlive(const UdpPort& port, Duration heartbeatInterval)
-    : m_thread(&KeepAlive::run, this, ::fcntl(static_cast<int>(port.descriptor()), F_DUPFD_CLOEXEC, 0),
+    : m_thread(&KeepAlive::run, this, platform::duplicate(static_cast<int>(port.descriptor())),
                heartbeatInterval)
 { }
 

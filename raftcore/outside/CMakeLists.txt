@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_outside
+raftarium_library(raftcore_outside COLD
   SOURCES
     abilities.cpp
     child.cpp

@@ -3,11 +3,12 @@
 
 #include "raftcore/outside/supervisor.h"
 #include "raftcore/outside/tr.h"
+#include "raftcore/platform/process.h"
 
 #include <QDir>
 #include <QStandardPaths>
 
-#include <cstring>
+#include <csignal>
 
 namespace raft::outside {
 
@@ -38,6 +39,7 @@ Result<QString> locateProgram(const QString& name, const QString& directory)
 class Child::Impl {
 public:
     Setup setup;
+    platform::Supervision supervision;
     QProcess process;
     QByteArray unread, errors;
     bool isKilled = false;
@@ -79,18 +81,18 @@ public:
 
     void ended(int code)
     {
-        constexpr int afterSignal = 128;
+        using platform::afterSignal;
         if (process.exitStatus() == QProcess::CrashExit)
             code = afterSignal + SIGKILL;
         read(true);
         if (isKilled || !setup.onEnd)
             return;
         const QString& name = setup.command.first();
-        if (code == cannotExecute)
+        if (code == platform::cannotExecute)
             return setup.onEnd(
                 code,
                 OutsideText::tr("“%1” could not start. If it is a script, check its #! line.").arg(name));
-        const char* signalName = code > afterSignal ? ::sigabbrev_np(code - afterSignal) : nullptr;
+        const char* signalName = code > afterSignal ? platform::signalName(code - afterSignal) : nullptr;
         setup.onEnd(code,
                     signalName != nullptr
                         ? OutsideText::tr("“%1” was ended by SIG%2.").arg(name, QLatin1String(signalName))
@@ -119,7 +121,7 @@ Result<std::unique_ptr<Child>> Child::start(Setup setup)
     process.setProcessEnvironment(impl->setup.environment);
     if (impl->setup.mergesOutput)
         process.setProcessChannelMode(QProcess::MergedChannels);
-    if (!startSupervised(process, QStringList{*path} + impl->setup.command.mid(1)))
+    if (!startSupervised(process, impl->supervision, QStringList{*path} + impl->setup.command.mid(1)))
         return Error{
             OutsideText::tr("“%1” could not start: %2").arg(name, process.errorString()).toStdString()};
     QObject::connect(&process, &QProcess::readyReadStandardOutput, &process, [impl] { impl->read(false); });
@@ -140,8 +142,7 @@ bool Child::write(const QByteArray& bytes)
 
 void Child::setPaused(bool paused)
 {
-    if (const qint64 pid = m_impl->process.processId(); pid > 0)
-        ::sigqueue(static_cast<pid_t>(pid), SIGRTMIN, sigval{paused ? SIGSTOP : SIGCONT});
+    m_impl->supervision.setPaused(paused);
 }
 
 void Child::kill()

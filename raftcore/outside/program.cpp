@@ -275,6 +275,9 @@ private:
         trace::KnownFacts known{Terms, Roles, Votes, Messages, Logs, Commits, Faults};
         if (m_options.kind != Kind::Tap || m_options.play)
             known.add(Clients);
+        known.add(m_options.kind == Kind::Tap ? Handling : Results); // A lab's Raft has no state machine.
+        if (m_options.kind != Kind::Etcd)
+            known.add(Replies);
         const char* format = m_options.kind == Kind::Tap ? "tap"
             : m_options.kind == Kind::Exec               ? "exec"
                                                          : "etcd";
@@ -361,7 +364,7 @@ private:
     QTimer m_announcer;
     std::shared_ptr<Published> m_published;
     std::unique_ptr<Run> m_run;
-    trace::Deriver m_noFacts{{}, [](const NodeId&, const trace::EventBody&) {}};
+    trace::Deriver m_noFacts{{}, [](const NodeId&, const trace::EventBody&) { }};
     std::uint64_t m_runs = 0;
     std::vector<std::function<void(Adapter&)>> m_calls;
     std::optional<bool> m_isDisturbed;

@@ -1,25 +1,14 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_scenario
+raftarium_library(raftcore_scenario COLD
+  ENGINE
+    clustersetup.cpp condition.cpp conditionreader.cpp director.cpp eventpattern.cpp keptrun.cpp moves.cpp nodes.cpp
+    report.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
   SOURCES
-    clustersetup.cpp clustersetup.h
-    condition.cpp condition.h
-    conditionreader.cpp
-    director.cpp director.h
-    electionrecord.h
-    eventpattern.cpp eventpattern.h
-    keptrun.cpp keptrun.h
-    library.cpp library.h
-    monitorobserver.h
-    moves.cpp moves.h
-    nodes.cpp
-    player.cpp player.h
-    report.cpp
-    runner.cpp runner.h
-    scenario.h
-    scenarioreader.cpp
-    scenariowriter.cpp
-    texts.cpp texts.h
-  LINK raftcore_cluster raftcore_check raftcore_trace Qt6::Core)
+    library.cpp player.cpp scenariofiles.cpp
+  LINK raftcore_cluster raftcore_check raftcore_index raftcore_trace Qt6::Core)
+if(NOT Qt6_FOUND)
+  return()
+endif()
 # English, and beside it a folder for each other language.
 set(resources ${PROJECT_SOURCE_DIR}/resources)
 file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS

@@ -127,16 +127,11 @@ private:
     void range(const Json& json)
     {
         constexpr std::string_view name = "electionTimeout";
-        if (!json.IsString())
+        const auto ends = json.IsString() ? trace::durationRangeFromText(trace::viewOf(json)) : std::nullopt;
+        if (!ends)
             return fail(name, ErrorText::tr("should be a range such as “150ms-300ms”"));
-        const std::string_view text = trace::viewOf(json);
-        const std::size_t dash = text.find('-');
-        const auto least = trace::durationFromText(text.substr(0, dash));
-        const auto most = dash == std::string_view::npos ? least : trace::durationFromText(text.substr(dash + 1));
-        if (!least || !most)
-            return fail(name, ErrorText::tr("should be a range such as “150ms-300ms”"));
-        m_out.electionTimeoutMin = *least;
-        m_out.electionTimeoutMax = *most;
+        m_out.electionTimeoutMin = ends->first;
+        m_out.electionTimeoutMax = ends->second;
     }
 
     void readRules()

@@ -202,7 +202,7 @@ std::string whatIs(const Condition& condition, const Circumstances& now)
             if (!isSo(condition, *node, now))
                 add(textOf(*node, condition));
         }
-        return text.empty() ? ErrorText::tr("no such node") : text;
+        return text.empty() ? ErrorText::tr("no such node") : Text(text);
     case Condition::Kind::Event:
     case Condition::Kind::Leaders:
     case Condition::Kind::SplitVotes:
@@ -213,7 +213,7 @@ std::string whatIs(const Condition& condition, const Circumstances& now)
             if (text.size() < 200)
                 add(ErrorText::tr("a violation of %1 (%2)").arg(trace::toString(each.property), each.why.code));
         }
-        return text.empty() ? ErrorText::tr("no violation") : text;
+        return text.empty() ? ErrorText::tr("no violation") : Text(text);
     case Condition::Kind::Leaderless: return ErrorText::tr("at most %1 without a leader").arg(trace::toText(now.elections.leaderless()));
     case Condition::Kind::Time:
     case Condition::Kind::After: return trace::toText(now.now);

@@ -41,7 +41,7 @@ public:
             return m_lines.error(m_object, {}, ErrorText::tr("the conditions are nested too deeply"));
         if (!m_object.IsObject())
             return m_lines.error(m_object, {}, ErrorText::tr("a condition should be an object such as %1").arg(R"({"node":"S1","role":"leader"})"));
-        const auto* const kind = std::find_if(kinds.begin(), kinds.end(), [&](const auto& each) {
+        const auto kind = std::find_if(kinds.begin(), kinds.end(), [&](const auto& each) {
             return trace::find(m_object, each.first) != nullptr;
         });
         // An event may be one of a node: then "event" says what it is.

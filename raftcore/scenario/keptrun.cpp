@@ -4,8 +4,7 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/scenario/director.h"
-
-#include <QCoreApplication>
+#include "raftcore/text/text.h"
 
 #include <algorithm>
 #include <optional>
@@ -26,7 +25,7 @@ constexpr std::size_t mostCaptions = mostSteps - 10;
 
 // What such a scenario says, in the language of whoever did it.
 struct Tr {
-    Q_DECLARE_TR_FUNCTIONS(Scenario)
+    RAFT_TR_CONTEXT(Scenario)
 };
 
 std::string told(const Words& words, raft::Time at, const cluster::Command& given)
@@ -42,7 +41,7 @@ Condition conditionOf(const std::string& json)
 
 std::string titleOfLab(std::uint64_t seed)
 {
-    return QCoreApplication::translate("Scenario", "Lab run with seed %1").arg(seed).toStdString();
+    return translate("Scenario", "Lab run with seed %1").arg(seed).toStdString();
 }
 
 std::string timeJson(raft::Time time) { return "{\"time\": \"" + trace::toText(time) + "\"}"; }

@@ -3,7 +3,7 @@
 
 #include "raftcore/check/recoverywatch.h"
 #include "raftcore/check/safetymonitor.h"
-#include "raftcore/cluster/cluster.h"
+#include "raftcore/cluster/eventobserver.h"
 
 #include <memory>
 #include <vector>

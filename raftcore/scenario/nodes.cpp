@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Who is meant by "leader", "others" and the names that a scenario gave.
 #include "raftcore/cluster/commands/nodefields.h"
-#include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/scenario/director.h"
@@ -16,46 +15,11 @@ using trace::NodeState;
 
 namespace {
 
-std::optional<NodeId> leaderOf(const ClusterState& state)
+std::vector<NodeId> nodesMatching(const NodeId& selector, const ClusterState& state, const std::vector<NodeId>& but = {})
 {
-    const NodeState* leader = state.leader();
-    return leader ? std::optional(leader->id) : std::nullopt;
-}
-
-bool isCandidate(const NodeState& node)
-{
-    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
-}
-
-bool isFollower(const NodeState& node)
-{
-    return node.up && node.role == Role::Follower;
-}
-
-// The n-th node, from 1, for which it is true.
-template <class Is>
-std::optional<NodeId> nth(const ClusterState& state, std::uint64_t n, Is&& is)
-{
-    for (const NodeState& node : state.nodes) {
-        if (is(node) && --n == 0)
-            return node.id;
-    }
-    return std::nullopt;
-}
-
-// "follower-12" → 12
-std::optional<std::uint64_t> numberBehind(std::string_view text, std::string_view word)
-{
-    if (!text.starts_with(word))
-        return std::nullopt;
-    text.remove_prefix(word.size());
-    std::uint64_t number = 0;
-    for (const char c : text) {
-        if (c < '0' || c > '9')
-            return std::nullopt;
-        number = number * 10 + static_cast<std::uint64_t>(c - '0');
-    }
-    return text.empty() || text.size() > 2 || number == 0 ? std::nullopt : std::optional(number);
+    cluster::SelectorContext context = cluster::selectorContextOf(state);
+    context.isScenario = true;
+    return cluster::nodesMatching(selector, but, context);
 }
 
 // Corrects the letter case of a node, a selector or a name that a step defined.
@@ -71,20 +35,6 @@ NodeId exactSpelling(const NodeId& who, const ClusterState& state, const Names& 
             known.push_back(each.first);
     }
     return cluster::exactName(who, known);
-}
-
-// The minority or the majority of the latest active partition.
-std::vector<NodeId> nodesOnSide(const NodeId& side, const ClusterState& state)
-{
-    std::vector<NodeId> nodes;
-    for (const NodeState& node : state.nodes)
-        nodes.push_back(node.id);
-    Parties parties;
-    for (const trace::ActiveFault& active : state.faults) {
-        if (const auto* partition = std::get_if<trace::fault::Partition>(&active.fault))
-            cluster::setSides(parties, *partition, nodes);
-    }
-    return side.view() == "minority" ? parties.minority : parties.majority;
 }
 
 struct Collect {
@@ -146,8 +96,7 @@ struct Replace {
 
 bool isRole(const NodeId& who)
 {
-    const std::string_view text = who.view();
-    return text == "leader" || text == "candidate" || numberBehind(text, "follower-").has_value();
+    return cluster::isRoleSelector(who);
 }
 
 bool isGroup(const NodeId& who)
@@ -164,16 +113,12 @@ bool isSide(const NodeId& who)
 std::optional<NodeId> resolve(const NodeId& who, const ClusterState& state, const Names& names)
 {
     const NodeId id = exactSpelling(who, state, names);
-    const std::string_view text = id.view();
     if (const auto named = names.find(id); named != names.end())
         return named->second;
-    if (text == "leader")
-        return leaderOf(state);
-    if (text == "candidate")
-        return nth(state, 1, isCandidate);
-    if (const auto number = numberBehind(text, "follower-"))
-        return nth(state, *number, isFollower);
-    return id;
+    if (!isRole(id))
+        return id;
+    const std::vector<NodeId> found = nodesMatching(id, state);
+    return found.empty() ? std::nullopt : std::optional(found.front());
 }
 
 std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const ClusterState& state, const Names& names,
@@ -186,22 +131,11 @@ std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const ClusterStat
     };
     for (const NodeId& written : who) {
         const NodeId each = exactSpelling(written, state, names);
-        if (isSide(each) && !names.contains(each)) {
-            for (const NodeId& node : nodesOnSide(each, state))
+        if (isGroup(each) || (isSide(each) && !names.contains(each))) {
+            for (const NodeId& node : nodesMatching(each, state, but))
                 add(node);
-            continue;
-        }
-        if (!isGroup(each)) {
-            if (const auto found = resolve(each, state, names))
-                add(*found);
-            continue;
-        }
-        for (const NodeState& node : state.nodes) {
-            const bool isMeant = each.view() == "all" || (each.view() == "up" && node.up)
-                || (each.view() == "followers" && isFollower(node))
-                || (each.view() == "others" && std::find(but.begin(), but.end(), node.id) == but.end());
-            if (isMeant)
-                add(node.id);
+        } else if (const auto found = resolve(each, state, names)) {
+            add(*found);
         }
     }
     return all;

@@ -415,7 +415,7 @@ private:
         });
         std::string when = "end";
         text(json, "checkAt", when);
-        const auto* const known = std::find(checkAtNames.begin(), checkAtNames.end(), when);
+        const auto known = std::find(checkAtNames.begin(), checkAtNames.end(), when);
         if (known == checkAtNames.end())
             return fail(json, "checkAt", ErrorText::tr("should be “question”, “next-caption” or “end”"));
         out.checkAt = static_cast<CheckAt>(known - checkAtNames.begin());
@@ -499,17 +499,6 @@ Result<Scenario> fromJson(std::string_view text, std::string source)
         return Error{before + lines.error().message};
     Result<Scenario> read = ScenarioReader(*lines).read(std::move(source));
     return read ? std::move(read) : Result<Scenario>(Error{before + read.error().message});
-}
-
-Result<Scenario> load(const std::string& path)
-{
-    const Result<std::string> text = files::readText(path, files::limit::scenarioBytes);
-    if (!text)
-        return text.error();
-    Result<Scenario> scenario = fromJson(*text, path);
-    if (scenario)
-        scenario->path = path;
-    return scenario;
 }
 
 } // namespace raft::scenario

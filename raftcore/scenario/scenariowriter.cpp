@@ -2,7 +2,6 @@
 #include "raftcore/scenario/scenario.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
-#include "raftcore/files/output.h"
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/scenario/texts.h"
 
@@ -248,11 +247,6 @@ std::string toJson(const Scenario& scenario)
     if (scenario.exercise)
         add("exercise", written(*scenario.exercise));
     return text + "\n}\n";
-}
-
-Result<Ok> save(const std::string& path, const Scenario& scenario)
-{
-    return files::writeFile(path, toJson(scenario));
 }
 
 Scenario fromRun(const cluster::LabOptions& options, const std::vector<cluster::Planned>& schedule, std::string caption,

@@ -2,12 +2,7 @@
 #include "raftcore/scenario/texts.h"
 
 #include "raftcore/files/errortext.h"
-#include "raftcore/scenario/library.h"
 #include "raftcore/trace/json.h"
-
-#include <QDir>
-#include <QFileInfo>
-#include <QRegularExpression>
 
 #include <algorithm>
 #include <set>
@@ -55,12 +50,6 @@ std::optional<std::string> mistakeIn(std::string_view english, const Json& text,
     if (namesIn(english) != namesIn(trace::viewOf(text)))
         return ErrorText::tr("the translation of %1 should use the same names in braces").arg(beginOf(english));
     return std::nullopt;
-}
-
-QString besides(const QString& path, const QString& language)
-{
-    const QFileInfo file(path);
-    return file.dir().filePath(language + QLatin1Char('/') + file.fileName());
 }
 
 } // namespace
@@ -153,39 +142,6 @@ Result<Texts> textsFromJson(std::string_view json, const std::vector<std::string
             return Error{before + ErrorText::tr("line %1: %2").arg(lines->lineOf(*texts, english), *mistake)};
     }
     return read;
-}
-
-Result<Texts> textsBeside(const Scenario& scenario, const std::vector<std::string>& languages)
-{
-    return textsBeside(scenario.path, textsIn(scenario), languages);
-}
-
-Result<Texts> textsBeside(const std::string& path, const std::vector<std::string>& originals, const std::vector<std::string>& languages)
-{
-    for (const std::string& language : languages) {
-        const QString file = besides(QString::fromStdString(path), QString::fromStdString(language));
-        if (path.empty() || !QFileInfo::exists(file))
-            continue;
-        const Result<std::string> json = readText(file);
-        if (!json)
-            return json.error();
-        return textsFromJson(*json, originals, language + "/" + QFileInfo(file).fileName().toStdString());
-    }
-    return Texts();
-}
-
-std::vector<std::string> languagesBeside(const Scenario& scenario)
-{
-    static const QRegularExpression code(QStringLiteral("^[a-z]{2,3}(_[A-Za-z]{2,4})*$"));
-    const QString path = QString::fromStdString(scenario.path);
-    std::vector<std::string> languages;
-    if (path.isEmpty())
-        return languages;
-    for (const QString& folder : QFileInfo(path).dir().entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
-        if (code.match(folder).hasMatch() && QFileInfo::exists(besides(path, folder)))
-            languages.push_back(folder.toStdString());
-    }
-    return languages;
 }
 
 } // namespace raft::scenario

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_soak
+raftarium_library(raftcore_soak COLD
   SOURCES
     asscenario.cpp asscenario.h
     chance.cpp chance.h

@@ -38,8 +38,8 @@ std::vector<Shown> signsOf(const Found& found, Index committed)
 std::vector<Shown> signsOf(const Outcome& outcome, const Goal* goal)
 {
     const Found& found = *outcome.found;
-    if (goal != nullptr && !goal->shown.empty())
-        return {{goal->shown, {}}};
+    if (goal != nullptr && !goal->isOfRecovery)
+        return {{goal->condition.json, {}}};
     const std::string_view what(found.what);
     if (!what.starts_with(violates))
         return {};

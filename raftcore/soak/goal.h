@@ -1,28 +1,17 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/consensus/result.h"
-#include "raftcore/trace/event.h"
-#include "raftcore/trace/header.h"
+#include "raftcore/scenario/condition.h"
 
-#include <functional>
-#include <memory>
 #include <string>
 #include <vector>
 
 namespace raft::soak {
 
-// What a search looks for in a run: fed every event in order, it says at which it has seen it.
-class Watch {
-public:
-    virtual ~Watch() = default;
-    virtual bool observe(const trace::Event& event) = 0; // true: this is it
-};
-
+// What a search looks for. The scenario that it saves expects the same condition.
 struct Goal {
     std::string text; // "two leaders at once"
-    std::function<std::unique_ptr<Watch>(const trace::Header&)> watch;
-    std::string shown; // the condition of a scenario that holds once it was seen (docs/scenarios.md); empty: by what was found
+    scenario::Condition condition;
     bool isOfRecovery = false; // it can only be seen after the healing: in the second phase of a run
 };
 

@@ -4,6 +4,7 @@
 #include "raftcore/check/liveness.h"
 #include "raftcore/check/safetymonitor.h"
 #include "raftcore/network/coin.h"
+#include "raftcore/scenario/director.h"
 
 #include <algorithm>
 #include <map>
@@ -32,7 +33,7 @@ public:
         m_monitor.emplace(header);
         m_seen.liveness.emplace(header);
         if (m_goal != nullptr)
-            m_watch = m_goal->watch(header);
+            m_watch.emplace(m_noSteps, std::string(scenario::standard), header).watch(m_goal->condition);
     }
     void observe(const trace::Event& event, std::vector<trace::EventBody>& out) override
     {
@@ -67,14 +68,16 @@ public:
 private:
     void look(const trace::Event& event)
     {
-        if (!m_seen.found && m_watch->observe(event))
+        m_watch->observe(event);
+        if (!m_seen.found && m_watch->isTrue(m_goal->condition))
             m_seen.found = Found{m_goal->text, {}, event.t, event.n};
     }
 
     Seen& m_seen;
     const Goal* m_goal;
     std::optional<check::SafetyMonitor> m_monitor;
-    std::unique_ptr<Watch> m_watch;
+    scenario::Scenario m_noSteps;
+    std::optional<scenario::Director> m_watch;
     std::uint64_t m_latest = 0;
 };
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# It calls SQLite directly, because Qt Sql converts every value. Qt Sql stays in LINK for programs that get it from here.
+# It calls SQLite directly, because Qt Sql converts every value.
 find_package(SQLite3 REQUIRED)
 raftarium_library(raftcore_storage
   SOURCES
@@ -22,6 +22,6 @@ raftarium_library(raftcore_storage
     statement.cpp statement.h
     volume.cpp volume.h
     witness.cpp witness.h
-  LINK raftcore_consensus raftcore_files Qt6::Core Qt6::Sql
+  LINK raftcore_consensus raftcore_files Qt6::Core
   PRIVATE_LINK ${SQLite3_LIBRARIES} ZLIB::ZLIB)
 target_include_directories(raftcore_storage SYSTEM PRIVATE ${SQLite3_INCLUDE_DIRS})

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/durablefiles.h"
 
+#include "raftcore/platform/descriptors.h"
 #include "raftcore/storage/messages.h"
 
 #include <QFile>
@@ -10,21 +11,12 @@
 #include <cerrno>
 #include <cstdio>
 
-#include <fcntl.h>
-#include <unistd.h>
-
 namespace raft::storage {
 
 Result<Ok> syncPath(const QString& path)
 {
-    const int descriptor = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC);
-    if (descriptor < 0)
+    if (!platform::flushToDisk(QFile::encodeName(path).toStdString()))
         return message::cannotWrite(path, message::systemReason(errno));
-    const bool synced = ::fsync(descriptor) == 0;
-    const int code = errno;
-    ::close(descriptor);
-    if (!synced)
-        return message::cannotWrite(path, message::systemReason(code));
     return Ok{};
 }
 
@@ -49,7 +41,7 @@ Result<Ok> rewriteDurably(const QString& path)
     }
     if (!isFine)
         return message::cannotWrite(path, message::systemReason(file));
-    if (::fsync(file.handle()) != 0)
+    if (!platform::flushToDisk(file.handle()))
         return message::cannotWrite(path, message::systemReason(errno));
     return Ok{};
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/consensus/result.h"
+#include "raftcore/platform/lockfile.h"
 
 #include <QString>
 
@@ -16,16 +17,11 @@ class FileLock {
 public:
     // Errors name `subject`, the file or directory that the lock protects.
     static Result<std::unique_ptr<FileLock>> acquire(const QString& path, const QString& subject);
-    ~FileLock();
-    Q_DISABLE_COPY_MOVE(FileLock)
 
 private:
     explicit FileLock(const QString& path);
-    bool isAtPath() const;
 
-    QByteArray m_path;
-    int m_descriptor = -1;
-    bool m_isHeld = false;
+    platform::LockFile m_file;
 };
 
 } // namespace raft::storage

@@ -217,6 +217,7 @@ Result<Ok> SqliteFile::openForWriting(int format)
             QCoreApplication::translate("raft::storage", "this file system does not support a write-ahead log"));
     QStringList statements{
         QStringLiteral("PRAGMA synchronous = FULL"), QStringLiteral("PRAGMA wal_autocheckpoint = 0"),
+        QStringLiteral("PRAGMA fullfsync = ON"), // On macOS, a plain fsync leaves the data in the drive's cache.
         QStringLiteral("PRAGMA secure_delete = FAST"), // by Debian's default, compaction would rewrite every freed page
         QStringLiteral("PRAGMA cache_size = -1024"), QStringLiteral("PRAGMA journal_size_limit = %1").arg(logBytes)};
     if (m_options.maxPages > 0)

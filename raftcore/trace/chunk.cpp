@@ -3,11 +3,6 @@
 
 #include <algorithm>
 #include <cassert>
-#include <cstdlib>
-#include <filesystem>
-
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace raft::trace {
 
@@ -27,56 +22,7 @@ void ChunkDirectory::push(std::unique_ptr<Chunk> chunk)
     m_size.store(size + 1, std::memory_order_release);
 }
 
-SpillFile::~SpillFile()
-{
-    if (const int file = m_file.load(); file >= 0)
-        ::close(file);
-}
-
-bool SpillFile::write(const char* bytes, std::size_t size, std::uint64_t& offset)
-{
-    if (m_failed)
-        return false;
-    if (m_file.load() < 0) {
-        std::error_code error;
-        std::string name =
-            m_directory.empty() ? std::filesystem::temp_directory_path(error).string() : m_directory;
-        name += "/raftarium-trace-XXXXXX";
-        const int file = ::mkostemp(name.data(), O_CLOEXEC);
-        if (file < 0) {
-            m_failed = true;
-            return false;
-        }
-        ::unlink(name.c_str()); // nobody else sees it, and it goes with the process
-        m_file.store(file);
-    }
-    offset = m_size;
-    for (std::size_t done = 0; done < size;) {
-        const ssize_t n =
-            ::pwrite(m_file.load(), bytes + done, size - done, static_cast<off_t>(m_size + done));
-        if (n <= 0) { // a full disk: everything stays in memory from here on
-            m_failed = true;
-            return false;
-        }
-        done += static_cast<std::size_t>(n);
-    }
-    m_size += size;
-    return true;
-}
-
-bool SpillFile::read(std::uint64_t offset, std::size_t size, char* bytes) const
-{
-    for (std::size_t done = 0; done < size;) {
-        const ssize_t n =
-            ::pread(m_file.load(), bytes + done, size - done, static_cast<off_t>(offset + done));
-        if (n <= 0)
-            return false;
-        done += static_cast<std::size_t>(n);
-    }
-    return true;
-}
-
-SpillCache::Bytes SpillCache::bytesOf(const SpillFile& file, std::size_t number, const Chunk& chunk)
+SpillCache::Bytes SpillCache::bytesOf(const platform::SpillFile& file, std::size_t number, const Chunk& chunk)
 {
     {
         const std::lock_guard lock(m_mutex);

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "raftcore/consensus/types.h"
+#include "raftcore/platform/spill.h"
 
 #include <array>
 #include <atomic>
 #include <cstdint>
 #include <memory>
-#include <mutex>
 #include <vector>
 
 namespace raft::trace {
@@ -73,28 +73,11 @@ private:
     std::atomic<std::size_t> m_size{0};
 };
 
-// An unlinked temporary file that takes the oldest chunks.
-class SpillFile {
-public:
-    explicit SpillFile(std::string directory) : m_directory(std::move(directory)) { }
-    ~SpillFile();
-    // The writer's thread. False when the disk does not take it.
-    bool write(const char* bytes, std::size_t size, std::uint64_t& offset);
-    // Any thread.
-    bool read(std::uint64_t offset, std::size_t size, char* bytes) const;
-
-private:
-    std::string m_directory;
-    std::atomic<int> m_file{-1};
-    bool m_failed = false;
-    std::uint64_t m_size = 0;
-};
-
 // A few spilled chunks that were read back.
 class SpillCache {
 public:
     using Bytes = std::shared_ptr<const std::vector<char>>;
-    Bytes bytesOf(const SpillFile& file, std::size_t number, const Chunk& chunk);
+    Bytes bytesOf(const platform::SpillFile& file, std::size_t number, const Chunk& chunk);
 
 private:
     struct Slot {
@@ -102,7 +85,7 @@ private:
         std::uint64_t usedAt = 0;
         Bytes bytes;
     };
-    std::mutex m_mutex;
+    platform::Mutex m_mutex;
     std::uint64_t m_clock = 0;
     std::array<Slot, 8> m_slots;
 };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/files/errortext.h"
+#include "raftcore/files/linereader.h"
 #include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonreader.h"
-#include "raftcore/trace/linereader.h"
 
 #include <algorithm>
 #include <atomic>
@@ -13,6 +13,8 @@
 #include <utility>
 
 namespace raft::trace {
+
+using files::LineReader;
 
 namespace {
 
@@ -318,6 +320,16 @@ Result<std::string> streamFile(const std::string& path, const std::function<void
             return std::string();
     }
     return reading.remark();
+}
+
+bool TraceStore::waitUntilLoaded(const std::function<bool(double)>& progress) const
+{
+    for (Loading now = loading(); !now.isDone; now = loading()) {
+        if (progress && !progress(now.share))
+            return false;
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    return true;
 }
 
 } // namespace raft::trace

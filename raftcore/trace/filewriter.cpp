@@ -118,17 +118,6 @@ Result<Ok> FileWriter::close(Time t)
 
 std::uint64_t FileWriter::hash() const { return m_impl->hash.value(); }
 
-std::uint64_t fileHash(const TraceStore& store)
-{
-    Blake2b64 hash;
-    store.forEach(1, store.size(), [&hash](const Event& event) {
-        if (!std::holds_alternative<Ended>(event.body))
-            hash.add(toJsonLine(event) + '\n');
-        return true;
-    });
-    return hash.value();
-}
-
 Result<Ok> saveFile(const std::string& path, const TraceStore& store,
                     const std::function<bool(double)>& progress)
 {

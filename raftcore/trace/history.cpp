@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/history.h"
 
+#include "raftcore/platform/mutex.h"
+
 #include <algorithm>
 #include <atomic>
 #include <bit>
 #include <map>
-#include <mutex>
 
 namespace raft::trace {
 
@@ -51,7 +52,7 @@ public:
     private:
         void thin();
 
-        mutable std::mutex m_mutex;
+        mutable platform::Mutex m_mutex;
         std::map<std::uint64_t, std::shared_ptr<const ClusterState>> m_states;
         std::size_t m_bytes = 0;
         std::atomic<std::uint64_t> m_spacing = firstSpacing;

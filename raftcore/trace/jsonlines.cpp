@@ -6,18 +6,14 @@
 #include "raftcore/trace/jsonin.h"
 
 #include <algorithm>
-#include <charconv>
-#include <cmath>
 
 namespace raft::trace {
 
 namespace {
 
-constexpr Duration longest{1'000'000LL * 60 * 60 * 24 * 365};
-
 Error atLine(std::size_t line, std::string_view what)
 {
-    return Error{line == 0 ? std::string(what) : files::ErrorText::tr("line %1: %2").arg(line, what)};
+    return Error{line == 0 ? Text(what) : files::ErrorText::tr("line %1: %2").arg(line, what)};
 }
 
 } // namespace
@@ -86,7 +82,7 @@ Error JsonLines::error(const Json& object, std::string_view member, std::string_
 Error JsonLines::error(const JsonIn& in) const
 {
     return atLine(in.object() ? lineOf(*in.object(), in.name()) : 0,
-                  in.error().empty() ? files::ErrorText::tr("%1 is not known").arg(in.unknown().substr(std::min(in.unknown().find("“"), in.unknown().size()))) : in.error());
+                  in.error().empty() ? files::ErrorText::tr("%1 is not known").arg(in.unknown().substr(std::min(in.unknown().find("“"), in.unknown().size()))) : Text(in.error()));
 }
 
 Result<Ok> JsonLines::only(const Json& object, const std::vector<std::string_view>& names) const
@@ -106,34 +102,13 @@ Result<Ok> JsonLines::only(const Json& object, const std::vector<std::string_vie
     return Ok{};
 }
 
-std::optional<Duration> durationFromText(std::string_view text)
-{
-    double amount = 0;
-    const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), amount);
-    if (failed != std::errc{} || !std::isfinite(amount) || amount < 0)
-        return std::nullopt;
-    const std::string_view unit = text.substr(static_cast<std::size_t>(end - text.data()));
-    const double micros = unit == "us" ? 1 : unit == "ms" ? 1e3 : unit == "s" ? 1e6 : unit == "min" ? 60e6 : 0;
-    if (micros == 0 || amount * micros > static_cast<double>(longest.count()))
-        return std::nullopt;
-    return Duration(std::llround(amount * micros));
-}
-
 std::optional<Duration> durationFromJson(const Json& value)
 {
     if (value.IsString())
         return durationFromText(viewOf(value));
-    if (!value.IsUint64() || value.GetUint64() > static_cast<std::uint64_t>(longest.count()))
+    if (!value.IsUint64() || value.GetUint64() > static_cast<std::uint64_t>(longestDuration.count()))
         return std::nullopt;
     return Duration(static_cast<std::int64_t>(value.GetUint64()));
-}
-
-std::string toText(Duration duration)
-{
-    const std::int64_t micros = duration.count();
-    if (micros % 1'000 != 0)
-        return std::to_string(micros) + "us";
-    return micros % 1'000'000 == 0 ? std::to_string(micros / 1'000'000) + "s" : std::to_string(micros / 1'000) + "ms";
 }
 
 } // namespace raft::trace

@@ -4,6 +4,7 @@
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/types.h"
 #include "raftcore/files/limits.h"
+#include "raftcore/trace/durationtext.h"
 
 #include <rapidjson/document.h>
 
@@ -43,9 +44,7 @@ private:
     std::unique_ptr<rapidjson::Document> m_document;
 };
 
-// "250us", "12ms", "1.5s", "2min", or a number of microseconds; none when it is something else.
+// A text that durationFromText() reads, or a number of microseconds.
 std::optional<Duration> durationFromJson(const rapidjson::Value& value);
-std::optional<Duration> durationFromText(std::string_view text);
-std::string toText(Duration duration); // the shortest of these
 
 } // namespace raft::trace

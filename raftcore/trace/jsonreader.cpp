@@ -82,6 +82,14 @@ void readKnown(JsonIn& in, const Json& document, Header& header)
         if (const auto fact = valueOf<Known>(knownWords, word))
             header.known->add(*fact);
     }
+    // Recordings of release 0.2.0 have none of these three words, so they follow from the program that was watched.
+    KnownFacts& known = *header.known;
+    if (!known.has(Known::Messages) || !known.has(Known::Votes) || find(document, "sources") != nullptr
+        || known.has(Known::Replies) || known.has(Known::Handling) || known.has(Known::Results))
+        return;
+    known.add(header.importedFrom == "tap" ? Known::Handling : Known::Results);
+    if (header.importedFrom != "etcd")
+        known.add(Known::Replies);
 }
 
 } // namespace

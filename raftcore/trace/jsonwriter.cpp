@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonout.h"
 
@@ -105,7 +106,7 @@ std::string toJsonLine(const Header& header)
     if (header.noAbstentions)
         out.member("noAbstentions", true);
     if (header.known) {
-        static_assert(knownWords.size() == static_cast<std::size_t>(Known::Inputs) + 1);
+        static_assert(knownWords.size() == static_cast<std::size_t>(Known::Results) + 1);
         out.key("known");
         writer.StartArray();
         for (std::size_t i = 0; i < knownWords.size(); ++i) {
@@ -127,6 +128,17 @@ std::string toJsonLine(const Header& header)
     out.raw(header.schedule.empty() ? "[]" : header.schedule, rapidjson::kArrayType);
     writer.EndObject();
     return textOf(buffer);
+}
+
+std::uint64_t fileHash(const TraceStore& store)
+{
+    Blake2b64 hash;
+    store.forEach(1, store.size(), [&hash](const Event& event) {
+        if (!std::holds_alternative<Ended>(event.body))
+            hash.add(toJsonLine(event) + '\n');
+        return true;
+    });
+    return hash.value();
 }
 
 } // namespace raft::trace

@@ -23,6 +23,9 @@ enum class Known : std::uint8_t {
     Rules,        // which rules the nodes follow
     Reasons,      // why a node decided as it did
     Inputs,       // everything that a replay or a fork needs
+    Replies,      // which request each reply between nodes answers
+    Handling,     // that a delivered message is handled at once, and does not wait in a pipe or socket
+    Results,      // what a state machine answered to clients
 };
 
 class KnownFacts {

@@ -1,45 +1,18 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/platform/spill.h"
+
 #include <algorithm>
 #include <compare>
 #include <cstddef>
 #include <iterator>
 #include <memory>
-#include <mutex>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
 namespace raft::trace {
-
-// Blocks of memory whose contents the system may keep in an unlinked temporary file. Where the disk has no room they
-// stay in memory; when there is no memory either, std::bad_alloc.
-class SpillBlocks {
-public:
-    static constexpr std::size_t blockBytes = std::size_t{1} << 20U;
-
-    SpillBlocks() = default;
-    ~SpillBlocks();
-    SpillBlocks(const SpillBlocks&) = delete;
-    SpillBlocks& operator=(const SpillBlocks&) = delete;
-
-    std::byte* add(); // one more, of zeros; older ones need not stay in memory
-    void rest();      // nor need any of them, until somebody reads it again
-
-private:
-    struct Block {
-        std::byte* bytes = nullptr;
-        bool isOnDisk = false;
-    };
-    std::byte* map();
-    static void rest(const Block& block);
-
-    std::mutex m_mutex; // readers may call rest() while the writer adds
-    std::vector<Block> m_blocks;
-    int m_file = -1;
-    bool m_hasFailed = false;
-};
 
 // A long list of plain values that only grows and is read here and there: what lies far behind does not weigh on memory.
 // Made for indexes of a run, which grow by hundreds of megabytes an hour.
@@ -118,16 +91,16 @@ public:
     }
 
 private:
-    static constexpr std::size_t perBlock = SpillBlocks::blockBytes / sizeof(T);
+    static constexpr std::size_t perBlock = platform::SpillBlocks::blockBytes / sizeof(T);
 
     void addBlock()
     {
         if (!m_memory)
-            m_memory = std::make_shared<SpillBlocks>();
+            m_memory = std::make_shared<platform::SpillBlocks>();
         m_blocks.push_back(reinterpret_cast<T*>(m_memory->add()));
     }
 
-    std::shared_ptr<SpillBlocks> m_memory;
+    std::shared_ptr<platform::SpillBlocks> m_memory;
     std::vector<T*> m_blocks;
     std::size_t m_size = 0;
 };

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/store.h"
 
+#include "raftcore/platform/mutex.h"
 #include "raftcore/trace/binarycodec.h"
 #include "raftcore/trace/chunk.h"
 
 #include <algorithm>
 #include <cassert>
-#include <mutex>
-#include <thread>
 
 namespace raft::trace {
 
@@ -74,7 +73,7 @@ public:
     std::atomic<std::uint64_t> hash{0};
     std::atomic<std::size_t> memory{0};
     mutable SpillCache spillCache;
-    std::mutex loadingMutex;
+    platform::Mutex loadingMutex;
     Loading loading;
 
 private:
@@ -83,7 +82,7 @@ private:
     void sweep();
 
     BinaryEncoder m_encoder;
-    SpillFile spill;
+    platform::SpillFile spill;
     std::size_t m_firstInMemory = 0;
     bool m_spillFailed = false;
     struct Garbage { // bytes that readers still looked at when their chunk was spilled
@@ -295,16 +294,6 @@ Loading TraceStore::loading() const
 {
     const std::lock_guard lock(m_impl->loadingMutex);
     return m_impl->loading;
-}
-
-bool TraceStore::waitUntilLoaded(const std::function<bool(double)>& progress) const
-{
-    for (Loading now = loading(); !now.isDone; now = loading()) {
-        if (progress && !progress(now.share))
-            return false;
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
-    }
-    return true;
 }
 
 std::uint64_t TraceStore::size() const

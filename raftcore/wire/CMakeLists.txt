@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: MIT
-# RapidJSON is headers only, in the compiler's own path.
 raftarium_library(raftcore_wire
-  SOURCES codec.cpp decoder.cpp decoderbodies.cpp encoder.cpp link.cpp parser.cpp peek.cpp rejection.cpp seal.cpp text.cpp
+  ENGINE
+    budget.cpp encoder.cpp link.cpp rejection.cpp text.cpp
+  SOURCES
+    codec.cpp decoder.cpp decoderbodies.cpp decoderlink.cpp parser.cpp peek.cpp seal.cpp
   LINK raftcore_consensus raftcore_files Qt6::Core ZLIB::ZLIB)

@@ -18,38 +18,11 @@ std::string grouped(std::size_t number)
     return text;
 }
 
-constexpr std::uint64_t largestNumber = Term::limit - 1;
-constexpr std::size_t countedMarks =
-    8; // of a packet's copies of copies; more are possible, and not counted on
-
-Envelope largestEnvelope(const CodecOptions& options)
-{
-    const std::string name(largestNameSize, 'x');
-    const NodeId node(std::string_view(name).substr(0, NodeId::maxSize));
-    return Envelope{node,
-                    node,
-                    PacketId{largestNumber, countedMarks},
-                    isName(options.cluster) ? options.cluster : name,
-                    name,
-                    Incarnation(largestNumber),
-                    largestNumber};
-}
-
-template <class Body>
-std::size_t budget(const CodecOptions& options, const Body& largestEmpty)
-{
-    std::string text;
-    appendUnsealed(text, largestEnvelope(options), largestEmpty);
-    const std::size_t around = text.size() + sealSize(options.key);
-    const std::size_t limit = Codec(options).options().maxDatagram;
-    return limit > around ? limit - around : 0;
-}
-
 } // namespace
 
 Codec::Codec(CodecOptions options) : m_options(std::move(options)), m_parsed(std::make_unique<Parsed>())
 {
-    m_options.maxDatagram = std::clamp(m_options.maxDatagram, smallestDatagramLimit, largestUdpPayload);
+    m_options.maxDatagram = limitOf(m_options);
 }
 Codec::~Codec() = default;
 Codec::Codec(Codec&&) noexcept = default;
@@ -152,51 +125,6 @@ bool Codec::renumber(std::string& datagram, PacketId id) const
         return false;
     datagram = std::move(text);
     return true;
-}
-
-std::size_t appendBudget(const CodecOptions& options)
-{
-    AppendEntries largest;
-    largest.term = largest.prevLogTerm = Term(largestNumber);
-    largest.prevLogIndex = largest.leaderCommit = Index(largestNumber);
-    largest.leaderId = largestEnvelope(options).src;
-    largest.round = largestNumber;
-    return budget(options, largest);
-}
-
-std::size_t chunkBudget(const CodecOptions& options)
-{
-    InstallSnapshot largest;
-    largest.term = largest.lastIncludedTerm = Term(largestNumber);
-    largest.lastIncludedIndex = largest.configurationIndex = Index(largestNumber);
-    largest.leaderId = largestEnvelope(options).src;
-    largest.offset = largest.total = largestSnapshot;
-    largest.crc = UINT32_MAX;
-    largest.round = largestNumber;
-    largest.data = SnapshotBytes::of("\xff"); // as base64, three bytes are four
-    constexpr std::size_t quantum = 4;
-    const std::size_t names = std::min<std::size_t>(1'024, Codec(options).options().maxDatagram / 6);
-    const std::size_t left = budget(options, largest) + quantum;
-    return left > names + quantum ? (left - names) / quantum * 3 : 1;
-}
-
-std::size_t resultBudget(const CodecOptions& options)
-{
-    ForwardResult largest;
-    largest.term = Term(largestNumber);
-    largest.request = largestNumber;
-    largest.lastIndex = Index(largestNumber);
-    largest.leader = largestEnvelope(options).src;
-    largest.reason = std::string(24, 'x'); // our own codes are shorter …
-    largest.numbers.assign(4, largestNumber); // … and none has more numbers
-    largest.mode = ReadMode::ReadIndex;
-    return budget(options, largest);
-}
-
-std::size_t fragmentBudget(const CodecOptions& options)
-{
-    constexpr std::size_t quantum = 4; // as base64, three bytes are four
-    return (budget(options, Fragment{largestNumber, largestNumber, largestNumber, false, "\xff", largestNumber}) / quantum + 1) * 3;
 }
 
 } // namespace raft::wire

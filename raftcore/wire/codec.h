@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/consensus/result.h"
+#include "raftcore/wire/budget.h"
 #include "raftcore/wire/datagram.h"
 #include "raftcore/wire/encoder.h"
 #include "raftcore/wire/rejection.h"
@@ -25,6 +26,8 @@ struct CodecOptions {
         loopbackDatagram;        // bytes; networkDatagram beyond loopback; clamped to what UDP carries
     std::optional<NodeId> self;  // who decodes; none (the switch): datagrams to anybody are read
     std::vector<NodeId> senders; // who may send; empty: anybody
+
+    operator Framing() const { return {cluster, key.has_value(), maxDatagram}; }
 };
 
 using Decoded = std::variant<Datagram, Rejection>;
@@ -85,16 +88,5 @@ private:
 // Reads a datagram's first members without checking its seal; nothing when it cannot be told whose it is.
 // Takes a fraction of a microsecond for datagrams of our own nodes, a full parse for others.
 std::optional<EnvelopePeek> peek(std::string_view bytes);
-
-// The bytes that are left for entries in one AppendEntries, after the longest envelope and the largest numbers;
-// to be compared with the sum of encodedSize(entry). A batch that fits here fits a Forward too.
-std::size_t appendBudget(const CodecOptions& options);
-// The most bytes of a snapshot that one InstallSnapshot carries, whatever they are. A sixth of a datagram, but at
-// most 1,024 bytes of it, is kept for the names of the configuration's members.
-std::size_t chunkBudget(const CodecOptions& options);
-// The same for the entries and the result in a ForwardResult.
-std::size_t resultBudget(const CodecOptions& options);
-// The most bytes that one Fragment carries, whatever they are.
-std::size_t fragmentBudget(const CodecOptions& options);
 
 } // namespace raft::wire

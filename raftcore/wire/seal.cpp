@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/wire/seal.h"
 
+#include "raftcore/wire/budget.h"
+
 #include <QMessageAuthenticationCode>
 
 #include <zlib.h>
@@ -15,6 +17,7 @@ constexpr std::size_t crcDigits = 8;
 constexpr std::size_t macDigits = 64;
 constexpr std::size_t crcSize = crcLead.size() + crcDigits + std::string_view(R"("})").size();
 constexpr std::size_t macSize = macLead.size() + macDigits + std::string_view(R"(")").size();
+static_assert(sealSize(false) == crcSize && sealSize(true) == crcSize + macSize);
 
 using CrcText = std::array<char, crcDigits>;
 
@@ -71,11 +74,6 @@ bool endsWithMac(std::string_view bytes)
 }
 
 } // namespace
-
-std::size_t sealSize(const Key& key)
-{
-    return crcSize + (key ? macSize : 0);
-}
 
 void seal(std::string& unsealed, const Key& key)
 {

@@ -13,7 +13,6 @@ namespace raft::wire {
 
 using Key = std::optional<QByteArray>; // none: on loopback
 
-std::size_t sealSize(const Key& key);
 void seal(std::string& unsealed, const Key& key);                              // appends the seal
 std::optional<Rejection> checkSeal(std::string_view datagram, const Key& key); // nothing: it is intact
 // The part that is sealed. Nothing when `datagram` does not end as one sealed with or without this key does.

@@ -14,7 +14,7 @@
 namespace raft::wire {
 
 using files::fromBase64;
-using files::isUtf8;
+using raft::isUtf8;
 
 inline void appendNumber(std::string& out, std::uint64_t number)
 {

@@ -27,6 +27,12 @@ _raftarium_cli()
         --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk) ;;
         *) current=${current:--} ;;
         esac ;;
+    'why '*)
+        options+=' --at --node --entry --json'
+        case $previous in
+        --at|--node|--entry) ;;
+        *) paths=default ;;
+        esac ;;
     'soak '*)
         options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
@@ -157,9 +163,9 @@ _raftarium_cli()
         options+=' --generate'
         case $previous in
         --generate) paths=dirnames ;;
-        *) words=(faults clients tuning rules values exit-status live lab soak search experiment tap exec etcd scenario grade trace help) ;;
+        *) words=(faults clients tuning rules values exit-status live lab why soak search experiment tap exec etcd scenario grade trace help) ;;
         esac ;;
-    ' ') options+=' --help --version etcd exec experiment grade help lab live scenario search soak tap trace' words=(--help --version etcd exec experiment grade help lab live scenario search soak tap trace) ;;
+    ' ') options+=' --help --version etcd exec experiment grade help lab live scenario search soak tap trace why' words=(--help --version etcd exec experiment grade help lab live scenario search soak tap trace why) ;;
     'scenario ') options+=' check export handout list run' words=(check export handout list run) ;;
     'trace ') options+=' check compare export import merge replay stats' words=(check compare export import merge replay stats) ;;
     esac

@@ -4,7 +4,7 @@ include(CMakeFindDependencyMacro)
 include(${CMAKE_CURRENT_LIST_DIR}/RaftariumConsensus.cmake)
 
 if(NOT Raftarium_FIND_COMPONENTS STREQUAL "consensus" AND EXISTS ${CMAKE_CURRENT_LIST_DIR}/RaftariumNode.cmake)
-  find_dependency(Qt6 6.4 COMPONENTS Core Network Sql)
+  find_dependency(Qt6 6.4 COMPONENTS Core Network)
   find_dependency(Threads)
   find_dependency(ZLIB)
   include(${CMAKE_CURRENT_LIST_DIR}/RaftariumNode.cmake)

@@ -7,6 +7,9 @@ set(package_directory ${CMAKE_INSTALL_LIBDIR}/cmake/Raftarium)
 function(export_libraries export)
   foreach(library ${ARGN})
     set_target_properties(raftcore_${library} PROPERTIES EXPORT_NAME ${library})
+    if(TARGET engine_${library})
+      install(TARGETS engine_${library} EXPORT ${export} ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}/raftarium)
+    endif()
     install(TARGETS raftcore_${library} EXPORT ${export}
       ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}/raftarium INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raftarium)
     install(DIRECTORY ${PROJECT_SOURCE_DIR}/raftcore/${library} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raftarium/raftcore
@@ -17,7 +20,7 @@ endfunction()
 
 export_libraries(RaftariumConsensus consensus)
 if(TARGET raftcore_node)
-  export_libraries(RaftariumNode files wire storage network trace node)
+  export_libraries(RaftariumNode platform text files wire storage network trace node)
   install(FILES packaging/LICENSE.rapidjson DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/libraftarium-dev)
 endif()
 

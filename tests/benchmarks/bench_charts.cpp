@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The cost of indexing a run, beside that of only reading it. The argument is a recording; without one, a run is made up.
+#include "raftcore/narration/labels.h"
 #include "raftcore/trace/file.h"
 #include "tests/support/synthetictrace.h"
-#include "ui/session/labels.h"
 
 #include <cstdio>
 #include <ctime>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // How much the safety monitor and the statistics cost an event. Usage: bench_monitor [nodes [events]]
 #include "raftcore/check/safetymonitor.h"
-#include "raftcore/check/statistics.h"
+#include "raftcore/index/indexer.h"
 #include "tests/support/synthetictrace.h"
 
 #include <chrono>
@@ -45,10 +45,10 @@ int main(int argc, char** argv)
               for (const raft::trace::Event& event : events)
                   monitor.observe(event, found);
           }));
-    raft::check::StatisticsGatherer gatherer(store->header());
+    raft::index::Indexer gatherer(store->header());
     print("statistics", events.size(), secondsOf([&] {
               for (const raft::trace::Event& event : events)
-                  gatherer.observe(event);
+                  gatherer.add(event);
           }));
     std::printf("chosen entries %llu, violations %zu\n",
                 static_cast<unsigned long long>(monitor.chosenIndex().value()), found.size());

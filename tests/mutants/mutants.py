@@ -231,7 +231,7 @@ class Workshop:
         """With the library's own flags, but for its precompiled header and the time spent on optimizing."""
         with open(os.path.join(self.build, "compile_commands.json"), encoding="utf-8") as file:
             commands = [each["command"] for each in json.load(file)]
-        command = next(each for each in commands if f" -o {folder}/CMakeFiles/" in each and "cmake_pch" not in each.split()[-1])
+        command = next(each for each in commands if f"/CMakeFiles/{folder.replace('/', '_')}.dir/" in each and "cmake_pch" not in each.split()[-1])
         return shlex.split(re.sub(r" -include \S+| -o .*", "", command)) + ["-Og", "-w"]
 
     def compile(self, folder, name, text):

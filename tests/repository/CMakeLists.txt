@@ -21,4 +21,4 @@ if(NOT RAFTARIUM_SANITIZE)
   set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} RUN_SERIAL ON TIMEOUT 2400)
 endif()
 repository_test(cli-links-no-widgets ${CMAKE_CURRENT_SOURCE_DIR}/linked_libraries.py
-  $<TARGET_FILE:raftarium-cli> Core Network Sql)
+  $<TARGET_FILE:raftarium-cli> Core Network)

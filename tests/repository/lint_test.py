@@ -23,7 +23,7 @@ class LintTest(unittest.TestCase):
             shutil.copy(TOP / name, self.top)
         for name in ("resources/page/.eslintrc.json", "resources/page/tsconfig.json"):
             self.write(name, (TOP / name).read_text())
-        unity = self.write("build/Unity/unity.cxx", f'#include "{self.top}/ui/new.cpp"\n')
+        unity = self.write("build/Unity/unity.cxx", "".join(f'#include "{self.top}/ui/{name}.cpp"\n' for name in ("new", "other")))
         self.write("build/compile_commands.json",
                    json.dumps([{"file": str(unity), "command": f"c++ -I{self.top} -std=c++20 -c {unity}"}]))
         self.write(".ci/unlinted.txt", "ui/old.h\n")
@@ -61,6 +61,12 @@ class LintTest(unittest.TestCase):
                 path = self.write(name, text)
                 self.expect(1, finding)
                 path.unlink()
+
+    def test_each_source_of_a_unit_is_checked_and_analyzed(self):
+        self.write("ui/new.cpp", UNTIDY)
+        self.write("ui/other.cpp", "int crash()\n{\n    int* nowhere = nullptr;\n    return *nowhere;\n}\n")
+        self.expect(1, "modernize-use-nullptr")
+        self.expect(1, "clang-analyzer-core.NullDereference")
 
     def test_a_changed_header_is_checked_again(self):
         self.write("ui/new.cpp", '#include "ui/new.h"\n')

@@ -11,26 +11,28 @@ import sys
 from pathlib import Path, PurePosixPath
 
 CORE = {"Core"}
-PLAIN = CORE | {"Network", "Sql"}  # what runs without a display
+PLAIN = CORE | {"Network"}  # what runs without a display
 WINDOW = PLAIN | {"Gui", "Widgets", "Svg"}
 
 # ui: what every view may use.
-SHARED = {"ui/session", "ui/theme", "ui/narration", "ui/actions", "ui/accessible"}
-WATCHED = {"raftcore/cluster", "raftcore/index", "raftcore/trace", "raftcore/consensus"}
+SHARED = {"ui/session", "ui/theme", "raftcore/narration", "ui/actions", "ui/accessible"}
+WATCHED = {"raftcore/cluster", "raftcore/index", "raftcore/trace", "raftcore/consensus", "raftcore/why"}
 
 # folder: (the folders it may include and link, the Qt modules it may use). "*" stands for one name.
 # Read from the top: a folder uses only what stands above it (app/support: what both programs share), so there is no
 # way round in a circle.
 RULES = {
     "raftcore/consensus": (set(), set()),
-    "raftcore/files": ({"raftcore/consensus"}, set()),  # every folder below may use it
+    "raftcore/platform": (set(), set()),  # every folder below may use these three
+    "raftcore/text": (set(), CORE),
+    "raftcore/files": ({"raftcore/consensus"}, set()),
     "raftcore/wire": ({"raftcore/consensus"}, PLAIN),
     "raftcore/storage": ({"raftcore/consensus"}, PLAIN),
     "raftcore/network": ({"raftcore/consensus", "raftcore/wire"}, PLAIN),
     "raftcore/trace": ({"raftcore/consensus"}, PLAIN),
     "raftcore/export": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace"}, PLAIN),
-    "raftcore/index": ({"raftcore/consensus", "raftcore/files", "raftcore/trace"}, set()),
-    "raftcore/check": ({"raftcore/consensus", "raftcore/trace", "raftcore/index"}, PLAIN),  # but see NOT_THE_MONITOR
+    "raftcore/index": ({"raftcore/consensus", "raftcore/trace"}, set()),
+    "raftcore/check": ({"raftcore/consensus", "raftcore/trace"}, set()),
     "raftcore/node": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
                        "raftcore/trace"}, PLAIN),
     "raftcore/cluster": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
@@ -43,26 +45,28 @@ RULES = {
                           "raftcore/cluster"}, PLAIN),
     "raftcore/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/scenario",
                        "raftcore/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
+    "raftcore/narration": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace", "raftcore/index"}, set()),
+    "raftcore/why": (WATCHED | {"raftcore/narration", "raftcore/network"}, set()),
     "ui/theme": ({"raftcore/consensus"}, WINDOW),
-    "ui/narration": ({"raftcore/consensus", "raftcore/trace"}, CORE),
     "ui/accessible": ({"ui/theme"}, WINDOW),
-    "ui/session": (WATCHED | {"ui/narration", "ui/theme", "raftcore/wire"}, WINDOW),  # counts bytes
-    "ui/actions": (WATCHED | {"ui/narration", "ui/theme", "ui/session"}, WINDOW),
+    "ui/session": (WATCHED | {"raftcore/narration", "ui/theme"}, WINDOW),
+    "ui/actions": (WATCHED | {"raftcore/narration", "ui/theme", "ui/session"}, WINDOW),
     "ui/charts": (WATCHED | SHARED, WINDOW | {"Charts"}),
     "ui/cluster": (WATCHED | SHARED | {"ui/rules"}, WINDOW),
     "ui/spacetime": (WATCHED | SHARED | {"ui/timeline", "ui/cluster"}, WINDOW),
     "ui/dialogs": (WATCHED | SHARED | {"ui/rules", "ui/scenarios", "ui/tuning"}, WINDOW),
     "ui/export": (WATCHED | SHARED | {"ui/cluster", "ui/dialogs"}, WINDOW),
     "ui/packets": (WATCHED | SHARED | {"raftcore/wire"}, WINDOW),  # reads datagrams
-    "ui/why": (WATCHED | SHARED | {"raftcore/network"}, WINDOW),  # reads link conditions
     "ui/alight": (WATCHED | SHARED, WINDOW),
     "ui/machines": (WATCHED | SHARED, WINDOW),
     "ui/*": (WATCHED | SHARED, WINDOW),
     "app/window": ({"raftcore/*", "ui/*", "app/support", "app/page"}, WINDOW),
-    "app/cli": ({"raftcore/*", "ui/narration", "app/support", "app/page"}, PLAIN),
-    "app/*": ({"raftcore/*", "ui/narration", "app/support"}, PLAIN),  # app/page and app/support, for both programs
+    "app/cli": ({"raftcore/*", "app/support", "app/page"}, PLAIN),
+    "app/*": ({"raftcore/*", "app/support"}, PLAIN),  # app/page and app/support, for both programs
 }
-RULES = {folder: (uses | {"raftcore/files"} if modules else uses, modules) for folder, (uses, modules) in RULES.items()}
+BASE = ["raftcore/consensus", "raftcore/platform", "raftcore/text", "raftcore/files"]
+RULES = {folder: (uses | set(BASE[1:BASE.index(folder) if folder in BASE else None]), modules)
+         for folder, (uses, modules) in RULES.items()}
 PARTS = ("raftcore", "ui", "app")
 
 # The safety monitor judges the nodes by what they say; it must not borrow their reasoning.
@@ -71,12 +75,18 @@ CHECK_MAY_READ = {"types.h", "names.h", "packetid.h", "result.h", "fields.h", "e
 # The values that the trace is made of reach it by way of raftcore/trace; the machine must not, by any way.
 CHECK_MAY_REACH = CHECK_MAY_READ | {"sealed.h", "tuning.h", "rulebook.h"}
 # Nor may it share a mistake with the views, so the index and the fold must not reach it either.
-DERIVED_STATE = re.compile(r"raftcore/index/|raftcore/trace/(clusterstate|fold\w*|history|leadership)\.h")
-NOT_THE_MONITOR = {"raftcore/check/statistics.h", "raftcore/check/durations.h"}  # these only forward to the index
+DERIVED_STATE = re.compile(r"raftcore/trace/(clusterstate|fold\w*|history|leadership)\.h")
 
 # A machine without threads, clocks, files or randomness of its own.
 NOT_IN_CONSENSUS = {"condition_variable", "filesystem", "fstream", "future", "iostream", "mutex", "random",
                     "semaphore", "shared_mutex", "stop_token", "thread"}
+
+# The engine is every source that a CMakeLists.txt lists under ENGINE, and all that these include. It may use the
+# standard library but for these headers, RapidJSON, and the two headers behind which a platform hides.
+NOT_IN_ENGINE = NOT_IN_CONSENSUS | {"barrier", "csignal", "ctime", "latch", "locale"}
+ENGINE_PLATFORM = {"raftcore/platform/mutex.h", "raftcore/platform/spill.h"}
+ENGINE_SOURCES = re.compile(r"\bENGINE\s([^)]*?)\b(?:SOURCES|LINK)\b|\bENGINE\s([^)]*)\)")
+SYSTEM_HEADER = re.compile(r"(sys|linux|mach-o|netinet|arpa)/|(unistd|fcntl|poll|signal|pthread|dirent|dlfcn|spawn|termios)\.h")
 
 TOP_LEVEL = {"app", "raftcore", "ui", "resources", "tests", "translations", "CMakeLists.txt", "README.md", "LICENSE",
              "run", "test", "docs", "CMakePresets.json"}
@@ -87,7 +97,6 @@ INCLUDE = re.compile(r'^\s*#\s*include\s*(?:<([^>]+)>|"([^"]+)")')
 TARGET = re.compile(r"\b(raftcore|ui|app)_([a-z]+)\b")
 NESTED_TARGETS = {"raftcore_observe": "raftcore/trace", "raftcore_import": "raftcore/trace"}
 QT_TARGET = re.compile(r"\bQt6::(\w+)")
-
 
 def files_of(root):
     """Every file that git tracks or would track; without git, every file outside hidden and build folders."""
@@ -103,16 +112,13 @@ def files_of(root):
         names = [name for name in names if not ignored.search(name)]
     return [PurePosixPath(name) for name in sorted(set(names)) if name and (root / name).is_file()]
 
-
 def folder_of(path):
     """The folder a rule speaks of: its first two parts. None for what lies elsewhere."""
     parts = PurePosixPath(path).parts
     return "/".join(parts[:2]) if len(parts) > 2 and parts[0] in PARTS else None
 
-
 def matches(folder, patterns):
     return folder in patterns or folder.split("/")[0] + "/*" in patterns
-
 
 class Checker:
     def __init__(self, root, qt_includes):
@@ -135,11 +141,31 @@ class Checker:
         for path in files:
             self.check_file(path)
         self.check_reach([path for path in files if folder_of(path) == "raftcore/check"])
+        self.check_engine([path for path in files if path.name == "CMakeLists.txt" and folder_of(path)])
         return len(files)
+
+    def check_engine(self, lists):
+        waiting = [path.parent / name for path in lists
+                   for found in ENGINE_SOURCES.finditer(re.sub("#.*", "", (self.root / path).read_text(encoding="utf-8")))
+                   for name in (found[1] or found[2]).split()]
+        seen = set(waiting)
+        while waiting:
+            path = waiting.pop()
+            for number, line in enumerate((self.root / path).read_text(encoding="utf-8").split("\n"), 1):
+                found = INCLUDE.match(line)
+                if not found or found[2] in ENGINE_PLATFORM:
+                    continue
+                header = found[1] or found[2]
+                is_foreign = found[1] and (header in NOT_IN_ENGINE or not re.match(r"[a-z_]+$|rapidjson/", header))
+                if is_foreign or folder_of(header) == "raftcore/platform":
+                    self.offend(path, number, f"{header}: the engine has no Qt, threads or system calls")
+                elif found[2] and PurePosixPath(header) not in seen and (self.root / header).is_file():
+                    seen.add(PurePosixPath(header))
+                    waiting.append(PurePosixPath(header))
 
     def check_reach(self, files):
         """The monitor sees none of the machine, the index or the fold, through no other header either."""
-        waiting = [path for path in files if path.suffix in (".h", ".cpp") and str(path) not in NOT_THE_MONITOR]
+        waiting = [path for path in files if path.suffix in (".h", ".cpp")]
         seen = set(waiting)
         while waiting:
             path = waiting.pop()
@@ -167,6 +193,8 @@ class Checker:
         for number, line in enumerate(lines, 1):
             if FORBIDDEN_WORDS.search(line):
                 self.offend(path, number, "names a place outside of the repository")
+            if top == "docs" and "](../" in line:
+                self.offend(path, number, "links out of docs, which is installed without the rest")
         is_code = path.suffix in (".h", ".cpp")
         is_cmake = path.name == "CMakeLists.txt"
         if is_code or is_cmake or path.suffix in (".py", ".sh", ".cmake") or text.startswith("#!"):
@@ -227,6 +255,8 @@ class Checker:
             elif folder == "raftcore/consensus" and (header in NOT_IN_CONSENSUS or not re.match(r"[a-z_]+$", header)):
                 self.offend(path, number, f"<{header}>: the consensus machine is pure standard C++, without threads, "
                                           "clocks, files or randomness")
+            elif folder != "raftcore/platform" and SYSTEM_HEADER.match(header):
+                self.offend(path, number, f"<{header}>: system calls belong in raftcore/platform")
             return
         if target != folder and not matches(target, allowed):
             self.offend(path, number, f"{folder} may not include {target}")
@@ -248,7 +278,6 @@ class Checker:
                 if rule and target != folder and not matches(target, rule[0]):
                     self.offend(path, number, f"{folder} may not link {target}")
 
-
 def main(arguments):
     if not arguments:
         print(__doc__.strip())
@@ -259,7 +288,6 @@ def main(arguments):
         print(offence)
     print(f"{count} files and {checker.includes} includes checked: {len(checker.offences)} offences")
     return 1 if checker.offences else 0
-
 
 if __name__ == "__main__":
     sys.exit(main(sys.argv[1:]))

@@ -20,15 +20,20 @@ CLEAN = {
     "CMakeLists.txt": CMAKE_SPDX,
     "raftcore/consensus/log.h": SPDX + "#include <vector>\n#include <unordered_map>\n",
     "raftcore/consensus/raft.cpp": SPDX + '#include "raftcore/consensus/log.h"\n',
-    "raftcore/wire/codec.h": SPDX + "#include <QString>\n#include <rapidjson/reader.h>\n#include <sys/socket.h>\n"
+    "raftcore/wire/codec.h": SPDX + "#include <QString>\n#include <rapidjson/reader.h>\n"
                                     '#include "raftcore/consensus/log.h"\n',
     "raftcore/consensus/entry.h": SPDX,
+    "raftcore/platform/mutex.h": SPDX + "#include <mutex>\n#include <sys/socket.h>\n",
+    "raftcore/cluster/CMakeLists.txt": CMAKE_SPDX + "raftarium_library(raftcore_cluster\n  ENGINE lab.cpp\n  SOURCES live.cpp)\n",
+    "raftcore/cluster/lab.cpp": SPDX + '#include "raftcore/cluster/lab.h"\n#include "raftcore/platform/mutex.h"\n',
+    "raftcore/cluster/lab.h": SPDX + "#include <vector>\n#include <rapidjson/reader.h>\n",
+    "raftcore/cluster/live.cpp": SPDX + '#include <QUdpSocket>\n#include <thread>\n#include "raftcore/platform/process.h"\n',
     "raftcore/trace/trace.h": SPDX + '#include "raftcore/consensus/entry.h"\n',
     "raftcore/check/monitor.h": SPDX + '#include "raftcore/consensus/entry.h"\n#include "raftcore/trace/trace.h"\n',
     "raftcore/node/CMakeLists.txt": CMAKE_SPDX + "raftarium_library(raftcore_node LINK raftcore_wire Qt6::Core)\n",
     "ui/charts/charts.h": SPDX + '#include <QChart>\n#include <QtCharts/QChart>\n#include "ui/theme/theme.h"\n',
     "ui/logs/logs.cpp": SPDX + '#include <QWidget>\n#include "ui/session/session.h"\n#include "logs.moc"\n',
-    "app/cli/main.cpp": SPDX + '#include "ui/narration/narration.h"\n#include "raftcore/check/monitor.h"\n',
+    "app/cli/main.cpp": SPDX + '#include "raftcore/narration/narration.h"\n#include "raftcore/check/monitor.h"\n',
     "app/window/main.cpp": SPDX + '#include "ui/charts/charts.h"\n#include "app/support/options.h"\n',
     "tests/ui/charts/charts_test.cpp": SPDX + "#include <QChart>\n",
     "docs/network.md": "The folder raftcore/net" + "work/ carries packets.\n",
@@ -89,7 +94,7 @@ class RepositoryRulesTest(unittest.TestCase):
                                ("raftcore/storage", "raftcore/wire"), ("raftcore/network", "raftcore/node"),
                                ("raftcore/trace", "raftcore/cluster"), ("raftcore/check", "raftcore/node"),
                                ("raftcore/node", "raftcore/index"), ("raftcore/cluster", "raftcore/check"),
-                               ("raftcore/cluster", "ui/session"), ("ui/narration", "raftcore/cluster"),
+                               ("raftcore/cluster", "ui/session"), ("raftcore/narration", "raftcore/cluster"),
                                ("ui/logs", "raftcore/node"), ("ui/logs", "ui/charts"), ("ui/logs", "app/window"),
                                ("ui/theme", "ui/session"), ("ui/session", "ui/actions"),
                                ("app/cli", "ui/session"), ("app/cli", "app/window"),
@@ -105,8 +110,8 @@ class RepositoryRulesTest(unittest.TestCase):
         self.assert_reported("raftcore/trace/trace.h", text, 2, "see nothing of the machine")
 
     def test_the_monitor_sees_neither_the_index_nor_the_fold(self):
-        for path, header in (("raftcore/check/other.h", "raftcore/index/runindex.h"),
-                             ("raftcore/check/other.h", "raftcore/trace/history.h"),
+        self.assert_include_reported("raftcore/check", '"raftcore/index/runindex.h"', "may not include raftcore/index")
+        for path, header in (("raftcore/check/other.h", "raftcore/trace/history.h"),
                              ("raftcore/trace/trace.h", "raftcore/trace/clusterstate.h")):
             self.assert_reported(path, SPDX + f'#include "{header}"\n', 2, "must derive its own state")
 
@@ -115,7 +120,7 @@ class RepositoryRulesTest(unittest.TestCase):
                                        ("raftcore/consensus", "<qglobal.h>", "may not use Qt Core"),
                                        ("raftcore/consensus", "<QtCore>", "may not use Qt Core"),
                                        ("raftcore/trace", "<QColor>", "may not use Qt Gui"),
-                                       ("ui/narration", "<QUdpSocket>", "may not use Qt Network"),
+                                       ("raftcore/narration", "<QUdpSocket>", "may not use Qt Network"),
                                        ("ui/logs", "<QtCharts/QChart>", "may not use Qt Charts"),
                                        ("app/window", "<QChart>", "may not use Qt Charts"),
                                        ("app/cli", "<QWidget>", "may not use Qt Widgets"),
@@ -126,6 +131,16 @@ class RepositoryRulesTest(unittest.TestCase):
     def test_the_consensus_machine_is_pure(self):
         for header in ("<thread>", "<random>", "<fstream>", "<unistd.h>", "<sys/socket.h>", "<rapidjson/reader.h>"):
             self.assert_include_reported("raftcore/consensus", header, "pure standard C++")
+
+    def test_the_engine_has_no_qt_threads_or_system_calls(self):
+        for name in ("raftcore/cluster/lab.cpp", "raftcore/cluster/lab.h"):
+            for header in ("<QString>", "<thread>", "<mutex>", "<filesystem>", "<zlib.h>", '"raftcore/platform/process.h"'):
+                self.assert_reported(name, f"{SPDX}#include {header}\n", 2, "the engine has no Qt")
+
+    def test_system_calls_stay_in_the_platform_folder(self):
+        for folder in ("raftcore/storage", "ui/logs", "app/cli"):
+            for header in ("<unistd.h>", "<sys/prctl.h>", "<fcntl.h>"):
+                self.assert_include_reported(folder, header, "belong in raftcore/platform")
 
     def test_includes_are_paths_from_the_top(self):
         self.assert_include_reported("ui/logs", '"geometry.h"', "path from the top")
@@ -158,6 +173,9 @@ class RepositoryRulesTest(unittest.TestCase):
     def test_no_file_names_a_place_outside(self):
         self.assert_reported("docs/x.md", "see\n/wo" + "rk/main\n", 2, "outside")
         self.assert_reported("docs/x.md", "see\n\n../sha" + "red/design.md\n", 3, "outside")
+
+    def test_the_docs_link_only_to_what_is_installed_with_them(self):
+        self.assert_reported("docs/x.md", "[a](other.md)\n[b](../LICENSE)\n", 2, "links out of docs")
 
     def test_a_new_folder_needs_a_rule(self):
         self.assert_reported("raftcore/novelty/x.h", SPDX, 1, "has no rule yet")

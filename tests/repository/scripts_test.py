@@ -95,6 +95,35 @@ class ScriptsTest(unittest.TestCase):
         self.assertEqual(done.returncode, 0)
         self.assertIn("cmake ninja-build zlib1g-dev", done.stderr)
 
+    def test_an_optional_package_is_installed_where_apt_knows_it(self):
+        (self.top / "resources/debian-packages.txt").write_text("cmake\nplugins?\n")
+        self.installed("cmake")
+        self.play("id", "echo 0")
+        self.play("apt-cache", "exit 100")
+        self.assertEqual((self.install().returncode, self.calls()), (0, ""))
+        self.installed()
+        self.play("apt-cache", f'[ -e {self.top}/calls ] && echo "Package: $2"')  # only after an update
+        self.assertEqual(self.install().returncode, 0)
+        self.assertTrue(self.calls().endswith("--no-install-recommends cmake plugins\n"), self.calls())
+
+    def test_macos_gets_the_homebrew_command_and_then_the_window(self):
+        shutil.copy(TOP / "run", self.top / "run")
+        (self.top / "build/bin").mkdir(parents=True)
+        self.play("../build/bin/raftarium", 'echo window "$@"')
+        self.play("uname", "echo Darwin")
+        self.play("readlink-without-f", "exit 1")
+        (self.bin / "readlink-without-f").replace(self.bin / "readlink")
+        self.play("sysctl", '[ "$2" = hw.ncpu ] && echo 8 || echo 8589934592')
+        (self.bin / "awk").symlink_to(shutil.which("awk"))
+        for status, answer in ((1, ""), (0, "window --or-terminal\n")):
+            done = subprocess.run([str(self.bin / "bash"), "./run"], cwd=self.top, env={"PATH": str(self.bin)}, text=True,
+                                  capture_output=True, check=False)
+            self.assertEqual((done.returncode, done.stdout), (status, answer), done.stderr)
+            self.assertIn("\n    brew install cmake ninja", done.stderr)
+            self.play("cmake", f'echo "cmake $*" >> {self.top}/calls')
+        self.assertIn("--parallel 4 ", self.calls())
+        self.assertNotIn("apt-get", self.calls())
+
     def test_help_installs_and_builds_nothing(self):
         for script in ("run", "test"):
             for option in ("--help", "-h"):

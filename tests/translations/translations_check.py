@@ -15,7 +15,7 @@ import xml.etree.ElementTree as xml
 PLACEHOLDER = re.compile(r"%L?(\d{1,2}|n)")
 MNEMONIC = re.compile(r"&(?!&)\w")
 LITERALS = r'((?:"(?:[^"\\\n]|\\.)*"\s*)+)'
-CALL = re.compile(r'(?:\btr\(|(?:\btranslate|QT_TRANSLATE_NOOP)\(\s*"[^"]*",)\s*' + LITERALS)
+CALL = re.compile(r'(?:\btr\(|(?:\btranslate|_TRANSLATE_NOOP)\(\s*"[^"]*",)\s*' + LITERALS)
 
 
 def placeholders(text):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_accessible
+raftarium_library(ui_accessible COLD
   SOURCES
     items.cpp
     items.h

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_actions
+raftarium_library(ui_actions COLD
   SOURCES
     actionbutton.cpp
     actionmenus.cpp

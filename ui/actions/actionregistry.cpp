@@ -232,15 +232,6 @@ std::optional<ShortcutConflict> ActionRegistry::resetShortcuts(const QString& id
     return setShortcuts(id, known->shortcuts);
 }
 
-void ActionRegistry::resetAllShortcuts()
-{
-    for (const auto& item : m_items) {
-        item->action->setShortcuts(item->spec.shortcuts);
-        updateTexts(*item);
-    }
-    Q_EMIT changed();
-}
-
 bool ActionRegistry::isCustomized(const QString& id) const
 {
     const Item* item = find(id);

@@ -91,7 +91,6 @@ public:
     std::optional<ShortcutConflict> setShortcuts(const QString& id, const QList<QKeySequence>& shortcuts);
     /// Back to the default; where the default now belongs to another action, nothing changes and the conflict is told.
     std::optional<ShortcutConflict> resetShortcuts(const QString& id);
-    void resetAllShortcuts();
     [[nodiscard]] bool isCustomized(const QString& id) const;
     /// Only what the person changed is written.
     void saveShortcuts(QSettings& settings) const;

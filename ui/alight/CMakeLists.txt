@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_alight
+raftarium_library(ui_alight COLD
   SOURCES
     page.cpp
     page.h
@@ -8,4 +8,4 @@ raftarium_library(ui_alight
     pageview.cpp
     pageview.h
     pagepainting.cpp
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/alight/page.h"
 
-#include "ui/narration/citationtext.h"
+#include "raftcore/narration/citationtext.h"
 
 #include <QCoreApplication>
 

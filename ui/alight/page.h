@@ -2,8 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/rulebook.h"
-#include "ui/narration/citation.h"
-#include "ui/narration/pageline.h"
+#include "raftcore/narration/citation.h"
+#include "raftcore/narration/pageline.h"
 
 #include <QString>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // How the page is laid out and drawn.
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 #include "ui/alight/pageview.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

@@ -4,9 +4,9 @@
 #include <QAbstractScrollArea> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QHash>
 
+#include "raftcore/narration/narrator.h"
 #include "ui/accessible/items.h"
 #include "ui/alight/uses.h"
-#include "ui/narration/narrator.h"
 
 namespace ui {
 

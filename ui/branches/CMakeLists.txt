@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_branches
+raftarium_library(ui_branches COLD
   SOURCES
     branchgeometry.cpp
     branchgeometry.h
@@ -14,4 +14,4 @@ raftarium_library(ui_branches
     parting.h
     statedifference.cpp
     statedifference.h
-  LINK ui_accessible ui_session ui_theme ui_narration Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration Qt6::Widgets)

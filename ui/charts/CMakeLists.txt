@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_charts
+raftarium_library(ui_charts COLD
   SOURCES
     chartcanvas.cpp
     chartcanvas.h
@@ -26,4 +26,4 @@ raftarium_library(ui_charts
     nodesplot.cpp
     plots.h
     trafficplot.cpp
-  LINK ui_session ui_theme ui_narration Qt6::Widgets Qt6::Charts)
+  LINK ui_session ui_theme raftcore_narration Qt6::Widgets Qt6::Charts)

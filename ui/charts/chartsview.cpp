@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "ui/charts/chartsview.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartchooser.h"
 #include "ui/charts/chartpane.h"
 #include "ui/charts/plots.h"
-#include "ui/narration/text.h"
 #include "ui/session/runextent.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "ui/charts/plots.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartlegend.h"
 #include "ui/charts/chartpane.h"
-#include "ui/narration/text.h"
 
 #include <algorithm>
 #include <climits>

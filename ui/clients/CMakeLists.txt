@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_clients
+raftarium_library(ui_clients COLD
   SOURCES
     clientspanel.cpp
     clientspanel.h
@@ -11,4 +11,4 @@ raftarium_library(ui_clients
     requestsmodel.h
     requestwatch.cpp
     requestwatch.h
-  LINK ui_accessible ui_session ui_theme ui_narration Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration Qt6::Widgets)

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "ui/clients/clientspanel.h"
 
+#include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/clients/historyview.h"
-#include "ui/narration/citationtext.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/kind.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/clients/historyview.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/clients/requestsmodel.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

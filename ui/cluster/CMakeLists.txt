@@ -40,4 +40,4 @@ raftarium_library(ui_cluster
     walls.cpp
     walls.h
     wordpainting.cpp
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions ui_rules Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions ui_rules Qt6::Widgets)

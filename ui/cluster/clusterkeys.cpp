@@ -2,8 +2,8 @@
 // What a person does to the picture with menus and with the keyboard.
 #include "ui/cluster/clusterview.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/plaintext.h"
 
@@ -86,7 +86,7 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
         subject = NodeRef{entry->node};
     if (const auto* node = std::get_if<NodeRef>(&subject)) {
         m_session.select(subject);
-        const ActionTarget target{text::of(node->node), text::of(node->node)};
+        const ActionTarget target{QString(text::of(node->node)), text::of(node->node)};
         QMenu* menu = m_actions.createContextMenu(nodeMenu(), target, this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->popup(global);

@@ -2,9 +2,9 @@
 // What a person does to the picture with the mouse.
 #include "ui/cluster/clusterview.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/lineparting.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 
 #include <QMouseEvent>
@@ -156,7 +156,7 @@ void ClusterView::finishCrown(QPointF point)
         Q_EMIT m_session.commandRefused(tr("%1 is the leader of an old term. Drag the crown of %2, the leader of term %3.")
                                             .arg(text::of(m_gestureNode), text::of(leader->id), text::of(leader->currentTerm)));
     else
-        m_actions.trigger(QStringLiteral("node.transfer"), text::of(target->node)); // or it says why not
+        m_actions.trigger(QStringLiteral("node.transfer"), QString(text::of(target->node))); // or it says why not
 }
 
 void ClusterView::mouseDoubleClickEvent(QMouseEvent* event)

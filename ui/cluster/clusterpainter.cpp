@@ -2,9 +2,9 @@
 #include "ui/cluster/clusterpainter.h"
 
 #include "raftcore/consensus/rulebook.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
 #include <QPainter>

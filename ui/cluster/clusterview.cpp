@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/clusterview.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/motion.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"

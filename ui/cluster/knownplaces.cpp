@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/knownplaces.h"
 
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -27,7 +27,7 @@ QJsonArray written(const KnownPlaces::Nodes& nodes)
 {
     QJsonArray names;
     for (const NodeId& node : nodes)
-        names.append(text::of(node));
+        names.append(QString(text::of(node)));
     return names;
 }
 

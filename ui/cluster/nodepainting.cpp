@@ -2,9 +2,9 @@
 // A node of the picture: its body, its timer, its votes and its crown.
 #include "ui/cluster/clusterpainter.h"
 
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/cluster/placement.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 
 #include <QCoreApplication>
 #include <QPainter>

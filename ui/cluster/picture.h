@@ -3,8 +3,8 @@
 
 #include "raftcore/consensus/packetid.h"
 #include "raftcore/trace/clusterstate.h"
+#include "raftcore/why/selection.h"
 #include "ui/cluster/layout.h"
-#include "ui/session/selection.h"
 
 #include <QPointF>
 #include <QPolygonF>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The packets and flows of the picture, and the words beside them.
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/cluster/clusterpainter.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 
 #include <QCoreApplication>
 #include <QPainter>

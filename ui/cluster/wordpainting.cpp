@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // What is told beside a node: its name, its role and its log.
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/cluster/clusterpainter.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -125,7 +125,7 @@ void ClusterPainter::drawCell(QPainter& painter, const Cell& cell) const
 void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
 {
     using raft::EntryType;
-    const auto words = [&cell] {
+    const auto words = [&cell]() -> QString {
         switch (cell.entry->type) {
         case EntryType::Command: return text::plain(cell.entry->data, 16);
         case EntryType::NoOp: return QCoreApplication::translate("ui::ClusterPainter", "no-op");

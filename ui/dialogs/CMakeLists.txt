@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_dialogs
+raftarium_library(ui_dialogs COLD
   SOURCES
     aboutdialog.cpp
     aboutdialog.h
@@ -26,4 +26,4 @@ raftarium_library(ui_dialogs
     streamdialog.h
     whatifdialog.cpp
     whatifdialog.h
-  LINK ui_session ui_theme ui_narration ui_actions ui_rules ui_scenarios ui_tuning Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_narration ui_actions ui_rules ui_scenarios ui_tuning Qt6::Widgets)

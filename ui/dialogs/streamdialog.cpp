@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/dialogs/streamdialog.h"
 
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 #include "ui/theme/thememanager.h"
 
 #include <QComboBox>
@@ -25,7 +25,7 @@ StreamDialog::StreamDialog(const raft::trace::ClusterState& state, ThemeManager&
     m_rate->setValue(10);
     m_node->addItem(QString(), QString());
     for (const raft::trace::NodeState& node : state.nodes)
-        m_node->addItem(text::of(node.id), text::of(node.id));
+        m_node->addItem(text::of(node.id), QString(text::of(node.id)));
     auto* form = new QFormLayout;
     form->addRow(say(new QLabel(this), [] { return tr("Requests"); }), m_rate);
     form->addRow(say(new QLabel(this), [] { return tr("Send to"); }), m_node);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "ui/dialogs/whatifdialog.h"
 
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
-#include "ui/narration/timing.h"
+#include "raftcore/narration/timing.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

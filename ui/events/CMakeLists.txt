@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_events
+raftarium_library(ui_events COLD
   SOURCES
     eventrows.cpp
     eventrows.h
@@ -9,4 +9,4 @@ raftarium_library(ui_events
     eventsview.h
     headline.cpp
     headline.h
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)

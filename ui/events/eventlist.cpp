@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/events/eventlist.h"
 
-#include "ui/narration/citationtext.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
@@ -138,7 +138,7 @@ const EventList::Told& EventList::told(std::uint64_t n) const
     const Theme& theme = m_themes.theme();
     Story story = m_index.narrator().tell(event);
     if (repeats > 0)
-        story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{repeats + 1}), story.sentence);
+        story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{repeats + 1}), story.sentence).toStdString();
     const double room = viewport()->width() - theme.scaled(10) - columnsFor(story.subject).sentence;
     QString source;
     if (const auto& files = m_session.header().sources; event.source.line != 0 && event.source.file < files.size()) {

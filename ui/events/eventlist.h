@@ -5,9 +5,9 @@
 #include <QHash>
 #include <QTimer>
 
+#include "raftcore/why/selection.h"
 #include "ui/accessible/items.h"
 #include "ui/events/eventrows.h"
-#include "ui/session/selection.h"
 #include "ui/theme/focusframe.h"
 
 #include <vector>

@@ -133,8 +133,8 @@ void EventRows::search()
         for (std::uint64_t n = m_passing.after(m_searched);
              n != 0 && n <= to && !stop.stop_requested() && event(n, each); n = m_passing.after(n)) {
             const Story story = teller.tell(each);
-            if (story.sentence.contains(m_filter.text, Qt::CaseInsensitive)
-                || story.subject.contains(m_filter.text, Qt::CaseInsensitive))
+            if (QString(story.sentence).contains(m_filter.text, Qt::CaseInsensitive)
+                || QString(story.subject).contains(m_filter.text, Qt::CaseInsensitive))
                 found->push_back(static_cast<std::uint32_t>(n));
         }
         m_finishedAt = to;

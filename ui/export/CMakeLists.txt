@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_export
+raftarium_library(ui_export COLD
   SOURCES
     film.cpp
     film.h
@@ -22,5 +22,5 @@ raftarium_library(ui_export
     transcript.h
     transcriptdialog.cpp
     transcriptdialog.h
-  LINK raftcore_trace ui_cluster ui_narration ui_theme ui_dialogs Qt6::Widgets
+  LINK raftcore_trace ui_cluster raftcore_narration ui_theme ui_dialogs Qt6::Widgets
   PRIVATE_LINK Qt6::Svg GIF::GIF)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/film.h"
 
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 
 #include <QPainter>
 

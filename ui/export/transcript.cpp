@@ -2,9 +2,9 @@
 #include "ui/export/transcript.h"
 
 #include "raftcore/files/terminaltext.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/streamnarrator.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/streamnarrator.h"
+#include "raftcore/narration/text.h"
 
 #include <QIODevice>
 #include <QLocale>
@@ -60,7 +60,7 @@ QString lineOf(const Event& event, const Story& story, bool markdown)
         return QStringLiteral("| %1 | %2 | %3 | %4 |\n")
             .arg(timeOf(event.t), escaped(story.subject), escaped(story.sentence), escaped(story.section));
     }
-    QString line = timeOf(event.t).rightJustified(timeWidth) + QLatin1String("  ") + story.subject.leftJustified(subjectWidth)
+    QString line = timeOf(event.t).rightJustified(timeWidth) + QLatin1String("  ") + QString(story.subject).leftJustified(subjectWidth)
                    + QLatin1Char(' ') + QString(story.sentence).replace(QLatin1Char('\n'), QLatin1Char(' '));
     if (!story.section.isEmpty())
         line += QLatin1String("  [") + story.section + QLatin1Char(']');

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_faults
+raftarium_library(ui_faults COLD
   SOURCES
     failures.cpp
     failures.h
@@ -16,4 +16,4 @@ raftarium_library(ui_faults
     presets.cpp
     presets.h
     tr.h
-  LINK ui_session ui_theme ui_narration ui_actions ui_accessible Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_narration ui_actions ui_accessible Qt6::Widgets)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/failures.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/faults/tr.h"
-#include "ui/narration/text.h"
 
 namespace ui::faults {
 

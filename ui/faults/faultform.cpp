@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/faultform.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/actions/obstacles.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

@@ -2,8 +2,8 @@
 #include "ui/faults/faultkinds.h"
 
 #include "raftcore/cluster/commands/verbs.h"
+#include "raftcore/narration/narrator.h"
 #include "ui/faults/tr.h"
-#include "ui/narration/narrator.h"
 
 #include <QHash>
 
@@ -85,7 +85,9 @@ raft::trace::Fault faultFrom(const Verb& verb, const std::vector<Answer>& answer
     return faultBegunBy(made).value_or(raft::trace::Fault());
 }
 
-std::vector<FaultKind> kindsIn(std::optional<Verb::Group> group)
+} // namespace
+
+std::vector<FaultKind> allFaultKinds()
 {
     std::vector<FaultKind> kinds;
     for (const Verb& verb : raft::cluster::verbsAndVariants()) {
@@ -95,25 +97,13 @@ std::vector<FaultKind> kindsIn(std::optional<Verb::Group> group)
                 fields.push_back(fieldFor(parameter));
         }
         const auto begun = faultBegunBy(verb.blank());
-        if (begun && !fields.empty() && group.value_or(verb.group) == verb.group)
+        if (begun && !fields.empty())
             kinds.push_back(
                 {QString::fromUtf8(raft::cluster::findVerb(verb.name) ? whatOf(*begun) : verb.name),
                  verb.title(), verb.help(), fields,
                  [&verb](const std::vector<Answer>& answers) { return faultFrom(verb, answers); }});
     }
     return kinds;
-}
-
-} // namespace
-
-std::vector<FaultKind> linkFaultKinds()
-{
-    return kindsIn(Verb::Group::Links);
-}
-
-std::vector<FaultKind> allFaultKinds()
-{
-    return kindsIn(std::nullopt);
 }
 
 } // namespace ui::faults

@@ -46,7 +46,6 @@ struct FaultKind {
 };
 
 // In the language of the moment.
-std::vector<FaultKind> linkFaultKinds();
-std::vector<FaultKind> allFaultKinds(); // also outages, and faults of processes, clocks and disks
+std::vector<FaultKind> allFaultKinds();
 
 } // namespace ui::faults

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/faultspanel.h"
 
+#include "raftcore/narration/commandtext.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/obstacles.h"
 #include "ui/faults/faultform.h"
 #include "ui/faults/hints.h"
 #include "ui/faults/linkmatrix.h"
-#include "ui/narration/commandtext.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/hints.h"
 
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
 

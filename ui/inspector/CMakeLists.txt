@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_inspector
+raftarium_library(ui_inspector COLD
   SOURCES
     facts.cpp
     facts.h
@@ -7,4 +7,4 @@ raftarium_library(ui_inspector
     faulttally.h
     inspectorview.cpp
     inspectorview.h
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)

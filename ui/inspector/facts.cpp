@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/facts.h"
 
+#include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/diagnosis.h"
+#include "raftcore/narration/labels.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/trace/file.h"
 #include "ui/inspector/faulttally.h"
-#include "ui/narration/citationtext.h"
-#include "ui/narration/diagnosis.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
-#include "ui/session/labels.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -164,7 +164,7 @@ Section stateMachineOf(const NodeState& node)
         for (const auto& [key, value] : *node.keyValues) {
             if (shown++ == most)
                 break;
-            section.facts.push_back({text::data(key, 24).mid(1).chopped(1), text::data(value, 40)});
+            section.facts.push_back({QString(text::data(key, 24)).mid(1).chopped(1), text::data(value, 40)});
         }
         if (node.keyValues->size() > most)
             section.facts.push_back({Tr::tr("more keys"), text::of(static_cast<std::uint64_t>(node.keyValues->size() - most))});

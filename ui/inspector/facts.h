@@ -4,7 +4,7 @@
 #include "raftcore/index/runindex.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/store.h"
-#include "ui/session/selection.h"
+#include "raftcore/why/selection.h"
 
 #include <QString>
 

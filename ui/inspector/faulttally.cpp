@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/faulttally.h"
 
-#include "ui/session/blame.h"
+#include "raftcore/why/blame.h"
 
 #include <algorithm>
 

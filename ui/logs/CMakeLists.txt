@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_logs
+raftarium_library(ui_logs COLD
   SOURCES
     cellsprites.cpp
     cellsprites.h
@@ -14,4 +14,4 @@ raftarium_library(ui_logs
     minimap.h
     minimapview.cpp
     minimapview.h
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/trace/clusterstate.h"
-#include "ui/session/selection.h"
+#include "raftcore/why/selection.h"
 
 #include <QRectF>
 #include <QSizeF>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/logspainter.h"
 
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 #include "ui/theme/icons.h"
 
 #include <QCoreApplication>

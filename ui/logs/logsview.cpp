@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/logsview.h"
 
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/logs/logspainter.h"
 #include "ui/logs/minimapview.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/session/standing.h"
 #include "ui/theme/thememanager.h"

@@ -2,8 +2,8 @@
 #include "ui/logs/minimapview.h"
 
 #include "raftcore/index/runindex.h"
+#include "raftcore/narration/text.h"
 #include "ui/logs/logsgeometry.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

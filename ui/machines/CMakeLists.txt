@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_machines
+raftarium_library(ui_machines COLD
   SOURCES
     sidebyside.cpp
     sidebyside.h
@@ -7,4 +7,4 @@ raftarium_library(ui_machines
     statemodel.h
     statepanel.cpp
     statepanel.h
-  LINK ui_session ui_theme ui_narration Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_narration Qt6::Widgets)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/machines/sidebyside.h"
 
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -101,7 +101,7 @@ Side compare(std::vector<Machine> machines, const QString& filter, bool onlyDiff
             key.marks.push_back(markOf(side.machines[i], side.machines[reference], key.values[i], key.values[reference]));
             key.isAlike = key.isAlike && key.marks.back() != Mark::Behind && key.marks.back() != Mark::Differs;
         }
-        const bool isWanted = (!onlyDifferent || !key.isAlike) && (filter.isEmpty() || text::plain(*key.name).contains(filter, Qt::CaseInsensitive));
+        const bool isWanted = (!onlyDifferent || !key.isAlike) && (filter.isEmpty() || QString(text::plain(*key.name)).contains(filter, Qt::CaseInsensitive));
         if (isWanted)
             side.keys.push_back(std::move(key));
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/machines/statemodel.h"
 
-#include "ui/narration/citationtext.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/text.h"
 
 namespace ui {
 

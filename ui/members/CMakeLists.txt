@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_members
+raftarium_library(ui_members COLD
   SOURCES
     board.cpp
     board.h
@@ -10,4 +10,4 @@ raftarium_library(ui_members
     memberspanel.cpp
     memberspanel.h
     tr.h
-  LINK ui_session ui_theme ui_narration ui_actions ui_accessible Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_narration ui_actions ui_accessible Qt6::Widgets)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/members/board.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/members/tr.h"
-#include "ui/narration/text.h"
 
 #include <algorithm>
 

@@ -2,9 +2,9 @@
 #include "ui/members/draft.h"
 
 #include "raftcore/consensus/rulebook.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/members/tr.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 
 #include <algorithm>
 

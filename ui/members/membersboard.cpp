@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/members/membersboard.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/plaintext.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/members/memberspanel.h"
 
+#include "raftcore/narration/citationtext.h"
 #include "ui/members/membersboard.h"
-#include "ui/narration/citationtext.h"
 #include "ui/session/session.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/kind.h"

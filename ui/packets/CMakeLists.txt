@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_packets
+raftarium_library(ui_packets COLD
   SOURCES
     anatomy.cpp
     anatomy.h
@@ -11,4 +11,4 @@ raftarium_library(ui_packets
     packetsmodel.h
     packetspanel.cpp
     packetspanel.h
-  LINK raftcore_cluster raftcore_wire ui_session ui_theme ui_narration Qt6::Widgets)
+  LINK raftcore_cluster raftcore_wire ui_session ui_theme raftcore_narration Qt6::Widgets)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/packets/anatomy.h"
 
+#include "raftcore/narration/text.h"
 #include "raftcore/wire/encoder.h"
 #include "raftcore/wire/seal.h"
-#include "ui/narration/text.h"
 
 #include <string_view>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/packets/packetsmodel.h"
 
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_rules
+raftarium_library(ui_rules COLD
   SOURCES
     rulesbrowser.cpp
     rulesbrowser.h
@@ -11,4 +11,4 @@ raftarium_library(ui_rules
     rulesmodel.h
     rulespanel.cpp
     rulespanel.h
-  LINK ui_session ui_theme ui_narration Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_narration Qt6::Widgets)

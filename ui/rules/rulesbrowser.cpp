@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulesbrowser.h"
 
-#include "ui/narration/rules.h"
+#include "raftcore/narration/rules.h"
 #include "ui/rules/rulesets.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/kind.h"
@@ -133,7 +133,7 @@ void RulesBrowser::showDetails()
     m_details->setText(tr("%1\nWithout it: %2").arg(rules::what(info.rule), rules::without(info.rule)));
     const QString lesson = tr("Play the lesson");
     const QString link = QStringLiteral("<a href=\"%1\">%2</a>");
-    const QString section = rules::section(info.rule).toHtmlEscaped();
+    const QString section = QString(rules::section(info.rule)).toHtmlEscaped();
     m_lesson->setText(section + (m_offersLessons ? QStringLiteral(" · ") + link.arg(lessonLink, lesson) + QStringLiteral(" · ") + link.arg(withoutLink, tr("Play it without this rule")) : QString()));
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulesets.h"
 
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulespanel.h"
 
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 #include "ui/rules/rulesbrowser.h"
 #include "ui/session/session.h"
 
@@ -86,7 +86,7 @@ void RulesPanel::fillTargets()
     m_target->clear();
     m_target->addItem(tr("Rules of all nodes"), QString());
     for (const raft::trace::NodeState& node : m_session.state().nodes)
-        m_target->addItem(tr("Rules of %1 only").arg(text::of(node.id)), text::of(node.id));
+        m_target->addItem(tr("Rules of %1 only").arg(text::of(node.id)), QString(text::of(node.id)));
     m_target->setCurrentIndex(std::max(0, m_target->findData(chosen)));
     m_target->setAccessibleName(tr("Apply to"));
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_scenarios
+raftarium_library(ui_scenarios COLD
   SOURCES
     exercisepanel.cpp
     exercisepanel.h

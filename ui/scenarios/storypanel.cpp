@@ -229,11 +229,6 @@ bool StoryPanel::revealAnswer()
     return true;
 }
 
-bool StoryPanel::stopsAtCaptions() const
-{
-    return m_stops->isChecked();
-}
-
 QString StoryPanel::caption() const
 {
     return m_caption->text();

@@ -40,7 +40,6 @@ public:
     void retell(Story story);   // the same one in another language: the place and the answer stay
     const Story& story() const { return m_story; }
     void setPosition(const Position& position);
-    bool stopsAtCaptions() const;
     // What the buttons do at the two ends. `onward` labels Next at the last caption; without it, Next is disabled there.
     void setNeighbors(bool hasPrevious, const QString& onward);
     void setPresenting(bool isPresenting);

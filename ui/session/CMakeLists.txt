@@ -6,9 +6,6 @@ raftarium_library(ui_session
     indexedhistory.cpp
     judgement.cpp
     judgement.h
-    labels.cpp
-    pagereader.cpp
-    selection.h
     session.cpp
     session.h
     sessioncommands.cpp
@@ -17,5 +14,4 @@ raftarium_library(ui_session
     timemarks.h
     waypoints.cpp
     waypoints.h
-    blame.cpp blame.h
-  LINK raftcore_cluster raftcore_index raftcore_trace raftcore_wire ui_narration Qt6::Core)
+  LINK raftcore_cluster raftcore_index raftcore_trace raftcore_narration raftcore_why Qt6::Core)

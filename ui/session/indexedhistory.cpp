@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/session/indexedhistory.h"
 
-#include "ui/session/labels.h"
+#include "raftcore/narration/labels.h"
 
 namespace ui {
 

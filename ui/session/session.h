@@ -3,9 +3,9 @@
 
 #include "raftcore/cluster/cluster.h"
 #include "raftcore/trace/history.h"
+#include "raftcore/why/selection.h"
 #include "ui/session/bookmarks.h"
 #include "ui/session/judgement.h"
-#include "ui/session/selection.h"
 #include "ui/session/timemarks.h"
 #include "ui/session/waypoints.h"
 

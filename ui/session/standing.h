@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/narration/text.h"
 #include "raftcore/trace/clusterstate.h"
-#include "ui/narration/text.h"
 
 #include <QCoreApplication>
 

@@ -21,4 +21,4 @@ raftarium_library(ui_spacetime
     spacetimepointer.cpp
     spacetimeview.cpp
     spacetimeview.h
-  LINK ui_accessible ui_cluster ui_session ui_theme ui_narration ui_timeline Qt6::Widgets)
+  LINK ui_accessible ui_cluster ui_session ui_theme raftcore_narration ui_timeline Qt6::Widgets)

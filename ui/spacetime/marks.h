@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "ui/session/labels.h"
+#include "raftcore/narration/labels.h"
 
 #include <cstdint>
 #include <optional>

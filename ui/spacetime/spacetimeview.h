@@ -6,8 +6,8 @@
 #include <QPixmap>
 #include <QTimer>
 
+#include "raftcore/why/selection.h"
 #include "ui/accessible/items.h"
-#include "ui/session/selection.h"
 #include "ui/spacetime/diagrampainter.h"
 #include "ui/theme/focusframe.h"
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_theme
+raftarium_library(ui_theme COLD
   SOURCES
     fittingarea.cpp
     flowlayout.cpp

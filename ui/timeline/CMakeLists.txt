@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_timeline
+raftarium_library(ui_timeline COLD
   SOURCES
     markpainting.cpp
     markpainting.h
@@ -17,4 +17,4 @@ raftarium_library(ui_timeline
     timelineview.h
     transportbar.cpp
     transportbar.h
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)

@@ -5,8 +5,8 @@
 #include <QElapsedTimer>
 #include <QPixmap>
 
+#include "raftcore/why/selection.h"
 #include "ui/accessible/items.h"
-#include "ui/session/selection.h"
 #include "ui/theme/focusframe.h"
 #include "ui/timeline/timelinegeometry.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/timeline/transportbar.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"

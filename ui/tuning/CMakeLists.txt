@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_tuning
+raftarium_library(ui_tuning COLD
   SOURCES
     tuningform.cpp
     tuningform.h
     tuningpanel.cpp
     tuningpanel.h
-  LINK ui_session ui_theme ui_narration Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_narration Qt6::Widgets)

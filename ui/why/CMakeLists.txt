@@ -1,35 +1,4 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(ui_why
-  SOURCES
-    answer.h
-    campaign.cpp
-    campaign.h
-    causes.cpp
-    causes.h
-    conditions.cpp
-    conditions.h
-    diagnosis.cpp
-    diagnosis.h
-    entries.cpp
-    entries.h
-    events.cpp
-    events.h
-    evidence.cpp
-    evidence.h
-    leader.cpp
-    leader.h
-    nodes.cpp
-    noleader.cpp
-    noleader.h
-    questions.cpp
-    questions.h
-    recovery.cpp
-    recovery.h
-    replication.cpp
-    replication.h
-    span.cpp
-    whylink.cpp
-    whylink.h
-    whyview.cpp
-    whyview.h
-  LINK ui_accessible ui_session ui_theme ui_narration ui_actions Qt6::Widgets)
+raftarium_library(ui_why COLD
+  SOURCES whylink.cpp whylink.h whyview.cpp whyview.h
+  LINK ui_accessible ui_session ui_theme raftcore_why ui_actions Qt6::Widgets)

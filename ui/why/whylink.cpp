@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whylink.h"
 
+#include "raftcore/why/questions.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
-#include "ui/why/questions.h"
 
 #include <QEvent>
 

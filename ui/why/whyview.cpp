@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whyview.h"
 
-#include "ui/narration/citationtext.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 #include "ui/session/session.h"
 
 #include <QContextMenuEvent>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/why/questions.h"
 #include "ui/accessible/textview.h"
-#include "ui/why/questions.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

@@ -9,10 +9,10 @@
 #include "app/support/console.h"
 #include "app/support/recorder.h"
 #include "raftcore/check/verdict.h"
+#include "raftcore/narration/diagnosis.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/outside/program.h"
 #include "raftcore/scenario/monitorobserver.h"
-#include "ui/narration/diagnosis.h"
-#include "ui/narration/text.h"
 
 #include <QEventLoop>
 #include <QFileInfo>
@@ -257,9 +257,10 @@ private:
 
     void tellVerdict()
     {
-        m_terminal.line(m_messages == 0 ? Tr::tr(
-                            "The nodes sent each other no messages, so Raft's rules were not judged.")
-                                        : ui::judgedText(m_judged));
+        m_terminal.line(
+            m_messages == 0
+                ? Tr::tr("The nodes sent each other no messages, so Raft's rules were not judged.")
+                : ui::judgedText(m_judged));
         m_terminal.line(m_violations > 0
                             ? Tr::tr("Safety: %n violations!", nullptr, static_cast<int>(m_violations))
                             : Tr::tr("Safety: no violation was found."));

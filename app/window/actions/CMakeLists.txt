@@ -14,6 +14,7 @@ target_sources(app_window PRIVATE
   runactions.cpp
   timeactions.cpp
   verbactions.cpp verbactions.h
+  verbplaces.cpp verbplaces.h
   viewactions.cpp
   vocabulary.cpp)
 target_link_libraries(app_window PUBLIC raftcore_export)

@@ -6,9 +6,9 @@
 #include "app/window/modebar.h"
 #include "app/window/runs/runcontroller.h"
 #include "app/window/tr.h"
+#include "raftcore/narration/text.h"
 #include "ui/dialogs/partitiondialog.h"
 #include "ui/dialogs/streamdialog.h"
-#include "ui/narration/text.h"
 #include "ui/rules/rulesets.h"
 #include "ui/session/session.h"
 

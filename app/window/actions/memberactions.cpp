@@ -3,9 +3,9 @@
 
 #include "app/window/actions/verbactions.h"
 #include "app/window/tr.h"
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/members/draft.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 
 #include <QApplication>
@@ -117,7 +117,7 @@ void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
             QT_TRANSLATE_NOOP("app::actions", "A learner receives the log but does not vote."));
     addMove(ui::members::Group::Outside, "node.remove", "door-exit", QT_TRANSLATE_NOOP("app::actions", "Remove from cluster"), QT_TRANSLATE_NOOP("app::actions", "Remove %1 from the cluster"),
             QT_TRANSLATE_NOOP("app::actions", "Removes the node from the configuration with a single-server change. The node keeps running."));
-    nodeMenu.addAll(Verb::Place::NodeAdministration);
+    nodeMenu.addAll(VerbPlace::Menu::NodeAdministration);
     clusterMenu.action("add").does([&session] { session.submit(command::AddNode{}); });
     clusterMenu.action("abort-change")
         .unless([&session] { return cannotCancelChange(session.state()); })

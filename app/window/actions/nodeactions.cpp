@@ -3,9 +3,9 @@
 
 #include "app/window/actions/verbactions.h"
 #include "app/window/tr.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 
 namespace app {
@@ -20,8 +20,8 @@ void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session,
     more.action("pin-timeout")
         .words(QT_TRANSLATE_NOOP("app::actions", "Set next election timeout…"))
         .doesTo([pin = deeds.pinTimeout](const QVariant& target) { pin(nodeOf(target)); });
-    VerbMenu{registry, session, "node"}.addAll(Verb::Place::NodeFaults);
-    more.addAll(Verb::Place::MoreFaults);
+    VerbMenu{registry, session, "node"}.addAll(VerbPlace::Menu::NodeFaults);
+    more.addAll(VerbPlace::Menu::MoreFaults);
 
     const ActionMenu crashes(registry, "node/faults/crash", QT_TRANSLATE_NOOP("app::actions", "Crash points"));
     for (int k = 0; k <= static_cast<int>(CrashPoint::SnapshotInstalled); ++k) {
@@ -48,7 +48,7 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
         .unless(needsSupport(session, command::AppendCommand{}))
         .unlessFor([&session](const QVariant& target) { return obstacleAtNode(session, target, Verb::Needs::Up); })
         .doesTo([run = deeds.appendAt](const QVariant& target) { run(nodeOf(target)); });
-    VerbMenu{registry, session, "node"}.addAll(Verb::Place::NodeProcess);
+    VerbMenu{registry, session, "node"}.addAll(VerbPlace::Menu::NodeProcess);
     declareNodeFaultActions(registry, session, deeds);
     menu.action("node.inspect", "zoom-in")
         .words(QT_TRANSLATE_NOOP("app::actions", "Inspect"), QT_TRANSLATE_NOOP("app::actions", "Shows the node's full state in the Inspector."))
@@ -80,12 +80,12 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
     registry.setTargets(
         [&session]() -> std::optional<ui::ActionTarget> {
             const auto node = session.selectedNode();
-            return node ? std::optional(ui::ActionTarget{ui::text::of(*node), ui::text::of(*node)}) : std::nullopt;
+            return node ? std::optional(ui::ActionTarget{QString(ui::text::of(*node)), ui::text::of(*node)}) : std::nullopt;
         },
         [&session] {
             QList<ui::ActionTarget> all;
             for (const raft::trace::NodeState& node : session.state().nodes)
-                all.append({ui::text::of(node.id), ui::text::of(node.id)});
+                all.append({QString(ui::text::of(node.id)), ui::text::of(node.id)});
             return all;
         });
 }

@@ -126,7 +126,7 @@ void makeFaultCommand(PaletteCommand& entry, ui::Session& session, MakeCommands 
             offer.title = nodes.isEmpty() ? Tr::tr("Heal “%1”").arg(title)
                                           : Tr::tr("Heal “%1” on %2", "fault, nodes").arg(title, nodes);
         else if (titleFor)
-            offer.title = Verb::tr(titleFor).arg(nodes);
+            offer.title = QString(Verb::tr(titleFor)).arg(nodes);
         return offer;
     };
 }
@@ -205,7 +205,7 @@ Result<Commands> onLinks(const ui::Session& session, const Verb& verb, PaletteAr
 
 void addLinkFault(const PaletteSection& section, ui::Session& session, const Verb& verb)
 {
-    PaletteCommand& entry = section.add(QString::fromLatin1(verb.action.id), verb.title(), verb.help());
+    PaletteCommand& entry = section.add(QString::fromStdString(placeOf(verb).id), verb.title(), verb.help());
     entry.phrases << QString::fromUtf8(verb.texts.title);
     entry.unavailable = needsSupport(session, verb.suggestion());
     entry.asksForValue = verb.amount() != nullptr;
@@ -282,14 +282,14 @@ void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session, ui::Act
 {
     const QString category = registry.categoryTitle(QStringLiteral("faults"));
     for (const Verb& verb : raft::cluster::verbsAndVariants()) {
-        if (verb.action.place == Verb::Place::LinkPalette)
+        if (placeOf(verb).menu == VerbPlace::Menu::LinkPalette)
             addLinkFault({catalog, category, "network"}, session, verb);
-        PaletteCommand* entry = catalog.find(QString::fromLatin1(verb.action.id));
+        PaletteCommand* entry = catalog.find(QString::fromStdString(placeOf(verb).id));
         if (!entry || !verb.texts.titleFor || !verb.isFault())
             continue;
         if (verb.amount())
             entry->defaults << suggestedAmount(verb);
-        if (verb.action.place == Verb::Place::NodeProcess)
+        if (placeOf(verb).menu == VerbPlace::Menu::NodeProcess)
             allowDuration(*entry, session, verb);
         else
             makeFaultCommand(*entry, session, onEachNode(session, verb), verb.texts.titleFor);

@@ -2,8 +2,8 @@
 // Rules, timers, limits, speed and client requests in the palette: "prevote off s2", "heartbeat 20ms", "set x 1".
 #include "app/window/actions/palette.h"
 #include "app/window/tr.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/timing.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/timing.h"
 #include "ui/session/session.h"
 #include "ui/timeline/rates.h"
 
@@ -105,7 +105,7 @@ void addTimers(const PaletteSection& section, ui::Session& session)
                  tuning.electionTimeoutMin = durationOf(amounts[0]);
                  tuning.electionTimeoutMax = durationOf(amounts.size() > 1 ? amounts[1] : 2 * amounts[0]);
              });
-    const auto add = [&](const std::string& name, raft::Duration RaftTuning::*member, const char* title) {
+    const auto add = [&](const std::string& name, raft::Duration RaftTuning::* member, const char* title) {
         makeDial(section.add(("tuning." + name).c_str(), title, nullptr), session, {typed(now.*member)},
                  {name + "Us"}, [member](RaftTuning& tuning, const Amounts& amounts) {
                      tuning.*member = durationOf(amounts[0]);
@@ -121,7 +121,7 @@ void addTimers(const PaletteSection& section, ui::Session& session)
 
 void addLimits(const PaletteSection& section, ui::Session& session)
 {
-    const auto add = [&](const std::string& name, std::uint64_t RaftTuning::*member, const char* title) {
+    const auto add = [&](const std::string& name, std::uint64_t RaftTuning::* member, const char* title) {
         const std::uint64_t now = session.state().tuning.*member;
         const QString typed = !name.ends_with("Bytes") ? QString::number(now)
             : now % 1024 == 0                          ? QStringLiteral("%1KiB").arg(now / 1024)

@@ -9,15 +9,14 @@
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/tr.h"
 #include "app/window/windowcontext.h"
-#include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/cluster/packets/selectors.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/library.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/actions/palettemodel.h"
 #include "ui/faults/faultform.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
@@ -38,26 +37,6 @@ std::function<ui::PaletteOffer(const PaletteArguments&)> running(const std::func
     return [run](const PaletteArguments&) { return ui::PaletteOffer{{}, run}; };
 }
 
-raft::cluster::SelectorContext selectorContextOf(const ui::Session& session)
-{
-    const raft::trace::ClusterState& state = session.state();
-    raft::cluster::SelectorContext context{{}, {}, session.header().seed, session.playhead()};
-    for (const raft::trace::NodeState& node : state.nodes) {
-        context.nodes.push_back(node.id);
-        if (node.up && node.role == raft::Role::Follower)
-            context.followers.push_back(node.id);
-        if (node.up && (node.role == raft::Role::Candidate || node.role == raft::Role::PreCandidate))
-            context.candidates.push_back(node.id);
-    }
-    if (state.leader())
-        context.parties.leader = state.leader()->id;
-    for (const raft::trace::ActiveFault& active : state.faults) {
-        if (const auto* partition = std::get_if<raft::trace::fault::Partition>(&active.fault))
-            raft::cluster::setSides(context.parties, *partition, context.nodes);
-    }
-    return context;
-}
-
 // Selectors are resolved here, so that the palette can show which nodes it is about to act on.
 std::optional<QStringList> nodesSelectedBy(QString word, const ui::Session& session)
 {
@@ -67,12 +46,12 @@ std::optional<QStringList> nodesSelectedBy(QString word, const ui::Session& sess
     if (word == u"up" || word == u"others"
         || !raft::cluster::isSelector(selector)) // here these two are ordinary words
         return std::nullopt;
-    using Probe = raft::cluster::command::KillNode;
+    raft::cluster::SelectorContext context = raft::cluster::selectorContextOf(session.state());
+    context.seed = session.header().seed;
+    context.now = session.playhead();
     QStringList names;
-    if (const auto chosen = raft::cluster::withNodesChosen(Probe{selector}, selectorContextOf(session))) {
-        for (const raft::cluster::Command& each : *chosen)
-            names << ui::text::of(std::get<Probe>(each).node);
-    }
+    for (const raft::NodeId& node : raft::cluster::nodesMatching(selector, {}, context))
+        names << ui::text::of(node);
     return names;
 }
 

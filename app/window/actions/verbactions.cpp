@@ -3,8 +3,8 @@
 
 #include "app/window/tr.h"
 #include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/narration/text.h"
 #include "ui/actions/obstacles.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 
 #include <algorithm>
@@ -88,32 +88,33 @@ std::optional<QString> obstacleToCommand(const ui::Session& session, const Comma
 ActionBuilder VerbMenu::action(std::string_view name) const
 {
     const Verb& verb = *raft::cluster::findVerbOrVariant(name);
-    ActionBuilder made(registry, QString::fromLatin1(category), verb.action.id, verb.action.icon);
+    const VerbPlace place = placeOf(verb);
+    ActionBuilder made(registry, QString::fromLatin1(category), place.id.c_str(), place.icon);
     made.title([&verb] { return verb.title(); })
         .englishTitle(verb.texts.title)
-        .separated(verb.action.startsSection);
+        .separated(place.startsSection);
     made.description([&verb, amount = suggestedAmount(verb)] {
         return amount.isEmpty()
             ? verb.help()
             : Tr::tr("%1 Default: %2.", "a description, a value").arg(verb.help(), amount);
     });
-    if (verb.action.key)
-        made.keys({QKeySequence(QString::fromLatin1(verb.action.key))});
+    if (place.key)
+        made.keys({QKeySequence(QString::fromLatin1(place.key))});
     if (verb.isFault())
         made.harmful();
     if (!verb.texts.titleFor)
         return made.unless(needsSupport(session, verb.blank()));
-    made.titleFor([&verb](const QString& node) { return Verb::tr(verb.texts.titleFor).arg(node); });
+    made.titleFor([&verb](const QString& node) { return QString(Verb::tr(verb.texts.titleFor)).arg(node); });
     return made.unlessFor([&verb, &shown = session, given = verb.suggestion()](const QVariant& target) {
         const auto reason = obstacleToCommand(shown, aimedAt(nodeOf(target), verb, given, shown));
         return reason ? reason : obstacleAtNode(shown, target, verb.needs);
     });
 }
 
-void VerbMenu::addAll(Verb::Place place) const
+void VerbMenu::addAll(VerbPlace::Menu menu) const
 {
     for (const Verb& verb : raft::cluster::verbsAndVariants()) {
-        if (verb.action.place != place)
+        if (placeOf(verb).menu != menu)
             continue;
         action(verb.name).doesTo([&verb, &shown = session](const QVariant& target) {
             shown.submit(aimedAt(nodeOf(target), verb, verb.suggestion(), shown));

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/window/actions/actionbuilder.h"
-#include "raftcore/cluster/commands/verbs.h"
+#include "app/window/actions/verbplaces.h"
 
 // Derives the window's actions from the descriptions of faults and commands.
 namespace app {
@@ -16,7 +16,7 @@ struct VerbMenu {
 
     // Has the verb's texts, icon, key and conditions. The caller adds what it does.
     ActionBuilder action(std::string_view name) const;
-    void addAll(Verb::Place place) const;
+    void addAll(VerbPlace::Menu menu) const;
 };
 
 // Fills in the node of a verb that acts on one node, and spells out "others".

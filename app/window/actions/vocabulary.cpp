@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The words by which the palette finds commands, besides their titles.
 #include "app/window/actions/palette.h"
-#include "raftcore/cluster/commands/verbs.h"
+#include "app/window/actions/verbplaces.h"
 #include "ui/actions/palettequery.h"
 
 #include <QCoreApplication>
@@ -212,10 +212,10 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
 
 auto allPhrases()
 {
-    std::vector all(std::begin(phrasesById), std::end(phrasesById));
+    std::vector<std::pair<std::string, const char*>> all(std::begin(phrasesById), std::end(phrasesById));
     for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
         if (verb.synonyms)
-            all.emplace_back(verb.action.id, verb.synonyms);
+            all.emplace_back(placeOf(verb).id, verb.synonyms);
     }
     return all;
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(app_window_logs
+raftarium_library(app_window_logs COLD
   SOURCES logpreview.cpp logpreview.h sourceviewer.cpp sourceviewer.h
   LINK raftcore_import Qt6::Widgets)
 target_sources(app_window PRIVATE logopener.cpp logopener.h)

@@ -15,8 +15,7 @@ std::shared_ptr<Recording> recordingOfLog(const logs::Log& log, const logs::Run&
     auto recording = std::make_shared<Recording>();
     const auto store = recording->trace.store =
         std::make_shared<raft::trace::TraceStore>(logs::headerOf(log, run));
-    logs::forEachEvent(
-        run, [&store](const raft::trace::Event& event) { store->append(event); }, progress);
+    logs::forEachEvent(run, [&store](const raft::trace::Event& event) { store->append(event); }, progress);
     if (!run.warnings.empty())
         recording->trace.remark = run.warnings.front();
     recording->file = raft::files::Reservation::forInput(log.files.front());

@@ -4,8 +4,8 @@
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/whatif.h"
 #include "app/window/scenarios/lessoncontroller.h"
+#include "raftcore/narration/text.h"
 #include "ui/cluster/clusterview.h"
-#include "ui/narration/text.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

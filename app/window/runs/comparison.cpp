@@ -2,10 +2,10 @@
 #include "app/window/runs/comparison.h"
 
 #include "app/window/statusline.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
 #include "ui/branches/statedifference.h"
 #include "ui/cluster/clusterview.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/text.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"

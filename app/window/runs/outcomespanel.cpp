@@ -7,7 +7,7 @@
 #include "app/window/verdict.h"
 #include "raftcore/index/indexer.h"
 #include "raftcore/index/outcome.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 

@@ -5,7 +5,7 @@
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/statusline.h"
 #include "raftcore/files/output.h"
-#include "ui/narration/text.h"
+#include "raftcore/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"

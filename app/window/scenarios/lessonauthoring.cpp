@@ -14,8 +14,8 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/output.h"
+#include "raftcore/narration/commandtext.h"
 #include "raftcore/scenario/keptrun.h"
-#include "ui/narration/commandtext.h"
 #include "ui/session/session.h"
 
 #include <QMainWindow>
@@ -136,7 +136,7 @@ void LessonController::editRun()
     const auto work = [this, lab = m_context.keeper.lab(), run = m_context.session.trace()](
                           const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
         if (!run->waitUntilLoaded(progress))
-            return [] {};
+            return [] { };
         const auto caption = [&run](raft::Time at, const raft::cluster::Command& command) {
             return ui::deedAt(at, raft::cluster::toJson(command), run.get()).toStdString();
         };

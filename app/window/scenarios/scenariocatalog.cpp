@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/scenariocatalog.h"
 
+#include "raftcore/narration/citation.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/library.h"
-#include "ui/narration/citation.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

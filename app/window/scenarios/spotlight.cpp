@@ -2,9 +2,9 @@
 #include "app/window/scenarios/spotlight.h"
 
 #include "app/window/windowcontext.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/director.h"
 #include "ui/cluster/clusterview.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/tour/tour.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/cluster/linkcondition.h"
-#include "ui/narration/text.h"
 #include "ui/rules/rulesets.h"
 
 #include <algorithm>
@@ -231,8 +231,8 @@ Tour::Advice Tour::healAdvice(const ClusterState& state) const
         const QString text = wasRejected
             ? tr("Entry %2 on %1 was overwritten and its request rejected. Pause the cluster to review the "
                  "run.")
-            : tr(
-                "Entry %2 on %1 was overwritten and never took effect. Pause the cluster to review the run.");
+            : tr("Entry %2 on %1 was overwritten and never took effect. Pause the cluster to review the "
+                 "run.");
         return {text.arg(name, index), QStringLiteral("run.togglePlay")};
     }
     const NodeState* leader = state.leader();

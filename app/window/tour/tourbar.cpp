@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/tour/tourbar.h"
 
+#include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -64,7 +64,7 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
         if (advice.node.isEmpty())
             m_actions.trigger(advice.action);
         else
-            m_actions.trigger(advice.action, ui::text::of(advice.node));
+            m_actions.trigger(advice.action, QString(ui::text::of(advice.node)));
     });
     connect(m_introduction, &QPushButton::clicked, this,
             [this] { m_actions.trigger(QStringLiteral("lessons.introduction")); });

@@ -312,13 +312,4 @@ Result<std::vector<Planned>> scheduleFromJson(const JsonLines& lines, const Json
     return schedule;
 }
 
-Result<std::vector<Planned>> loadSchedule(const std::string& path)
-{
-    const Result<std::string> text = files::readText(path, files::limit::scheduleBytes);
-    if (!text)
-        return text.error();
-    Result<std::vector<Planned>> schedule = scheduleFromJson(*text);
-    return schedule ? schedule : Error{path + ": " + schedule.error().message};
-}
-
 } // namespace raft::cluster

@@ -3,8 +3,11 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/cluster/packets/selectors.h"
 
 #include <algorithm>
+#include <cstdio>
+#include <cstdlib>
 
 namespace raft::cluster {
 
@@ -84,8 +87,7 @@ void Parameter::setNodes(Command& given, const std::vector<NodeId>& nodes) const
     // A packet rule follows roles as they change, so it keeps them in a field of their own.
     if (auto* party = fieldNamed(given, std::string(field) + "Party").as<trace::Party>();
         party != nullptr && nodes.size() == 1) {
-        const QString word = QString::fromStdString(nodes.front().toString()).toLower();
-        *party = trace::partyFromString(word.toStdString()).value_or(trace::Party::Listed);
+        *party = trace::partyFromString(exactName(nodes.front(), {}).view()).value_or(trace::Party::Listed);
         if (*party != trace::Party::Listed)
             return;
     }
@@ -118,7 +120,8 @@ Command Verb::blank() const
         if (trace::whatOf(fault) == name)
             return command::Inflict{fault};
     }
-    qFatal("The verb “%s” needs a preset.", texts.title);
+    std::fprintf(stderr, "The verb “%s” needs a preset.\n", texts.title);
+    std::abort();
 }
 
 Command Verb::suggestion() const
@@ -173,8 +176,10 @@ const Verb* findVerbOrVariant(std::string_view name)
 const Verb& verbOf(const Command& given)
 {
     const Verb* verb = findVerb(verbNameOf(given));
-    if (verb == nullptr)
-        qFatal("No verb describes %s.", toJson(given).c_str());
+    if (verb == nullptr) {
+        std::fprintf(stderr, "No verb describes %s.\n", toJson(given).c_str());
+        std::abort();
+    }
     return *verb;
 }
 

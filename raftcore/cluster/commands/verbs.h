@@ -2,8 +2,7 @@
 #pragma once
 
 #include "raftcore/cluster/commands/command.h"
-
-#include <QCoreApplication>
+#include "raftcore/text/text.h"
 
 #include <span>
 
@@ -58,7 +57,7 @@ struct Parameter {
 };
 
 struct Verb {
-    Q_DECLARE_TR_FUNCTIONS(Verb)
+    RAFT_TR_CONTEXT(Verb)
 
 public:
     enum class Group : std::uint8_t {
@@ -70,15 +69,6 @@ public:
         Clients,
         Administration,
         Playback
-    };
-    // Where the window offers it. A Custom action is declared by hand, because it has a dialog or conditions of its own.
-    enum class Place : std::uint8_t {
-        Custom,
-        NodeProcess,
-        NodeFaults,
-        MoreFaults,
-        NodeAdministration,
-        LinkPalette
     };
     enum class Needs : std::uint8_t { Nothing, Up, Down, Running, ElectionTimer, Paused, SimulatedDisk };
 
@@ -92,28 +82,20 @@ public:
         const char* example = nullptr;           // without "@" if the time may be left out
         const char* malformed = "is incomplete"; // said of a value that lacks a positional part
     };
-    struct Action {
-        const char* id = nullptr; // stable: the settings store shortcuts under it
-        Place place = Place::Custom;
-        const char* icon = "";
-        const char* key = nullptr;
-        bool startsSection = false;
-    };
 
     std::string_view name;
     Group group;
     Texts texts;
     const char* manual = nullptr; // further help for the command line
     Option option{};
-    Action action{};
     Needs needs = Needs::Nothing;
     std::initializer_list<Parameter> parameters{};
     Command (*preset)() = nullptr; // where the defaults are not those of the command or fault of this name
     // The palette's other words for it. Commas separate phrases, and "|" separates the alternatives for one word.
     const char* synonyms = nullptr;
 
-    QString title() const { return tr(texts.title); }
-    QString help() const { return tr(texts.help); }
+    Text title() const { return tr(texts.title); }
+    Text help() const { return tr(texts.help); }
     bool isFault() const;
     Command blank() const;           // with the defaults of the command line and of scenarios
     Command suggestion() const;      // with the values that the window offers

@@ -3,7 +3,7 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/rebuild.h"
-#include "raftcore/wire/codec.h"
+#include "raftcore/wire/budget.h"
 
 #include <algorithm>
 
@@ -43,7 +43,7 @@ void putInOrder(std::vector<Planned>& schedule)
 CoreOptions Lab::coreOptions(const LabOptions& options)
 {
     const std::vector<NodeId> nodes = numberedNodes(options.nodes);
-    wire::CodecOptions codec;
+    wire::Framing codec;
     codec.cluster = clusterName(options.seed);
     CoreOptions core = coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, codec);
     if (options.maxAppendBytes != 0)

@@ -6,7 +6,7 @@
 #include "raftcore/cluster/lab/replaytexts.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/trace/file.h"
-#include "raftcore/wire/codec.h"
+#include "raftcore/wire/budget.h"
 
 #include <algorithm>
 
@@ -46,13 +46,9 @@ LabOptions labOptionsOf(const trace::Header& header)
 }
 
 // Messages are cut as they were when they were datagrams.
-wire::CodecOptions codecOf(const trace::Header& header)
+wire::Framing codecOf(const trace::Header& header)
 {
-    wire::CodecOptions codec;
-    codec.cluster = header.cluster;
-    if (comesFromLive(header))
-        codec.cookie = coinBelow(drawCoin(header.seed, CoinStream::Cookie, 0, 0), Term::limit);
-    return codec;
+    return {header.cluster};
 }
 
 Result<Ok> checkHeader(const trace::Header& header)

@@ -4,7 +4,6 @@
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/cluster/lab/reenactor.h"
 #include "raftcore/cluster/lab/replaytexts.h"
-#include "raftcore/trace/file.h"
 
 namespace raft::cluster {
 
@@ -64,20 +63,6 @@ ReplayReport replayStore(const trace::TraceStore& store, const std::function<boo
         return replay.finish();
     ReplayReport report;
     report.verdict = ReplayReport::Verdict::Cancelled;
-    return report;
-}
-
-Result<ReplayReport> replayFile(const std::string& path)
-{
-    std::optional<Replay> replay;
-    const Result<std::string> remark =
-        trace::streamFile(path, [&](const trace::Header& header) { replay.emplace(header); },
-                          [&](const trace::Event& event) { return replay->feed(event); });
-    if (!remark)
-        return remark.error();
-    ReplayReport report = replay->finish();
-    if (report.reason.empty())
-        report.reason = *remark;
     return report;
 }
 

@@ -5,9 +5,7 @@
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/network/network.h"
-
-#include <QCoreApplication>
-#include <QStringList>
+#include "raftcore/text/text.h"
 
 #include <algorithm>
 
@@ -16,10 +14,10 @@ namespace raft::cluster {
 namespace {
 
 struct Tr {
-    Q_DECLARE_TR_FUNCTIONS(Cluster)
+    RAFT_TR_CONTEXT(Cluster)
 };
 
-Error error(const QString& text) { return Error{text.toStdString()}; }
+Error error(const Text& text) { return Error{text.toStdString()}; }
 
 // Collects the first thing that is wrong.
 class Check {
@@ -65,7 +63,7 @@ public:
         for (const std::string& type : of.types) {
             if (kindsOf(type))
                 continue;
-            const QString message = Tr::tr("“%1” is not a message type: expected one of %2.").arg(QString::fromStdString(type), knownTypes());
+            const Text message = Tr::tr("“%1” is not a message type: expected one of %2.").arg(Text(type), knownTypes());
             fail(Error{withSuggestion(message.toStdString(), type, {packetTypes().begin(), packetTypes().end()})});
         }
         require(of.until == Time{} || (of.until > of.since && of.until > m_now),
@@ -99,7 +97,7 @@ private:
         if (!m_error)
             m_error = std::move(why);
     }
-    void require(bool isFair, const QString& otherwise)
+    void require(bool isFair, const Text& otherwise)
     {
         if (!isFair)
             fail(error(otherwise));
@@ -114,7 +112,7 @@ private:
         require(delay >= Duration::zero() && delay <= LinkConditions::longestDelay,
                 Tr::tr("A delay must be between 0 and one hour."));
     }
-    void number(std::uint64_t value, std::uint64_t least, const QString& otherwise)
+    void number(std::uint64_t value, std::uint64_t least, const Text& otherwise)
     {
         require(value >= least && value <= RateLimit::most, otherwise.arg(RateLimit::most));
     }
@@ -140,12 +138,12 @@ private:
         if (of.from.size() == 1 && of.from == of.to)
             fail(text::sameNode(of.from.front()));
     }
-    static QString knownTypes()
+    static Text knownTypes()
     {
-        QStringList names;
+        TextList names;
         for (const std::string_view name : packetTypes())
-            names.append(QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())));
-        return names.join(QStringLiteral(", "));
+            names.emplace_back(name);
+        return Text::join(names, ", ");
     }
 
     const std::vector<NodeId>& m_nodes;

@@ -3,7 +3,9 @@
 
 #include "raftcore/cluster/commands/commandtexts.h"
 #include "raftcore/cluster/commands/nodefields.h"
+#include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/network/coin.h"
+#include "raftcore/trace/clusterstate.h"
 
 #include <algorithm>
 #include <array>
@@ -59,36 +61,6 @@ std::vector<NodeId> drawNodes(std::size_t count, const std::vector<NodeId>& name
         chosen.push_back(lots[k].second);
     std::sort(chosen.begin(), chosen.end());
     return chosen;
-}
-
-std::vector<NodeId> nodesMatching(const NodeId& name, const std::vector<NodeId>& named, const SelectorContext& context)
-{
-    if (isIn(context.nodes, name))
-        return {name};
-    const std::string_view word = name.view();
-    const auto nth = [](const std::vector<NodeId>& nodes, std::size_t n) { return n <= nodes.size() ? std::vector{nodes[n - 1]} : std::vector<NodeId>(); };
-    const std::vector<NodeId> leader = context.parties.leader ? std::vector{*context.parties.leader} : std::vector<NodeId>();
-    if (word == "leader")
-        return leader;
-    if (word == "followers")
-        return allExcept(context.nodes, leader);
-    if (word == "candidate")
-        return nth(context.candidates, 1);
-    if (word == "minority")
-        return context.parties.minority;
-    if (word == "majority")
-        return context.parties.majority;
-    if (word == "all")
-        return context.nodes;
-    if (word == "up")
-        return context.up;
-    if (word == "others")
-        return allExcept(context.nodes, named);
-    if (const auto place = countOf(word, followerPrefix))
-        return nth(context.followers, *place);
-    if (const auto count = countOf(word, randomPrefix))
-        return drawNodes(*count, named, context);
-    return {name};
 }
 
 Error nothingMatches(const NodeId& selector, const Parties& parties)
@@ -183,6 +155,67 @@ bool isSelector(const NodeId& name)
     const NodeId word = inLowerCase(name);
     return std::find(selectorWords.begin(), selectorWords.end(), word.view()) != selectorWords.end() ||
         countOf(word.view(), randomPrefix) || countOf(word.view(), followerPrefix);
+}
+
+bool isRoleSelector(const NodeId& name)
+{
+    return name.view() == "leader" || name.view() == "candidate" || countOf(name.view(), followerPrefix);
+}
+
+void SelectorContext::addRunning(const NodeId& node, Role role)
+{
+    up.push_back(node);
+    if (role == Role::Follower)
+        followers.push_back(node);
+    else if (role == Role::Candidate || role == Role::PreCandidate)
+        candidates.push_back(node);
+}
+
+SelectorContext selectorContextOf(const trace::ClusterState& state)
+{
+    SelectorContext context;
+    for (const trace::NodeState& node : state.nodes) {
+        context.nodes.push_back(node.id);
+        if (node.up)
+            context.addRunning(node.id, node.role);
+    }
+    if (const trace::NodeState* leader = state.leader())
+        context.parties.leader = leader->id;
+    for (const trace::ActiveFault& active : state.faults) {
+        if (const auto* partition = std::get_if<trace::fault::Partition>(&active.fault))
+            setSides(context.parties, *partition, context.nodes);
+    }
+    return context;
+}
+
+std::vector<NodeId> nodesMatching(const NodeId& name, const std::vector<NodeId>& named, const SelectorContext& context)
+{
+    if (isIn(context.nodes, name))
+        return {name};
+    const std::string_view word = name.view();
+    const auto nth = [](const std::vector<NodeId>& nodes, std::size_t n) { return n <= nodes.size() ? std::vector{nodes[n - 1]} : std::vector<NodeId>(); };
+    const std::vector<NodeId> leader = context.parties.leader ? std::vector{*context.parties.leader} : std::vector<NodeId>();
+    if (word == "leader")
+        return leader;
+    if (word == "followers")
+        return context.isScenario ? context.followers : allExcept(context.nodes, leader);
+    if (word == "candidate")
+        return nth(context.candidates, 1);
+    if (word == "minority")
+        return context.parties.minority;
+    if (word == "majority")
+        return context.parties.majority;
+    if (word == "all")
+        return context.nodes;
+    if (word == "up")
+        return context.up;
+    if (word == "others")
+        return allExcept(context.nodes, named);
+    if (const auto place = countOf(word, followerPrefix))
+        return nth(context.followers, *place);
+    if (const auto count = countOf(word, randomPrefix))
+        return drawNodes(*count, named, context);
+    return {name};
 }
 
 NodeId exactName(const NodeId& name, const std::vector<NodeId>& nodes)

@@ -211,7 +211,7 @@ private:
                 || variable.endsWith(u"_proxy", Qt::CaseInsensitive))
                 setup.environment.remove(variable);
         }
-        setup.onLine = [](const QByteArray&) {};
+        setup.onLine = [](const QByteArray&) { };
         setup.onTail = [this, id](const QString& tail) { m_host.setOutput(id, tail); };
         setup.onEnd = [this, id, &member](int, const QString& text) {
             member.proxy->disconnectMember();

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_import
+raftarium_library(raftcore_import COLD
   SOURCES
     claims.cpp dialects.cpp events.cpp grammar.cpp log.cpp messages.cpp patterns.cpp preview.cpp runs.cpp
     sentences.cpp shape.cpp shiviz.cpp times.cpp

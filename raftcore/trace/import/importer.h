@@ -26,10 +26,4 @@ Result<Imported> importDslogs(const std::string& path, const std::string& to);
 // ShiViz: a line with the host and its vector clock, before or behind the line with the event.
 Result<Imported> importShiviz(const std::string& path, const std::string& to);
 
-struct ImportFormat {
-    std::string_view name;
-    Result<Imported> (*run)(const std::string& path, const std::string& to);
-};
-const std::vector<ImportFormat>& importFormats();
-
 } // namespace raft::trace

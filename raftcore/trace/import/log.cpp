@@ -351,10 +351,4 @@ Result<Imported> importShiviz(const std::string& path, const std::string& to)
     return logs::importAs("shiviz", path, to);
 }
 
-const std::vector<ImportFormat>& importFormats()
-{
-    static const std::vector<ImportFormat> all{{"dslogs", importDslogs}, {"shiviz", importShiviz}};
-    return all;
-}
-
 } // namespace raft::trace

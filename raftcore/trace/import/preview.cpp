@@ -54,7 +54,7 @@ std::string eventText(const Line& line)
 
 std::string meaningText(const Line& line)
 {
-    return line.term.isZero() ? eventText(line)
+    return line.term.isZero() ? Text(eventText(line))
                               : files::ErrorText::tr("%1 (term %2)").arg(eventText(line), line.term.value());
 }
 
@@ -67,7 +67,7 @@ std::string summaryText(const Log& log)
 std::string titleText(const Run& run)
 {
     return run.name.empty() ? files::ErrorText::tr("Run from line %1").arg(run.lines.front().source.line)
-                            : run.name;
+                            : Text(run.name);
 }
 
 std::string resultText(const Run& run)

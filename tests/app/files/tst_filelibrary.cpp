@@ -5,6 +5,7 @@
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/files/terminaltext.h"
+#include "raftcore/text/language.h"
 #include "tests/app/files/filefixture.h"
 
 #include <csignal>
@@ -85,7 +86,7 @@ private Q_SLOTS:
         for (const mode_t mode : {0600U, 0664U}) {
             QCOMPARE(chmod("file", mode), 0);
             QVERIFY(writeFile("link", "new"));
-            QCOMPARE(Location::ofInput("file").status->st_mode & 0777U, mode);
+            QCOMPARE(raft::platform::Location::ofInput("file").status->st_mode & 0777U, mode);
         }
         QVERIFY(QFileInfo("link").isSymLink());
         QCOMPARE(contents("file"), "new");
@@ -149,9 +150,15 @@ private Q_SLOTS:
 
     void errorsAreTranslatedWithTheirReason()
     {
-        setTranslator([](const char*, const char* source) { return '<' + std::string(source) + '>'; });
+        struct Marked : raft::Language {
+            std::string translation(const char*, const char* source, const char*, int) const override
+            {
+                return '<' + std::string(source) + '>';
+            }
+        } const marked;
+        raft::Language::use(&marked);
         const auto read = readText("no %2 file", 1);
-        setTranslator(nullptr);
+        raft::Language::use(nullptr);
         QCOMPARE(problem(read), "<no %2 file: cannot be read: <No such file or directory>>");
     }
 

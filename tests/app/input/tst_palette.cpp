@@ -2,6 +2,7 @@
 #include <QtTest> // first: moc of Qt 6.4 needs it to read the standard headers
 
 #include "app/window/actions/palette.h"
+#include "app/window/actions/verbplaces.h"
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/input/labwindow.h"
@@ -172,8 +173,9 @@ private Q_SLOTS:
             return verbOf(given).name == "kill" ? QString() : reason;
         }});
         for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
-            if (m_lab->window.actions().spec(verb.action.id) && !verb.name.starts_with("kill"))
-                QVERIFY2(m_lab->window.actions().reason(verb.action.id, "S1") == reason, verb.action.id);
+            const std::string id = app::placeOf(verb).id;
+            if (m_lab->window.actions().spec(id.c_str()) && !verb.name.starts_with("kill"))
+                QVERIFY2(m_lab->window.actions().reason(id.c_str(), "S1") == reason, id.c_str());
         }
         for (const char* query : {"cut link", "cut s1 s2", "loss 5%", "stall disk", "partition s1 s2",
                                   "disable prevote", "pause s1 for 1s"})

@@ -9,12 +9,13 @@
 #include "app/window/topbar.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
+#include "raftcore/narration/rules.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/trace/merge.h"
 #include "tests/app/window/answers.h"
+#include "tests/support/supervisingmain.h"
 #include "ui/dialogs/whatifdialog.h"
 #include "ui/inspector/inspectorview.h"
-#include "ui/narration/rules.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -322,5 +323,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(RunsTest)
+SUPERVISING_TEST_MAIN(RunsTest, QApplication)
 #include "tst_runs.moc"

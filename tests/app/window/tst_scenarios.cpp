@@ -4,9 +4,9 @@
 #include "app/window/presenter.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/storyteller.h"
+#include "raftcore/narration/citation.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
-#include "ui/narration/citation.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

@@ -6,10 +6,10 @@
 #include "app/window/mainwindow.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/savepath.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "tests/app/window/answers.h"
 #include "ui/cluster/clusterview.h"
-#include "ui/narration/text.h"
 
 #include <QAbstractButton>
 #include <QDir>
@@ -531,7 +531,7 @@ private Q_SLOTS:
         const std::size_t before = session.state().nodes.size();
         QVERIFY(lab.does("members.addNode"));
         QTRY_COMPARE(session.state().nodes.size(), before + 1);
-        QVERIFY(lab.window.actions().trigger(QStringLiteral("node.makeVoter"), ui::text::of(session.state().nodes.back().id)));
+        QVERIFY(lab.window.actions().trigger(QStringLiteral("node.makeVoter"), QString(ui::text::of(session.state().nodes.back().id))));
         QTRY_VERIFY2(whyNot().startsWith(QStringLiteral("Another change is in progress")), qPrintable(whyNot()));
     }
 

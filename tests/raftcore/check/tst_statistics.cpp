@@ -2,7 +2,7 @@
 #include <QTest> // first: moc cannot read <array>, which comes next, on its own
 
 #include "raftcore/check/intervalset.h"
-#include "raftcore/check/statistics.h"
+#include "raftcore/index/indexer.h"
 #include "tests/raftcore/check/judge.h"
 
 using namespace raft;
@@ -27,7 +27,7 @@ private Q_SLOTS:
     }
     void percentilesAreCloseAndExtremesExact()
     {
-        check::Durations durations;
+        raft::index::Durations durations;
         QCOMPARE(durations.percentile(50).count(), Duration::rep(0));
         for (int i = 1; i <= 1'000; ++i)
             durations.add(Duration(i * 10));
@@ -63,10 +63,10 @@ private Q_SLOTS:
         t.wait(Duration(500));
         t.add("", trace::Noted{"the end"});
 
-        check::StatisticsGatherer gatherer(t.header);
+        raft::index::Indexer gatherer(t.header);
         for (const trace::Event& event : t.events)
-            gatherer.observe(event);
-        const check::Statistics s = gatherer.statistics();
+            gatherer.add(event);
+        const raft::index::Statistics s = gatherer.index().statistics();
         const auto at = [&](std::uint64_t n) { return t.events[n - 1].t; };
         QCOMPARE(s.events, std::uint64_t(t.events.size()));
         QCOMPARE(s.elections.campaigns, std::uint64_t(3));
@@ -92,19 +92,19 @@ private Q_SLOTS:
     void aTransferIsDoneWhenTheOtherLeads()
     {
         TraceBuilder t({"S1", "S2"});
-        check::StatisticsGatherer gatherer(t.header);
+        raft::index::Indexer gatherer(t.header);
         const auto observe = [&](const char* node, trace::EventBody body) {
             t.add(node, std::move(body));
-            gatherer.observe(t.events.back());
+            gatherer.add(t.events.back());
         };
         observe("S1", RoleChanged{Role::Candidate, Role::Leader, Term(1), why::ElectionWon{}});
         observe("S1", TransferChanged{TransferChanged::What::Begun, NodeId("S2"), why::Asked{}});
         observe("S2", RoleChanged{Role::Follower, Role::Candidate, Term(2), why::TransferAsked{}});
         observe("S1", TransferChanged{TransferChanged::What::Done, NodeId("S2"), why::TransferEnded{}});
-        QCOMPARE(gatherer.statistics().transfers.begun, std::uint64_t(1));
-        QCOMPARE(gatherer.statistics().transfers.done, std::uint64_t(0));
+        QCOMPARE(gatherer.index().statistics().transfers.begun, std::uint64_t(1));
+        QCOMPARE(gatherer.index().statistics().transfers.done, std::uint64_t(0));
         observe("S2", RoleChanged{Role::Candidate, Role::Leader, Term(2), why::ElectionWon{}});
-        QCOMPARE(gatherer.statistics().transfers.done, std::uint64_t(1));
+        QCOMPARE(gatherer.index().statistics().transfers.done, std::uint64_t(1));
     }
 };
 

@@ -138,7 +138,7 @@ private:
     void exploreEvents(const State& state, Place place)
     {
         const Raft& raft = m_nodes[state.nodes[place]];
-        const auto event = [&](std::uint8_t State::*left, const auto& happen) {
+        const auto event = [&](std::uint8_t State::* left, const auto& happen) {
             if (state.*left == 0)
                 return;
             branch(state, [&](State& next) {

@@ -21,7 +21,7 @@ void StateDigest::add(const RaftMessage& message)
     std::visit(
         Overloaded{
             [this](const RequestVote& m) { addAll(m.lastLogIndex, m.lastLogTerm); },
-            [](const VoteAccepted&) {},
+            [](const VoteAccepted&) { },
             [this](const VoteRejected& m) { addAll(m.rejoining, m.abstains); },
             [this](const AppendEntries& m) {
                 addAll(m.prevLogIndex, m.prevLogTerm, m.entries, m.leaderCommit, m.round, m.readmits);

@@ -3,6 +3,7 @@
 
 #include "raftcore/course/authoring.h"
 #include "raftcore/course/course.h"
+#include "raftcore/course/sha256.h"
 #include "raftcore/course/submission.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
@@ -86,6 +87,7 @@ private Q_SLOTS:
     void goalPartsHoldAtTheirTimes();
     void steppingDownIsNotLeadingTheNewTerm();
     void seedDependsOnTheStudent();
+    void seedsUseTheStandardHash();
     void authorIsWarned();
     void goalCandidatesHoldInTheirState();
     void learnersMoveIsRecognized();
@@ -287,6 +289,17 @@ void TestCourse::seedDependsOnTheStudent()
         QCOMPARE(verdictOf(exercise, attempt(assignment, {})),
                  "unsolved"); // though S2 leads with a third of all seeds
         QCOMPARE(verdictOf(exercise, must(solve(assignment))), "solved");
+    }
+}
+
+void TestCourse::seedsUseTheStandardHash()
+{
+    QByteArray bytes;
+    for (int size = 0; size < 200; bytes += static_cast<char>(size++ * 37)) {
+        QString digits;
+        for (const std::uint32_t word : raft::course::sha256(bytes.toStdString()))
+            digits += QString::number(word, 16).rightJustified(8, u'0');
+        QCOMPARE(digits.toLatin1(), QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
     }
 }
 

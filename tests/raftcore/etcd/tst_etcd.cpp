@@ -6,6 +6,7 @@
 #include "raftcore/outside/program.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/observe/messages.h"
+#include "tests/support/supervisingmain.h"
 
 using namespace raft;
 using namespace raft::outside;
@@ -257,5 +258,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestEtcd)
+SUPERVISING_TEST_MAIN(TestEtcd, QCoreApplication)
 #include "tst_etcd.moc"

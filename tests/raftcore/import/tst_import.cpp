@@ -2,6 +2,7 @@
 #include <QtTest>
 
 #include "raftcore/check/verdict.h"
+#include "raftcore/trace/file.h"
 #include "raftcore/trace/import/log.h"
 #include "raftcore/trace/import/patterns.h"
 #include "tests/app/files/filefixture.h"
@@ -416,7 +417,9 @@ private Q_SLOTS:
             const auto log = logOf(text);
             if (!log || log->problem)
                 continue;
-            QVERIFY2(logs::saveRun(*log, log->runs.front(), "out") && check::checkFile("out"), text);
+            QVERIFY2(logs::saveRun(*log, log->runs.front(), "out"), text);
+            const auto saved = trace::loadFile("out");
+            QVERIFY2(saved && check::checkTrace(*saved->store).events > 0, text);
             ++recordings;
         }
         QVERIFY(recordings > 50);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/narration/labels.h"
 #include "tests/ui/timeline/samplerun.h"
-#include "ui/session/labels.h"
 
 #include <QTest>
 

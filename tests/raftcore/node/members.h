@@ -55,7 +55,7 @@ struct Members {
 
     explicit Members(std::function<void(NodeOptions&)> adjustment = {}) : adjust(std::move(adjustment))
     {
-        for (std::array<UdpPort, 4> ports; UdpPort & port : ports)
+        for (std::array<UdpPort, 4> ports; UdpPort& port : ports)
             addresses.emplace(NodeId::numbered(addresses.size() + 1), *port.bind(QHostAddress::LocalHost, 0));
         for (const NodeId& id : {s1, s2, s3})
             start(id);

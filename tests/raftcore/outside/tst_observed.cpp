@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 // Messages that look wrong and are not, each next to a variant that is. programs.py has the planted bugs.
 #include "raftcore/check/verdict.h"
+#include "raftcore/narration/diagnosis.h"
 #include "raftcore/outside/dialect.h"
 #include "raftcore/trace/clusterstate.h"
+#include "raftcore/trace/file.h"
 #include "raftcore/trace/observe/deriver.h"
 #include "raftcore/trace/observe/messages.h"
-#include "ui/narration/diagnosis.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -22,7 +23,8 @@ const NodeId s0("S0"), s1("S1"), s2("S2");
 
 struct Wire {
     explicit Wire(const Dialect::Names& names = {},
-                  KnownFacts known = {Known::Terms, Known::Roles, Known::Votes, Known::Messages})
+                  KnownFacts known = {Known::Terms, Known::Roles, Known::Votes, Known::Messages,
+                                      Known::Replies, Known::Handling})
         : header(observedHeader("tap", {s0, s1, s2}, known))
         , dialect(names, [this](const QString& text) { notices << text; })
     {
@@ -246,6 +248,30 @@ private Q_SLOTS:
             w.reply(w.vote(s2, s1, 1, 0, 0, extra));
             QCOMPARE(w.found(), flag.isEmpty() ? "granted-two-votes" : "");
         }
+    }
+
+    void whatIsJudgedFollowsFromTheFactsAndNotFromTheProgram()
+    {
+        const auto judges = [](const char* mode, const char* facts, Property property) {
+            std::string line = std::string("{'raftlog':1,'program':'x','nodes':['S1'],'mode':'") + mode
+                + "','known':['terms','roles','votes','messages','clients'" + facts + "]}";
+            std::ranges::replace(line, '\'', '"');
+            const auto header = headerFromJson(line);
+            const std::vector<Property> judged = check::judgedProperties(*header);
+            return std::ranges::find(judged, property) != judged.end();
+        };
+        for (const char* mode : {"etcd", "import:tap", "import:other"}) {
+            QVERIFY(judges(mode, ",'replies'", Property::LogMatching)
+                    && !judges(mode, ",'replies'", Property::Linearizable));
+            QVERIFY(!judges(mode, ",'results'", Property::LogMatching)
+                    && judges(mode, ",'results'", Property::Linearizable));
+        }
+        // Release 0.2.0 wrote none of these words.
+        QVERIFY(!judges("etcd", "", Property::LogMatching) && judges("etcd", "", Property::Linearizable));
+        QVERIFY(judges("import:tap", "", Property::LogMatching)
+                && !judges("import:tap", "", Property::Linearizable));
+        QVERIFY(judges("import:exec", "", Property::LogMatching)
+                && judges("import:exec", "", Property::Linearizable));
     }
 
     void unknownNamesAreNotJudgedUntilMapped()

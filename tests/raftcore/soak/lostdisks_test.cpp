@@ -258,8 +258,8 @@ private Q_SLOTS:
     {
         for (const char* name : {"lost-write", "standstill", "two-nodes"})
             QCOMPARE(QString::fromStdString(replayFile(oldRecording(name))->reason), "");
-        QVERIFY(check::checkFile(oldRecording("lost-write"))->hasBug());
-        QVERIFY(check::checkFile(oldRecording("two-nodes"))->holds());
+        QVERIFY(check::checkTrace(*trace::loadFile(oldRecording("lost-write"))->store).hasBug());
+        QVERIFY(check::checkTrace(*trace::loadFile(oldRecording("two-nodes"))->store).holds());
     }
 
     void aForkOfAnOlderStandstillRecovers()

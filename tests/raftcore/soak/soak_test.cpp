@@ -2,6 +2,7 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/scenario/director.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/soak/asscenario.h"
 #include "raftcore/soak/shrink.h"
@@ -256,11 +257,14 @@ void SoakTest::whatEveryNodeDoesWithOneEntryCountsOnce()
 {
     const auto goal = parseGoal("2 joint configurations");
     QVERIFY(goal);
-    const auto watch = goal->watch(trace::Header());
+    const scenario::Scenario noSteps;
+    scenario::Director watch(noSteps, {}, trace::Header());
+    watch.watch(goal->condition);
     Configuration joint = Configuration::ofVoters({NodeId("S1"), NodeId("S2")});
     joint.outgoing = {NodeId("S1")};
     const auto takes = [&](const char* node, std::uint64_t index) {
-        return watch->observe(trace::Event{1, Time(), NodeId(node), ConfigurationTaken{Index(index), joint}});
+        watch.observe(trace::Event{1, Time(), NodeId(node), ConfigurationTaken{Index(index), joint}});
+        return watch.isTrue(goal->condition);
     };
     QVERIFY(!takes("S1", 4) && !takes("S2", 4));
     QVERIFY(takes("S1", 9));

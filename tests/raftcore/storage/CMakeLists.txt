@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(tst_sqlitedisk SOURCES tst_sqlitedisk.cpp diskfixture.h LINK raftcore_storage LABELS storage)
-raftarium_test(tst_diskdamage SOURCES tst_diskdamage.cpp diskfixture.h LINK raftcore_storage LABELS storage)
+find_package(Qt6 REQUIRED COMPONENTS Sql) # Two tests damage a database behind the node's back.
+raftarium_test(tst_sqlitedisk SOURCES tst_sqlitedisk.cpp diskfixture.h LINK raftcore_storage Qt6::Sql LABELS storage)
+raftarium_test(tst_diskdamage SOURCES tst_diskdamage.cpp diskfixture.h LINK raftcore_storage Qt6::Sql LABELS storage)
 raftarium_test(tst_diskkill SOURCES tst_diskkill.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_memorydisk SOURCES tst_memorydisk.cpp diskfixture.h LINK raftcore_storage LABELS storage)
 raftarium_test(tst_clusterdirectory SOURCES tst_clusterdirectory.cpp diskfixture.h LINK raftcore_storage LABELS storage)

@@ -2,6 +2,7 @@
 #include "tests/support/synthetictrace.h"
 
 #include "raftcore/trace/blake2b.h"
+#include "raftcore/trace/durationtext.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsontext.h"
 
@@ -64,6 +65,19 @@ private:
     }
 
 private Q_SLOTS:
+    void durationsAreReadAsPeopleWriteThem()
+    {
+        const std::map<std::string, std::int64_t> durations{
+            {"250us", 250}, {"12ms", 12'000}, {"1.5s", 1'500'000}, {"2min", 120'000'000}, {"1h", 3'600'000'000}, {" 3s\n", 3'000'000},
+            {".5s", 500'000}, {"5.s", 5'000'000}, {"1e3ms", 1'000'000}, {"25E-1ms", 2'500}, {"0.0005ms", 1}, {"0s", 0}};
+        for (const auto& [text, microseconds] : durations)
+            QCOMPARE(raft::trace::durationFromText(text).value_or(raft::Duration(-1)).count(), microseconds);
+        for (const char* text : {"", " ", "s", ".s", "3", "3 s", "-1s", "1,5s", "1.2.3s", "1es", "1e999s", "nans", "infs", "8761h", "1d"})
+            QVERIFY2(!raft::trace::durationFromText(text), text);
+        QVERIFY(raft::trace::durationRangeFromText("1min-1h")->second == std::chrono::hours(1));
+        QVERIFY(!raft::trace::durationRangeFromText("1s-"));
+    }
+
     void aGrowingFileEndsAsTheWholeOne()
     {
         const auto whole = test::syntheticBusyCluster(5, 6000, 3);

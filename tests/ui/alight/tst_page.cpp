@@ -2,10 +2,10 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/narration/labels.h"
+#include "raftcore/narration/pagereader.h"
 #include "tests/support/tracebuilder.h"
 #include "ui/alight/pageview.h"
-#include "ui/session/labels.h"
-#include "ui/session/pagereader.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/text/language.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartlegend.h"
@@ -260,6 +261,7 @@ private Q_SLOTS:
     void numbersFollowTheLanguage()
     {
         World world(test::SampleRun::study().store());
+        raft::useQtLanguage();
         QLocale::setDefault(QLocale(QLocale::German));
         QEvent changed(QEvent::LanguageChange);
         QCoreApplication::sendEvent(&world.view, &changed);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/narration/text.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
@@ -12,7 +13,6 @@
 #include "ui/faults/faultspanel.h"
 #include "ui/inspector/inspectorview.h"
 #include "ui/logs/logsview.h"
-#include "ui/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/text/language.h"
 #include "raftcore/trace/history.h"
 #include "tests/support/synthetictrace.h"
 #include "ui/dialogs/aboutdialog.h"
@@ -302,6 +303,7 @@ private Q_SLOTS:
             before.push_back(wordsOf(*dialog));
 
         MarkedLanguage marked;
+        raft::useQtLanguage();
         QCoreApplication::installTranslator(&marked);
         QCoreApplication::sendPostedEvents();
         for (std::size_t i = 0; i < dialogs.size(); ++i) {

@@ -3,14 +3,15 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/commandtext.h"
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/reasons.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/narration/text.h"
+#include "raftcore/narration/timing.h"
+#include "raftcore/text/language.h"
 #include "raftcore/trace/store.h"
-#include "ui/narration/citationtext.h"
-#include "ui/narration/commandtext.h"
-#include "ui/narration/narrator.h"
-#include "ui/narration/reasons.h"
-#include "ui/narration/rules.h"
-#include "ui/narration/text.h"
-#include "ui/narration/timing.h"
 
 #include <QRegularExpression>
 
@@ -112,8 +113,8 @@ private Q_SLOTS:
         };
         QVERIFY(ui::reasons::of(ignored(MessageKind::VoteAccepted, why::StaleTerm{})).rule == Rule::IgnoreStaleReplies);
         QVERIFY(!ui::reasons::of(ignored(MessageKind::Heartbeat, why::StaleTerm{})).rule);
-        QVERIFY(tell(ignored(MessageKind::Heartbeat, why::StaleTerm{})).sentence.startsWith(QLatin1String("rejects")));
-        QVERIFY(tell(ignored(MessageKind::VoteAccepted, why::Overtaken{})).sentence.startsWith(QLatin1String("discards its reply to S1")));
+        QVERIFY(QString(tell(ignored(MessageKind::Heartbeat, why::StaleTerm{})).sentence).startsWith(QLatin1String("rejects")));
+        QVERIFY(QString(tell(ignored(MessageKind::VoteAccepted, why::Overtaken{})).sentence).startsWith(QLatin1String("discards its reply to S1")));
         QCOMPARE(tell(RuleSwitched{"preVote", false}).sentence, QStringLiteral("turn off the rule “PreVote” for S2"));
         QCOMPARE(Narrator::why(why::BadRequest{"not a question: %1 <b>"}), QStringLiteral("“%1 <b>” is not a valid read"));
     }
@@ -122,7 +123,7 @@ private Q_SLOTS:
     {
         const QString warning = ui::timing::warning(RaftTuning(), Duration(800'000), true);
         QVERIFY(warning.contains(QLatin1String("may time out")) && warning.contains(QLatin1String("only if a majority")));
-        QVERIFY(!ui::timing::warning(RaftTuning(), Duration(800'000), false).contains(QLatin1String("PreVote")));
+        QVERIFY(!ui::timing::warning(RaftTuning(), Duration(800'000), false).contains("PreVote"));
     }
 
     void aRefusalTellsTheNumbersThatDecidedIt()
@@ -147,7 +148,7 @@ private Q_SLOTS:
     {
         QStringList titles;
         for (const RuleInfo& info : allRules()) {
-            for (const QString& words : {ui::rules::title(info.rule), ui::rules::what(info.rule), ui::rules::without(info.rule), ui::rules::section(info.rule), ui::rules::harm(info.harm)})
+            for (const ui::Text& words : {ui::rules::title(info.rule), ui::rules::what(info.rule), ui::rules::without(info.rule), ui::rules::section(info.rule), ui::rules::harm(info.harm)})
                 QVERIFY2(isFinished(words), info.name.data());
             QVERIFY2(!titles.contains(ui::rules::title(info.rule)), info.name.data());
             titles << ui::rules::title(info.rule);
@@ -196,7 +197,7 @@ private Q_SLOTS:
     {
         const ui::Story story = Narrator().tell({1, Time(), NodeId("S1"), Responded{"c", 4, Outcome::Unknown, Index(), {}, {}, why::Aborted{}}});
         QCOMPARE(story.subject, QStringLiteral("“c”"));
-        QVERIFY2(story.sentence.startsWith(QStringLiteral("stops waiting for a reply from S1")), qPrintable(story.sentence));
+        QVERIFY2(QString(story.sentence).startsWith(QStringLiteral("stops waiting for a reply from S1")), qPrintable(story.sentence));
     }
 
     void aWipedNodeComesUpWithAnEmptyDisk()
@@ -209,13 +210,13 @@ private Q_SLOTS:
     void aPreVoteIsForTheNextTerm()
     {
         const RoleChanged asks{Role::Follower, Role::PreCandidate, Term(4), why::ElectionTimeout{Duration(200'000), NodeId("S2")}};
-        QVERIFY(Narrator().tell({7, Time(1'000), NodeId("S1"), asks}).sentence.contains(QLatin1String("term 5")));
+        QVERIFY(QString(Narrator().tell({7, Time(1'000), NodeId("S1"), asks}).sentence).contains(QLatin1String("term 5")));
     }
 
     void everyFaultAndMessageAndNameHasWords()
     {
         for (const Fault& fault : oneOfEach<Fault>())
-            QVERIFY(isFinished(Narrator::fault(fault).trimmed()));
+            QVERIFY(isFinished(QString(Narrator::fault(fault)).trimmed()));
         for (const Message& message : oneOfEach<Message>())
             QVERIFY(isFinished(Narrator::message(message)));
         const fault::Partition three{"free", {{NodeId("S1")}, {NodeId("S2"), NodeId("S3")}, {NodeId("S4")}}};
@@ -332,7 +333,7 @@ private Q_SLOTS:
         QStringList told;
         lab.trace()->forEach(1, lab.trace()->size(), [&](const Event& event) {
             if (std::holds_alternative<FaultBegan>(event.body) || std::holds_alternative<FaultHealed>(event.body))
-                told << narrator.tell(event).sentence.section(QLatin1Char(':'), 0, 0);
+                told << QString(narrator.tell(event).sentence).section(QLatin1Char(':'), 0, 0);
             return true;
         });
         QCOMPARE(told.join(QLatin1Char('|')), QStringLiteral("kill S2 (for 100 ms every 300 ms, 2 times)|ends|repeats|ends|stops repeating"));
@@ -341,17 +342,18 @@ private Q_SLOTS:
     void dataOfStrangersIsHarmless()
     {
         QCOMPARE(ui::text::data("set x 3"), QStringLiteral("“set x 3”"));
-        QVERIFY(ui::text::data(std::string("\xE2\x80\xAE" "evil")).startsWith(QLatin1String("0x"))); // U+202E turns the line
-        QVERIFY(ui::text::data(std::string("a\0b", 3)).startsWith(QLatin1String("0x")));
-        QVERIFY(ui::text::data("\xF0\x9F\x91\x91").contains(QString::fromUtf8("\xF0\x9F\x91\x91"))); // an emoji is text
-        QVERIFY(!ui::text::plain("a\x1b[31mb").contains(QChar(0x1b)));
-        QVERIFY(ui::text::plain(std::string(5'000, 'x')).size() <= 300);
-        QVERIFY(ui::text::data("\xD7\xA9\xD7\x9C\xD7\x95\xD7\x9D").contains(QChar(0x2068))); // Hebrew stays in its place
+        QVERIFY(QString(ui::text::data(std::string("\xE2\x80\xAE" "evil"))).startsWith(QLatin1String("0x"))); // U+202E turns the line
+        QVERIFY(QString(ui::text::data(std::string("a\0b", 3))).startsWith(QLatin1String("0x")));
+        QVERIFY(QString(ui::text::data("\xF0\x9F\x91\x91")).contains(QString::fromUtf8("\xF0\x9F\x91\x91"))); // an emoji is text
+        QVERIFY(!QString(ui::text::plain("a\x1b[31mb")).contains(QChar(0x1b)));
+        QVERIFY(QString(ui::text::plain(std::string(5'000, 'x'))).size() <= 300);
+        QVERIFY(QString(ui::text::data("\xD7\xA9\xD7\x9C\xD7\x95\xD7\x9D")).contains(QChar(0x2068))); // Hebrew stays in its place
     }
 
     void durationsAreShortAndByLocale()
     {
         const QLocale before;
+        raft::useQtLanguage();
         QLocale::setDefault(QLocale(QLocale::German));
         QCOMPARE(ui::text::duration(Duration(2'400'000)), QStringLiteral("2,4 s"));
         QLocale::setDefault(QLocale(QLocale::English));

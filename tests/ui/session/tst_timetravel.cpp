@@ -2,9 +2,9 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "raftcore/cluster/lab/labcluster.h"
+#include "raftcore/narration/labels.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/ui/session/fakecluster.h"
-#include "ui/session/labels.h"
 #include "ui/session/session.h"
 
 #include <QSignalSpy>

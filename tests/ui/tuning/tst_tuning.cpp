@@ -5,7 +5,7 @@
 #include "tests/ui/session/fakecluster.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
-#include "ui/narration/timing.h"
+#include "raftcore/narration/timing.h"
 #include "ui/tuning/tuningpanel.h"
 
 #include <QComboBox>
@@ -32,7 +32,7 @@ private Q_SLOTS:
         state.faults.push_back({2, fault::SlowDisk{NodeId("S1"), Duration(40'000)}, {}, 0});
         const Duration slowest = ui::timing::slowestAnswer(state, header);
         QCOMPARE(slowest, Duration(180'000));
-        QVERIFY(ui::timing::warning(tuning, slowest).contains(QStringLiteral("180 ms")));
+        QVERIFY(ui::timing::warning(tuning, slowest).contains("180 ms"));
         QVERIFY(!ui::timing::warning(tuning, Duration(110'000)).isEmpty()); // a heartbeat later it is too late
         state.faults = {{3, fault::Offset{{NodeId("S1")}, {}, Duration(400'000)}, {}, 0}}; // on top of every delay
         QCOMPARE(ui::timing::slowestAnswer(state, header), Duration(417'000));

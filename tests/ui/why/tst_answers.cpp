@@ -2,12 +2,12 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/narration/streamnarrator.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/trace/history.h"
+#include "raftcore/why/questions.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/tracebuilder.h"
-#include "ui/narration/streamnarrator.h"
-#include "ui/narration/text.h"
-#include "ui/why/questions.h"
 
 using namespace raft;
 using namespace raft::trace;
@@ -49,13 +49,13 @@ struct Run {
     Told ask(Ask what, ui::Subject about = {}) const
     {
         const Evidence evidence(state, state.t, *store, index);
-        return ui::why::answerTo(Question{what, std::move(about), {}, QStringLiteral("?")}, evidence);
+        return ui::why::answerTo(Question{what, std::move(about), {}, "?"}, evidence);
     }
     std::vector<Question> questions(const ui::Subject& subject) const { return ui::why::questionsFor(subject, state, *store); }
 };
 
-#define SAYS(answer, words) QVERIFY2((answer).toText().contains(QStringLiteral(words)), qPrintable((answer).toText()))
-#define SAYS_NOT(answer, words) QVERIFY2(!(answer).toText().contains(QStringLiteral(words)), qPrintable((answer).toText()))
+#define SAYS(answer, words) QVERIFY2(QString((answer).toText()).contains(QStringLiteral(words)), qPrintable((answer).toText()))
+#define SAYS_NOT(answer, words) QVERIFY2(!QString((answer).toText()).contains(QStringLiteral(words)), qPrintable((answer).toText()))
 
 cluster::LabOptions lab(std::size_t nodes, RuleBook rules = RuleBook())
 {
@@ -91,7 +91,7 @@ std::vector<NodeId> rest(std::size_t nodes, const std::vector<NodeId>& without)
 bool blocks(const Told& answer, const NodeId& node)
 {
     return std::any_of(answer.reasons.begin(), answer.reasons.end(), [&](const ui::why::Reason& reason) {
-        return reason.weight == ui::why::Reason::Weight::Blocks && reason.sentence.startsWith(ui::text::of(node));
+        return reason.weight == ui::why::Reason::Weight::Blocks && QString(reason.sentence).startsWith(ui::text::of(node));
     });
 }
 
@@ -123,7 +123,7 @@ private Q_SLOTS:
         const Run run(storeOf(t));
         const Told answer = ui::why::answerTo(ui::why::aboutSpan({Time(1'000'000), t.now()}), Evidence(run.state, run.state.t, *run.store, run.index));
         SAYS(answer, "Entries committed: 1;");
-        QVERIFY2(answer.toText().contains("request took " + ui::text::duration(t.now() - asked)), qPrintable(answer.toText()));
+        QVERIFY2(QString(answer.toText()).contains("request took " + QString(ui::text::duration(t.now() - asked))), qPrintable(answer.toText()));
     }
 
     void aCauseAndARepetitionAreFoundHoweverFarBack()
@@ -147,7 +147,7 @@ private Q_SLOTS:
             stream.forget(event);
         }
         for (const ui::Narrator& narrator : {evidence.narrator(), ui::Narrator({}, [&run] { return run.store.get(); }), ui::Narrator(stream)})
-            QVERIFY(narrator.tell(t.events.back()).sentence.startsWith("stops repeating"));
+            QVERIFY(QString(narrator.tell(t.events.back()).sentence).startsWith("stops repeating"));
     }
 
     void aLeaderElectedAtItsSecondAttemptIsExplainedByThatAttempt()
@@ -223,11 +223,11 @@ private Q_SLOTS:
         const Run now(run.trace());
         QVERIFY(!now.state.leader());
         const Told answer = now.ask(Ask::NoLeader);
-        QVERIFY2(answer.verdict.contains(QStringLiteral("2 of 5, and an election needs 3")), qPrintable(answer.verdict));
+        QVERIFY2(QString(answer.verdict).contains(QStringLiteral("2 of 5, and an election needs 3")), qPrintable(answer.verdict));
         for (const NodeId& id : {NodeId("S1"), NodeId("S2"), NodeId("S4")})
             QVERIFY2(blocks(answer, id), qPrintable(answer.toText()));
         QVERIFY(!blocks(answer, NodeId("S3")));
-        QVERIFY2(answer.help.contains(QStringLiteral("S1")), qPrintable(answer.help));
+        QVERIFY2(QString(answer.help).contains(QStringLiteral("S1")), qPrintable(answer.help));
         QCOMPARE(now.questions({}).front().ask, Ask::NoLeader);
         QCOMPARE(now.questions(NodeRef{NodeId("S4")}).front().ask, Ask::Down);
         SAYS(now.ask(Ask::Down, NodeRef{NodeId("S4")}), "it was killed");
@@ -242,7 +242,7 @@ private Q_SLOTS:
         const Run now(run.trace());
         QVERIFY(!now.state.leader()); // check-quorum made it step down
         const Told answer = now.ask(Ask::NoLeader);
-        QVERIFY2(answer.verdict.contains(QStringLiteral("it takes 3 of 5 votes, and the most any node can get is 2")), qPrintable(answer.verdict));
+        QVERIFY2(QString(answer.verdict).contains(QStringLiteral("it takes 3 of 5 votes, and the most any node can get is 2")), qPrintable(answer.verdict));
         SAYS(answer, "Fault injected at 4.000 s: partition");
         SAYS(answer, "it heard from too few voters"); // why the last leader stepped down
         QVERIFY(ui::why::pressing({}, now.state).has_value());
@@ -260,7 +260,7 @@ private Q_SLOTS:
         const Run early(run.trace());
         QCOMPARE(early.state.leader()->id, old);
         const Told waits = early.ask(Ask::CommitsNothing, NodeRef{old});
-        QVERIFY2(waits.verdict.contains(QStringLiteral("by 2 of 5 voters and needs 3")), qPrintable(waits.verdict));
+        QVERIFY2(QString(waits.verdict).contains(QStringLiteral("by 2 of 5 voters and needs 3")), qPrintable(waits.verdict));
         SAYS(waits, "reaches only");
         for (const NodeId& id : rest(5, {old, mate}))
             QVERIFY2(blocks(waits, id), qPrintable(waits.toText()));
@@ -276,7 +276,7 @@ private Q_SLOTS:
         SAYS(leads, "has since been elected in term");
         SAYS(leads, "CheckQuorum is off");
         const Told entry = now.ask(Ask::NotCommitted, EntryRef{old, stale.log.lastIndex()});
-        QVERIFY2(entry.verdict.contains(QStringLiteral("will be overwritten: an entry from term")), qPrintable(entry.verdict));
+        QVERIFY2(QString(entry.verdict).contains(QStringLiteral("will be overwritten: an entry from term")), qPrintable(entry.verdict));
         QVERIFY2(entry.help.isEmpty(), qPrintable(entry.help)); // to mend the links destroys it
         SAYS(now.ask(Ask::Behind, NodeRef{mate}), "has a conflicting entry");
 
@@ -343,7 +343,7 @@ private Q_SLOTS:
         t.send("S3", "S5", t.requestOf("S3"));
         const Run now(storeOf(t));
         const Told answer = now.ask(Ask::NoLeader);
-        QVERIFY2(answer.verdict.contains(QStringLiteral("S3 is requesting votes for term 1 and has 2 of the 3 it needs")), qPrintable(answer.verdict));
+        QVERIFY2(QString(answer.verdict).contains(QStringLiteral("S3 is requesting votes for term 1 and has 2 of the 3 it needs")), qPrintable(answer.verdict));
         SAYS(answer, "S1 denied the request: the candidate's log (last term 0, index 0) is less up-to-date than its own (last term 1, index 1)");
         SAYS(answer, "The request from S3 to S4 was lost");
         SAYS(answer, "has not reached S5 yet");
@@ -453,7 +453,7 @@ private Q_SLOTS:
         SAYS(answer, "the most any node can get is 1");
         SAYS(answer, "stalled");
         SAYS_NOT(answer, "times out next");
-        QVERIFY2(answer.help.startsWith(QStringLiteral("Heal these faults")), qPrintable(answer.help));
+        QVERIFY2(QString(answer.help).startsWith(QStringLiteral("Heal these faults")), qPrintable(answer.help));
     }
 
     void manyNodesAreToldTogether()
@@ -488,10 +488,10 @@ private Q_SLOTS:
         const Run now(storeOf(t));
         QCOMPARE(now.state.leader()->currentTerm, Term(2));
         const Told answer = now.ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        QVERIFY2(answer.verdict.contains(QStringLiteral("on a majority, but it is from term 1. S1 can commit it only by committing an entry from its own term, 2")), qPrintable(answer.verdict));
+        QVERIFY2(QString(answer.verdict).contains(QStringLiteral("on a majority, but it is from term 1. S1 can commit it only by committing an entry from its own term, 2")), qPrintable(answer.verdict));
         SAYS(answer, "§5.4.2");
         SAYS(answer, "has no entry from term 2");
-        QVERIFY2(answer.help.contains(QStringLiteral("Append an entry at S1")), qPrintable(answer.help));
+        QVERIFY2(QString(answer.help).contains(QStringLiteral("Append an entry at S1")), qPrintable(answer.help));
 
         // One of its own term: what is missing then is that entry on a majority.
         t.append("S1", "set y 2");
@@ -516,7 +516,7 @@ private Q_SLOTS:
         t.persist("S1");
         t.replicate("S1", "S4", 1);
         const Told learner = Run(storeOf(t)).ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        QVERIFY2(learner.verdict.contains(QStringLiteral("by 1 of 3 voters and needs 2")), qPrintable(learner.verdict));
+        QVERIFY2(QString(learner.verdict).contains(QStringLiteral("by 1 of 3 voters and needs 2")), qPrintable(learner.verdict));
         SAYS(learner, "Learners do not count toward a majority: S4");
         QCOMPARE(Run(storeOf(t)).questions(NodeRef{NodeId("S4")}).front().ask, Ask::NoVote);
 
@@ -542,7 +542,7 @@ private Q_SLOTS:
         t.add("S3", RoleChanged{Role::Follower, Role::Learner, Term(1), raft::why::DiskReplaced{}});
         const Run now(storeOf(t));
         const Told entry = now.ask(Ask::NotCommitted, EntryRef{NodeId("S1"), Index(1)});
-        QVERIFY2(entry.verdict.contains(QStringLiteral("by 1 of 3 voters and needs 2")), qPrintable(entry.verdict));
+        QVERIFY2(QString(entry.verdict).contains(QStringLiteral("by 1 of 3 voters and needs 2")), qPrintable(entry.verdict));
         SAYS(entry, "S3 lost its disk");
         const Told leads = now.ask(Ask::Leads, NodeRef{NodeId("S1")});
         SAYS(leads, "S1 reaches no other voter");
@@ -672,7 +672,7 @@ private Q_SLOTS:
         SAYS(answer, "has been paused since");
         SAYS(answer, "which is paused");
         SAYS_NOT(answer, "on its way");
-        QVERIFY2(answer.help.startsWith(QStringLiteral("Resume")), qPrintable(answer.help));
+        QVERIFY2(QString(answer.help).startsWith(QStringLiteral("Resume")), qPrintable(answer.help));
         append(run, rest(3, {leader}).front(), "set y 1");
         run.runUntil(Time(4'110'000));
         const Run now(run.trace());
@@ -888,7 +888,7 @@ private Q_SLOTS:
                     QVERIFY2(!answer.verdict.isEmpty() && !words.contains(QLatin1Char('%')) && !words.contains(QStringLiteral("..")), qPrintable(words));
                     for (const ui::why::Reason& reason : answer.reasons) {
                         QVERIFY2(reason.event <= n, qPrintable(words));
-                        QVERIFY2(reason.sentence.endsWith(QLatin1Char('.')) && reason.sentence.at(0) == reason.sentence.at(0).toUpper(), qPrintable(reason.sentence));
+                        QVERIFY2(QString(reason.sentence).endsWith(QLatin1Char('.')) && QString(reason.sentence).at(0) == QString(reason.sentence).at(0).toUpper(), qPrintable(reason.sentence));
                     }
                     QCOMPARE(answer, ui::why::answerTo(question, Evidence(state, state.t, *store, index)));
                 }

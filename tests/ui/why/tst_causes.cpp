@@ -4,11 +4,11 @@
 #include "app/cli/labcommand.h"
 #include "app/cli/runoptions.h"
 #include "app/support/commandline.h"
+#include "raftcore/narration/text.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
-#include "ui/narration/text.h"
-#include "ui/why/questions.h"
+#include "raftcore/why/questions.h"
 
 using namespace raft;
 using namespace std::chrono_literals;
@@ -206,7 +206,7 @@ private Q_SLOTS:
         for (Time at = from; at <= to; at += (to - from) / 23) {
             const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at, selected);
             const QString text = ui::text::clock(at) + u' ' + answer.toText();
-            QVERIFY2(answer.verdict.contains(guilty.value(0)), qPrintable(text));
+            QVERIFY2(QString(answer.verdict).contains(guilty.value(0)), qPrintable(text));
             for (const QString& fault : guilty)
                 QVERIFY2(text.contains(fault), qPrintable(text));
             for (const QString& phrase : QString::fromUtf8(run.says).split(u'|'))
@@ -238,7 +238,7 @@ private Q_SLOTS:
         const auto facts = ui::indexOf(*store);
         for (Time at = 1s; at < 2s; at += 37ms) {
             const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at);
-            QVERIFY2(!answer.verdict.contains(u"Cause") && answer.help.isEmpty(),
+            QVERIFY2(!QString(answer.verdict).contains(u"Cause") && answer.help.isEmpty(),
                      qPrintable(answer.toText()));
         }
     }
@@ -307,7 +307,7 @@ private Q_SLOTS:
                 firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t);
             QCOMPARE(answer.question.words, QStringLiteral("Why is entry 2 not committed yet?"));
             QVERIFY2(answer.verdict.contains(
-                         u"from term 2. S1 can commit it only by committing an entry from its own term, 4."),
+                         "from term 2. S1 can commit it only by committing an entry from its own term, 4."),
                      qPrintable(answer.verdict));
             const QString first = firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t,
                                               ui::EntryRef{NodeId("S1"), Index(1)})

@@ -46,7 +46,7 @@ private Q_SLOTS:
     void aReasonLeadsToItsEventAndBack()
     {
         session->select({});
-        const ui::why::Question leads{Ask::Leads, ui::NodeRef{session->state().leader()->id}, {}, QStringLiteral("?")};
+        const ui::why::Question leads{Ask::Leads, ui::NodeRef{session->state().leader()->id}, {}, "?"};
         view->ask(leads);
         QCOMPARE(view->answer().question.ask, Ask::Leads);
         const ui::why::Answer answer = view->answer();
@@ -68,7 +68,7 @@ private Q_SLOTS:
 
     void somethingElseThatIsSelectedIsAskedAbout()
     {
-        view->ask({Ask::Leads, ui::NodeRef{session->state().leader()->id}, {}, QStringLiteral("?")});
+        view->ask({Ask::Leads, ui::NodeRef{session->state().leader()->id}, {}, "?"});
         view->activate(0);
         QVERIFY(view->isKept());
         session->select(ui::EntryRef{session->state().nodes.front().id, Index(1)});
@@ -92,7 +92,7 @@ private Q_SLOTS:
     void aRuleIsShownWhereRulesAre()
     {
         QSignalSpy wanted(view.get(), &ui::WhyView::ruleWanted);
-        view->ask({Ask::Leads, ui::NodeRef{session->state().leader()->id}, {}, QStringLiteral("?")});
+        view->ask({Ask::Leads, ui::NodeRef{session->state().leader()->id}, {}, "?"});
         for (int i = 0; i < view->itemCount() && wanted.isEmpty(); ++i) {
             if (view->itemName(i).contains(QStringLiteral("Rule:")))
                 view->activate(i);

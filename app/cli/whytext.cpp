@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: MIT
+#include "app/cli/whytext.h"
+
+#include "app/cli/tr.h"
+#include "app/support/console.h"
+#include "raftcore/narration/citationtext.h"
+#include "raftcore/why/questions.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace cli {
+
+namespace {
+
+using ui::why::Reason;
+
+// A reason without an event of its own is a fact of the state, which follows from the events so far.
+QString sourceOf(const Reason& reason, const ui::why::Evidence& evidence)
+{
+    if (reason.event == 0)
+        return Tr::tr("state after event %1").arg(evidence.state.n);
+    return Tr::tr("event %1 at %2")
+        .arg(QString::number(reason.event), ui::text::clock(evidence.timeOf(reason.event)));
+}
+
+QJsonValue textOrNull(const QString& text)
+{
+    return text.isEmpty() ? QJsonValue() : QJsonValue(text);
+}
+
+QJsonObject reasonJson(const Reason& reason)
+{
+    constexpr std::array weights{"plain", "blocks", "helps"};
+    QJsonArray events;
+    if (reason.event != 0)
+        events.append(static_cast<qint64>(reason.event));
+    return {
+        {QStringLiteral("text"), QString(reason.sentence)},
+        {QStringLiteral("weight"), QLatin1String(weights.at(static_cast<std::size_t>(reason.weight)))},
+        {QStringLiteral("events"), events},
+        {QStringLiteral("citation"), textOrNull(ui::text::citation(reason.citation))},
+        {QStringLiteral("rule"), reason.rule ? textOrNull(ui::Text(toString(*reason.rule))) : QJsonValue()}};
+}
+
+} // namespace
+
+QStringList answerLines(const ui::why::Answer& answer, const ui::why::Evidence& evidence)
+{
+    constexpr std::array marks{u'•', u'✕', u'✓'}; // as in the window
+    QStringList lines;
+    lines << answer.question.words << answer.verdict;
+    for (const Reason& reason : answer.reasons)
+        lines << QStringLiteral("  %1 %2 [%3]")
+                     .arg(QChar(marks.at(static_cast<std::size_t>(reason.weight))), QString(reason.toText()),
+                          sourceOf(reason, evidence));
+    if (!answer.help.isEmpty())
+        lines << Tr::tr("What to do: %1").arg(QString(answer.help));
+    if (!answer.limit.isEmpty())
+        lines << answer.limit;
+    for (QString& line : lines)
+        line = app::console::oneLine(line);
+    return lines;
+}
+
+std::string answerJson(const ui::why::Answer& answer, const ui::why::Evidence& evidence)
+{
+    QJsonArray reasons;
+    for (const Reason& reason : answer.reasons)
+        reasons.append(reasonJson(reason));
+    const QJsonObject all{{QStringLiteral("atUs"), static_cast<qint64>(evidence.playhead.count())},
+                          {QStringLiteral("event"), static_cast<qint64>(evidence.state.n)},
+                          {QStringLiteral("question"), QString(answer.question.words)},
+                          {QStringLiteral("verdict"), QString(answer.verdict)},
+                          {QStringLiteral("reasons"), reasons},
+                          {QStringLiteral("help"), textOrNull(answer.help)},
+                          {QStringLiteral("limit"), textOrNull(answer.limit)}};
+    return QJsonDocument(all).toJson().toStdString();
+}
+
+void tellWhyStuck(Terminal& terminal, const std::optional<ui::why::Question>& question,
+                  const raft::trace::ClusterState& state, raft::Time now, const raft::trace::TraceStore& run)
+{
+    if (!question || terminal.isJson())
+        return;
+    const raft::index::RunIndex index = ui::indexOf(run);
+    const ui::why::Evidence evidence(state, now, run, index);
+    QStringList lines = answerLines(ui::why::answerTo(*question, evidence), evidence);
+    lines.first() = Tr::tr("The run ended stuck. %1", "a question").arg(lines.first());
+    for (const QString& line : std::as_const(lines))
+        terminal.line(line);
+}
+
+} // namespace cli

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/cli/terminal.h"
+#include "raftcore/why/evidence.h"
+
+// Why's answers for a terminal and for scripts.
+namespace cli {
+
+QStringList answerLines(const ui::why::Answer& answer, const ui::why::Evidence& evidence);
+std::string answerJson(const ui::why::Answer& answer, const ui::why::Evidence& evidence);
+
+// Adds the answer to a run's summary, if there is a question. `state` is the one in which the run ended.
+void tellWhyStuck(Terminal& terminal, const std::optional<ui::why::Question>& question,
+                  const raft::trace::ClusterState& state, raft::Time now, const raft::trace::TraceStore& run);
+
+} // namespace cli

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/narration/diagnosis.h"
+
+#include "raftcore/narration/narrator.h"
+#include "raftcore/narration/text.h"
+
+namespace ui {
+
+namespace {
+
+struct DiagnosisText {
+    RAFT_TR_CONTEXT(ui::DiagnosisText)
+};
+
+Text findingNumber(const raft::trace::Violated& violated, std::string_view name)
+{
+    for (const auto& [key, value] : violated.why.numbers) {
+        if (key == name)
+            return Text::number(value);
+    }
+    return Text("?");
+}
+
+} // namespace
+
+Text judgedText(const std::vector<raft::trace::Property>& judged)
+{
+    if (judged.empty())
+        return {};
+    TextList names;
+    for (const raft::trace::Property property : judged)
+        names.push_back(Narrator::property(property));
+    return DiagnosisText::tr("This run reveals enough to judge %1 of %2 properties: %3.")
+        .arg(judged.size(), static_cast<int>(raft::trace::Property::Determinism) + 1,
+             Text::join(names, "; "));
+}
+
+Text diagnosisText(const raft::trace::Violated& violated)
+{
+    const std::string& code = violated.why.code;
+    const Text term = text::of(violated.term), index = text::of(violated.index);
+    const Text higher = findingNumber(violated, "higherTerm"),
+               entryTerm = findingNumber(violated, "entryTerm");
+    const Text have = findingNumber(violated, "have"), needed = findingNumber(violated, "needed");
+    if (code == "granted-two-votes")
+        return DiagnosisText::tr("voted for two candidates in term %1. Figure 2, RequestVote rule 2: grant a "
+                                 "vote only if votedFor is null or this candidate")
+            .arg(term);
+    if (code == "candidate-granted-vote")
+        return DiagnosisText::tr(
+                   "voted twice in term %1: as a candidate for itself, and then for another node. Figure 2, "
+                   "RequestVote rule 2: grant a vote only if votedFor is null or this candidate")
+            .arg(term);
+    if (code == "granted-to-stale-log")
+        return DiagnosisText::tr(
+                   "voted for a stale log in term %1: it had entry %2 (term %3), which the candidate lacks. "
+                   "Figure 2, RequestVote rule 2: the candidate's log must be at least as up to date")
+            .arg(term, index, entryTerm);
+    if (code == "led-without-majority")
+        return DiagnosisText::tr("acted as leader of term %1 without a majority (votes: at most %2, needed: "
+                                 "%3). Figure 2, Candidates: become leader only with votes from a majority")
+            .arg(term, have, needed);
+    if (code == "accepted-stale-term")
+        return DiagnosisText::tr(
+                   "accepted a request of term %1 after it had seen term %2. Figure 2, All Servers and rule "
+                   "1 of both requests: adopt a higher term, and reject a lower one")
+            .arg(term, higher);
+    if (code == "replied-with-lower-term")
+        return DiagnosisText::tr("ignored a higher term: it replied with term %1 after it had seen term %2. "
+                                 "Figure 2, All Servers: adopt a higher term and become a follower")
+            .arg(term, higher);
+    if (code == "led-despite-higher-term")
+        return DiagnosisText::tr(
+                   "ignored a higher term: it kept leading term %1 although replies kept reporting term %2 "
+                   "or later. Figure 2, All Servers: adopt a higher term and become a follower")
+            .arg(term, higher);
+    if (code == "accepted-despite-mismatch")
+        return DiagnosisText::tr(
+                   "accepted entries despite a mismatch: it never had entry %1 of term %2. Figure 2, "
+                   "AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm")
+            .arg(index, entryTerm);
+    if (code == "committed-without-majority")
+        return DiagnosisText::tr(
+                   "committed entry %1 in term %2 without a majority (confirmed replicas: %3, needed: %4). "
+                   "Figure 2, Leaders: commit N only if a majority has matchIndex ≥ N")
+            .arg(index, term, have, needed);
+    if (code == "committed-earlier-term")
+        return DiagnosisText::tr(
+                   "committed entry %1 in term %2 by counting replicas, but the entry is from an earlier "
+                   "term. Figure 2, Leaders: commit N only if log[N].term is the current term")
+            .arg(index, term);
+    if (code == "led-without-committed-entry")
+        return DiagnosisText::tr(
+                   "leads term %1 without the committed entry %2 (term %3). Figure 2, State and RequestVote "
+                   "rule 2: persist the log, and vote only for an up-to-date log")
+            .arg(term, index, entryTerm);
+    return {};
+}
+
+Text proofText(const raft::trace::Header& header, const raft::trace::Event& event)
+{
+    const raft::trace::TraceStore run(header); // tells the narrator which facts are known
+    const Story story = Narrator({}, [&run] { return &run; }).tell(event);
+    Text place = DiagnosisText::tr("event %1 at %2").arg(Text::number(event.n), text::clock(event.t));
+    if (event.source.line != 0 && event.source.file < header.sources.size())
+        place = Text("%1:%2").arg(text::plain(header.sources[event.source.file]),
+                                  Text::number(event.source.line));
+    return Text("%1: %2 %3").arg(place, story.subject, story.sentence);
+}
+
+} // namespace ui

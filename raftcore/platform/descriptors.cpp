@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/platform/descriptors.h"
+
+#include <cerrno>
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#ifdef __linux__
+#include <linux/sock_diag.h>
+#endif
+
+namespace raft::platform {
+
+int openForReading(const std::string& path)
+{
+    return ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+}
+
+int duplicate(int descriptor)
+{
+    return ::fcntl(descriptor, F_DUPFD_CLOEXEC, 0);
+}
+
+bool closeDescriptor(int descriptor)
+{
+    return ::close(descriptor) == 0;
+}
+
+std::optional<std::array<int, 2>> makePipe()
+{
+    std::array<int, 2> ends{};
+    if (::pipe(ends.data()) != 0)
+        return std::nullopt;
+    for (const int end : ends) {
+        ::fcntl(end, F_SETFD, FD_CLOEXEC);
+        ::fcntl(end, F_SETFL, O_NONBLOCK);
+    }
+    return ends;
+}
+
+bool isReadable(const std::string& path)
+{
+    return ::access(path.c_str(), R_OK) == 0;
+}
+
+std::uint64_t regularFileSize(int descriptor)
+{
+    struct stat status = {};
+    const bool isRegular = ::fstat(descriptor, &status) == 0 && S_ISREG(status.st_mode);
+    return isRegular ? static_cast<std::uint64_t>(status.st_size) : 0;
+}
+
+bool writeAll(int descriptor, std::string_view bytes)
+{
+    while (!bytes.empty()) {
+        const ssize_t count = ::write(descriptor, bytes.data(), bytes.size());
+        if (count >= 0)
+            bytes.remove_prefix(static_cast<std::size_t>(count));
+        else if (errno != EINTR)
+            return false;
+    }
+    return true;
+}
+
+bool reserve(int descriptor, std::uint64_t size)
+{
+    const std::uint64_t present = regularFileSize(descriptor);
+    if (size <= present)
+        return true;
+#ifdef __APPLE__
+    fstore_t request{F_ALLOCATEALL, F_PEOFPOSMODE, 0, static_cast<off_t>(size - present), 0};
+    return ::fcntl(descriptor, F_PREALLOCATE, &request) != -1
+        && ::ftruncate(descriptor, static_cast<off_t>(size)) == 0;
+#else
+    errno = ::posix_fallocate(descriptor, static_cast<off_t>(present), static_cast<off_t>(size - present));
+    return errno == 0;
+#endif
+}
+
+bool flushToDisk(int descriptor)
+{
+#ifdef F_FULLFSYNC
+    // On macOS, fsync() leaves the data in the drive's cache. Some file systems offer nothing better.
+    if (::fcntl(descriptor, F_FULLFSYNC) != -1)
+        return true;
+    if (errno != ENOTSUP && errno != ENOTTY && errno != EINVAL)
+        return false;
+#endif
+    return ::fsync(descriptor) == 0;
+}
+
+bool flushToDisk(const std::string& path)
+{
+    const int descriptor = openForReading(path);
+    if (descriptor < 0)
+        return false;
+    const bool isFlushed = flushToDisk(descriptor);
+    const int reason = errno;
+    ::close(descriptor);
+    errno = reason;
+    return isFlushed;
+}
+
+std::size_t grantedBufferBytes(std::size_t reported)
+{
+#ifdef __linux__
+    return reported / 2; // Linux doubles the size to allow for its own bookkeeping.
+#else
+    return reported;
+#endif
+}
+
+bool hasDroppedDatagrams([[maybe_unused]] int socket)
+{
+#ifdef __linux__
+    std::array<std::uint32_t, SK_MEMINFO_VARS> counters{};
+    socklen_t size = sizeof counters;
+    return ::getsockopt(socket, SOL_SOCKET, SO_MEMINFO, counters.data(), &size) == 0
+        && counters[SK_MEMINFO_DROPS] > 0;
+#else
+    return false;
+#endif
+}
+
+} // namespace raft::platform

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/platform/lockfile.h"
+
+#include "raftcore/platform/descriptors.h"
+
+#include <cerrno>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace raft::platform {
+
+LockFile::LockFile(std::string path)
+    : m_path(std::move(path))
+    , m_descriptor(::open(m_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0666))
+    , m_openError(m_descriptor < 0 ? errno : 0)
+{
+    if (m_openError == EACCES)
+        m_descriptor = ::open(m_path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+}
+
+LockFile::~LockFile()
+{
+    if (m_isClaimed && isAtPath())
+        ::unlink(m_path.c_str());
+    if (isOpen())
+        ::close(m_descriptor);
+}
+
+bool LockFile::isAtPath() const
+{
+    struct stat opened = {}, named = {};
+    return ::fstat(m_descriptor, &opened) == 0 && ::stat(m_path.c_str(), &named) == 0
+        && opened.st_dev == named.st_dev && opened.st_ino == named.st_ino;
+}
+
+bool LockFile::lock() const
+{
+    return ::flock(m_descriptor, LOCK_EX | LOCK_NB) == 0;
+}
+
+bool LockFile::claim()
+{
+    m_isClaimed = isAtPath();
+    return m_isClaimed;
+}
+
+bool LockFile::setContents(std::string_view bytes) const
+{
+    return ::ftruncate(m_descriptor, 0) == 0 && writeAll(m_descriptor, bytes);
+}
+
+} // namespace raft::platform

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/platform/process.h"
+
+#include "raftcore/platform/descriptors.h"
+
+#include <cerrno>
+#include <csignal>
+#include <fcntl.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+#include <utility>
+
+#ifdef __APPLE__
+#include <filesystem>
+#include <mach-o/dyld.h>
+#endif
+
+namespace raft::platform {
+
+namespace {
+
+int signalPipe = -1;
+
+// Little else than a write is safe in a signal handler.
+void noteSignal(int number)
+{
+    const int reason = errno;
+    const auto byte = static_cast<char>(number);
+    (void)!::write(signalPipe, &byte, 1);
+    errno = reason;
+}
+
+} // namespace
+
+void openStandardStreams()
+{
+    for (int stream = standardInput; stream <= standardError; ++stream) {
+        if (::fcntl(stream, F_GETFD) == -1)
+            (void)!::open("/dev/null", O_RDWR); // It takes the lowest free number, which is this one.
+    }
+}
+
+bool isTerminal(int descriptor)
+{
+    return ::isatty(descriptor) == 1;
+}
+
+bool isPipe(int descriptor)
+{
+    return !isTerminal(descriptor) && ::lseek(descriptor, 0, SEEK_CUR) < 0;
+}
+
+bool isInForeground(int descriptor)
+{
+    const pid_t foreground = ::tcgetpgrp(descriptor);
+    return foreground <= 0 || foreground == ::getpgrp();
+}
+
+int terminalColumns(int descriptor)
+{
+    winsize size{};
+    return ::ioctl(descriptor, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
+}
+
+int watchSignals(std::initializer_list<int> signalNumbers)
+{
+    const auto ends = makePipe();
+    if (!ends)
+        return -1;
+    signalPipe = ends->back();
+    for (const int number : signalNumbers) {
+        if (std::signal(number, noteSignal) == SIG_IGN && number == SIGHUP)
+            std::signal(number, SIG_IGN);
+    }
+    return ends->front();
+}
+
+const char* signalName(int number)
+{
+    constexpr auto names = std::to_array<std::pair<int, const char*>>({{SIGABRT, "ABRT"},
+                                                                       {SIGALRM, "ALRM"},
+                                                                       {SIGBUS, "BUS"},
+                                                                       {SIGFPE, "FPE"},
+                                                                       {SIGHUP, "HUP"},
+                                                                       {SIGILL, "ILL"},
+                                                                       {SIGINT, "INT"},
+                                                                       {SIGKILL, "KILL"},
+                                                                       {SIGPIPE, "PIPE"},
+                                                                       {SIGQUIT, "QUIT"},
+                                                                       {SIGSEGV, "SEGV"},
+                                                                       {SIGSYS, "SYS"},
+                                                                       {SIGTERM, "TERM"},
+                                                                       {SIGTRAP, "TRAP"},
+                                                                       {SIGUSR1, "USR1"},
+                                                                       {SIGUSR2, "USR2"},
+                                                                       {SIGXCPU, "XCPU"},
+                                                                       {SIGXFSZ, "XFSZ"}});
+    for (const auto& [known, name] : names) {
+        if (known == number)
+            return name;
+    }
+    return nullptr;
+}
+
+bool processExists(std::int64_t id)
+{
+    return ::kill(static_cast<pid_t>(id), 0) == 0 || errno == EPERM;
+}
+
+std::string ownExecutable()
+{
+#ifdef __APPLE__
+    std::array<char, 4'096> path{};
+    std::uint32_t size = path.size();
+    std::error_code error;
+    return ::_NSGetExecutablePath(path.data(), &size) == 0
+        ? std::filesystem::absolute(path.data(), error).string()
+        : std::string();
+#else
+    return "/proc/self/exe"; // This still works after an upgrade has replaced the file.
+#endif
+}
+
+void startSession()
+{
+    ::setsid();
+}
+
+void execute(char** arguments)
+{
+    ::execv(*arguments, arguments);
+}
+
+} // namespace raft::platform

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/why/causes.h"
+
+#include "raftcore/narration/commandtext.h"
+#include "raftcore/narration/text.h"
+#include "raftcore/why/recovery.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+bool stopsNode(const Suspect& suspect)
+{
+    return std::holds_alternative<fault::Down>(suspect.fault)
+        || std::holds_alternative<fault::Pause>(suspect.fault);
+}
+
+Text withRepeat(const Text& words, const ActiveFault& active)
+{
+    if (!active.repeat)
+        return words;
+    return Tr::tr("%1, %2", "a fault, how it repeats").arg(words, repeatText(*active.repeat));
+}
+
+Text rangeWords(Wait shortest, Wait longest)
+{
+    return shortest < longest
+        ? Tr::tr("%1 to %2", "a range of durations").arg(waitWords(shortest), waitWords(longest))
+        : waitWords(shortest);
+}
+
+// The nodes that have the same fault with the same numbers. They get the same words, and so are named once.
+std::vector<const Suspect*> alikeCauses(const Diagnosis& diagnosis, const Suspect& cause)
+{
+    const auto withoutNode = [](Fault fault) {
+        visitSealed(
+            [](auto& kind) {
+                if constexpr (requires { kind.node; })
+                    kind.node = {};
+            },
+            fault);
+        return fault;
+    };
+    std::vector<const Suspect*> alike;
+    for (const Suspect& other : diagnosis.causes) {
+        if ((other.healed == 0) == (cause.healed == 0)
+            && withoutNode(other.fault) == withoutNode(cause.fault))
+            alike.push_back(&other);
+    }
+    return alike;
+}
+
+Text faultWords(const ClusterState& state, const Diagnosis& diagnosis,
+                const std::vector<const Suspect*>& alike)
+{
+    const Fault& first = alike.front()->fault;
+    std::vector<NodeId> nodes;
+    Duration timeout{};
+    for (const Suspect* each : alike) {
+        if (const auto node = targetOf(each->fault)) {
+            nodes.push_back(*node);
+            timeout = std::max(timeout, state.tuningOf(*node).electionTimeoutMax);
+        }
+    }
+    if (const auto* slow = std::get_if<fault::SlowDisk>(&first)) {
+        const Text words = diagnosis.estimate.node && slow->latency > timeout
+            ? Tr::tr("on %1, a disk write takes %2, longer than the election timeout")
+            : Tr::tr("on %1, a disk write takes %2");
+        return words.arg(nodesInRows(nodes), text::duration(slow->latency));
+    }
+    if (nodes.size() < 2)
+        return Narrator::fault(first);
+    return Tr::tr("%1 (same for %2)", "a fault of one node, other nodes")
+        .arg(Narrator::fault(first), nodesInRows({nodes.begin() + 1, nodes.end()}));
+}
+
+Text causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Suspect& any)
+{
+    const std::vector<const Suspect*> alike = alikeCauses(diagnosis, any);
+    const Suspect& cause = *alike.front();
+    Text words = withRepeat(faultWords(evidence.state, diagnosis, alike), cause);
+    if (cause.healed == 0 || cause.repeat)
+        return words;
+    return Tr::tr("%1 (ended at %2)", "a fault, time").arg(words, text::clock(evidence.timeOf(cause.healed)));
+}
+
+Text causeSentence(const TextList& all)
+{
+    constexpr std::size_t most = 4;
+    TextList causes;
+    for (const Text& cause : all) {
+        if (std::find(causes.begin(), causes.end(), cause) == causes.end())
+            causes.push_back(cause);
+    }
+    const Text list =
+        Text::join(std::span(causes).first(std::min(most, causes.size())), Tr::tr("; ", "between causes"));
+    if (causes.size() > most)
+        return Tr::tr("Causes: %1; and %2 more.").arg(list, Text::number(causes.size() - most));
+    return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(list);
+}
+
+} // namespace
+
+Text waitWords(Wait wait)
+{
+    constexpr Wait longest = std::chrono::years(100); // keeps the conversion in range
+    return text::duration(std::chrono::round<Duration>(std::min(wait, longest)));
+}
+
+Text timeoutWords(const ClusterState& state, const Estimate& estimate)
+{
+    const RaftTuning& tuning = state.tuningOf(estimate.node->id);
+    const bool isRandom = isOn(state, Rule::RandomTimeouts, estimate.node->id);
+    const double spread =
+        isRandom ? Wait(tuning.electionTimeoutMax) / std::max(tuning.electionTimeoutMin, Duration(1)) : 1;
+    return rangeWords(estimate.allowed, estimate.allowed * spread);
+}
+
+Reason faultReason(const ActiveFault& fault)
+{
+    const Text words = Tr::tr("Fault injected at %1: %2.")
+                           .arg(text::clock(fault.since), withRepeat(Narrator::fault(fault.fault), fault));
+    return {words, {}, fault.event, FaultRef{fault.id}, {}, Reason::Weight::Blocks};
+}
+
+void tellOwnTimers(const NodeState& node, std::vector<Reason>& reasons)
+{
+    if (!node.ownTuning)
+        return;
+    const RaftTuning& own = *node.ownTuning;
+    const Text words = Tr::tr("%1 has its own timers: election timeout %2, heartbeat interval %3.")
+                           .arg(text::of(node.id), rangeWords(own.electionTimeoutMin, own.electionTimeoutMax),
+                                text::duration(own.heartbeatInterval));
+    addOnce(reasons, {words, {}, 0, NodeRef{node.id}, {}, Reason::Weight::Plain});
+}
+
+void tellNotRunning(const Evidence& evidence, const std::vector<NodeId>& nodes, Answer& answer)
+{
+    constexpr std::size_t many = 7;
+    std::vector<NodeId> down, paused;
+    bool hasFailedDisk = false;
+    for (const NodeId& id : nodes) {
+        const NodeState& node = *evidence.state.node(id);
+        (node.up ? paused : down).push_back(id);
+        hasFailedDisk = hasFailedDisk || node.failure();
+        if (nodes.size() < many)
+            addOnce(answer.reasons, notRunning(evidence, node));
+    }
+    const auto tell = [&](const std::vector<NodeId>& list, const Text& summary, const Text& help) {
+        if (list.empty())
+            return;
+        if (nodes.size() >= many)
+            answer.reasons.push_back(
+                {summary.arg(nodesInRows(list)), {}, 0, NodeRef{list.front()}, {}, Reason::Weight::Blocks});
+        addSentence(answer.help, help.arg(nodesInRows(list)));
+    };
+    tell(down, Tr::tr("Down: %1."),
+         hasFailedDisk ? Tr::tr("Repair the failed disks, then restart %1.") : Tr::tr("Restart %1."));
+    tell(paused, Tr::tr("Paused: %1."), Tr::tr("Resume %1.", "paused nodes"));
+}
+
+void tellLostWrites(const Evidence& evidence, const NodeState& node, std::vector<Reason>& reasons)
+{
+    if (const auto event = lostWrites(evidence, node)) {
+        reasons.push_back(eventReason(evidence, *event));
+        reasons.back().weight = Reason::Weight::Blocks;
+    }
+}
+
+void tellDiagnosis(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
+{
+    if (diagnosis.isEmpty())
+        return;
+    if (diagnosis.estimate.node)
+        tellOwnTimers(*diagnosis.estimate.node, answer.reasons);
+    if (diagnosis.isMistuned) {
+        addSentence(answer.help, Tr::tr("Raise the election timeout in the Timers panel."));
+        return;
+    }
+    // A node that is down is plain to see, so the other causes come first.
+    std::vector<Suspect> causes = diagnosis.causes;
+    std::stable_partition(causes.begin(), causes.end(), std::not_fn(stopsNode));
+    TextList words;
+    std::vector<NodeId> stopped;
+    std::size_t healable = 0;
+    for (const Suspect& cause : causes) {
+        const auto explains = [&](const Suspect& other) {
+            return !stopsNode(other) && targetOf(other.fault) == targetOf(cause.fault);
+        };
+        if (!stopsNode(cause) || std::none_of(causes.begin(), causes.end(), explains))
+            words.push_back(causeWords(evidence, diagnosis, cause));
+        if (const auto* wipe = std::get_if<fault::Wipe>(&cause.fault); wipe && cause.healed == 0) {
+            addOnce(answer.reasons, lostDisk(wipe->node));
+        } else if (stopsNode(cause) && !isRunning(evidence.state.node(*targetOf(cause.fault)))) {
+            stopped.push_back(*targetOf(cause.fault));
+        } else {
+            Reason reason = faultReason(cause);
+            if (cause.healed != 0)
+                reason.subject = EventRef{cause.event};
+            addOnce(answer.reasons, reason);
+            const auto repeats = [&](const ActiveFault& round) {
+                return cause.repeat && round.repeat->id == cause.repeat->id;
+            };
+            if ((cause.healed == 0 && !diagnosis.isOver)
+                || std::any_of(evidence.state.repeating.begin(), evidence.state.repeating.end(), repeats))
+                ++healable;
+        }
+    }
+    addSentence(answer.verdict, causeSentence(words));
+    if (healable > 0)
+        addSentence(answer.help,
+                    healable == 1 ? Tr::tr("Heal this fault in the Faults panel.")
+                                  : Tr::tr("Heal these faults in the Faults panel."));
+    tellNotRunning(evidence, stopped, answer);
+}
+
+} // namespace ui::why

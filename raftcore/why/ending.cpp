@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/why/ending.h"
+
+#include "raftcore/trace/history.h"
+#include "raftcore/trace/leadership.h"
+#include "raftcore/why/leader.h"
+#include "raftcore/why/questions.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+namespace {
+
+using raft::trace::ClusterState;
+using raft::trace::Event;
+using raft::trace::NodeState;
+using raft::trace::TraceStore;
+
+bool hasHappenedSince(raft::Time since, const ClusterState& state, const TraceStore& store,
+                      const Evidence::Test& test)
+{
+    bool isFound = false;
+    store.forEach(store.firstAtOrAfter(since), state.n, [&](const Event& event) {
+        isFound = test(event);
+        return !isFound;
+    });
+    return isFound;
+}
+
+// Some running node exchanges messages with a majority, so an election can succeed.
+bool isElectionPossible(const ClusterState& state)
+{
+    return std::any_of(state.nodes.begin(), state.nodes.end(),
+                       [&](const NodeState& node) { return isRunning(&node) && reachesQuorum(state, node); });
+}
+
+bool isLeaderlessSince(raft::Time since, const ClusterState& state,
+                       const std::shared_ptr<const TraceStore>& store)
+{
+    const auto isVictory = [](const Event& event) {
+        const auto* change = std::get_if<raft::RoleChanged>(&event.body);
+        return change != nullptr && change->to == raft::Role::Leader;
+    };
+    return !hasHappenedSince(since, state, *store, isVictory)
+        && leaderInForce(raft::trace::History(store).stateAt(since)) == nullptr;
+}
+
+// The leader's oldest uncommitted entry was already waiting then.
+bool isUncommittedSince(raft::Time since, const ClusterState& state, const NodeState& leader,
+                        const TraceStore& store)
+{
+    const auto isProgress = [&leader](const Event& event) {
+        const auto* appended = std::get_if<raft::EntryAppended>(&event.body);
+        return event.node == leader.id
+            && (std::holds_alternative<raft::CommitAdvanced>(event.body)
+                || std::holds_alternative<raft::RoleChanged>(event.body)
+                || (appended != nullptr && appended->index == leader.commitIndex.next()));
+    };
+    return leader.log.lastIndex() > leader.commitIndex && !hasHappenedSince(since, state, store, isProgress);
+}
+
+bool isStuck(const ClusterState& state, raft::Time now, const std::shared_ptr<const TraceStore>& store)
+{
+    // This leaves time for an election and for one split vote.
+    const raft::Time since = now - 3 * state.tuning.electionTimeoutMax;
+    const bool isLongEnough = since >= raft::Time();
+    const NodeState* leader = leaderInForce(state);
+    if (leader == nullptr)
+        return !isElectionPossible(state) || (isLongEnough && isLeaderlessSince(since, state, store));
+    const bool canCommit = isRunning(leader) && reachesQuorum(state, *leader);
+    return (!canCommit && !isElectionPossible(state))
+        || (isLongEnough && isUncommittedSince(since, state, *leader, *store));
+}
+
+} // namespace
+
+std::uint64_t lastEventOfRun(const TraceStore& store)
+{
+    constexpr raft::Duration closingTime{
+        1'000'000}; // A node that was shut down earlier is a part of the story.
+    std::uint64_t last = store.size();
+    store.forEach(store.firstAtOrAfter(store.lastTime() - closingTime), store.size(),
+                  [&](const Event& event) {
+                      const auto* stopped = std::get_if<raft::trace::Stopped>(&event.body);
+                      if (stopped != nullptr && std::holds_alternative<raft::why::Shutdown>(stopped->why))
+                          last = std::min(last, event.n - 1);
+                      else if (std::holds_alternative<raft::trace::Started>(event.body))
+                          last = store.size();
+                      return true;
+                  });
+    return last;
+}
+
+std::optional<Question> questionIfStuck(const ClusterState& state, raft::Time now,
+                                        const std::shared_ptr<const TraceStore>& store)
+{
+    if (state.n == 0 || !isStuck(state, now, store))
+        return std::nullopt;
+    for (const Question& question : questionsFor({}, state, *store)) {
+        if (question.ask != Ask::Event) // A violation is reported by itself.
+            return question;
+    }
+    return std::nullopt;
+}
+
+} // namespace ui::why

@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/why/leader.h"
+
+#include "raftcore/narration/reasons.h"
+#include "raftcore/narration/text.h"
+#include "raftcore/trace/leadership.h"
+#include "raftcore/why/campaign.h"
+#include "raftcore/why/causes.h"
+#include "raftcore/why/noleader.h"
+#include "raftcore/why/replication.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+using Weight = Reason::Weight;
+
+// What made a leader campaign: its timer, behind a pre-vote where there was one.
+void tellBeginning(const Evidence& evidence, const NodeId& id, std::uint64_t won, std::vector<Reason>& reasons)
+{
+    const auto became = [&](Role to, std::uint64_t before) {
+        return evidence.last(evidence.all<RoleChanged>(id), {}, [&](const trace::Event& event) {
+            const auto* role = std::get_if<RoleChanged>(&event.body);
+            return event.node == id && role && role->to == to;
+        }, before);
+    };
+    const std::uint64_t real = evidence.all(raft::index::Milestone::Election, id).before(won);
+    const auto role = evidence.as<RoleChanged>(real);
+    const bool wasAsked = role && std::holds_alternative<raft::why::PreVoteWon>(role->why);
+    for (const std::uint64_t n : {wasAsked ? became(Role::PreCandidate, real) : 0, real}) {
+        if (const auto began = evidence.event(n))
+            reasons.push_back(eventReason(evidence, *began));
+    }
+}
+
+// The event that ended the leadership that began with `elected`, if it has ended.
+std::optional<trace::Event> endOfLeadership(const Evidence& evidence, const trace::Event& elected)
+{
+    const auto ends = [&](const trace::Event& event) {
+        const auto* role = std::get_if<RoleChanged>(&event.body);
+        return event.node == elected.node && ((role && role->from == Role::Leader) || std::holds_alternative<Stopped>(event.body));
+    };
+    return evidence.event(evidence.first(evidence.all<RoleChanged, Stopped>(elected.node), elected.n + 1, evidence.state.n, ends));
+}
+
+// The election timeout that led up to an event of a node.
+Period timeoutBefore(const Evidence& evidence, const NodeId& node, std::uint64_t n, bool hasFailed)
+{
+    const Duration timeout = evidence.state.tuningOf(node).electionTimeoutMax;
+    return {evidence.firstAt(evidence.timeOf(n) - timeout), n, hasFailed};
+}
+
+void tellSilence(const Evidence& evidence, const NodeState& leader, const Diagnosis& diagnosis, Answer& answer)
+{
+    if (diagnosis.isEmpty())
+        return;
+    const Estimate& estimate = diagnosis.estimate;
+    if (estimate.takes != never && estimate.strain() >= 1)
+        addSentence(answer.verdict, Tr::tr("%1 may have to wait about %2 for a heartbeat, but its election timeout is only %3.").arg(text::of(estimate.node->id), waitWords(estimate.takes), timeoutWords(evidence.state, estimate)));
+    tellOwnTimers(leader, answer.reasons);
+    tellDiagnosis(evidence, diagnosis, answer);
+}
+
+// What keeps a leader in office, or what does not.
+void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
+{
+    std::vector<Reason>& reasons = answer.reasons;
+    const ClusterState& state = evidence.state;
+    const bool isNewest = state.leader() == &leader;
+    std::vector<NodeId> deaf;
+    for (const NodeId& voter : votersOf(leader.configuration)) {
+        const NodeState* node = state.node(voter);
+        if (isRunning(node) && !hearsLeader(state, *node))
+            deaf.push_back(voter);
+    }
+    if (leader.paused) {
+        reasons.push_back(notRunning(evidence, leader));
+        if (isNewest)
+            reasons.push_back({Tr::tr("It sends no heartbeats while it is paused, so the other nodes may elect another leader."), cite::paper("5.2"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
+    } else if (const Diagnosis lost = diagnose(evidence, majorityGoal(evidence, leader, {}), {state.n, state.n}); lost.estimate.takes > state.tuningOf(leader.id).electionTimeoutMin) {
+        tellMinority(evidence, leader, reasons);
+        addSentence(answer.verdict, lost.estimate.takes == never ? Tr::tr("It no longer has a majority.") : Tr::tr("It waits about %1 for replies from a majority.").arg(waitWords(lost.estimate.takes)));
+        if (Answer successor; isNewest && lost.estimate.takes == never && tellBlockedElection(evidence, successor))
+            continueWith(answer, successor);
+        else
+            tellDiagnosis(evidence, lost, answer);
+    } else if (!deaf.empty() && isNewest) {
+        reasons.push_back({Tr::tr("%1 may start an election unless a heartbeat arrives in time.").arg(nodesInRows(deaf)), cite::paper("5.2"), 0, NodeRef{deaf.front()}, {},
+                           Weight::Blocks});
+    } else if (isNewest) {
+        reasons.push_back({Tr::tr("It has not seen a higher term, and its heartbeats keep the other nodes from starting an election."), cite::paper("5.2"), 0, NodeRef{leader.id}, {}, Weight::Helps});
+    }
+}
+
+} // namespace
+
+bool hearsLeader(const ClusterState& state, const NodeState& node)
+{
+    if (node.role == Role::Leader)
+        return true;
+    if (!node.leader)
+        return false;
+    const NodeState* leader = state.node(*node.leader);
+    return isRunning(leader) && leader->role == Role::Leader && leader->currentTerm == node.currentTerm && !blockOf(state, leader->id, node.id);
+}
+
+bool reachesQuorum(const ClusterState& state, const NodeState& leader, std::vector<NodeId>* reached)
+{
+    const auto can = [&](const NodeId& id) {
+        return id == leader.id || (isRunning(state.node(id)) && !hasLostDisk(state.node(id)) && !blockOf(state, leader.id, id) && !blockOf(state, id, leader.id));
+    };
+    if (reached) {
+        for (const NodeId& id : votersOf(leader.configuration)) {
+            if (can(id))
+                reached->push_back(id);
+        }
+    }
+    return isQuorum(halvesOf(leader.configuration, state, leader.id), can);
+}
+
+void tellMinority(const Evidence& evidence, const NodeState& leader, std::vector<Reason>& reasons)
+{
+    const ClusterState& state = evidence.state;
+    std::vector<NodeId> reached;
+    if (reachesQuorum(state, leader, &reached))
+        return;
+    const auto heard = hearsOnly(state, leader);
+    std::vector<NodeId> others = heard.value_or(reached);
+    std::erase(others, leader.id);
+    const Text who = text::of(leader.id);
+    const Text words = others.empty() ? (heard ? Tr::tr("%1 hears from no other voter, so it cannot commit.") : Tr::tr("%1 reaches no other voter, so it cannot commit.")).arg(who)
+                                         : (heard ? Tr::tr("%1 hears only from %2, too few for a majority.") : Tr::tr("%1 reaches only %2, too few for a majority.")).arg(who, nodesInRows(others));
+    reasons.push_back({words, cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
+    if (!isOn(state, Rule::CheckQuorum, leader.id))
+        reasons.push_back({Tr::tr("CheckQuorum is off, so %1 remains leader until it sees a higher term.").arg(who), cite::dissertation("6.2"), 0, NodeRef{leader.id}, Rule::CheckQuorum, Weight::Plain});
+    else if (leader.quorumTimer)
+        reasons.push_back({Tr::tr("In %1 it checks whether a majority has replied, and steps down if not.").arg(text::duration(std::max(Duration::zero(), leader.quorumTimer->deadline - evidence.playhead))),
+                           cite::dissertation("6.2"), 0, NodeRef{leader.id}, Rule::CheckQuorum, Weight::Plain});
+}
+
+std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo)
+{
+    return evidence.last(evidence.all(raft::index::Milestone::Leader), {}, {}, upTo);
+}
+
+// With "std::" in the return type, lupdate files these strings under the wrong context.
+uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
+{
+    const auto elected = evidence.event(lastElected(evidence));
+    if (!elected) {
+        reasons.push_back({Tr::tr("No leader has been elected in this run yet."), {}, 0, {}, {}, Weight::Plain});
+        return 0;
+    }
+    const Text who = text::of(elected->node), term = text::of(std::get<RoleChanged>(elected->body).term);
+    const auto end = endOfLeadership(evidence, *elected);
+    if (!end) {
+        reasons.push_back({Tr::tr("%1 still acts as the leader of term %2, but too many voters have moved on to a later term.").arg(who, term), cite::paper("5.1"), 0, NodeRef{elected->node}, {}, Weight::Plain});
+        return 0;
+    }
+    const Why& why = *ui::reasons::whyOf(end->body);
+    const auto info = ui::reasons::of(why);
+    reasons.push_back({Tr::tr("%1 was the leader of term %2 until %3: %4.").arg(who, term, text::clock(end->t), Narrator::why(why)), info.citation, end->n, NodeRef{elected->node}, info.rule, Weight::Plain});
+    return end->n;
+}
+
+void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer)
+{
+    const auto election = evidence.event(elected);
+    const NodeState* leader = election ? evidence.state.node(election->node) : nullptr;
+    if (!leader)
+        return;
+    const auto end = endOfLeadership(evidence, *election);
+    const Why* why = end ? ui::reasons::whyOf(end->body) : nullptr;
+    if (std::get_if<raft::why::QuorumLost>(why)) {
+        addSentence(answer.verdict, Tr::tr("%1 stepped down at %2 because it did not hear from a majority.").arg(text::of(leader->id), text::clock(end->t)));
+        return tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, *leader, {}), timeoutBefore(evidence, leader->id, end->n, true)), answer);
+    }
+    const auto* higher = std::get_if<raft::why::HigherTerm>(why);
+    if (why && !higher)
+        return addSentence(answer.verdict, Tr::tr("%1 stopped being the leader at %2: %3.").arg(text::of(leader->id), text::clock(end->t), Narrator::why(*why)));
+    const Term next = higher ? higher->messageTerm : std::get<RoleChanged>(election->body).term.next();
+    const auto began = evidence.event(evidence.last(evidence.all<TermChanged>(), "began term " + std::to_string(next.value()), [next](const trace::Event& event) {
+        const auto* changed = std::get_if<TermChanged>(&event.body);
+        return changed && changed->to == next && (std::holds_alternative<raft::why::ElectionTimeout>(changed->why) || std::holds_alternative<raft::why::PreVoteWon>(changed->why));
+    }));
+    const NodeState* challenger = began ? evidence.state.node(began->node) : nullptr;
+    if (!challenger || challenger == leader || began->n < elected || evidence.as<AdminGiven>(evidence.causeOf(*began)))
+        return;
+    addSentence(answer.verdict, Tr::tr("%1 started an election at %2 because it did not hear from leader %3 in time.").arg(text::of(challenger->id), text::clock(began->t), text::of(leader->id)));
+    if (leader->configuration.isMember(challenger->id))
+        tellSilence(evidence, *leader, diagnose(evidence, heartbeatGoal(*leader, *challenger), timeoutBefore(evidence, challenger->id, began->n, true)), answer);
+    else
+        addSentence(answer.verdict, Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(text::of(challenger->id), text::of(leader->id)));
+    if (higher && !isOn(evidence.state, Rule::PreVote, challenger->id))
+        addOnce(answer.reasons, ruleOff(evidence.state, Rule::PreVote, challenger->id));
+}
+
+void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    if (n <= 1 || evidence.playhead - evidence.timeOf(n) > 10 * state.tuning.electionTimeoutMax)
+        return;
+    Answer before;
+    tellLeaderLoss(evidence, lastElected(evidence, n - 1), before);
+    before.help.clear();
+    continueWith(answer, before);
+}
+
+void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    const NodeState* leader = leaderInForce(state);
+    const NodeState& node = *state.node(id);
+    const Text who = text::of(id);
+    if (!leader)
+        return answerNoLeader(evidence, answer);
+    const Text leads = text::of(leader->id), term = text::of(leader->currentTerm);
+    const bool hasTimedOut = isCampaigning(node) && node.roleSince > leader->roleSince + usualReplicationTime(evidence);
+    const Diagnosis silence = diagnose(evidence, heartbeatGoal(*leader, node), timeoutBefore(evidence, id, state.n, hasTimedOut));
+    if (silence.estimate.takes == never && !silence.isOver)
+        answer.verdict = Tr::tr("%1 is the leader of term %2, but no heartbeat can reach %3.").arg(leads, term, who);
+    else if (node.currentTerm > leader->currentTerm)
+        answer.verdict = Tr::tr("%1 is the leader of term %2, but %3 is already in term %4 and rejects messages from earlier terms.").arg(leads, term, who, text::of(node.currentTerm));
+    else
+        answer.verdict = Tr::tr("%1 is the leader of term %2, and %3 has not heard from it lately.").arg(leads, term, who);
+    tellSilence(evidence, *leader, silence, answer);
+    if (!leader->configuration.isMember(id))
+        answer.reasons.push_back({Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(who, leads), cite::paper("6"), 0, NodeRef{leader->id}, {}, Weight::Blocks});
+    if (const auto campaign = lastCampaign(evidence, id); campaign && isCampaigning(node)) {
+        answer.reasons.push_back(campaignReason(evidence, *campaign));
+        tellBallots(evidence, *campaign, answer.reasons);
+        if (!isOn(state, Rule::PreVote, id))
+            answer.reasons.push_back(ruleOff(state, Rule::PreVote, id));
+    } else if (node.electionTimer) {
+        answer.reasons.push_back({Tr::tr("Its election timer expires in %1.").arg(text::duration(std::max(Duration::zero(), node.electionTimer->deadline - evidence.playhead))), cite::paper("5.2"), 0, NodeRef{id}, {},
+                                  Weight::Plain});
+    }
+}
+
+void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    const NodeState& leader = *state.node(id);
+    const Text who = text::of(id), term = text::of(leader.currentTerm);
+    const std::uint64_t won = evidence.last(evidence.all(raft::index::Milestone::Leader, id));
+    const auto role = evidence.as<RoleChanged>(won);
+    answer.verdict = role ? Tr::tr("%1 won the election for term %2 at %3.").arg(who, term, text::clock(evidence.timeOf(won)))
+                          : Tr::tr("%1 is the leader of term %2.").arg(who, term);
+    tellRecentLeaderLoss(evidence, won, answer);
+    if (const auto campaign = role ? lastCampaign(evidence, id, won) : std::nullopt) {
+        tellBeginning(evidence, id, won, answer.reasons);
+        tellBallots(evidence, *campaign, answer.reasons);
+    }
+    if (role)
+        answer.reasons.push_back(eventReason(evidence, *evidence.event(won)));
+    for (const NodeState& other : state.nodes) {
+        if (other.up && other.role == Role::Leader && other.currentTerm > leader.currentTerm)
+            answer.reasons.push_back({Tr::tr("%1 has since been elected in term %2, but %3 still acts as leader.").arg(text::of(other.id), text::of(other.currentTerm), who), cite::paper("5.1"), 0,
+                                      NodeRef{other.id}, Rule::StepDownOnHigherTerm, Weight::Blocks});
+    }
+    tellHold(evidence, leader, answer);
+}
+
+} // namespace ui::why

@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/why/noleader.h"
+
+#include "raftcore/narration/text.h"
+#include "raftcore/why/campaign.h"
+#include "raftcore/why/causes.h"
+#include "raftcore/why/leader.h"
+#include "raftcore/why/recovery.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+using Weight = Reason::Weight;
+
+// The election to describe if there are several: the highest term, a real one before a pre-vote, the newest.
+const NodeState* frontRunner(const ClusterState& state)
+{
+    const NodeState* found = nullptr;
+    const auto rank = [](const NodeState& node) {
+        const bool isReal = node.role == Role::Candidate;
+        return std::tuple(isReal ? node.currentTerm : node.currentTerm.next(), isReal, node.roleSince);
+    };
+    for (const NodeState& node : state.nodes) {
+        if (isCampaigning(node) && (!found || rank(node) > rank(*found)))
+            found = &node;
+    }
+    return found;
+}
+
+bool tellTooFew(const Evidence& evidence, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)); };
+    for (const Half& half : halvesOf(*state.members(), state)) {
+        if (countOf(half, runs) >= half.needed)
+            continue;
+        const Text words = half.which == Half::Which::Only
+            ? Tr::tr("Too few voters are running: %1 of %2, and an election needs %3.")
+            : half.which == Half::Which::Old ? Tr::tr("Too few voters of the old configuration are running: "
+                                                      "%1 of %2, and joint consensus needs %3.")
+                                             : Tr::tr("Too few voters of the new configuration are running: "
+                                                      "%1 of %2, and joint consensus needs %3.");
+        answer.verdict =
+            words.arg(text::of(countOf(half, runs)), text::of(half.voters.size()), text::of(half.needed));
+        std::vector<NodeId> stopped = half.voters;
+        std::erase_if(stopped, [&](const NodeId& id) { return !state.node(id) || runs(id); });
+        tellNotRunning(evidence, stopped, answer);
+        for (const ActiveFault& active : state.faults) {
+            if (active.repeat && isAmong(stopped, targetOf(active.fault).value_or(NodeId())))
+                answer.reasons.push_back(faultReason(active));
+        }
+        answer.reasons.push_back(
+            {Tr::tr("A candidate needs a majority of all voters, including those that are down."),
+             cite::paper("5.2"),
+             0,
+             {},
+             Rule::StrictMajority,
+             Weight::Plain});
+        return true;
+    }
+    return false;
+}
+
+// Candidates that can get the same votes share a line.
+void tellChances(const std::vector<Chance>& chances, std::vector<Reason>& reasons)
+{
+    std::map<std::vector<NodeId>, std::vector<NodeId>> alike;
+    std::vector<NodeId> alone;
+    for (const Chance& chance : chances) {
+        if (!chance.voters.empty())
+            (chance.voters == std::vector{chance.candidate} ? alone : alike[chance.voters])
+                .push_back(chance.candidate);
+    }
+    for (const auto& [voters, candidates] : alike) {
+        const Text words = voters == candidates
+            ? Tr::tr("%1 can get votes only from each other.").arg(nodesInRows(voters))
+            : Tr::tr("%1 can get votes only from %2.").arg(nodesInRows(candidates), nodesInRows(voters));
+        reasons.push_back({words, {}, 0, NodeRef{candidates.front()}, {}, Weight::Plain});
+    }
+    if (!alone.empty())
+        reasons.push_back({Tr::tr("%1 cannot get a vote from any other node.").arg(nodesInRows(alone)),
+                           {},
+                           0,
+                           NodeRef{alone.front()},
+                           {},
+                           Weight::Plain});
+}
+
+void tellStaleLog(const Evidence& evidence, const Chance& chance, std::vector<Reason>& reasons)
+{
+    const NodeState& node = *evidence.state.node(chance.candidate);
+    const NodeState& voter = *evidence.state.node(chance.ahead.front());
+    const Text words =
+        Tr::tr("%1 will not vote for %2: the candidate's log ends at %3, while %4's log ends at %5.")
+            .arg(nodesInRows(chance.ahead), text::of(node.id),
+                 place(node.log.lastIndex(), node.log.lastTerm()), text::of(voter.id),
+                 place(voter.log.lastIndex(), voter.log.lastTerm()));
+    reasons.push_back(
+        {words, cite::paper("5.4.1"), 0, NodeRef{node.id}, Rule::ElectionRestriction, Weight::Blocks});
+    tellLostWrites(evidence, node, reasons);
+}
+
+// Enough voters are running, but none of them can win.
+void tellImpossible(const Evidence& evidence, Answer& answer)
+{
+    const std::vector<Chance> chances = chancesOf(evidence);
+    const std::vector<Half> halves = halvesOf(*evidence.state.members(), evidence.state);
+    std::vector<NodeId> stale;
+    for (const Chance& chance : chances) {
+        if (chance.reachesMajority && !chance.wins) {
+            stale.push_back(chance.candidate);
+            tellStaleLog(evidence, chance, answer.reasons);
+        }
+    }
+    if (std::any_of(chances.begin(), chances.end(), std::mem_fn(&Chance::wins))) {
+        answer.verdict = Tr::tr("The nodes that could win an election never start one.");
+        return;
+    }
+    if (stale.size() == 1)
+        answer.verdict =
+            Tr::tr("Only %1 can reach a majority, and its log is stale.").arg(nodesInRows(stale));
+    else if (!stale.empty())
+        answer.verdict =
+            Tr::tr("Only %1 can reach a majority, and their logs are stale.").arg(nodesInRows(stale));
+    else if (halves.size() > 1)
+        answer.verdict = Tr::tr("No node can win a majority in both the old and the new configuration.");
+    else
+        answer.verdict =
+            Tr::tr(
+                "No node can win an election: it takes %1 of %2 votes, and the most any node can get is %3.")
+                .arg(text::of(halves.front().needed), text::of(halves.front().voters.size()),
+                     text::of(chances.empty() ? 0 : chances.front().voters.size()));
+    tellChances(chances, answer.reasons);
+}
+
+void tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
+{
+    answer.verdict =
+        Tr::tr(
+            "A candidate needs about %1 to collect a majority of votes, but its election timeout is only %2.")
+            .arg(waitWords(diagnosis.estimate.takes), timeoutWords(evidence.state, diagnosis.estimate));
+    const Header& header = evidence.store.header();
+    if (diagnosis.isMistuned)
+        addSentence(answer.verdict,
+                    Tr::tr("Even without faults, a message takes %1 and a disk write takes %2.")
+                        .arg(text::duration(header.delay), text::duration(header.diskLatency)));
+    answer.reasons.push_back({Tr::tr("Raft needs a round of messages, including its disk writes, to take "
+                                     "much less time than the election timeout."),
+                              cite::paper("5.6"),
+                              0,
+                              {},
+                              {},
+                              Weight::Plain});
+}
+
+// The next timer to expire among the nodes that can win, and anything that slows it down.
+void tellTimers(const Evidence& evidence, std::vector<Reason>& reasons)
+{
+    const NodeState* next = nullptr;
+    std::vector<Reason> held;
+    for (const Chance& chance : chancesOf(evidence)) {
+        const NodeState& node = *evidence.state.node(chance.candidate);
+        if (const ActiveFault* hold = faultOf<fault::HoldTimer>(evidence.state, node.id))
+            held.push_back(faultReason(*hold));
+        else if (chance.wins && node.electionTimer
+                 && (!next || node.electionTimer->deadline < next->electionTimer->deadline))
+            next = &node;
+    }
+    if (!next) {
+        reasons.insert(reasons.end(), held.begin(), held.end());
+        return;
+    }
+    const Duration left = std::max(Duration::zero(), next->electionTimer->deadline - evidence.playhead);
+    reasons.push_back({Tr::tr("Of the nodes that can win, %1 times out next, in %2.")
+                           .arg(text::of(next->id), text::duration(left)),
+                       cite::paper("5.2"), 0, NodeRef{next->id}, Rule::RandomTimeouts, Weight::Helps});
+    tellOwnTimers(*next, reasons);
+    const ActiveFault* drift = faultOf<fault::Drift>(evidence.state, next->id);
+    if (drift
+        && next->electionTimer->deadline - next->electionTimer->setAt
+            > evidence.state.tuningOf(next->id).electionTimeoutMax)
+        reasons.push_back(faultReason(*drift));
+    if (!isOn(evidence.state, Rule::TimerOnlyForGoodReason, next->id))
+        reasons.push_back(ruleOff(evidence.state, Rule::TimerOnlyForGoodReason, next->id));
+}
+
+// Other candidates of the same term, and timers that make them collide again and again.
+void tellRivals(const Evidence& evidence, const Campaign& campaign, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    const NodeState& candidate = *state.node(campaign.candidate);
+    std::vector<NodeId> rivals;
+    for (const NodeState& other : state.nodes) {
+        if (other.up && other.id != candidate.id && other.currentTerm == candidate.currentTerm
+            && other.votedFor == other.id)
+            rivals.push_back(other.id);
+    }
+    if (rivals.empty() || candidate.votedFor != candidate.id)
+        return;
+    answer.reasons.push_back(
+        {Tr::tr("%1 also started an election in term %2, and each voter has only one vote per term.")
+             .arg(nodesInRows(rivals), text::of(candidate.currentTerm)),
+         cite::paper("5.2"), 0, NodeRef{rivals.front()}, Rule::OneVoteATerm, Weight::Blocks});
+    const RaftTuning& tuning = state.tuningOf(candidate.id);
+    const Duration range = tuning.electionTimeoutMax - tuning.electionTimeoutMin;
+    if (!isOn(state, Rule::RandomTimeouts, candidate.id)) {
+        addSentence(answer.verdict,
+                    Tr::tr("Randomized timeouts are off, so the candidates time out together, every %1, and "
+                           "split the vote.")
+                        .arg(text::duration(tuning.electionTimeoutMin)));
+        answer.reasons.push_back(ruleOff(state, Rule::RandomTimeouts, candidate.id));
+    } else if (range <= evidence.store.header().delay) {
+        addSentence(answer.verdict,
+                    Tr::tr("The election timeouts differ by at most %1, so the candidates time out together "
+                           "and split the vote.")
+                        .arg(text::duration(range)));
+        addSentence(answer.help, Tr::tr("Widen the election timeout range in the Timers panel."));
+    }
+}
+
+// Nothing prevents an election: describes the one in progress, or else the last one that failed.
+void tellElection(const Evidence& evidence, Answer& answer)
+{
+    const NodeState* candidate = frontRunner(evidence.state);
+    const auto campaign = lastCampaign(evidence, candidate ? std::optional(candidate->id) : std::nullopt);
+    const bool isOpen = candidate && campaign && campaign->ended == 0;
+    answer.verdict = isOpen
+        ? campaignWords(evidence, *campaign)
+        : Tr::tr("No election is in progress: the nodes are waiting for an election timer to expire.");
+    if (!isOpen && (!campaign || campaign->began < lastElected(evidence)))
+        return;
+    if (!isOpen)
+        answer.reasons.push_back(campaignReason(evidence, *campaign));
+    tellBallots(evidence, *campaign, answer.reasons);
+    if (const auto end = endOf(evidence, *campaign))
+        answer.reasons.push_back(*end);
+    tellRivals(evidence, *campaign, answer);
+    for (const Chance& chance : chancesOf(evidence)) {
+        if (chance.candidate == campaign->candidate && chance.reachesMajority && !chance.wins) {
+            addSentence(answer.verdict,
+                        Tr::tr("%1 cannot win, because its log is stale.").arg(text::of(chance.candidate)));
+            tellStaleLog(evidence, chance, answer.reasons);
+        }
+    }
+}
+
+} // namespace
+
+bool tellBlockedElection(const Evidence& evidence, Answer& answer)
+{
+    if (tellLostDisks(evidence, answer) || tellTooFew(evidence, answer))
+        return true;
+    const Diagnosis diagnosis =
+        diagnose(evidence, electionGoal(evidence), {evidence.state.n, evidence.state.n});
+    if (diagnosis.isEmpty())
+        return false;
+    if (diagnosis.estimate.takes == never)
+        tellImpossible(evidence, answer);
+    else
+        tellTooSlow(evidence, diagnosis, answer);
+    tellDiagnosis(evidence, diagnosis, answer);
+    return true;
+}
+
+void answerNoLeader(const Evidence& evidence, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    if (!state.members() || votersOf(*state.members()).empty()) {
+        answer.verdict = Tr::tr("The cluster has no voters, so no leader can be elected.");
+        return;
+    }
+    const std::uint64_t elected = lastElected(evidence);
+    const std::uint64_t since = std::max(elected, tellLastLeader(evidence, answer.reasons));
+    if (tellBlockedElection(evidence, answer)) {
+        const NodeState* candidate = frontRunner(state);
+        if (const auto campaign = candidate ? lastCampaign(evidence, candidate->id) : std::nullopt)
+            answer.reasons.push_back(campaignReason(evidence, *campaign));
+        return;
+    }
+    tellElection(evidence, answer);
+    // A healthy cluster rarely needs more than this, even with a split vote.
+    const Time overdue = evidence.playhead - 3 * state.tuning.electionTimeoutMax;
+    const bool hasFailed = !state.leader() && evidence.timeOf(since) < overdue;
+    // No election is due during the first election timeout, so a fault that ended by then did no harm.
+    const Time due = evidence.timeOf(since) + state.tuning.electionTimeoutMin;
+    const Diagnosis delay = diagnose(evidence, electionGoal(evidence),
+                                     {evidence.firstAt(std::max(due, overdue)), state.n, hasFailed});
+    if (delay.causes.empty()) {
+        tellLeaderLoss(evidence, elected, answer);
+    } else {
+        addSentence(answer.verdict, Tr::tr("The election has been delayed."));
+        tellDiagnosis(evidence, delay, answer);
+    }
+    tellTimers(evidence, answer.reasons);
+}
+
+void tellNoLeader(const Evidence& evidence, Answer& answer)
+{
+    Answer next;
+    answerNoLeader(evidence, next);
+    continueWith(answer, next);
+}
+
+} // namespace ui::why

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/wire/decoder.h"
+#include "raftcore/wire/link.h"
+#include "raftcore/wire/reader.h"
+
+namespace raft::wire {
+
+bool isLinkMessage(const Parsed& parsed)
+{
+    const Value* type = parsed.body.find(BodyKey::Type);
+    return type != nullptr
+        && (type->text == "fragment" || type->text == "fragment_res" || type->text == "disks");
+}
+
+std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
+{
+    BodyReader in(parsed.body, bodyNames, Cause::BadField);
+    const std::string_view type = in.text(BodyKey::Type);
+    if (type == "fragment") {
+        Fragment fragment{in.number(BodyKey::Stream),
+                          in.number(BodyKey::Number),
+                          in.number(BodyKey::First),
+                          in.flagOrFalse(BodyKey::Done),
+                          in.bytes(BodyKey::Data, BodyKey::DataBase64),
+                          in.number(BodyKey::Round)};
+        if (fragment.first > fragment.number)
+            in.refuse(Cause::BadField, R"("first" is above "number")");
+        out = std::move(fragment);
+    } else if (type == "fragment_res") {
+        out = FragmentReceived{in.number(BodyKey::Stream), in.number(BodyKey::Number),
+                               in.number(BodyKey::Next), in.number(BodyKey::Round)};
+    } else if (auto records = diskRecordsFromString(in.text(BodyKey::Known))) {
+        out = Disks{std::move(*records)};
+    } else {
+        in.refuse(Cause::BadField, R"("known" is not a list of nodes, disks and states)");
+    }
+    return in.rejection();
+}
+
+} // namespace raft::wire

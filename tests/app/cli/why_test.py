@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""raftarium-cli why, and the summaries of runs that end stuck. usage: why_test.py PROGRAM"""
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = sys.argv[1]
+STUCK = "The run ended stuck."
+
+
+class WhyTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def call(self, arguments, code=0, **options):
+        words = arguments.split() if isinstance(arguments, str) else arguments
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False, **options)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout if code < 2 else done.stderr
+
+    def record(self, arguments):
+        return self.call(f"{arguments} --quiet --trace run.raftlog --force")
+
+    def ask(self, arguments=""):
+        return json.loads(self.call(f"why run.raftlog --json {arguments}"))
+
+    def test_the_default_is_the_cluster_at_the_end_and_steps_cite_their_events(self):
+        summary = self.record("lab --nodes 3 --for 3s --kill S1@1s --kill S2@1.5s")
+        answer = self.ask()
+        self.assertEqual(answer["question"], "Why is there no leader?")
+        events = [json.loads(line) for line in (self.folder / "run.raftlog").read_text().splitlines()[1:]]
+        text = self.call("why run.raftlog")
+        for node in ("S1", "S2"):
+            step, = (each for each in answer["reasons"] if each["text"].startswith(f"{node} has been down"))
+            cited = events[step["events"][0] - 1]
+            self.assertEqual((cited["kind"], cited["node"], step["weight"]), ("stopped", node, "blocks"))
+            self.assertIn(f"{step['text']} [event {cited['n']} at ", text)
+        self.assertIn(f"{STUCK} Why is there no leader?\n{answer['verdict']}\n", summary)
+        self.assertEqual(self.ask("--entry 1")["question"], "Why is entry 1 committed?")
+        self.assertEqual(self.call("why -", input=(self.folder / "run.raftlog").read_text()), text)
+
+    def test_time_node_and_entry_choose_the_question(self):
+        self.record("lab --nodes 3 --for 3s --append 10/s --kill follower-1@1s")
+        leader = self.ask()["question"].split()[2]
+        down = next(node for node in ("S1", "S2", "S3") if "down" in self.ask(f"--node {node}")["question"])
+        for arguments, question in (("--at 1ms", "Why is there no leader?"),
+                                    ("--node LEADER", f"Why is {leader} the leader?"),
+                                    (f"--node {down.lower()}", f"Why is {down} down?"),
+                                    (f"--node {down} --at 550ms", f"Why is {down} in term 1?"),
+                                    ("--entry 2", "Why is entry 2 committed?"),
+                                    (f"--entry 20 --node {down}", f"Why is {down} missing entry 20?")):
+            self.assertEqual(self.ask(arguments)["question"], question, arguments)
+        self.assertEqual(self.ask("--at 1.5s")["atUs"], 1_500_000)
+
+    def test_mistakes_are_named(self):
+        self.record("lab --nodes 3 --for 1s")
+        for arguments, code, message in (("", 2, "expected one recording"), ("missing", 3, "No such file"),
+                                         ("run.raftlog --at 1h", 2, "the recording ends at 1.000 s"),
+                                         ("run.raftlog --at soon", 2, "not a duration"),
+                                         ("run.raftlog --entry 0", 2, "not a log index"),
+                                         ("run.raftlog --entry -3", 2, "not a log index"),
+                                         ("run.raftlog --node S9", 2, "the nodes are S1, S2, and S3"),
+                                         ("run.raftlog --node followers", 2, "matches several nodes")):
+            self.assertIn(message, self.call(f"why {arguments}", code))
+
+    def test_closing_a_live_cluster_is_not_what_happened_to_it(self):
+        self.assertNotIn(STUCK, self.record("live --nodes 1 --memory --for 1s"))
+        self.assertEqual(self.ask()["question"], "Why is S1 the leader?")
+        summary = self.record("live --nodes 3 --memory --for 2s --kill S1@200ms --kill S2@200ms")
+        self.assertIn(f"{STUCK} Why is there no leader?", summary)
+        self.assertNotIn("closed", summary + self.call("why run.raftlog"))
+
+    def test_only_a_run_that_cannot_go_on_is_stuck(self):
+        for arguments in ("--for 1ms", "--for 3s --append 500/s", "--for 2s --kill-leader-at 1.9s",
+                          "--for 3s --append 20/s --kill follower-1@1s", "--for 2s --isolate leader@1.95s --append 99/s"):
+            self.assertNotIn(STUCK, self.call(f"lab --quiet {arguments}"), arguments)
+        for arguments, cause in (("--partition S1,S2|S3,S4|S5@1s", "partition"), ("--loss 100%@1s", "packet"),
+                                 ("--append 9/s,node=leader --disk-stall all@1s", "stalled"),
+                                 ("--rules figure-2 --kill followers@1s --append 5/s,node=leader", "down")):
+            self.assertIn(cause, self.call(f"lab --quiet --for 4s {arguments}").partition(STUCK)[2], arguments)
+
+    def test_a_soak_that_fails_for_liveness_says_why(self):
+        output = self.call("soak --seeds 44-44 --for 20s --rule-off checkQuorum --no-shrink", 1)
+        self.assertIn("violates liveness", output)
+        self.assertIn(f"{STUCK} Why", output)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
