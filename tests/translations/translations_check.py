@@ -64,7 +64,7 @@ def contexts_in_code(root, folders):
     for folder in folders:
         for path in sorted((root / folder).rglob("*.[ch]*")):
             text = path.read_text(encoding="utf-8")
-            yield from re.findall(r'Q_DECLARE_TR_FUNCTIONS\((\w+)\)|\btranslate\(\s*"(\w+)"|QT_TRANSLATE_NOOP\("(\w+)"', text)
+            yield from re.findall(r'(?:Q_DECLARE_TR_FUNCTIONS|RAFT_TR_CONTEXT)\((\w+)\)|\btranslate\(\s*"(\w+)"|QT_TRANSLATE_NOOP\("(\w+)"', text)
             if not re.search(r"^namespace ", text, re.M):
                 yield from ((name, "", "") for name in re.findall(r"^class (\w+)", text, re.M))
 
