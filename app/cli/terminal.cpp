@@ -6,6 +6,7 @@
 #include "raftcore/trace/file.h"
 
 #include <QByteArray>
+#include <QCoreApplication>
 
 #include <cstdio>
 

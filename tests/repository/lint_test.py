@@ -23,7 +23,8 @@ class LintTest(unittest.TestCase):
             shutil.copy(TOP / name, self.top)
         for name in ("resources/page/.eslintrc.json", "resources/page/tsconfig.json"):
             self.write(name, (TOP / name).read_text())
-        unity = self.write("build/Unity/unity.cxx", "".join(f'#include "{self.top}/ui/{name}.cpp"\n' for name in ("new", "other")))
+        unity = self.write("build/Unity/unity.cxx",
+                           "".join(f'#include "{self.top}/ui/{name}.cpp"\n' for name in ("new", "other")))
         self.write("build/compile_commands.json",
                    json.dumps([{"file": str(unity), "command": f"c++ -I{self.top} -std=c++20 -c {unity}"}]))
         self.write(".ci/unlinted.txt", "ui/old.h\n")

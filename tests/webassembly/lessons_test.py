@@ -38,7 +38,8 @@ class LessonsTest(unittest.TestCase):
         runs = [line for line in portable if line.startswith("run ")]
         self.assertEqual([file for file in files if not any(f"run {file} " in run for run in runs)], [])
         self.assertEqual([run for run in runs if not run.endswith(" 0 failures")], [])
-        self.assertEqual(sum(line.startswith("grade ") and line.endswith(": solved") for line in portable), len(exercises))
+        solved = [line for line in portable if line.startswith("grade ") and line.endswith(": solved")]
+        self.assertEqual(len(solved), len(exercises))
         for question in ("Why is there no leader?", "Warum gibt es keinen Leader?", "为什么没有领导者？"):
             self.assertTrue(question in portable, question)
         print(f"{len(runs)} runs and {len(portable)} different lines are equal")

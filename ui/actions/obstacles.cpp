@@ -4,6 +4,8 @@
 #include "raftcore/cluster/commands/verbs.h"
 #include "ui/session/session.h"
 
+#include <QCoreApplication>
+
 namespace ui {
 
 namespace {

@@ -7,6 +7,8 @@
 #include "ui/charts/chartlegend.h"
 #include "ui/charts/chartpane.h"
 
+#include <QLocale>
+
 #include <algorithm>
 
 namespace ui {

@@ -12,6 +12,7 @@
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 
+#include <QCoreApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>

@@ -12,6 +12,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/trace/export/csv.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>

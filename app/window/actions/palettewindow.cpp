@@ -21,6 +21,7 @@
 #include "ui/theme/thememanager.h"
 
 #include <QDockWidget>
+#include <QLocale>
 #include <QScrollArea>
 #include <QSettings>
 

@@ -20,7 +20,8 @@ class WhyTest(unittest.TestCase):
 
     def call(self, arguments, code=0, **options):
         words = arguments.split() if isinstance(arguments, str) else arguments
-        done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False, **options)
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False,
+                              **options)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout if code < 2 else done.stderr
 
@@ -78,7 +79,8 @@ class WhyTest(unittest.TestCase):
 
     def test_only_a_run_that_cannot_go_on_is_stuck(self):
         for arguments in ("--for 1ms", "--for 3s --append 500/s", "--for 2s --kill-leader-at 1.9s",
-                          "--for 3s --append 20/s --kill follower-1@1s", "--for 2s --isolate leader@1.95s --append 99/s"):
+                          "--for 3s --append 20/s --kill follower-1@1s",
+                          "--for 2s --isolate leader@1.95s --append 99/s"):
             self.assertNotIn(STUCK, self.call(f"lab --quiet {arguments}"), arguments)
         for arguments, cause in (("--partition S1,S2|S3,S4|S5@1s", "partition"), ("--loss 100%@1s", "packet"),
                                  ("--append 9/s,node=leader --disk-stall all@1s", "stalled"),
