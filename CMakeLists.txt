@@ -42,7 +42,7 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=gold RAFTARIUM_HAS_GOLD) # takes half the time
-  if(RAFTARIUM_HAS_GOLD AND NOT RAFTARIUM_WEBASSEMBLY)
+  if(RAFTARIUM_HAS_GOLD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # With Clang's sanitizers, it warns at every link.
     add_link_options(-fuse-ld=gold)
   endif()
 endif()
