@@ -62,23 +62,23 @@ bool isUncommittedSince(raft::Time since, const ClusterState& state, const NodeS
 
 bool isStuck(const ClusterState& state, raft::Time now, const std::shared_ptr<const TraceStore>& store)
 {
+    if (!isElectionPossible(state))
+        return true;
     // This leaves time for an election and for one split vote.
     const raft::Time since = now - 3 * state.tuning.electionTimeoutMax;
-    const bool isLongEnough = since >= raft::Time();
+    if (since < raft::Time())
+        return false;
     const NodeState* leader = leaderInForce(state);
-    if (leader == nullptr)
-        return !isElectionPossible(state) || (isLongEnough && isLeaderlessSince(since, state, store));
-    const bool canCommit = isRunning(leader) && reachesQuorum(state, *leader);
-    return (!canCommit && !isElectionPossible(state))
-        || (isLongEnough && isUncommittedSince(since, state, *leader, *store));
+    return leader == nullptr ? isLeaderlessSince(since, state, store)
+                             : isUncommittedSince(since, state, *leader, *store);
 }
 
 } // namespace
 
 std::uint64_t lastEventOfRun(const TraceStore& store)
 {
-    constexpr raft::Duration closingTime{
-        1'000'000}; // A node that was shut down earlier is a part of the story.
+    // A node that was shut down earlier is a part of the story.
+    constexpr raft::Duration closingTime{1'000'000};
     std::uint64_t last = store.size();
     store.forEach(store.firstAtOrAfter(store.lastTime() - closingTime), store.size(),
                   [&](const Event& event) {
