@@ -41,8 +41,8 @@ void Network::addNode(const NodeId& node)
 
 std::size_t Network::indexOf(const NodeId& node) const
 {
-    const auto it = std::lower_bound(m_nodes.begin(), m_nodes.end(), node);
-    assert(it != m_nodes.end() && *it == node);
+    const auto it = std::find(m_nodes.begin(), m_nodes.end(), node); // There are few, and comparing their order is slow.
+    assert(it != m_nodes.end());
     return static_cast<std::size_t>(it - m_nodes.begin());
 }
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(raftcore_soak COLD
+raftarium_library(raftcore_soak
   SOURCES
     asscenario.cpp asscenario.h
     chance.cpp chance.h

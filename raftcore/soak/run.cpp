@@ -66,8 +66,18 @@ public:
     }
 
 private:
+    // A goal is about elections, violations or one kind of event, so the watch need not follow packets and logs.
+    bool concernsGoal(const trace::EventBody& body) const
+    {
+        using Always = std::variant<trace::Started, trace::Stopped, RoleChanged, TermChanged, VoteDecided, trace::Violated>;
+        const scenario::Condition& wanted = m_goal->condition;
+        return visitSealed([&]<class Body>(const Body&) { return AlternativeOf<Body, Always> || Body::kind == wanted.event; }, body)
+            || (wanted.kind == scenario::Condition::Kind::Leaderless && m_watch->state().leader() == nullptr);
+    }
     void look(const trace::Event& event)
     {
+        if (!concernsGoal(event.body))
+            return;
         m_watch->observe(event);
         if (!m_seen.found && m_watch->isTrue(m_goal->condition))
             m_seen.found = Found{m_goal->text, {}, event.t, event.n};
