@@ -17556,10 +17556,6 @@ ab %2</translation>
         <translation>Rücktritt bei höherem Term</translation>
     </message>
     <message>
-        <source>A deposed leader keeps acting as leader and never catches up.</source>
-        <translation>Ein abgesetzter Leader agiert weiter als Leader und holt nie auf.</translation>
-    </message>
-    <message>
         <source>Randomized timeouts</source>
         <translation>Zufällige Timeouts</translation>
     </message>
@@ -17918,6 +17914,10 @@ ab %2</translation>
     <message>
         <source>Without this rule, the cluster stays correct but is slower or less stable.</source>
         <translation>Ohne diese Regel bleibt der Cluster korrekt, ist aber langsamer oder weniger stabil.</translation>
+    </message>
+    <message>
+        <source>A deposed leader ignores the higher term and never catches up. Adopting the term without stepping down would violate Election Safety.</source>
+        <translation>Ein abgesetzter Leader ignoriert den höheren Term und holt nie auf. Den Term zu übernehmen, ohne zurückzutreten, würde Election Safety verletzen.</translation>
     </message>
 </context>
 <context>

@@ -17509,10 +17509,6 @@ since %2</source>
         <translation>遇更高任期即退位</translation>
     </message>
     <message>
-        <source>A deposed leader keeps acting as leader and never catches up.</source>
-        <translation>已被取代的领导者仍以领导者自居，永远无法追上日志。</translation>
-    </message>
-    <message>
         <source>Randomized timeouts</source>
         <translation>随机超时</translation>
     </message>
@@ -17875,6 +17871,10 @@ since %2</source>
     <message>
         <source>Leader counts itself after fsync</source>
         <translation>领导者落盘后才计入自己</translation>
+    </message>
+    <message>
+        <source>A deposed leader ignores the higher term and never catches up. Adopting the term without stepping down would violate Election Safety.</source>
+        <translation>被取代的领导者会忽略更高的任期，永远追不上进度。若采用该任期却不退位，则会违反选举安全性。</translation>
     </message>
 </context>
 <context>

@@ -27,7 +27,7 @@ const std::vector<RuleInfo>& allRules()
     static const std::vector<RuleInfo> rules{
         {Rule::NoOpAtTermStart, "noOpAtTermStart", true, "§8", Harm::Liveness, 10},
         {Rule::FastBacktracking, "fastBacktracking", true, "§5.3", Harm::Disturbance, 8},
-        {Rule::SaveCommitIndex, "saveCommitIndex", false, "dissertation §3.8", Harm::Disturbance, 4},
+        {Rule::SaveCommitIndex, "saveCommitIndex", false, "etcd", Harm::Disturbance, 4},
         {Rule::PreVote, "preVote", true, "dissertation §9.6", Harm::Disturbance, 18},
         {Rule::CheckQuorum, "checkQuorum", true, "dissertation §6.2", Harm::Liveness, 22},
         {Rule::LeaderStickiness, "leaderStickiness", true, "§6, dissertation §4.2.3", Harm::Disturbance, 19},

@@ -37,7 +37,7 @@ constexpr std::array words{
           RAFT_TRANSLATE_NOOP("ui::rules", "A removed node that does not know it was removed can depose one leader after another.")},
     Words{Rule::StepDownOnHigherTerm, RAFT_TRANSLATE_NOOP("ui::rules", "Step down on higher term"),
           RAFT_TRANSLATE_NOOP("ui::rules", "A leader or candidate that sees a higher term becomes a follower."),
-          RAFT_TRANSLATE_NOOP("ui::rules", "A deposed leader keeps acting as leader and never catches up.")},
+          RAFT_TRANSLATE_NOOP("ui::rules", "A deposed leader ignores the higher term and never catches up. Adopting the term without stepping down would violate Election Safety.")},
     Words{Rule::RandomTimeouts, RAFT_TRANSLATE_NOOP("ui::rules", "Randomized timeouts"),
           RAFT_TRANSLATE_NOOP("ui::rules", "Election timeouts are chosen at random from a fixed range."),
           RAFT_TRANSLATE_NOOP("ui::rules", "Nodes time out together, and split votes can repeat forever.")},
@@ -176,9 +176,17 @@ std::vector<raft::Citation> citations(Rule rule)
     return all;
 }
 
+raft::Citation firstCitation(Rule rule)
+{
+    const std::vector<raft::Citation> cited = citations(rule);
+    return cited.empty() ? raft::Citation() : cited.front();
+}
+
 Text section(Rule rule)
 {
-    return text::citations(citations(rule));
+    const std::vector<raft::Citation> cited = citations(rule);
+    const raft::RuleInfo* info = infoOf(rule);
+    return cited.empty() && info ? Text(info->section) : text::citations(cited); // Some rules come from a program.
 }
 
 Text harm(Harm harm)

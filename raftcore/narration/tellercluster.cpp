@@ -260,8 +260,7 @@ Text Teller::operator()(const RuleSwitched& e)
     const std::optional<Rule> rule = ruleFromString(e.name);
     const Text title = rule ? rules::title(*rule) : text::plain(e.name);
     if (rule) {
-        const std::vector<Citation> cited = rules::citations(*rule);
-        m_story.citation = cited.empty() ? Citation() : cited.front();
+        m_story.citation = rules::firstCitation(*rule);
         m_story.section = rules::section(*rule);
     }
     if (!m_event.node.isEmpty())

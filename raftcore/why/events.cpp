@@ -50,7 +50,7 @@ void tellCauses(const Evidence& evidence, const trace::Event& event, std::vector
 void tellRule(const Evidence& evidence, const NodeId& node, Rule rule, std::vector<Reason>& reasons)
 {
     if (isOn(evidence.state, rule, node))
-        reasons.push_back({Tr::tr("Rule “%1”: %2").arg(rules::title(rule), rules::what(rule)), rules::citations(rule).front(), 0, {}, rule, Weight::Plain});
+        reasons.push_back({Tr::tr("Rule “%1”: %2").arg(rules::title(rule), rules::what(rule)), rules::firstCitation(rule), 0, {}, rule, Weight::Plain});
     else
         reasons.push_back(ruleOff(evidence.state, rule, node));
 }

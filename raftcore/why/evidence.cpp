@@ -359,7 +359,7 @@ Reason ruleOff(const ClusterState& state, Rule rule, const NodeId& node)
 {
     const Text words = isOn(state, rule, {}) && !isOn(state, rule, node) ? Tr::tr("The rule “%1” is off on %2. %3").arg(rules::title(rule), text::of(node), rules::without(rule))
                                                                             : Tr::tr("The rule “%1” is off. %2").arg(rules::title(rule), rules::without(rule));
-    return {words, rules::citations(rule).front(), 0, {}, rule, Reason::Weight::Blocks};
+    return {words, rules::firstCitation(rule), 0, {}, rule, Reason::Weight::Blocks};
 }
 
 Reason eventReason(const Evidence& evidence, const trace::Event& event)
