@@ -11,16 +11,19 @@ import re
 import shlex
 import subprocess
 import sys
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
 CLANG_TIDY = "clang-tidy-22"  # skips system headers, where older versions spend most of their time
 SHALLOW_ANALYSIS = ("-Xclang", "-analyzer-config", "-Xclang", "mode=shallow")
+CLANG = "clang++-22"
 CLANG_FORMAT = "clang-format-22"
 FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell", ".bash": "shell", ".js": "js", ".go": "go"}
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
+PRECOMPILING = threading.Lock()
 
 
 class Compilation(NamedTuple):
@@ -77,6 +80,23 @@ def passes(command: list[str]) -> bool:
     return is_clean
 
 
+def precompiled(read: list[Path], flags: list[str], build: Path, made: set[Path]) -> list[str]:
+    """The flags that spare a source which uses Qt from reading its headers, and the trace's, again."""
+    has_widgets = "-DQT_WIDGETS_LIB" in flags
+    if "-DQT_CORE_LIB" not in flags or Path("raftcore/trace/event.h") not in read:
+        return []
+    header = Path("ui" if has_widgets else "raftcore") / "precompiled.h"
+    macros = [flag for flag in flags if flag in ("-DQT_NO_CAST_FROM_ASCII", "-DQT_NO_KEYWORDS", "-DQT_NO_FOREACH")]
+    result = build / "lint" / f"{header.parent}{''.join(macros)}.pch"
+    with PRECOMPILING:
+        if result not in made:
+            others = [flag for flag in flags if not flag.startswith("-D")]
+            subprocess.run([CLANG, "-xc++-header", "-w", "-fpch-instantiate-templates", *others, *macros, str(header),
+                            "-o", str(result)], check=True)
+            made.add(result)
+    return ["-include-pch", str(result)]
+
+
 def tidy_passes(files: list[Path], build: Path) -> bool:
     """Sources that are compiled as one unit are checked as one, because most of the time goes into their headers.
     A header is checked with a new source that includes it, or else by itself. Clean results are remembered."""
@@ -88,6 +108,7 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         if file not in covered:
             units.setdefault(compiled[file].unit if file in compiled else file, []).append(file)
     (build / "lint").mkdir(exist_ok=True)
+    made: set[Path] = set()
 
     def check(sources: list[Path]) -> bool:
         file = sources[0]
@@ -104,7 +125,7 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         for each in [Path(".clang-tidy"), *read]:
             digest.update(each.read_bytes())
         stamp = build / "lint" / digest.hexdigest()
-        if not stamp.exists() and passes(command):
+        if not stamp.exists() and passes(command + precompiled(read, compiled[nearest].flags, build, made)):
             stamp.touch()
         return stamp.exists()
 
@@ -136,4 +157,5 @@ def main(build: Path, named: list[str]) -> int:
 if __name__ == "__main__":
     if len(sys.argv) < 2:
         sys.exit(__doc__)
+    os.nice(19)
     sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))

@@ -17,8 +17,9 @@ repository_test(documented-tests ${CMAKE_CURRENT_SOURCE_DIR}/documented_tests.py
 repository_test(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py)
 repository_test(lint-has-teeth ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 if(NOT RAFTARIUM_SANITIZE)
+  # It starts first and has the lowest priority, so it uses the cores while other tests wait for their timers.
   repository_test(lint ${PROJECT_SOURCE_DIR}/.ci/lint.py ${CMAKE_BINARY_DIR})
-  set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} RUN_SERIAL ON TIMEOUT 2400)
+  set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COST 1000 TIMEOUT 2400)
 endif()
 repository_test(cli-links-no-widgets ${CMAKE_CURRENT_SOURCE_DIR}/linked_libraries.py
   $<TARGET_FILE:raftarium-cli> Core Network)
