@@ -302,7 +302,7 @@ private:
         if (!output.isEmpty())
             process.setStandardOutputFile(output);
         process.start(QStringLiteral(RAFTARIUM_BINARY_DIR "/bin/raftarium-cli"), arguments);
-        if (!process.waitForFinished(60'000))
+        if (!process.waitForFinished(300'000)) // A soak under a sanitizer takes a minute.
             return {};
         return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
                 QString::fromUtf8(process.readAllStandardOutput()), QString::fromUtf8(process.readAllStandardError())};

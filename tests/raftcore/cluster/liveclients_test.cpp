@@ -195,7 +195,7 @@ void LiveClientsTest::aClosedSessionIsOver()
     QVERIFY(scene.until([](const trace::ClusterState& now) { return now.client("bob") && now.client("bob")->ok == 2; }));
     QCOMPARE(scene.state().sessions.size(), std::size_t(1));
     scene.submit(command::ConfigureClient{"bob", {}, false, 3});
-    QVERIFY(scene.until([](const trace::ClusterState& now) { return now.sessions.empty(); }));
+    QVERIFY(scene.until([](const trace::ClusterState& now) { return now.sessions.empty() && now.client("bob")->ok == 3; }));
     scene.forget();
     scene.append({}, "set x 2", "bob"); // goes on without
     const auto answer = scene.answer("bob");
