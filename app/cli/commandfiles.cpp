@@ -8,8 +8,10 @@
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/storage/clusterdirectory.h"
+#include "raftcore/storage/witness.h"
 
 #include <QCommandLineParser>
+#include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
 
@@ -39,6 +41,19 @@ bool looksLikeProgram(const ExistingFile& file)
 {
     return file.kind == FileKind::Program
         || (file.kind == FileKind::Other && (file.hasInputSuffix || isSourceName(file.path)));
+}
+
+// An embedded node has no cluster directory, but a witness beside its database: "S1.witness" beside "S1.db".
+bool isFileOfNode(const std::string& path)
+{
+    static const QRegularExpression companion(QStringLiteral(R"((-wal|-shm|\.lock)$)"));
+    const QString name = QString::fromStdString(path);
+    const QString database = QString(name).remove(companion);
+    if (name.endsWith(u".witness"))
+        return QFileInfo::exists(name);
+    QFile file(database);
+    return QFileInfo::exists(raft::storage::Witness(database).path()) && QFileInfo(database).isFile()
+        && file.open(QIODevice::ReadOnly) && file.read(15) == "SQLite format 3";
 }
 
 int reportFileProblem(const raft::Error& error, int code)
@@ -140,6 +155,9 @@ raft::Result<raft::Ok> CommandFiles::checkConflicts(bool printsJson) const
         const auto reservation = Reservation::forOutput(output.path);
         if (!reservation)
             return reservation.error();
+        if (isFileOfNode(location.path))
+            return raft::files::cannotWrite(output.path,
+                                            Tr::tr("that would overwrite the disk of a node").toStdString());
         reserved.push_back(*reservation);
         if (printsJson && location.isStandardOutput())
             return raft::files::cannotWrite(output.path,

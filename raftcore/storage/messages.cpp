@@ -21,8 +21,8 @@ QString startEmpty()
 {
     return QCoreApplication::translate(
         "raft::storage",
-        "Nothing was changed. Restore the database from a backup, or move all files of this "
-        "node elsewhere. The node then starts with an empty disk and has to recover.");
+        "Nothing was changed. Do not restore an older copy: the node would forget votes and entries unnoticed. "
+        "Move all files of this node elsewhere. It then starts with an empty disk and has to recover.");
 }
 
 } // namespace

@@ -186,7 +186,7 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     const bool hasIpv6 = arguments.join(' ').contains("=["); // then names mean their IPv6 addresses
     for (const QString& member : arguments.mid(1)) {
         const auto id = raft::NodeId::parse(member.section('=', 0, 0).toStdString());
-        if (!id || !member.contains('='))
+        if (!id || !member.contains('=') || member.contains('/')) // The id also names a file.
             return raft::Error{"expected a member such as S1=127.0.0.1:7001, but found "
                                + member.toStdString()};
         const auto address = raft::UdpAddress::resolve(member.section('=', 1).toStdString(),
@@ -194,7 +194,8 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
                                                                : QAbstractSocket::IPv4Protocol);
         if (!address)
             return address.error();
-        options.members[*id] = *address;
+        if (!options.members.emplace(*id, *address).second)
+            return raft::Error{id->toString() + " is listed twice"};
     }
     if (parser.isSet("datagram-size")) // spinUp() refuses 1, which stands for anything but a number
         options.datagramSize = std::max(parser.value("datagram-size").toUInt(), 1U);

@@ -139,6 +139,13 @@ class Protection(unittest.TestCase):
         self.refuses("trace import b.log -o b.log --force", "would overwrite the input")
         self.refuses("grade e01 handed --csv handed/a.json --force", "would overwrite the input")
 
+    def test_force_does_not_replace_the_disk_of_an_embedded_node(self):
+        for name in ("S2.db", "S2.db-wal", "S2.witness"):
+            (self.folder / name).write_bytes(b"SQLite format 3\0")
+        for name in ("S2.db", "S2.db-wal", "S2.db-shm", "S2.witness"):
+            self.refuses(f"lab --for 50ms --force --trace {name}", "the disk of a node")
+        self.writes("lab --for 50ms --trace S2.raftlog", "S2.raftlog")
+
     def test_scripts_overwrite_their_earlier_output(self):
         for number, line in enumerate(WRITERS):
             name = f"out{number}.{'log' if 'import' in line else 'json'}"
