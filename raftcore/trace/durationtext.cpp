@@ -40,10 +40,11 @@ std::optional<Duration> durationFromText(std::string_view text, Duration longest
 {
     constexpr std::string_view blanks = " \t\r\n";
     constexpr auto units = std::to_array<std::pair<std::string_view, double>>(
-        {{"us", 1}, {"ms", 1e3}, {"s", 1e6}, {"min", 60e6}, {"h", 3'600e6}});
+        {{"us", 1}, {"µs", 1}, {"μs", 1}, {"ms", 1e3}, {"s", 1e6}, {"min", 60e6}, {"h", 3'600e6}});
     text = text.substr(0, text.find_last_not_of(blanks) + 1);
     text.remove_prefix(text.empty() ? 0 : text.find_first_not_of(blanks));
     const std::optional<double> amount = takeAmount(text);
+    text.remove_prefix(text.starts_with(' ') ? 1 : 0); // as we print times
     for (const auto& [unit, microseconds] : units) {
         if (amount && text == unit && *amount * microseconds <= static_cast<double>(longest.count()))
             return Duration(std::llround(*amount * microseconds));
@@ -54,7 +55,11 @@ std::optional<Duration> durationFromText(std::string_view text, Duration longest
 std::optional<std::pair<Duration, Duration>> durationRangeFromText(std::string_view text, Duration longest)
 {
     const std::size_t dash = text.find('-');
-    const auto first = durationFromText(text.substr(0, dash), longest);
+    auto first = durationFromText(text.substr(0, dash), longest);
+    if (!first && dash != std::string_view::npos) { // In "150-300ms", both have the same unit.
+        const std::string_view unit = text.substr(text.find_last_of("0123456789-") + 1);
+        first = durationFromText(std::string(text.substr(0, dash)).append(unit), longest);
+    }
     const auto second =
         dash == std::string_view::npos ? first : durationFromText(text.substr(dash + 1), longest);
     return first && second ? std::optional(std::pair(*first, *second)) : std::nullopt;

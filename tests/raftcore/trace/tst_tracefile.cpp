@@ -69,13 +69,16 @@ private Q_SLOTS:
     {
         const std::map<std::string, std::int64_t> durations{
             {"250us", 250}, {"12ms", 12'000}, {"1.5s", 1'500'000}, {"2min", 120'000'000}, {"1h", 3'600'000'000}, {" 3s\n", 3'000'000},
-            {".5s", 500'000}, {"5.s", 5'000'000}, {"1e3ms", 1'000'000}, {"25E-1ms", 2'500}, {"0.0005ms", 1}, {"0s", 0}};
+            {".5s", 500'000}, {"5.s", 5'000'000}, {"1e3ms", 1'000'000}, {"25E-1ms", 2'500}, {"0.0005ms", 1}, {"0s", 0},
+            {"3 s", 3'000'000}, {"500µs", 500}, {"500 μs", 500}};
         for (const auto& [text, microseconds] : durations)
             QCOMPARE(raft::trace::durationFromText(text).value_or(raft::Duration(-1)).count(), microseconds);
-        for (const char* text : {"", " ", "s", ".s", "3", "3 s", "-1s", "1,5s", "1.2.3s", "1es", "1e999s", "nans", "infs", "8761h", "1d"})
+        for (const char* text : {"", " ", "s", ".s", "3", "3 4s", "-1s", "1,5s", "1.2.3s", "1es", "1e999s", "nans", "infs", "8761h", "1d"})
             QVERIFY2(!raft::trace::durationFromText(text), text);
         QVERIFY(raft::trace::durationRangeFromText("1min-1h")->second == std::chrono::hours(1));
         QVERIFY(!raft::trace::durationRangeFromText("1s-"));
+        QVERIFY(raft::trace::durationRangeFromText("150-300ms")->first == std::chrono::milliseconds(150));
+        QVERIFY(!raft::trace::durationRangeFromText("150-300") && !raft::trace::durationRangeFromText("-300ms"));
     }
 
     void aGrowingFileEndsAsTheWholeOne()
