@@ -7074,13 +7074,25 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
         <translation>Ereignis %1 bei %2</translation>
     </message>
     <message>
-        <source>What to do: %1</source>
-        <translation>Abhilfe: %1</translation>
-    </message>
-    <message>
         <source>The run ended stuck. %1</source>
         <comment>a question</comment>
         <translation>Am Ende kam der Lauf nicht mehr voran. %1</translation>
+    </message>
+    <message>
+        <source>that would overwrite the disk of a node</source>
+        <translation>das würde die Festplatte eines Knotens überschreiben</translation>
+    </message>
+    <message>
+        <source>expected one recording; join those of embedded nodes with raftarium-cli trace merge</source>
+        <translation>genau eine Aufzeichnung erwartet; führen Sie die von eingebetteten Knoten mit raftarium-cli trace merge zusammen</translation>
+    </message>
+    <message>
+        <source>Convert the log of another program with raftarium-cli trace import first.</source>
+        <translation>Wandeln Sie das Log eines anderen Programms zuerst mit raftarium-cli trace import um.</translation>
+    </message>
+    <message>
+        <source>What to do in the window: %1</source>
+        <translation>Abhilfe im Fenster: %1</translation>
     </message>
 </context>
 <context>
@@ -9363,16 +9375,16 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>die Kopie weicht vom Original ab</translation>
     </message>
     <message>
-        <source>Nothing was changed. Restore the database from a backup, or move all files of this node elsewhere. The node then starts with an empty disk and has to recover.</source>
-        <translation>Es wurde nichts geändert. Spielen Sie ein Backup der Datenbank ein oder verschieben Sie alle Dateien dieses Knotens. Er startet dann mit leerer Festplatte und muss wiederhergestellt werden.</translation>
-    </message>
-    <message>
         <source>%1 is missing, but %2 shows that the node has written to it. %3</source>
         <translation>%1 fehlt, laut %2 hat der Knoten aber hineingeschrieben. %3</translation>
     </message>
     <message>
         <source>%1 may lack its newest writes: it was not closed, and %2 and %3 are missing. If you moved it, move them too. %4</source>
         <translation>%1 enthält womöglich nicht die letzten Schreibvorgänge: Die Datei wurde nicht geschlossen, und %2 und %3 fehlen. Falls Sie sie verschoben haben, verschieben Sie auch diese Dateien. %4</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Do not restore an older copy: the node would forget votes and entries unnoticed. Move all files of this node elsewhere. It then starts with an empty disk and has to recover.</source>
+        <translation>Es wurde nichts geändert. Spielen Sie keine ältere Kopie ein: Der Knoten würde unbemerkt Stimmen und Einträge vergessen. Verschieben Sie alle Dateien dieses Knotens. Er startet dann mit leerer Festplatte und muss wiederhergestellt werden.</translation>
     </message>
 </context>
 <context>
@@ -12565,10 +12577,6 @@ Zum Neustarten klicken.</translation>
         <translation>von einer Paketregel verworfen</translation>
     </message>
     <message>
-        <source>random packet loss</source>
-        <translation>zufälliger Paketverlust</translation>
-    </message>
-    <message>
         <source>it was corrupted and failed its checksum</source>
         <translation>beschädigt, die Prüfsumme war falsch</translation>
     </message>
@@ -13333,6 +13341,10 @@ Zum Neustarten klicken.</translation>
         <source>injects a fault: %1</source>
         <comment>the test …</comment>
         <translation>löst eine Störung aus: %1</translation>
+    </message>
+    <message>
+        <source>packet loss</source>
+        <translation>Paketverlust</translation>
     </message>
 </context>
 <context>
@@ -19743,6 +19755,30 @@ ab %2</translation>
     <message>
         <source>The slowest accepted request took %1.</source>
         <translation>Die langsamste angenommene Anfrage dauerte %1.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s commit index reached entry %2 at %3.</source>
+        <translation>Der Commit-Index von %1 hat Eintrag %2 bei %3 erreicht.</translation>
+    </message>
+    <message>
+        <source>It is paused.</source>
+        <translation>Er ist pausiert.</translation>
+    </message>
+    <message>
+        <source>This run does not record the entries in its nodes&apos; logs.</source>
+        <translation>Dieser Lauf zeichnet die Einträge in den Logs seiner Knoten nicht auf.</translation>
+    </message>
+    <message>
+        <source>This run has no recording of %1. Merge the recordings of all nodes.</source>
+        <translation>Diesem Lauf fehlt die Aufzeichnung von %1. Führen Sie die Aufzeichnungen aller Knoten zusammen.</translation>
+    </message>
+    <message>
+        <source>This recording cannot tell, because it does not show what %1 did.</source>
+        <translation>Diese Aufzeichnung kann das nicht beantworten, denn sie zeigt nicht, was bei %1 geschah.</translation>
+    </message>
+    <message>
+        <source>This run does not record why a message was lost. Its receiver may have rejected it, for example because their keys differ.</source>
+        <translation>Dieser Lauf zeichnet nicht auf, warum eine Nachricht verloren ging. Der Empfänger kann sie auch verworfen haben, etwa weil die Schlüssel verschieden sind.</translation>
     </message>
 </context>
 </TS>

@@ -7061,13 +7061,25 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
         <translation>%2 时的事件 %1</translation>
     </message>
     <message>
-        <source>What to do: %1</source>
-        <translation>解决办法：%1</translation>
-    </message>
-    <message>
         <source>The run ended stuck. %1</source>
         <comment>a question</comment>
         <translation>运行结束时已停滞。%1</translation>
+    </message>
+    <message>
+        <source>that would overwrite the disk of a node</source>
+        <translation>这会覆盖某个节点的磁盘</translation>
+    </message>
+    <message>
+        <source>expected one recording; join those of embedded nodes with raftarium-cli trace merge</source>
+        <translation>只能指定一份运行记录；嵌入式节点的运行记录请先用 raftarium-cli trace merge 合并</translation>
+    </message>
+    <message>
+        <source>Convert the log of another program with raftarium-cli trace import first.</source>
+        <translation>其他程序的日志请先用 raftarium-cli trace import 转换。</translation>
+    </message>
+    <message>
+        <source>What to do in the window: %1</source>
+        <translation>可在窗口中这样做：%1</translation>
     </message>
 </context>
 <context>
@@ -9343,16 +9355,16 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>副本与原件不一致</translation>
     </message>
     <message>
-        <source>Nothing was changed. Restore the database from a backup, or move all files of this node elsewhere. The node then starts with an empty disk and has to recover.</source>
-        <translation>未作任何修改。请从备份还原数据库，或移走此节点的所有文件。移走后节点将以空磁盘启动，并需要恢复。</translation>
-    </message>
-    <message>
         <source>%1 is missing, but %2 shows that the node has written to it. %3</source>
         <translation>%1 缺失，但 %2 表明节点曾写入过它。%3</translation>
     </message>
     <message>
         <source>%1 may lack its newest writes: it was not closed, and %2 and %3 are missing. If you moved it, move them too. %4</source>
         <translation>%1 可能缺少最新的写入：它未被正常关闭，且 %2 和 %3 缺失。如果移动过它，请一并移动这两个文件。%4</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Do not restore an older copy: the node would forget votes and entries unnoticed. Move all files of this node elsewhere. It then starts with an empty disk and has to recover.</source>
+        <translation>未作任何修改。请勿还原较旧的副本：节点会在无人察觉的情况下丢失投票和条目。请移走此节点的所有文件。移走后节点将以空磁盘启动，并需要恢复。</translation>
     </message>
 </context>
 <context>
@@ -12529,10 +12541,6 @@ Click to restart it.</source>
         <translation>被数据包规则丢弃</translation>
     </message>
     <message>
-        <source>random packet loss</source>
-        <translation>随机丢包</translation>
-    </message>
-    <message>
         <source>it was corrupted and failed its checksum</source>
         <translation>数据损坏，未通过校验</translation>
     </message>
@@ -13304,6 +13312,10 @@ Click to restart it.</source>
         <source>injects a fault: %1</source>
         <comment>the test …</comment>
         <translation>注入故障：%1</translation>
+    </message>
+    <message>
+        <source>packet loss</source>
+        <translation>丢包</translation>
     </message>
 </context>
 <context>
@@ -19695,6 +19707,30 @@ since %2</source>
     <message>
         <source>The slowest accepted request took %1.</source>
         <translation>最慢的已接受请求耗时 %1。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s commit index reached entry %2 at %3.</source>
+        <translation>%1 的提交索引于 %3 到达条目 %2。</translation>
+    </message>
+    <message>
+        <source>It is paused.</source>
+        <translation>它已暂停。</translation>
+    </message>
+    <message>
+        <source>This run does not record the entries in its nodes&apos; logs.</source>
+        <translation>此次运行没有记录各节点日志中的条目。</translation>
+    </message>
+    <message>
+        <source>This run has no recording of %1. Merge the recordings of all nodes.</source>
+        <translation>此次运行缺少 %1 的运行记录。请合并所有节点的运行记录。</translation>
+    </message>
+    <message>
+        <source>This recording cannot tell, because it does not show what %1 did.</source>
+        <translation>此运行记录无法回答，因为其中没有 %1 的行为。</translation>
+    </message>
+    <message>
+        <source>This run does not record why a message was lost. Its receiver may have rejected it, for example because their keys differ.</source>
+        <translation>此次运行没有记录消息丢失的原因。接收方也可能拒绝了它，例如因为双方的密钥不同。</translation>
     </message>
 </context>
 </TS>

@@ -258,7 +258,7 @@ private:
 void tell(Terminal& terminal, const Seeds::Hit& hit)
 {
     terminal.line(SoakTr::tr("Seed %1: %2 at %3, event %4 (operations: %5, nodes: %6)")
-                      .arg(ui::text::of(hit.seed), QString::fromStdString(hit.found().code.empty() ? hit.found().what : hit.found().what + " (" + hit.found().code + ")"),
+                      .arg(ui::text::of(hit.of.lab.seed), QString::fromStdString(hit.found().code.empty() ? hit.found().what : hit.found().what + " (" + hit.found().code + ")"),
                            ui::text::clock(hit.found().at), ui::text::of(hit.found().event), ui::text::of(hit.of.operations.size()),
                            ui::text::of(hit.of.lab.nodes)));
 }
@@ -291,6 +291,8 @@ void tellWhyNotLive(Terminal& terminal, const soak::Found& found, const raft::cl
     if (!question) {
         const ui::Subject subject = found.nodes.empty() ? ui::Subject() : ui::NodeRef{found.nodes.front()};
         question = ui::why::questionsFor(subject, state, *lab.trace()).front();
+        if (question->ask == ui::why::Ask::Term) // Nothing is wrong with that node.
+            question = ui::why::questionsFor({}, state, *lab.trace()).front();
     }
     tellWhyStuck(terminal, question, state, lab.now(), *lab.trace());
 }

@@ -13,6 +13,8 @@
 #include "raftcore/why/ending.h"
 #include "raftcore/why/questions.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 
 namespace cli {
@@ -39,7 +41,10 @@ raft::Result<WhyArguments> parseWhy(const QStringList& arguments)
     app::CommandLine line(whyUsage());
     if (const auto read = line.read(arguments); !read)
         return read.error();
-    if (line.words().size() != 1)
+    if (line.words().size() > 1)
+        return whyError(
+            Tr::tr("expected one recording; join those of embedded nodes with raftarium-cli trace merge"));
+    if (line.words().empty())
         return whyError(Tr::tr("expected one recording; see raftarium-cli why --help"));
     WhyArguments parsed{line.words().first()};
     parsed.isJson = line.isSet(QStringLiteral("json"));
@@ -167,8 +172,12 @@ int runWhy(const QStringList& arguments)
     if (!parsed)
         return fail(parsed.error(), 2);
     const auto recording = readRecording(parsed->path);
-    if (!recording)
-        return fail(recording.error(), 3);
+    if (!recording) {
+        const bool mayBeLog = QFileInfo(parsed->path).isFile() && !parsed->path.contains(u".raftlog");
+        const QString advice =
+            Tr::tr("Convert the log of another program with raftarium-cli trace import first.");
+        return fail({recording.error().message + (mayBeLog ? '\n' + advice.toStdString() : "")}, 3);
+    }
     if (!recording->remark.empty())
         Terminal::problem(QString::fromStdString(recording->remark));
     const auto explained = explain(*parsed, recording->store);

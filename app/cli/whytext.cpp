@@ -56,7 +56,7 @@ QStringList answerLines(const ui::why::Answer& answer, const ui::why::Evidence& 
                      .arg(QChar(marks.at(static_cast<std::size_t>(reason.weight))), QString(reason.toText()),
                           sourceOf(reason, evidence));
     if (!answer.help.isEmpty())
-        lines << Tr::tr("What to do: %1").arg(QString(answer.help));
+        lines << Tr::tr("What to do in the window: %1").arg(QString(answer.help));
     if (!answer.limit.isEmpty())
         lines << answer.limit;
     for (QString& line : lines)

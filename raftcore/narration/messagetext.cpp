@@ -117,7 +117,7 @@ Text Narrator::cause(LossCause cause)
     case LossCause::Cut: return tr("the link was cut");
     case LossCause::CutInFlight: return tr("the link was cut while the packet was in flight");
     case LossCause::Rule: return tr("a packet rule dropped it");
-    case LossCause::Loss: return tr("random packet loss");
+    case LossCause::Loss: return tr("packet loss");
     case LossCause::Corrupt: return tr("it was corrupted and failed its checksum");
     case LossCause::QueueFull: return tr("the link's queue was full");
     case LossCause::ReceiverDown: return tr("the receiver was down");

@@ -28,6 +28,12 @@ bool hasHappenedSince(raft::Time since, const ClusterState& state, const TraceSt
     return isFound;
 }
 
+bool isVictory(const Event& event)
+{
+    const auto* change = std::get_if<raft::RoleChanged>(&event.body);
+    return change != nullptr && change->to == raft::Role::Leader;
+}
+
 // Some running node exchanges messages with a majority, so an election can succeed.
 bool isElectionPossible(const ClusterState& state)
 {
@@ -38,10 +44,6 @@ bool isElectionPossible(const ClusterState& state)
 bool isLeaderlessSince(raft::Time since, const ClusterState& state,
                        const std::shared_ptr<const TraceStore>& store)
 {
-    const auto isVictory = [](const Event& event) {
-        const auto* change = std::get_if<raft::RoleChanged>(&event.body);
-        return change != nullptr && change->to == raft::Role::Leader;
-    };
     return !hasHappenedSince(since, state, *store, isVictory)
         && leaderInForce(raft::trace::History(store).stateAt(since)) == nullptr;
 }
@@ -60,6 +62,32 @@ bool isUncommittedSince(raft::Time since, const ClusterState& state, const NodeS
     return leader.log.lastIndex() > leader.commitIndex && !hasHappenedSince(since, state, store, isProgress);
 }
 
+// It has been paused or without a majority since then, and no other node has replaced it.
+bool isCutOffSince(raft::Time since, const ClusterState& state, const NodeState& leader,
+                   const TraceStore& store)
+{
+    const auto isChange = [](const Event& event) {
+        return std::holds_alternative<raft::trace::FaultBegan>(event.body)
+            || std::holds_alternative<raft::trace::Stopped>(event.body)
+            || std::holds_alternative<raft::CommitAdvanced>(event.body);
+    };
+    return (!isRunning(&leader) || !reachesQuorum(state, leader))
+        && !hasHappenedSince(since, state, store, isChange);
+}
+
+// Several leaders were elected since then and appended entries, but none of them committed one.
+bool areLeadersFailingSince(raft::Time since, const ClusterState& state, const TraceStore& store)
+{
+    int victories = 0;
+    bool hasAppended = false;
+    const bool hasCommitted = hasHappenedSince(since, state, store, [&](const Event& event) {
+        victories += isVictory(event) ? 1 : 0;
+        hasAppended = hasAppended || std::holds_alternative<raft::EntryAppended>(event.body);
+        return std::holds_alternative<raft::CommitAdvanced>(event.body);
+    });
+    return !hasCommitted && hasAppended && victories >= 3;
+}
+
 bool isStuck(const ClusterState& state, raft::Time now, const std::shared_ptr<const TraceStore>& store)
 {
     if (!isElectionPossible(state))
@@ -68,9 +96,13 @@ bool isStuck(const ClusterState& state, raft::Time now, const std::shared_ptr<co
     const raft::Time since = now - 3 * state.tuning.electionTimeoutMax;
     if (since < raft::Time())
         return false;
+    if (areLeadersFailingSince(std::max(raft::Time(), now - 10 * state.tuning.electionTimeoutMax), state,
+                               *store))
+        return true;
     const NodeState* leader = leaderInForce(state);
-    return leader == nullptr ? isLeaderlessSince(since, state, store)
-                             : isUncommittedSince(since, state, *leader, *store);
+    return leader == nullptr
+        ? isLeaderlessSince(since, state, store)
+        : isUncommittedSince(since, state, *leader, *store) || isCutOffSince(since, state, *leader, *store);
 }
 
 } // namespace
@@ -79,11 +111,15 @@ std::uint64_t lastEventOfRun(const TraceStore& store)
 {
     // A node that was shut down earlier is a part of the story.
     constexpr raft::Duration closingTime{1'000'000};
+    // The recording of an embedded node just ends with its process, and merging marks that as a kill.
+    const bool areKillsEndings =
+        !store.header().knows(raft::trace::Known::Faults) && store.header().knows(raft::trace::Known::Timers);
     std::uint64_t last = store.size();
     store.forEach(store.firstAtOrAfter(store.lastTime() - closingTime), store.size(),
                   [&](const Event& event) {
                       const auto* stopped = std::get_if<raft::trace::Stopped>(&event.body);
-                      if (stopped != nullptr && std::holds_alternative<raft::why::Shutdown>(stopped->why))
+                      if (stopped != nullptr
+                          && (areKillsEndings || std::holds_alternative<raft::why::Shutdown>(stopped->why)))
                           last = std::min(last, event.n - 1);
                       else if (std::holds_alternative<raft::trace::Started>(event.body))
                           last = store.size();

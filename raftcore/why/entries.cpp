@@ -213,6 +213,15 @@ Index committedIn(const ClusterState& state, const NodeState& node)
     const bool isComplete = node.up && node.role == Role::Leader && node.currentTerm == state.highestTerm && state.violationCount == 0;
     if (isComplete && state.highestCommit > committed && node.log.termAt(state.highestCommit).value_or(node.currentTerm) < node.currentTerm)
         return state.highestCommit;
+    // Without a leader, the logs show it: a committed entry stays on a majority, so no other one can be on a majority too.
+    if (state.violationCount > 0 || !state.members())
+        return committed;
+    const std::vector<Half> halves = halvesOf(*state.members(), state);
+    for (Index index = std::min(state.highestCommit, node.log.lastIndex()); index > committed; index = index.previous()) {
+        const auto term = node.log.termAt(index);
+        if (term && isQuorum(halves, [&](const NodeId& id) { return state.node(id) && state.node(id)->log.termAt(index) == term; }))
+            return index;
+    }
     return committed;
 }
 
@@ -304,6 +313,10 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
     if (const auto* quorum = std::get_if<raft::why::QuorumReached>(&commit->why)) {
         answer.verdict = Tr::tr("%1 committed entry %2 at %3, after a majority acknowledged it.").arg(who, entry, when);
         tellQuorum(*quorum, n);
+        return;
+    }
+    if (std::holds_alternative<raft::why::Unknown>(commit->why)) {
+        answer.verdict = Tr::tr("%1's commit index reached entry %2 at %3.").arg(who, entry, when);
         return;
     }
     answer.verdict = Tr::tr("%1 learned at %2 that entry %3 is committed: %4.").arg(who, when, entry, Narrator::why(commit->why));

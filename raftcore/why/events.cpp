@@ -100,7 +100,7 @@ void tellViolation(const Evidence& evidence, const Violated& violated, std::vect
         reasons.push_back({Tr::tr("The violation is at index %1, in term %2.").arg(index, term), section, 0, {}, {}, Weight::Plain});
     else if (!violated.term.isZero())
         reasons.push_back({Tr::tr("The violation is in term %1.").arg(term), section, 0, {}, {}, Weight::Plain});
-    if (violated.assumption)
+    if (violated.assumption && !isRuleOff)
         reasons.push_back({Tr::tr("This is not a bug: a fault or command broke one of the assumptions that this property depends on."), {}, 0, {}, {}, Weight::Plain});
     else if (!isRuleOff && violated.property != Property::Liveness)
         reasons.push_back({Tr::tr("No safety rule was ever off in this run, so this points to a bug in the implementation."), {}, 0, {}, {}, Weight::Plain});

@@ -82,13 +82,23 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
         reasons.push_back(notRunning(evidence, leader));
         if (isNewest)
             reasons.push_back({Tr::tr("It sends no heartbeats while it is paused, so the other nodes may elect another leader."), cite::paper("5.2"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
+        addSentence(answer.verdict, Tr::tr("It is paused."));
+        if (Answer successor; isNewest && tellBlockedElection(evidence, successor))
+            continueWith(answer, successor);
+        if (answer.help.isEmpty())
+            answer.help = Tr::tr("Resume %1.", "paused nodes").arg(text::of(leader.id));
     } else if (const Diagnosis lost = diagnose(evidence, majorityGoal(evidence, leader, {}), {state.n, state.n}); lost.estimate.takes > state.tuningOf(leader.id).electionTimeoutMin) {
         tellMinority(evidence, leader, reasons);
         addSentence(answer.verdict, lost.estimate.takes == never ? Tr::tr("It no longer has a majority.") : Tr::tr("It waits about %1 for replies from a majority.").arg(waitWords(lost.estimate.takes)));
-        if (Answer successor; isNewest && lost.estimate.takes == never && tellBlockedElection(evidence, successor))
-            continueWith(answer, successor);
-        else
+        // What blocks the next election may be something else than what took the majority away.
+        Answer own, successor;
+        tellDiagnosis(evidence, lost, own);
+        const bool isBlocked = isNewest && lost.estimate.takes == never && tellBlockedElection(evidence, successor);
+        const auto isTold = [&](const Reason& reason) { return std::find(successor.reasons.begin(), successor.reasons.end(), reason) != successor.reasons.end(); };
+        if (!isBlocked || !std::all_of(own.reasons.begin(), own.reasons.end(), isTold))
             tellDiagnosis(evidence, lost, answer);
+        if (isBlocked)
+            continueWith(answer, successor);
     } else if (!deaf.empty() && isNewest) {
         reasons.push_back({Tr::tr("%1 may start an election unless a heartbeat arrives in time.").arg(nodesInRows(deaf)), cite::paper("5.2"), 0, NodeRef{deaf.front()}, {},
                            Weight::Blocks});
@@ -236,6 +246,8 @@ void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answ
         tellBallots(evidence, *campaign, answer.reasons);
         if (!isOn(state, Rule::PreVote, id))
             answer.reasons.push_back(ruleOff(state, Rule::PreVote, id));
+    } else if (const ActiveFault* hold = faultOf<fault::HoldTimer>(state, id)) {
+        addOnce(answer.reasons, faultReason(*hold));
     } else if (node.electionTimer) {
         answer.reasons.push_back({Tr::tr("Its election timer expires in %1.").arg(text::duration(std::max(Duration::zero(), node.electionTimer->deadline - evidence.playhead))), cite::paper("5.2"), 0, NodeRef{id}, {},
                                   Weight::Plain});

@@ -88,6 +88,10 @@ void answerTerm(const Evidence& evidence, const NodeId& id, Answer& answer)
             return;
         }
         const Text when = text::clock(evidence.timeOf(n));
+        if (std::holds_alternative<raft::why::Unknown>(changed->why)) {
+            answer.reasons.push_back(eventReason(evidence, *evidence.event(n)));
+            return;
+        }
         if (hops == 0)
             answer.verdict = Tr::tr("%1 entered term %2 at %3: %4.").arg(text::of(id), text::of(term), when, evidence.whyOf(n, changed->why));
         else

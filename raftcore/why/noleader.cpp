@@ -176,6 +176,11 @@ void tellTimers(const Evidence& evidence, std::vector<Reason>& reasons)
         reasons.insert(reasons.end(), held.begin(), held.end());
         return;
     }
+    if (!isOn(evidence.state, Rule::TimerOnlyForGoodReason,
+              next->id)) { // Any message may reset its timer again.
+        reasons.push_back(ruleOff(evidence.state, Rule::TimerOnlyForGoodReason, next->id));
+        return;
+    }
     const Duration left = std::max(Duration::zero(), next->electionTimer->deadline - evidence.playhead);
     reasons.push_back({Tr::tr("Of the nodes that can win, %1 times out next, in %2.")
                            .arg(text::of(next->id), text::duration(left)),
@@ -186,8 +191,6 @@ void tellTimers(const Evidence& evidence, std::vector<Reason>& reasons)
         && next->electionTimer->deadline - next->electionTimer->setAt
             > evidence.state.tuningOf(next->id).electionTimeoutMax)
         reasons.push_back(faultReason(*drift));
-    if (!isOn(evidence.state, Rule::TimerOnlyForGoodReason, next->id))
-        reasons.push_back(ruleOff(evidence.state, Rule::TimerOnlyForGoodReason, next->id));
 }
 
 // Other candidates of the same term, and timers that make them collide again and again.

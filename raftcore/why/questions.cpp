@@ -67,7 +67,7 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
     list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
 }
 
-void askOfNode(const NodeState& node, const ClusterState& state, std::vector<Question>& list)
+void askOfNode(const NodeState& node, const ClusterState& state, const Header& header, std::vector<Question>& list)
 {
     const NodeRef ref{node.id};
     const Text who = text::of(node.id);
@@ -77,7 +77,7 @@ void askOfNode(const NodeState& node, const ClusterState& state, std::vector<Que
         list.push_back(make(Ask::Down, ref, Tr::tr("Why is %1 down?").arg(who)));
     else if (node.paused)
         list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
-    else if (!hearsLeader(state, node))
+    else if (!hearsLeader(state, node) && (!leader || header.knows(Known::Messages))) // A log may not say whom a node follows.
         list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
     if (node.up && node.role == Role::Leader) {
         if (node.log.lastIndex() > node.commitIndex)
@@ -156,7 +156,7 @@ void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore
         list.push_back(make(Ask::Removed, EntryRef{event.node, cut->from}, Tr::tr("Was entry %1 removed from %2's log?").arg(text::of(cut->from), text::of(event.node))));
     if (!event.node.isEmpty()) {
         if (const NodeState* node = state.node(event.node))
-            askOfNode(*node, state, list);
+            askOfNode(*node, state, store.header(), list);
     }
 }
 
@@ -172,7 +172,7 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
     std::vector<Question> list;
     const auto ofNode = [&](const NodeId& id) {
         if (const NodeState* node = state.node(id))
-            askOfNode(*node, state, list);
+            askOfNode(*node, state, store.header(), list);
     };
     std::visit(Overloaded{
                    [](const std::monostate&) {},
@@ -239,6 +239,47 @@ void answerWithFacts(const Evidence& evidence, Answer& answer)
         answer.verdict = Tr::tr("No election or fault has been recorded yet.");
 }
 
+// The recording of an embedded node shows nothing of the other members, not even whether they were up.
+std::vector<NodeId> unrecordedNodes(const Evidence& evidence)
+{
+    std::vector<NodeId> nodes;
+    if (evidence.run.knows(Known::Messages) || !evidence.run.knows(Known::Timers))
+        return nodes;
+    for (const NodeState& node : evidence.state.nodes) {
+        if (evidence.all<trace::Started>(node.id).before(evidence.store.size() + 1) == 0)
+            nodes.push_back(node.id);
+    }
+    return nodes;
+}
+
+// Says what the run does not record, and returns true if the question needs just that.
+bool tellLimit(const Evidence& evidence, const NodeState* subject, Answer& answer)
+{
+    const Ask ask = answer.question.ask;
+    if (std::holds_alternative<EntryRef>(answer.question.about) && !evidence.run.knows(Known::Logs) && !isAnsweredByEvents(ask)) {
+        answer.verdict = Tr::tr("This run does not record the entries in its nodes' logs.");
+        return true;
+    }
+    if (const std::vector<NodeId> missing = unrecordedNodes(evidence); !missing.empty()) {
+        answer.limit = Tr::tr("This run has no recording of %1. Merge the recordings of all nodes.").arg(text::nodes(missing));
+        if (isAnsweredByEvents(ask) && !(subject && isAmong(missing, subject->id)))
+            return false;
+        answer.verdict = Tr::tr("This recording cannot tell, because it does not show what %1 did.").arg(text::nodes(missing));
+        return true;
+    }
+    if (!evidence.run.knows(Known::Timers) || !evidence.run.knows(Known::Rules)) {
+        answer.limit = Tr::tr("This run does not record its nodes' timers and rules.");
+        if (isAnsweredByEvents(ask) || (ask == Ask::Leads && evidence.run.knows(Known::Votes)))
+            return false;
+        answerWithFacts(evidence, answer);
+        return true;
+    }
+    const bool isAboutMessages = ask == Ask::Packet || (ask != Ask::Leads && !isAnsweredByEvents(ask));
+    if (isAboutMessages && !evidence.run.knows(Known::Faults))
+        answer.limit = Tr::tr("This run does not record why a message was lost. Its receiver may have rejected it, for example because their keys differ.");
+    return false;
+}
+
 } // namespace
 
 Answer answerTo(const Question& question, const Evidence& evidence)
@@ -255,13 +296,8 @@ Answer answerTo(const Question& question, const Evidence& evidence)
         answer.verdict = Tr::tr("This node does not exist at the playhead.");
         return answer;
     }
-    if (!evidence.run.knows(Known::Timers) || !evidence.run.knows(Known::Rules)) {
-        answer.limit = Tr::tr("This run does not record its nodes' timers and rules.");
-        if (!isAnsweredByEvents(question.ask) && !(question.ask == Ask::Leads && evidence.run.knows(Known::Votes))) {
-            answerWithFacts(evidence, answer);
-            return answer;
-        }
-    }
+    if (tellLimit(evidence, state, answer))
+        return answer;
     switch (question.ask) {
     case Ask::NoLeader: leaderInForce(evidence.state) ? answerLeads(evidence, leaderInForce(evidence.state)->id, answer) : answerNoLeader(evidence, answer); break;
     case Ask::NoLeaderHere: if (node) answerNoLeaderHere(evidence, node->node, answer); break;

@@ -91,6 +91,34 @@ class WhyTest(unittest.TestCase):
         output = self.call("soak --seeds 44-44 --for 20s --rule-off checkQuorum --no-shrink", 1)
         self.assertIn("violates liveness", output)
         self.assertIn(f"{STUCK} Why", output)
+        output = self.call("soak --jobs 1 --nodes 3 --seeds 150 --for 10s --rule-off checkQuorum", 1)
+        self.assertIn("CheckQuorum is off", output.partition(STUCK)[2])
+
+    def test_a_leader_that_cannot_commit_is_stuck_even_if_it_changes_or_no_entry_waits(self):
+        for arguments, words in (("--append 10/s --rule-packet drop,types=append_entries@1s", "dropped"),
+                                 ("--pause-node all@1s", "Resume S1, S2, and S3"),
+                                 ("--hold-timer followers@0.5s --pause-node leader@1s", "Resume S")):
+            summary = self.call(f"lab --nodes 3 --quiet --for 8s --delay 5ms {arguments} --write a@7s")
+            self.assertIn(words, summary.partition(STUCK)[2], arguments)
+
+    def test_a_crash_of_all_nodes_does_not_undo_a_commit(self):
+        self.record("lab --nodes 3 --for 3s --write a@0.5s --kill all@1s --restart S1@1.5s")
+        self.assertIn("Entry 2 is committed, but S1 does not know that yet", self.ask("--entry 2")["verdict"])
+        self.record("lab --nodes 3 --for 3s --kill followers@0.5s --write a,node=leader@0.51s --kill leader@0.6s")
+        self.assertEqual(self.ask("--entry 2")["question"], "Why is entry 2 not committed yet?")
+
+    def test_the_fault_that_took_the_majority_is_named_beside_one_that_slows_the_next_election(self):
+        self.record("lab --nodes 3 --for 3s --delay 5ms --link-delay 80ms@0.5s --isolate leader@1s")
+        verdict = self.ask("--at 1.01s")["verdict"]
+        self.assertRegex(verdict, r"no longer has a majority. Cause: S. cut off from the rest.*Cause: 80 ms delay")
+
+    def test_a_log_gets_no_answer_that_it_does_not_contain(self):
+        (self.folder / "a.log").write_text("000010 VOTE S1 becomes leader of term 1\n"
+                                           "000020 INFO S2 becomes follower in term 1\n")
+        self.assertIn("trace import", self.call("why a.log", 3))
+        self.call("trace import a.log -o run.raftlog")
+        self.assertIn("does not record the entries", self.ask("--entry 1")["verdict"])
+        self.assertNotRegex(self.call("why run.raftlog --node S2"), "not hearing|starts an election")
 
 
 if __name__ == "__main__":

@@ -167,6 +167,29 @@ class Server(unittest.TestCase):
         self.insist("S2", f"add S4 localhost:{self.ports['S4']}")
         self.assertNotIn("recovering", self.answer("S4", "status"))
 
+    def test_why_does_not_mistake_the_limits_of_a_recording_for_crashes(self):
+        def call(*words):
+            return subprocess.run([BIN / "raftarium-cli", *words], cwd=self.place, text=True, capture_output=True,
+                                  check=True).stdout
+
+        processes = [self.start(name, FOUNDERS) for name in FOUNDERS]
+        self.insist("S1", "set x 1")
+        recordings = sorted((self.place / "run").iterdir())
+        self.wait(lambda: all(b'"kind":"apply"' in each.read_bytes() for each in recordings))
+        for process in processes:
+            process.terminate()
+        for process in processes:
+            process.wait()
+        for options in ([], ["--node", "S3"]):
+            self.assertIn("cannot tell, because it does not show what S2 and S3", call("why", recordings[0], *options))
+        call("trace", "merge", "-o", "merged.raftlog", *recordings)
+        self.assertNotIn("down", call("why", "merged.raftlog"))
+
+    def test_an_id_is_listed_once_and_is_no_path(self):
+        for members, reason in ((["S1=localhost:1", "S1=localhost:2"], "twice"), (["../x=localhost:1"], "expected")):
+            done = subprocess.run([BIN / "kvserver", "S1", *members], cwd=self.place, text=True, capture_output=True)
+            self.assertEqual((done.returncode, reason in done.stderr), (1, True), done.stderr)
+
     def test_a_killed_member_is_replaced(self):
         processes = {name: self.start(name, FOUNDERS) for name in FOUNDERS}
         processes["S4"] = self.start("S4", ["S2", "S3", "S4"], "--join")
