@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Times `./run --build-only` in fresh clones of two commits, by turns, without a compiler cache.
 
-    tests/benchmarks/build.py ddbc807 HEAD
+    tests/benchmarks/build.py HEAD~10 HEAD
 
 Install the packages of both first, and use an idle machine.
 """

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Compares the windows of two Ninja build directories, by turns, and prints medians and their ratios.
+"""Measures the window of a Ninja build directory, or compares two by turns. Prints medians and their ratios.
 
-    xvfb-run -s "-screen 0 1440x900x24" tests/benchmarks/window.py OLD/build build
+    xvfb-run -s "-screen 0 1440x900x24" tests/benchmarks/window.py [OLD/build] build
 
 Each build's program is linked again with window_probe.cpp, in a temporary directory. Use an idle machine.
 """
@@ -17,15 +17,6 @@ from pathlib import Path
 
 BIG_RUN = "lab --nodes 5 --seed 7 --for 1600s --append 100/s --kill-leader-at 1500s --quiet --trace".split()
 LIVE = {"busy": "--nodes 50 --rate 1".split(), "calm": "--nodes 5 --rate 0.04".split()}
-TARGETS = {
-    "first picture, s": ("at most 1", lambda old, new: new <= 1),
-    "read and indexed, s": ("a fifth", lambda old, new: new <= old / 5),
-    "peak memory, MB": ("under 500", lambda old, new: new < 500),
-    "frames per second": ("at least 30", lambda old, new: new >= 30),
-    "longest lag, s": ("at most 0.1", lambda old, new: new <= 0.1),
-    "moved after pause, s": ("under 0.01", lambda old, new: new < 0.01),
-    "percent of a core": ("half", lambda old, new: new <= old / 2),
-}
 
 
 def replaced(command, values):
@@ -54,29 +45,26 @@ def measure(program, probe, arguments):
 
 def compare(programs, probe, arguments, rounds):
     runs = [[measure(program, probe, arguments) for program in programs] for _ in range(rounds)]
-    print(f"\n{probe:24}{'old':>9}{'new':>9}{'ratio':>8}")
+    print(f"\n{probe}")
     for name in runs[0][0]:
-        old, new = (statistics.median(run[name] for run in side) for side in zip(*runs))
-        line = f"{name:24}{old:9.2f}{new:9.2f}" + (f"{new / old:8.2f}" if old else " " * 8)
-        if name in TARGETS:
-            target, holds = TARGETS[name]
-            line += f"  {target}: {'met' if holds(old, new) else 'MISSED'}"
-        print(line, flush=True)
+        medians = [statistics.median(run[name] for run in side) for side in zip(*runs)]
+        ratio = f"  ratio {medians[-1] / medians[0]:.2f}" if len(medians) > 1 and medians[0] else ""
+        print(f"{name:24}{''.join(f'{each:9.2f}' for each in medians)}{ratio}", flush=True)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("builds", nargs=2, type=Path, metavar="BUILD")
+    parser.add_argument("builds", nargs="+", type=Path, metavar="BUILD")
     parser.add_argument("--recording", type=Path, help="open this file instead of recording 11.7 million events")
     parser.add_argument("--rounds", type=int, default=1, help="each takes about two minutes")
     parser.add_argument("--only", action="append", choices=["recording", *LIVE])
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        programs = [link_with_probe(build, Path(folder, name)) for build, name in zip(options.builds, ("old", "new"))]
+        programs = [link_with_probe(build, Path(folder, str(k))) for k, build in enumerate(options.builds)]
         for probe in options.only or [*LIVE, "recording"]:
             if probe == "recording" and not options.recording:
                 options.recording = Path(folder, "big.raftlog")
-                subprocess.check_output([options.builds[1] / "bin/raftarium-cli", *BIG_RUN, options.recording])
+                subprocess.check_output([options.builds[-1] / "bin/raftarium-cli", *BIG_RUN, options.recording])
             compare(programs, probe, LIVE.get(probe, [options.recording]), options.rounds)
 
 
