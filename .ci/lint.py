@@ -157,5 +157,4 @@ def main(build: Path, named: list[str]) -> int:
 if __name__ == "__main__":
     if len(sys.argv) < 2:
         sys.exit(__doc__)
-    os.nice(19)
     sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))

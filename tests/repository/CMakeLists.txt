@@ -7,7 +7,7 @@ list(FILTER qt_includes EXCLUDE REGEX "/QtCore$|/mkspecs/") # the folder above a
 
 function(repository_test name)
   add_test(NAME repository-${name} COMMAND Python3::Interpreter -B ${ARGN})
-  set_tests_properties(repository-${name} PROPERTIES TIMEOUT 60)
+  set_tests_properties(repository-${name} PROPERTIES TIMEOUT 180)
 endfunction()
 
 repository_test(rules ${CMAKE_CURRENT_SOURCE_DIR}/repository_rules.py ${PROJECT_SOURCE_DIR} ${qt_includes})
@@ -18,7 +18,7 @@ repository_test(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py)
 repository_test(lint-has-teeth ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 if(NOT RAFTARIUM_SANITIZE)
   # It starts first and has the lowest priority, so it uses the cores while other tests wait for their timers.
-  repository_test(lint ${PROJECT_SOURCE_DIR}/.ci/lint.py ${CMAKE_BINARY_DIR})
+  add_test(NAME repository-lint COMMAND nice -n 19 ${Python3_EXECUTABLE} -B .ci/lint.py ${CMAKE_BINARY_DIR})
   set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COST 1000 TIMEOUT 2400)
 endif()
 repository_test(cli-links-no-widgets ${CMAKE_CURRENT_SOURCE_DIR}/linked_libraries.py

@@ -260,7 +260,8 @@ std::vector<WallShape> withGapsFor(const std::vector<LinkShape>& lanes, const st
             sections.push_back(wall);
             continue;
         }
-        gaps.insert(gaps.end(), {-clearance, along.last() + clearance});
+        gaps.push_back(-clearance);
+        gaps.push_back(along.last() + clearance);
         std::sort(gaps.begin(), gaps.end());
         for (std::size_t i = 1; i < gaps.size(); ++i) {
             const double from = gaps[i - 1] + clearance, to = gaps[i] - clearance;

@@ -183,7 +183,7 @@ class Server(unittest.TestCase):
         for options in ([], ["--node", "S3"]):
             self.assertIn("cannot tell, because it does not show what S2 and S3", call("why", recordings[0], *options))
         call("trace", "merge", "-o", "merged.raftlog", *recordings)
-        self.assertNotIn("down", call("why", "merged.raftlog"))
+        self.assertRegex(call("why", "merged.raftlog"), r"^At .*: Why is S. the leader")
 
     def test_an_id_is_listed_once_and_is_no_path(self):
         for members, reason in ((["S1=localhost:1", "S1=localhost:2"], "twice"), (["../x=localhost:1"], "expected")):

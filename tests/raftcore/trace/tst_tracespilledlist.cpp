@@ -68,6 +68,9 @@ private Q_SLOTS:
 
     void theOldDoesNotWeighOnMemory()
     {
+#ifdef __SANITIZE_THREAD__
+        QSKIP("ThreadSanitizer keeps its shadow of the spilled memory resident.");
+#endif
         const std::uint64_t before = residentBytes();
         const SpilledList<Value> list = filled(2'500'000); // 100 MB
         QVERIFY2(residentBytes() < before + 20'000'000, qPrintable(QString::number(residentBytes() - before)));
