@@ -17,9 +17,9 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QThreadPool>
 
 #include <filesystem>
+#include <thread>
 
 namespace cli {
 
@@ -89,18 +89,22 @@ std::vector<GradedFile> filesToGrade(const QStringList& arguments, const QString
 void gradeFiles(const raft::scenario::Scenario& exercise, std::vector<GradedFile>& rows)
 {
     app::Progress progress(GradeTr::tr("Grading"));
-    std::atomic<std::uint64_t> done = 0;
-    QThreadPool pool;
-    for (GradedFile& row : rows) {
-        pool.start([&] {
+    std::atomic<std::size_t> next = 0, done = 0;
+    const auto work = [&] {
+        for (std::size_t k = next++; k < rows.size(); k = next++) {
+            GradedFile& row = rows[k];
             if (const auto submission = raft::course::loadSubmission(row.path))
                 row.grade = raft::course::grade(exercise, *submission);
             else
                 row.grade.reason = submission.error().message;
             progress.set(++done, rows.size());
-        });
-    }
-    pool.waitForDone();
+        }
+    };
+    std::vector<std::thread> workers(std::max(1U, std::thread::hardware_concurrency()));
+    for (std::thread& worker : workers)
+        worker = std::thread(work);
+    for (std::thread& worker : workers)
+        worker.join();
     std::map<std::string, int> filesOfStudent;
     for (const GradedFile& row : rows)
         ++filesOfStudent[raft::course::normalizedId(row.grade.student)];
