@@ -5,31 +5,62 @@
 A file that does not exist yet is created: that is how a new language begins. Its translations stay "unfinished"
 until someone writes them (Qt Linguist edits such files); a test fails as long as one is left.
 """
+import os
 import pathlib
+import re
 import subprocess
 import sys
+import tempfile
+import xml.etree.ElementTree as xml
 
 FOLDERS = ("app", "ui", "raftcore")
 # The engine has no Qt, so raftcore/text/text.h has its own names for these.
 ENGINE_MACROS = "Q_DECLARE_TR_FUNCTIONS+=RAFT_TR_CONTEXT,QT_TR_NOOP+=RAFT_TR_NOOP,QT_TRANSLATE_NOOP+=RAFT_TRANSLATE_NOOP"
+# "struct Tr { RAFT_TR_CONTEXT(ui::why)"
+DECLARATION = re.compile(r"(?:class|struct) (\w+) \{\s*(?:RAFT_TR_CONTEXT|Q_DECLARE_TR_FUNCTIONS)\(([\w:]+::\w+)\)")
+
+
+def call(lupdate, root, *arguments):
+    run = subprocess.run([lupdate, "-silent", "-source-language", "en", *arguments], cwd=root, capture_output=True, text=True)
+    if run.returncode != 0:
+        raise RuntimeError(f"lupdate failed on {arguments[-1]}: {run.stderr or run.stdout}")
+    return run.stdout + run.stderr
+
+
+def qualify_contexts(root, extracted):
+    """Qt 6.8's lupdate loses the namespace of some classes in headers, and files their strings under the bare name.
+    The class that is meant is the one of that name whose header is nearest to the string."""
+    declared = {}
+    for header in (path for folder in FOLDERS for path in sorted((root / folder).rglob("*.h"))):
+        for name, context in DECLARATION.findall(header.read_text(encoding="utf-8")):
+            declared.setdefault(name, {})[header] = context
+    tree = xml.parse(extracted)
+    for context in tree.findall("context"):
+        headers = declared.get(context.findtext("name"))
+        for message in context.findall("message") if headers else []:
+            source = (extracted.parent / message.find("location").get("filename")).resolve()
+            meant = xml.SubElement(tree.getroot(), "context")
+            xml.SubElement(meant, "name").text = headers[max(headers, key=lambda each: len(os.path.commonpath([each, source])))]
+            meant.append(message)
+            context.remove(message)
+    tree.write(extracted, encoding="utf-8")
 
 
 def update(lupdate, root, files):
     """Returns what lupdate complained about."""
-    said = ""
-    folders = [folder for folder in FOLDERS if (pathlib.Path(root) / folder).is_dir()]
-    for file in files:
-        path = pathlib.Path(file).resolve()
-        # English is the language of the sources: only its plural forms are written down.
-        only = ["-pluralonly"] if path.stem.endswith("_en") else []
+    root = pathlib.Path(root).resolve()
+    folders = [folder for folder in FOLDERS if (root / folder).is_dir()]
+    with tempfile.TemporaryDirectory() as scratch:
+        extracted = pathlib.Path(scratch, "extracted.ts")
         # "-I ." lets lupdate find the headers, and so the namespaces of the classes: without, contexts are wrong.
-        run = subprocess.run([lupdate, "-silent", "-I", ".", "-locations", "none", "-no-obsolete", *only, "-source-language", "en",
-                              "-target-language", path.stem.split("_", 1)[1], "-extensions", "cpp,h",
-                              "-tr-function-alias", ENGINE_MACROS, *folders, "-ts", str(path)],
-                             cwd=root, capture_output=True, text=True)
-        if run.returncode != 0:
-            raise RuntimeError(f"lupdate failed on {path}: {run.stderr or run.stdout}")
-        said += run.stdout + run.stderr
+        said = call(lupdate, root, "-I", ".", "-locations", "absolute", "-extensions", "cpp,h",
+                    "-tr-function-alias", ENGINE_MACROS, *folders, "-ts", extracted)
+        qualify_contexts(root, extracted)
+        for path in (pathlib.Path(file).resolve() for file in files):
+            # English is the language of the sources: only its plural forms are written down.
+            only = ["-pluralonly"] if path.stem.endswith("_en") else []
+            said += call(lupdate, root, "-locations", "none", "-no-obsolete", *only,
+                         "-target-language", path.stem.split("_", 1)[1], extracted, "-ts", path)
     return said
 
 

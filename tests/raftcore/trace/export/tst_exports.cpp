@@ -12,6 +12,7 @@
 #include <fstream>
 #include <set>
 #include <sstream>
+#include <unistd.h>
 
 using namespace raft;
 using namespace raft::cluster;
@@ -268,9 +269,23 @@ private Q_SLOTS:
         QVERIFY2(!tshark.isEmpty(), "this test needs tshark, which ./test installs");
         const QString file = write("pcapng", trace::StoreSource(run(1, false)));
         QVERIFY2(!file.isEmpty(), qPrintable(m_reason));
+        // Wireshark 4.4 runs no script as root, and another user may not be able to read our folders.
+        QFile dissector(QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/raftarium.lua"));
+        QTemporaryFile script(QStringLiteral("/tmp/raftarium-XXXXXX.lua"));
+        QVERIFY(dissector.open(QIODevice::ReadOnly) && script.open() && script.write(dissector.readAll()) > 0 && script.flush());
+        QVERIFY(script.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
         QProcess process;
-        process.start(tshark, {QStringLiteral("-X"), QStringLiteral("lua_script:" RAFTARIUM_SOURCE_DIR "/resources/raftarium.lua"), QStringLiteral("-r"),
-                               file, QStringLiteral("-o"), QStringLiteral("ip.check_checksum:TRUE"), QStringLiteral("-o"),
+        process.setChildProcessModifier([] {
+            constexpr int unprivileged = 65534;
+            if (geteuid() == 0 && (setgid(unprivileged) != 0 || setuid(unprivileged) != 0))
+                _exit(1);
+        });
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(QStringLiteral("HOME"), QStringLiteral("/nonexistent"));
+        process.setProcessEnvironment(environment);
+        process.setStandardInputFile(file);
+        process.start(tshark, {QStringLiteral("-X"), QStringLiteral("lua_script:") + script.fileName(), QStringLiteral("-r"),
+                               QStringLiteral("-"), QStringLiteral("-o"), QStringLiteral("ip.check_checksum:TRUE"), QStringLiteral("-o"),
                                QStringLiteral("udp.check_checksum:TRUE"), QStringLiteral("-T"), QStringLiteral("fields"), QStringLiteral("-e"),
                                QStringLiteral("raftarium.type"), QStringLiteral("-e"), QStringLiteral("raftarium.src"), QStringLiteral("-e"),
                                QStringLiteral("raftarium.term"), QStringLiteral("-e"), QStringLiteral("udp.checksum.status"), QStringLiteral("-e"),
