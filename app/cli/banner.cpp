@@ -2,6 +2,7 @@
 #include "app/cli/banner.h"
 
 #include "app/support/console.h"
+#include "raftcore/consensus/ruleset.h"
 #include "raftcore/narration/rules.h"
 
 #include <QCoreApplication>
@@ -21,10 +22,15 @@ QStringList bannerOf(const QString& title, const std::vector<std::string>& rules
     QStringList lines;
     if (rulesOff.empty())
         return lines;
-    const std::vector<raft::Rule> extensions = raft::RuleBook::paper().off();
     const auto isOff = [&rulesOff](raft::Rule rule) { return std::find(rulesOff.begin(), rulesOff.end(), toString(rule)) != rulesOff.end(); };
-    if (rulesOff.size() == extensions.size() && std::all_of(extensions.begin(), extensions.end(), isOff))
-        return {BannerTr::tr("Rule set: Figure 2 (without %1)").arg(ui::rules::titles(rulesOff))};
+    const auto isSet = [&](raft::RuleSet set) {
+        const std::vector<raft::Rule> off = raft::rulesOf(set).off();
+        return rulesOff.size() == off.size() && std::all_of(off.begin(), off.end(), isOff);
+    };
+    if (isSet(raft::RuleSet::Basic))
+        return {BannerTr::tr("Rule set: Basic (exactly Figure 2 of the Raft paper)")};
+    if (isSet(raft::RuleSet::Figure2))
+        return {BannerTr::tr("Rule set: Optimized (without %1)").arg(ui::rules::titles(rulesOff))};
     lines << title;
     for (const std::string& name : rulesOff) {
         const QString shown = app::console::oneLine(QString::fromStdString(name));

@@ -55,8 +55,8 @@ void readRules(OptionReader& reader, raft::RuleBook& rules)
     reader.read(QStringLiteral("rules"), rules, [](const QString& name) -> raft::Result<raft::RuleBook> {
         const auto set = raft::ruleSetFromString(name.toStdString());
         if (!set)
-            return error(app::withSuggestion(Tr::tr("“%1” is not a rule set: expected figure-2 or production").arg(name), name,
-                                             {QStringLiteral("figure-2"), QStringLiteral("production")}));
+            return error(app::withSuggestion(Tr::tr("“%1” is not a rule set: expected basic, figure-2 or production").arg(name), name,
+                                             {QStringLiteral("basic"), QStringLiteral("figure-2"), QStringLiteral("production")}));
         return raft::rulesOf(*set);
     });
     reader.read(QStringLiteral("rule-off"), rules, [&rules](const QString& name) { return withoutRule(rules, name); });
@@ -68,8 +68,9 @@ OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Optio
     common.push_back({QStringLiteral("rule-off"), QStringLiteral("RULE"),
                       Tr::tr("Turn off a rule of Raft; see “help rules”. Can be repeated."), {}, ruleNames()});
     more.push_back({QStringLiteral("rules"), QStringLiteral("SET"),
-                    Tr::tr("The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness)."),
-                    QStringLiteral("production"), {QStringLiteral("figure-2"), QStringLiteral("production")}});
+                    Tr::tr("The rule set: basic (exactly Figure 2 of the Raft paper), figure-2 (adds a no-op entry and optimizations) "
+                           "or production (also PreVote, CheckQuorum and leader stickiness)."),
+                    QStringLiteral("production"), {QStringLiteral("basic"), QStringLiteral("figure-2"), QStringLiteral("production")}});
     return {Tr::tr("Cluster"), std::move(common), std::move(more)};
 }
 

@@ -125,7 +125,8 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     if (!subject)
         return subject.error();
     const raft::index::RunIndex index = ui::indexOf(*run);
-    const ui::why::Evidence evidence(state, arguments.at.value_or(state.t), *run, index);
+    ui::why::Evidence evidence(state, arguments.at.value_or(state.t), *run, index);
+    evidence.prover = ui::why::proverFor(*run);
     const auto answer = ui::why::answerTo(ui::why::questionsFor(*subject, state, *run).front(), evidence);
     if (arguments.isJson) {
         app::console::printJson(answerJson(answer, evidence));

@@ -19,6 +19,8 @@ using ui::why::Reason;
 // A reason without an event of its own is a fact of the state, which follows from the events so far.
 QString sourceOf(const Reason& reason, const ui::why::Evidence& evidence)
 {
+    if (reason.experiment)
+        return Tr::tr("a run that differs after event %1").arg(reason.experiment->change.fork);
     if (reason.event == 0)
         return Tr::tr("state after event %1").arg(evidence.state.n);
     return Tr::tr("event %1 at %2")
@@ -28,6 +30,21 @@ QString sourceOf(const Reason& reason, const ui::why::Evidence& evidence)
 QJsonValue textOrNull(const QString& text)
 {
     return text.isEmpty() ? QJsonValue() : QJsonValue(text);
+}
+
+QJsonValue experimentJson(const std::optional<ui::why::Experiment>& experiment)
+{
+    if (!experiment)
+        return {};
+    QJsonArray without;
+    QJsonArray with;
+    for (const std::uint64_t n : experiment->change.without)
+        without.append(static_cast<qint64>(n));
+    for (const raft::Rule rule : experiment->change.with)
+        with.append(QString(ui::Text(toString(rule))));
+    return QJsonObject{{QStringLiteral("fork"), static_cast<qint64>(experiment->change.fork)},
+                       {QStringLiteral("without"), without},
+                       {QStringLiteral("with"), with}};
 }
 
 QJsonObject reasonJson(const Reason& reason)
@@ -40,6 +57,7 @@ QJsonObject reasonJson(const Reason& reason)
         {QStringLiteral("text"), QString(reason.sentence)},
         {QStringLiteral("weight"), QLatin1String(weights.at(static_cast<std::size_t>(reason.weight)))},
         {QStringLiteral("events"), events},
+        {QStringLiteral("experiment"), experimentJson(reason.experiment)},
         {QStringLiteral("citation"), textOrNull(ui::text::citation(reason.citation))},
         {QStringLiteral("rule"), reason.rule ? textOrNull(ui::Text(toString(*reason.rule))) : QJsonValue()}};
 }
@@ -85,7 +103,8 @@ void tellWhyStuck(Terminal& terminal, const std::optional<ui::why::Question>& qu
     if (!question || terminal.isJson())
         return;
     const raft::index::RunIndex index = ui::indexOf(run);
-    const ui::why::Evidence evidence(state, now, run, index);
+    ui::why::Evidence evidence(state, now, run, index);
+    evidence.prover = ui::why::proverFor(run);
     QStringList lines = answerLines(ui::why::answerTo(*question, evidence), evidence);
     lines.first() = Tr::tr("The run ended stuck. %1", "a question").arg(lines.first());
     for (const QString& line : std::as_const(lines))

@@ -29,11 +29,11 @@ Usage windowUsage()
           WindowTr::tr("Random seed for timeouts and the network. The default is random, or 1 in the Lab.")},
          {QStringLiteral("rules"),
           QStringLiteral("SET"),
-          WindowTr::tr("Rule set: figure-2 or production. The default is your last choice in the window "
-                       "(figure-2 at first), or production with --seed. A saved cluster keeps its rules "
+          WindowTr::tr("Rule set: basic, figure-2 or production. The default is your last choice in the window "
+                       "(basic at first), or production with --seed. A saved cluster keeps its rules "
                        "unless you give this option."),
           {},
-          QStringLiteral("figure-2 production").split(u' ')},
+          QStringLiteral("basic figure-2 production").split(u' ')},
          {QStringLiteral("rate"), QStringLiteral("R"),
           WindowTr::tr("Speed, 0.001 to 10 times real time. The Lab accepts up to 100000, or max."),
           QStringLiteral("0.04")},

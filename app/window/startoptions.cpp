@@ -114,7 +114,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
         options.mayWaitForUser &= !parser.isSet(QString::fromLatin1(name));
     options.rules = raft::ruleSetFromString(parser.value(QStringLiteral("rules")).toStdString());
     if (parser.isSet(QStringLiteral("rules")) && !options.rules)
-        return error(StartTr::tr("--rules: expected figure-2 or production"));
+        return error(StartTr::tr("--rules: expected basic, figure-2 or production"));
     options.lab.nodes = options.cluster.nodes;
     options.lab.seed = parser.isSet(QStringLiteral("seed")) ? options.cluster.seed : 1;
     options.cluster.startPaused = parser.isSet(QStringLiteral("paused"));

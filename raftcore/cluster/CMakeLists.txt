@@ -4,7 +4,7 @@ raftarium_library(raftcore_cluster
     breakpoint.cpp clientcommands.cpp clustercommands.cpp clustercore.cpp commands/command.cpp
     commands/commandcodec.cpp commands/commandfields.cpp commands/commandtexts.cpp commands/commandverbs.cpp
     commands/faultverbs.cpp commands/nearestname.cpp commands/verbs.cpp coresetup.cpp diskfaults.cpp faultlist.cpp
-    faulttiming.cpp lab/lab.cpp lab/labdisk.cpp lab/labworld.cpp lab/reenactor.cpp lab/reenactorinputs.cpp
+    faulttiming.cpp lab/changedrun.cpp lab/lab.cpp lab/labdisk.cpp lab/labworld.cpp lab/reenactor.cpp lab/reenactorinputs.cpp
     lab/replay.cpp lab/replaytexts.cpp linkcommands.cpp loadedstate.cpp lostdisks.cpp membercommands.cpp
     nodefaults.cpp packets/deliveries.cpp packets/linkfaultcheck.cpp packets/packetorder.cpp packets/packetrules.cpp
     packets/selectors.cpp recorder.cpp servernode.cpp settingcommands.cpp

@@ -40,7 +40,7 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     hearLeader(step, from, request.term);
 
     const std::optional<Term> ownTerm = m_log.termAt(request.prevLogIndex);
-    if (request.prevLogIndex < m_commitIndex) {
+    if (isBehindCommit(request)) {
         // What is committed is known to match: nothing of it is looked at again, let alone touched.
         acceptEntries(step, from, request, m_commitIndex);
     } else if (ownTerm != request.prevLogTerm && mustMatch(request)) {
@@ -48,6 +48,22 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     } else {
         takeEntries(step, from, request);
     }
+}
+
+// Figure 2 checks a request that begins among the committed entries like any other. That is impossible only if a
+// snapshot has replaced them, or if a broken rule would make this node truncate them.
+bool Raft::isBehindCommit(const AppendEntries& request) const
+{
+    if (request.prevLogIndex >= m_commitIndex)
+        return false;
+    if (m_options.rules.isOn(Rule::Shortcuts) || !m_options.rules.isOn(Rule::TruncateOnConflictOnly)
+        || m_log.termAt(request.prevLogIndex) != request.prevLogTerm)
+        return true;
+    Index index = request.prevLogIndex;
+    return std::any_of(request.entries.begin(), request.entries.end(), [&](const EntryPtr& entry) {
+        index = index.next();
+        return index <= m_commitIndex && m_log.termAt(index) != entry->term;
+    });
 }
 
 // §5.2: a word from the leader of the own term.
@@ -104,7 +120,7 @@ void Raft::refuseEntries(Step& step, const NodeId& from, const AppendEntries& re
 // §5.3: an old, shorter request may arrive after a newer one: only a real conflict removes anything.
 void Raft::takeEntries(Step& step, const NodeId& from, const AppendEntries& request)
 {
-    RAFT_ASSERT(request.prevLogIndex >= m_commitIndex);
+    RAFT_ASSERT(request.prevLogIndex >= m_commitIndex || !m_options.rules.isOn(Rule::Shortcuts));
     Index index = request.prevLogIndex;
     if (!request.entries.empty() && !m_options.rules.isOn(Rule::TruncateOnConflictOnly))
         truncate(step, index.next(), why::Conflict{from, index.next(), m_log.lastTerm(), request.term});
@@ -138,7 +154,8 @@ void Raft::acceptEntries(Step& step, const NodeId& from, const AppendEntries& re
     Index prev = request.prevLogIndex;
     WriteToken token = promisedLog(match);
     const WriteToken ofTerm = promisedTermAndVote();
-    if (request.entries.empty() && !m_durability.isDurable(token) && m_durability.isDurable(ofTerm)) {
+    if (request.entries.empty() && !m_durability.isDurable(token) && m_durability.isDurable(ofTerm)
+        && m_options.rules.isOn(Rule::Shortcuts)) {
         match = std::min(match, m_durability.durableIndex());
         prev = std::min(prev, match);
         token = ofTerm;

@@ -200,8 +200,10 @@ void Raft::tally(Step& step)
         becomeLeader(step);
         return;
     case QuorumState::Lost:
+        // In Figure 2 it remains a candidate until it times out or hears from a leader.
         // The same term goes on, and with it the vote: clearing it would allow a second one.
-        becomeFollower(step, std::nullopt, reasonOfLoss(candidate));
+        if (m_options.rules.isOn(Rule::Shortcuts))
+            becomeFollower(step, std::nullopt, reasonOfLoss(candidate));
         return;
     }
 }
@@ -250,6 +252,21 @@ void Raft::appendNoOp(Step& step)
     std::get<Leader>(m_role).uncommittedBytes += encodedSize(*noOp);
     appendToLog(step, std::move(noOp));
     persist(step);
+}
+
+// Figure 2 has no no-op entry, but reads and membership changes, which it does not cover, need an entry of the
+// leader's term. With shortcuts on and the no-op off they wait for a client, which shows what the no-op is for.
+bool Raft::appendsNoOpOnDemand() const
+{
+    return !m_options.rules.isOn(Rule::NoOpAtTermStart) && !m_options.rules.isOn(Rule::Shortcuts);
+}
+
+void Raft::demandNoOp(Step& step)
+{
+    if (!appendsNoOpOnDemand() || m_log.lastTerm() == m_currentTerm || std::get<Leader>(m_role).transfer)
+        return;
+    appendNoOp(step);
+    replicate(step);
 }
 
 } // namespace raft

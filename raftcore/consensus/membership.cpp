@@ -57,6 +57,11 @@ void Raft::changeMembers(Step& step, const ChangeMembers& input)
     ChangeMembers change = input;
     normalize(change.target.voters);
     normalize(change.target.learners);
+    if (auto* leader = std::get_if<Leader>(&m_role); leader != nullptr && appendsNoOpOnDemand() && !isOwnTermCommitted()
+        && !leader->change && !leader->transfer && !flawOf(change.target)) {
+        leader->change = PendingChange{change.target, change.joint, {}, true};
+        return demandNoOp(step);
+    }
     if (std::optional<Why> why = reasonToRefuse(step.now, change)) {
         step.out.emplace_back(MembersChanging{MembersChanging::What::Refused, {}, 0, {}, std::move(*why)});
         return;
@@ -180,6 +185,8 @@ bool Raft::isCaughtUp(Step& step, CatchUp& newcomer)
 void Raft::continueChange(Step& step)
 {
     auto* leader = std::get_if<Leader>(&m_role);
+    if (leader != nullptr && (leader->change || configuration().isJoint()))
+        demandNoOp(step);
     // While leadership is handed over nothing is appended: whoever leads then goes on with what is committed.
     if (leader == nullptr || leader->transfer || configurationIndex() > m_commitIndex || !isOwnTermCommitted())
         return;
@@ -191,6 +198,10 @@ void Raft::continueChange(Step& step)
     }
     if (!leader->change)
         return;
+    if (leader->change->isDeferred) {
+        const PendingChange asked = *std::exchange(leader->change, std::nullopt);
+        return changeMembers(step, {asked.target, asked.joint});
+    }
     bool isReady = true;
     Time newestRound{};
     for (CatchUp& newcomer : leader->change->newcomers) {

@@ -457,7 +457,7 @@ std::vector<PeerProgress> Raft::progress() const
     if (const auto* leader = std::get_if<Leader>(&m_role)) {
         for (const Progress& each : leader->progress) {
             const std::size_t probes = each.state == ProgressState::Probe && each.probeSent ? 1 : 0;
-            all.push_back({each.peer, each.next, each.match, each.state, each.inflight.size() + probes});
+            all.push_back({each.peer, each.next, each.match, each.state, each.inflight.size() + probes, each.heardAt});
         }
     }
     return all;

@@ -192,6 +192,7 @@ struct PeerProgress {
     Index next, match;
     ProgressState state = ProgressState::Probe;
     std::size_t inflight = 0; // AppendEntries sent and not answered
+    std::optional<Time> heardAt{}; // of its latest answer
 };
 
 // One server's consensus: the whole of Figure 2 as a pure machine. It is fed one input at a time with the time
@@ -435,12 +436,16 @@ private:
     void acceptEntries(Step& step, const NodeId& from, const AppendEntries& request, Index match);
     void appendToLog(Step& step, EntryPtr entry);
     void appendNoOp(Step& step);
+    bool appendsNoOpOnDemand() const;
+    void demandNoOp(Step& step);
+    bool isBehindCommit(const AppendEntries& request) const;
 
     // replication.cpp: a leader's side of §5.3
     void sendHeartbeats(Step& step);
     void sendHeartbeat(Step& step, Progress& progress);
     void beginRound(Step& step);
     Index commitWithin(Index commit, Index matched) const;
+    Index leaderCommitFor(Index lastSent) const;
     bool hearFrom(Step& step, Progress& progress, std::uint64_t round, std::uint64_t rejoining); // false: too late
     void replicate(Step& step);
     void replicateTo(Step& step, Progress& progress);

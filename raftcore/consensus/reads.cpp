@@ -38,6 +38,8 @@ void Raft::read(Step& step, const Read& input)
         read.round += leader->round;
     }
     leader->reads.push_back(read);
+    if (m_options.rules.isOn(Rule::OwnTermBeforeReads))
+        demandNoOp(step);
     answerReads(step);
 }
 
@@ -85,7 +87,7 @@ void Raft::sendRound(Step& step)
         const Index prev = isHeld ? progress.match : Index(); // the beginning of the log matches everywhere
         step.out.emplace_back(Send{progress.peer,
                                    AppendEntries{m_currentTerm, m_options.id, prev, isHeld ? *matchTerm : Term(), {},
-                                                 commitWithin(m_commitIndex, prev), leader.round}});
+                                                 leaderCommitFor(prev), leader.round}});
     }
 }
 

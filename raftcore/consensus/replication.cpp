@@ -67,6 +67,7 @@ void Raft::beginRound(Step& step)
 
 // An AppendEntries without entries, behind everything that was sent: acceptance confirms all of it even if the
 // answers were lost, a rejection finds out what is missing. So a lost datagram never stalls replication.
+// Without pipelining, nextIndex still points at the unacknowledged entries, so they are sent again instead.
 void Raft::sendHeartbeat(Step& step, Progress& progress)
 {
     const auto& leader = std::get<Leader>(m_role);
@@ -74,19 +75,26 @@ void Raft::sendHeartbeat(Step& step, Progress& progress)
     if (progress.state == ProgressState::Probe)
         progress.probeSent = true;
     const bool readmits = isReadmitted(progress);
+    if (!m_options.rules.isOn(Rule::Pipelining) && !readmits && m_log.contains(progress.next))
+        return sendEntries(step, progress);
     if (readmits && progress.readmittedIn == 0)
         progress.readmittedIn = leader.round;
     step.out.emplace_back(Send{progress.peer,
                                AppendEntries{m_currentTerm, m_options.id, prev, m_log.termAt(prev).value_or(Term()),
-                                             {}, commitWithin(m_commitIndex, prev), leader.round,
+                                             {}, leaderCommitFor(prev), leader.round,
                                              readmits ? progress.rejoining : 0}});
 }
 
-// §5.3: nobody is told to commit what lies behind the entries of the message: it is not known to match. Leader and
-// follower both keep to it.
+// §5.3: nothing is committed behind the entries of the message: it is not known to match.
 Index Raft::commitWithin(Index commit, Index matched) const
 {
     return m_options.rules.isOn(Rule::CommitWithinMatch) ? std::min(commit, matched) : commit;
+}
+
+// Figure 2 sends the commit index as it is, and leaves the limit to the follower.
+Index Raft::leaderCommitFor(Index lastSent) const
+{
+    return m_options.rules.isOn(Rule::Shortcuts) ? commitWithin(m_commitIndex, lastSent) : m_commitIndex;
 }
 
 // Any answer of the own term: the follower is there, and took this node for its leader in that round.
@@ -113,6 +121,12 @@ void Raft::replicateTo(Step& step, Progress& progress)
     while (progress.next <= m_log.lastIndex()) {
         if (progress.state == ProgressState::Snapshot || sendSnapshot(step, progress))
             return;
+        if (!m_options.rules.isOn(Rule::Pipelining)) {
+            // Figure 2 sends everything from nextIndex on. A message with nothing new waits for the heartbeat.
+            if (std::size_t bytes = 0; lastOfMessage(progress.next, bytes) > progress.sentUpTo)
+                sendEntries(step, progress);
+            return;
+        }
         if (progress.state == ProgressState::Probe) {
             if (!progress.probeSent)
                 sendEntries(step, progress);
@@ -136,11 +150,11 @@ void Raft::sendEntries(Step& step, Progress& progress)
     step.out.emplace_back(Send{progress.peer, AppendEntries{m_currentTerm, m_options.id, prev,
                                                             m_log.termAt(prev).value_or(Term()),
                                                             m_log.slice(progress.next, last),
-                                                            commitWithin(m_commitIndex, last), leader.round}});
-    if (progress.state == ProgressState::Probe) {
-        progress.probeSent = true;
+                                                            leaderCommitFor(last), leader.round}});
+    progress.sentUpTo = last;
+    progress.probeSent = progress.state == ProgressState::Probe;
+    if (progress.probeSent || !m_options.rules.isOn(Rule::Pipelining))
         return;
-    }
     progress.inflight.push_back({prev, last, leader.round, bytes});
     progress.inflightBytes += bytes;
     progress.next = last.next();
@@ -251,6 +265,7 @@ void Raft::entriesRejected(Step& step, const NodeId& from, const EntriesRejected
     progress->next = std::clamp(next, progress->match.next(), reply.prevLogIndex);
     progress->state = ProgressState::Probe;
     progress->probeSent = false;
+    progress->sentUpTo = Index();
     forgetInflight(*progress);
     noteProgress(step, *progress);
     if (progress->next <= m_log.lastIndex())

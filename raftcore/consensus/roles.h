@@ -89,6 +89,7 @@ struct Progress {
     std::optional<SnapshotTransfer> transfer; // Snapshot
     std::optional<KeptEntries> kept;
     std::optional<Time> heardAt; // of its latest answer
+    Index sentUpTo;              // without pipelining: the last entry sent since the last rejection
 
     bool answeredSince(Time time) const { return heardAt && *heardAt >= time; }
 };
@@ -113,6 +114,7 @@ struct PendingChange {
     Configuration target;
     bool joint = true;
     std::vector<CatchUp> newcomers;
+    bool isDeferred = false; // it has not begun, because the leader has not committed an entry of its term yet
 };
 
 // A read that waits for its round of heartbeats, and for the state machine to have applied `index`.

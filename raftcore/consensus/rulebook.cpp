@@ -58,6 +58,8 @@ const std::vector<RuleInfo>& allRules()
         {Rule::LeaseWithinTimeout, "leaseWithinTimeout", true, "dissertation §6.4.1", Harm::Safety, 24},
         {Rule::Sessions, "sessions", true, "§8, dissertation §6.3", Harm::Safety, 23},
         {Rule::SnapshotNeedsDisk, "snapshotNeedsDisk", true, "§7", Harm::Safety, 26},
+        {Rule::Pipelining, "pipelining", true, "dissertation §10.2.2", Harm::Disturbance, 8},
+        {Rule::Shortcuts, "shortcuts", true, "etcd", Harm::Disturbance, 27},
     };
     return rules;
 }
@@ -87,11 +89,13 @@ std::optional<Rule> ruleFromString(std::string_view name)
 
 std::string_view toString(RuleSet set)
 {
-    return set == RuleSet::Figure2 ? "figure-2" : "production";
+    return set == RuleSet::Basic ? "basic" : set == RuleSet::Figure2 ? "figure-2" : "production";
 }
 
 std::optional<RuleSet> ruleSetFromString(std::string_view name)
 {
+    if (foldedName(name) == "optimized") // the window's name for it
+        return RuleSet::Figure2;
     for (const RuleSet set : allRuleSets) {
         if (foldedName(toString(set)) == foldedName(name))
             return set;
@@ -101,7 +105,10 @@ std::optional<RuleSet> ruleSetFromString(std::string_view name)
 
 RuleBook rulesOf(RuleSet set)
 {
-    return set == RuleSet::Figure2 ? RuleBook::paper() : RuleBook();
+    RuleBook rules = set == RuleSet::Production ? RuleBook() : RuleBook::paper();
+    for (const Rule rule : {Rule::NoOpAtTermStart, Rule::FastBacktracking, Rule::Pipelining, Rule::Shortcuts})
+        rules.set(rule, set != RuleSet::Basic);
+    return rules;
 }
 
 std::optional<RuleSet> ruleSetOf(const RuleBook& rules)

@@ -8,8 +8,7 @@
 
 namespace raft {
 
-// The rules of Raft that a learner asks about, as named switches. Each is consulted at exactly one place of the
-// machine. All that are on by default make a correct Raft.
+// The rules of Raft that a learner asks about, as named switches. All that are on by default make a correct Raft.
 enum class Rule : std::uint8_t {
     NoOpAtTermStart,        // §8: a leader appends a blank entry at the start of its term
     FastBacktracking,       // §5.3: a rejection names the conflicting term, and nextIndex jumps
@@ -44,6 +43,8 @@ enum class Rule : std::uint8_t {
     LeaseWithinTimeout,     // dissertation §6.4.1: a lease ends before any other node may campaign
     Sessions,               // §8, dissertation §6.3: a command that comes again takes effect once
     SnapshotNeedsDisk,      // §7: the log is cut only behind a snapshot that is on the disk
+    Pipelining,             // dissertation §10.2.2: a leader advances nextIndex when it sends, without waiting for the reply
+    Shortcuts,              // etcd: four small deviations from Figure 2, which docs/rules.md lists
 };
 
 // What goes wrong without a rule: something false is committed or answered, nothing gets done any more, or it
@@ -66,7 +67,7 @@ std::optional<Rule> ruleFromString(std::string_view name);
 class RuleBook {
 public:
     RuleBook(); // the defaults
-    static RuleBook paper(); // Figure 2 of the paper alone: no pre-vote, check-quorum or stickiness
+    static RuleBook paper(); // RuleSet::Figure2: no pre-vote, check-quorum or stickiness
     bool isOn(Rule rule) const { return (m_bits >> static_cast<unsigned>(rule)) & 1U; }
     void set(Rule rule, bool on);
     std::vector<Rule> off() const; // rules that are on by default, and off here

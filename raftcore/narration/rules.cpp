@@ -125,6 +125,12 @@ constexpr std::array words{
     Words{Rule::SnapshotNeedsDisk, RAFT_TRANSLATE_NOOP("ui::rules", "Persist snapshots"),
           RAFT_TRANSLATE_NOOP("ui::rules", "A node compacts its log only after the snapshot is durable."),
           RAFT_TRANSLATE_NOOP("ui::rules", "A crash can lose both the snapshot and the entries that it replaces.")},
+    Words{Rule::Pipelining, RAFT_TRANSLATE_NOOP("ui::rules", "Pipelining"),
+          RAFT_TRANSLATE_NOOP("ui::rules", "A leader advances nextIndex when it sends entries, without waiting for the reply."),
+          RAFT_TRANSLATE_NOOP("ui::rules", "Every AppendEntries repeats the unacknowledged entries, and a long backlog takes one round trip per message.")},
+    Words{Rule::Shortcuts, RAFT_TRANSLATE_NOOP("ui::rules", "Shortcuts"),
+          RAFT_TRANSLATE_NOOP("ui::rules", "A follower answers heartbeats without waiting for its disk and skips entries that it has committed. A leader caps leaderCommit, and a candidate gives up once it has lost."),
+          RAFT_TRANSLATE_NOOP("ui::rules", "A slow disk delays the replies to heartbeats, so CheckQuorum can depose a healthy leader.")},
 };
 
 Text say(Rule rule, const char* Words::*part)

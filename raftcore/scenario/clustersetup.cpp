@@ -139,7 +139,7 @@ private:
         if (const Json* name = trace::find(m_object, "rules")) {
             const auto set = name->IsString() ? ruleSetFromString(trace::viewOf(*name)) : std::nullopt;
             if (!set)
-                return fail("rules", ErrorText::tr("should be “figure-2” or “production”"));
+                return fail("rules", ErrorText::tr("should be “basic”, “figure-2” or “production”"));
             m_out.rules = rulesOf(*set);
         }
         if (const Json* paper = trace::find(m_object, "paper")) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/cluster/lab/runchange.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/types.h"
 #include "raftcore/narration/citation.h"
@@ -10,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-// "Why?" and "why not?" about anything in a run, answered from its state and its events alone.
+// "Why?" and "why not?" about anything in a run, answered from its state and its events.
 namespace ui::why {
 
 // What can be asked. A question that does not fit what it is asked about is not offered.
@@ -33,7 +34,10 @@ enum class Ask : std::uint8_t {
     Packet,           // what became of it, and why?
     Link,             // why does nothing come through?
     Request,          // why is this client's request not answered?
-    Span              // what happened in this time?
+    Span,             // what happened in this time?
+    Fault,            // what does it do to the cluster?
+    Warning,          // why does this node have a warning sign?
+    TwoLeaders        // why does this node still lead, though a newer one does?
 };
 
 // A range of time, both ends included: a chart's spike.
@@ -53,6 +57,13 @@ struct Question {
     friend bool operator==(const Question&, const Question&) = default;
 };
 
+// A changed run that can be opened beside this one.
+struct Experiment {
+    raft::cluster::RunChange change;
+    Text name; // "With “PreVote” on"
+    friend bool operator==(const Experiment&, const Experiment&) = default;
+};
+
 // One fact that the verdict rests on.
 struct Reason {
     enum class Weight : std::uint8_t { Plain, Blocks, Helps }; // what stands in the way, and what is achieved already
@@ -63,6 +74,7 @@ struct Reason {
     Subject subject;         // what to look at; may be nothing
     std::optional<raft::Rule> rule;
     Weight weight = Weight::Plain;
+    std::optional<Experiment> experiment{};
     friend bool operator==(const Reason&, const Reason&) = default;
     Text toText() const; // with its citation
 };
@@ -72,7 +84,7 @@ struct Answer {
     Text verdict; // what is the case, then its cause
     std::vector<Reason> reasons;
     Text help;    // what a person can do about it; may be empty
-    Text limit;   // what the run does not record; empty for our own nodes
+    Text limit;   // what the run does not record, and why a cause is only an estimate
     friend bool operator==(const Answer&, const Answer&) = default;
     Text toText() const;
 };

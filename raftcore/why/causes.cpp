@@ -3,6 +3,7 @@
 
 #include "raftcore/narration/commandtext.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/why/claims.h"
 #include "raftcore/why/recovery.h"
 
 #include <algorithm>
@@ -89,7 +90,7 @@ Text causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Susp
     return Tr::tr("%1 (ended at %2)", "a fault, time").arg(words, text::clock(evidence.timeOf(cause.healed)));
 }
 
-Text causeSentence(const TextList& all)
+Text causeSentence(const TextList& all, bool isEstimate)
 {
     constexpr std::size_t most = 4;
     TextList causes;
@@ -99,9 +100,62 @@ Text causeSentence(const TextList& all)
     }
     const Text list =
         Text::join(std::span(causes).first(std::min(most, causes.size())), Tr::tr("; ", "between causes"));
-    if (causes.size() > most)
-        return Tr::tr("Causes: %1; and %2 more.").arg(list, Text::number(causes.size() - most));
-    return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(list);
+    const Text whole = causes.size() > most ? Tr::tr("%1; and %2 more", "causes").arg(list, Text::number(causes.size() - most)) : list;
+    if (isEstimate)
+        return (causes.size() == 1 ? Tr::tr("Estimated cause: %1.") : Tr::tr("Estimated causes: %1.")).arg(whole);
+    return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(whole);
+}
+
+// A node that is down is told by the fault that stopped it, if there is one.
+const Suspect& spokesmanOf(const std::vector<Suspect>& causes, const Suspect& cause)
+{
+    const auto explains = [&](const Suspect& other) {
+        return stopsNode(cause) && !stopsNode(other) && targetOf(other.fault) == targetOf(cause.fault);
+    };
+    const auto found = std::ranges::find_if(causes, explains);
+    return found != causes.end() ? *found : cause;
+}
+
+// Keeps the causes that the Lab confirms. Faults that are told in the same words are tried together, and so are all
+// of one kind where there are many, which limits the number of experiments.
+Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, const Symptom& symptom, Answer& answer)
+{
+    constexpr std::size_t mostApart = 6;
+    Claim claim{symptom, {}};
+    TextList names;
+    std::vector<std::vector<Suspect>> groups;
+    const auto add = [&](const Diagnosis& of, bool isLikely) {
+        const std::size_t first = groups.size();
+        for (const Suspect& cause : of.causes) {
+            const std::uint64_t command = commandOf(evidence, cause);
+            if (command == 0 && !isLikely)
+                continue;
+            const Text name = causeWords(evidence, of, spokesmanOf(of.causes, cause));
+            std::size_t at = first;
+            while (at < groups.size() && names[at] != name && std::ranges::count(claim.suspicions[at].commands, command) == 0
+                   && (of.causes.size() <= mostApart || groups[at].front().fault.index() != cause.fault.index()))
+                ++at;
+            if (at == groups.size()) {
+                groups.emplace_back();
+                names.push_back(name);
+                claim.suspicions.push_back({{}, {}, isLikely});
+            } else if (!names[at].contains(name)) {
+                names[at] = Text::join(TextList{names[at], name}, Tr::tr("; ", "between causes"));
+            }
+            groups[at].push_back(cause);
+            if (command != 0)
+                claim.suspicions[at].commands.push_back(command);
+        }
+    };
+    add(diagnosis, true);
+    add({diagnosis.others, diagnosis.estimate}, false);
+    Checked checked = check(evidence, claim, names, answer);
+    diagnosis.causes.clear();
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        if (checked.isNamed[i])
+            diagnosis.causes.insert(diagnosis.causes.end(), groups[i].begin(), groups[i].end());
+    }
+    return checked;
 }
 
 } // namespace
@@ -172,16 +226,20 @@ void tellLostWrites(const Evidence& evidence, const NodeState& node, std::vector
     }
 }
 
-void tellDiagnosis(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
+bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const Symptom& symptom, Answer& answer)
 {
-    if (diagnosis.isEmpty())
-        return;
-    if (diagnosis.estimate.node)
-        tellOwnTimers(*diagnosis.estimate.node, answer.reasons);
-    if (diagnosis.isMistuned) {
+    if (estimated.isEmpty())
+        return false;
+    if (estimated.estimate.node)
+        tellOwnTimers(*estimated.estimate.node, answer.reasons);
+    if (estimated.isMistuned) {
         addSentence(answer.help, Tr::tr("Raise the election timeout in the Timers panel."));
-        return;
+        return false;
     }
+    Diagnosis diagnosis = estimated;
+    const Checked checked = confirm(evidence, diagnosis, symptom, answer);
+    if (diagnosis.causes.empty())
+        return false;
     // A node that is down is plain to see, so the other causes come first.
     std::vector<Suspect> causes = diagnosis.causes;
     std::stable_partition(causes.begin(), causes.end(), std::not_fn(stopsNode));
@@ -189,11 +247,7 @@ void tellDiagnosis(const Evidence& evidence, const Diagnosis& diagnosis, Answer&
     std::vector<NodeId> stopped;
     std::size_t healable = 0;
     for (const Suspect& cause : causes) {
-        const auto explains = [&](const Suspect& other) {
-            return !stopsNode(other) && targetOf(other.fault) == targetOf(cause.fault);
-        };
-        if (!stopsNode(cause) || std::none_of(causes.begin(), causes.end(), explains))
-            words.push_back(causeWords(evidence, diagnosis, cause));
+        words.push_back(causeWords(evidence, diagnosis, spokesmanOf(causes, cause)));
         if (const auto* wipe = std::get_if<fault::Wipe>(&cause.fault); wipe && cause.healed == 0) {
             addOnce(answer.reasons, lostDisk(wipe->node));
         } else if (stopsNode(cause) && !isRunning(evidence.state.node(*targetOf(cause.fault)))) {
@@ -211,12 +265,15 @@ void tellDiagnosis(const Evidence& evidence, const Diagnosis& diagnosis, Answer&
                 ++healable;
         }
     }
-    addSentence(answer.verdict, causeSentence(words));
+    addSentence(answer.verdict, causeSentence(words, checked.isEstimate));
     if (healable > 0)
         addSentence(answer.help,
                     healable == 1 ? Tr::tr("Heal this fault in the Faults panel.")
                                   : Tr::tr("Heal these faults in the Faults panel."));
     tellNotRunning(evidence, stopped, answer);
+    for (const Reason& experiment : checked.experiments)
+        addOnce(answer.reasons, experiment);
+    return true;
 }
 
 } // namespace ui::why

@@ -255,8 +255,13 @@ Diagnosis diagnose(const Evidence& evidence, const Goal& goal, const Period& per
             const Estimate estimate = goal(conditions);
             // A fault that adds little next to a much worse one is not the cause.
             const double substantial = std::max(limit, base + (estimate.strain() - base) / 4);
-            if (estimate.strain() >= limit)
-                return {blame(suspects, conditions, goal, substantial), estimate, false, n != period.to};
+            if (estimate.strain() < limit)
+                continue;
+            Diagnosis found{blame(suspects, conditions, goal, substantial), estimate, false, n != period.to};
+            std::ranges::copy_if(suspects, std::back_inserter(found.others), [&](const Suspect& other) {
+                return other.actsAt(n) && std::ranges::count(found.causes, other.fault, &Suspect::fault) == 0;
+            });
+            return found;
         }
     }
     return {{}, healthy, base >= 1 && healthy.node, false};

@@ -39,6 +39,7 @@ struct Diagnosis {
     Estimate estimate;
     bool isMistuned = false; // the step takes too long even without faults
     bool isOver = false;     // the causes no longer held it up at the end of the period
+    std::vector<Suspect> others{}; // that acted at the same time
     bool isEmpty() const { return causes.empty() && !isMistuned; }
 };
 Diagnosis diagnose(const Evidence& evidence, const Goal& goal, const Period& period);

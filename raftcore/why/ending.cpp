@@ -134,7 +134,8 @@ std::optional<Question> questionIfStuck(const ClusterState& state, raft::Time no
     if (state.n == 0 || !isStuck(state, now, store))
         return std::nullopt;
     for (const Question& question : questionsFor({}, state, *store)) {
-        if (question.ask != Ask::Event) // A violation is reported by itself.
+        // A violation is reported by itself, and neither a fault nor an old leader is what a run is stuck on.
+        if (question.ask != Ask::Event && question.ask != Ask::Fault && question.ask != Ask::TwoLeaders)
             return question;
     }
     return std::nullopt;

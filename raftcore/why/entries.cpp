@@ -4,6 +4,7 @@
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/why/causes.h"
+#include "raftcore/why/claims.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/noleader.h"
 #include "raftcore/why/recovery.h"
@@ -29,9 +30,13 @@ Period replicationPeriod(const Evidence& evidence, const NodeState& leader, Inde
 // What keeps an entry from a follower; for an index beyond the leader's log, what keeps the commit index from it.
 void tellLag(const Evidence& evidence, const NodeState& leader, const NodeState& follower, Index index, Answer& answer)
 {
-    if (index > leader.log.lastIndex())
-        return tellDiagnosis(evidence, diagnose(evidence, commitIndexGoal(evidence, leader, follower), {evidence.state.n, evidence.state.n}), answer);
-    tellDiagnosis(evidence, diagnose(evidence, replicationGoal(evidence, leader, follower), replicationPeriod(evidence, leader, index)), answer);
+    if (index > leader.log.lastIndex()) {
+        tellDiagnosis(evidence, diagnose(evidence, commitIndexGoal(evidence, leader, follower), {evidence.state.n, evidence.state.n}),
+                      lastingSymptom(evidence, Symptom::Kind::Unaware, follower.id, leader.commitIndex), answer);
+        return;
+    }
+    const Period period = replicationPeriod(evidence, leader, index);
+    tellDiagnosis(evidence, diagnose(evidence, replicationGoal(evidence, leader, follower), period), lastingSymptom(evidence, Symptom::Kind::Lagging, follower.id, index, period.from), answer);
     tellLostWrites(evidence, follower, answer.reasons);
 }
 
@@ -88,8 +93,9 @@ void tellShortfall(const Evidence& evidence, const NodeState& leader, Index inde
     tellHolders(evidence, leader, index, answer.reasons);
     if (tellLostDisks(evidence, answer))
         return;
-    tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, leader, index), replicationPeriod(evidence, leader, index)), answer);
-    tellMinority(evidence, leader, answer.reasons);
+    const Period period = replicationPeriod(evidence, leader, index);
+    tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, leader, index), period), lastingSymptom(evidence, Symptom::Kind::Uncommitted, leader.id, index, period.from), answer);
+    tellMinority(evidence, leader, answer);
 }
 
 // The leader's commit index passes `index` when it commits the first entry of its own term.
@@ -102,11 +108,10 @@ void tellOwnEntry(const Evidence& evidence, const NodeState& leader, Index index
         return tellShortfall(evidence, leader, first, answer);
     const Text who = text::of(leader.id), own = text::of(leader.currentTerm);
     answer.reasons.push_back({Tr::tr("%1 has no entry from term %2 in its log.").arg(who, own), {}, 0, NodeRef{leader.id}, {}, Weight::Blocks});
-    if (!isOn(evidence.state, Rule::NoOpAtTermStart, leader.id))
-        answer.reasons.push_back(ruleOff(evidence.state, Rule::NoOpAtTermStart, leader.id));
+    tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::Uncommitted, leader.id, index), {Rule::NoOpAtTermStart}, evidence.firstAt(leader.roleSince) - 1, answer);
     answer.help = Tr::tr("Append an entry at %1. Committing it also commits all earlier entries.").arg(who);
     tellHolders(evidence, leader, index, answer.reasons);
-    tellMinority(evidence, leader, answer.reasons);
+    tellMinority(evidence, leader, answer);
 }
 
 Reason howLeadersLearn(const NodeState& leader)
@@ -206,7 +211,8 @@ Index committedIn(const ClusterState& state, const NodeState& node)
         Index index = std::min(other.commitIndex, node.log.lastIndex());
         while (index > committed && other.log.termAt(index) && other.log.termAt(index) != node.log.termAt(index))
             index = index.previous();
-        if (index > committed && other.log.termAt(index))
+        // A snapshot that ends in the same term was made from the log that this entry came from.
+        if (index > committed && other.log.termAt(std::max(index, other.log.baseIndex())) == node.log.termAt(index))
             committed = index;
     }
     // Every node may have forgotten its commit index, but the newest leader has all committed entries (§5.4).
@@ -300,7 +306,8 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
         const auto event = evidence.event(at);
         if (const auto counted = event ? evidence.narrator().counted(*event) : std::nullopt; counted && counted->isOlder()) {
             answer.reasons.push_back({Tr::tr("Entry %1 is from term %2, so the leader of term %3 should not have committed it by counting replicas.").arg(text::of(counted->index), text::of(counted->term), text::of(counted->own)), cite::paper("5.4.2"), at, EntryRef{ref.node, quorum.index}, {}, Weight::Blocks});
-            answer.reasons.push_back(ruleOff(evidence.state, Rule::CommitOwnTermOnly, event->node));
+            const Symptom committed{Symptom::Kind::Committed, event->node, quorum.index, {}, at, event->t, event->t + evidence.store.header().delay};
+            tellRulesOff(evidence, committed, {Rule::CommitOwnTermOnly}, evidence.firstAt(event->t) - 1, answer);
             return;
         }
         if (quorum.index > ref.index && own && term && *own != *term)

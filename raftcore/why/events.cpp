@@ -6,6 +6,7 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/why/campaign.h"
 #include "raftcore/why/causes.h"
+#include "raftcore/why/claims.h"
 #include "raftcore/why/entries.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/noleader.h"
@@ -75,19 +76,13 @@ void tellVote(const Evidence& evidence, const trace::Event& event, const VoteDec
     }
 }
 
-// A broken property: the rules of safety that are off, the events that broke it, and where.
-void tellViolation(const Evidence& evidence, const Violated& violated, std::vector<Reason>& reasons)
+// A broken property: the rules and faults that caused it, the events that broke it, and where.
+void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& violated, Answer& answer)
 {
-    bool isRuleOff = false;
-    for (const RuleInfo& info : allRules()) {
-        const ClusterState& state = evidence.state;
-        if (info.harm != Harm::Safety || std::find(state.rulesEverOff.begin(), state.rulesEverOff.end(), info.name) == state.rulesEverOff.end())
-            continue;
-        const auto off = std::find_if(state.nodes.begin(), state.nodes.end(), [&](const NodeState& node) { return !isOn(state, info.rule, node.id); });
-        reasons.push_back(off != state.nodes.end() ? ruleOff(state, info.rule, off->id)
-                                                   : Reason{Tr::tr("The rule “%1” was off earlier in this run.").arg(rules::title(info.rule)), {}, 0, {}, info.rule, Weight::Blocks});
-        isRuleOff = true;
-    }
+    std::vector<Reason>& reasons = answer.reasons;
+    if (violated.property != Property::Liveness)
+        tellViolationCauses(evidence, n, answer);
+    const bool isRuleOff = std::ranges::any_of(allRules(), [&](const RuleInfo& info) { return info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0; });
     for (const std::uint64_t cause : violated.events) {
         if (const auto one = evidence.event(cause)) {
             const Story story = evidence.narrator().tell(*one);
@@ -200,8 +195,8 @@ void tellWaitForLeader(const Evidence& evidence, const NodeState* node, const No
             estimate.takes = std::max(estimate.takes, conditions.roundTrip(*node, *leader, MessageKind::Forward, MessageKind::ForwardResult));
         return estimate;
     };
-    tellDiagnosis(evidence, diagnose(evidence, goal, {asked, evidence.state.n}), answer);
-    tellMinority(evidence, *leader, answer.reasons);
+    tellDiagnosis(evidence, diagnose(evidence, goal, {asked, evidence.state.n}), lastingSymptom(evidence, Symptom::Kind::Unanswered, {}, {}, asked), answer);
+    tellMinority(evidence, *leader, answer);
 }
 
 } // namespace
@@ -220,7 +215,7 @@ void answerEvent(const Evidence& evidence, std::uint64_t n, Answer& answer)
             answer.reasons.push_back(lossReason(evidence, packet->from, packet->to, lost->cause, n));
     }
     if (const auto* violated = std::get_if<Violated>(&event->body)) {
-        tellViolation(evidence, *violated, answer.reasons);
+        tellViolation(evidence, n, *violated, answer);
         if (Answer blocked; violated->property == Property::Liveness && evidence.state.members() && tellBlockedElection(evidence, blocked))
             continueWith(answer, blocked);
         return;

@@ -14,6 +14,10 @@ void answerEvent(const Evidence& evidence, std::uint64_t n, Answer& answer);
 void answerPacket(const Evidence& evidence, raft::PacketId packet, Answer& answer);
 void answerLink(const Evidence& evidence, const LinkRef& link, Answer& answer);
 void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer);
+void answerFault(const Evidence& evidence, raft::trace::FaultId id, Answer& answer);
+bool isWarning(const raft::trace::ActiveFault& fault, const raft::NodeId& node); // it gives a running node a warning sign
+void answerWarning(const Evidence& evidence, const raft::NodeId& id, Answer& answer);
+void answerTwoLeaders(const Evidence& evidence, const raft::NodeId& id, Answer& answer); // about the older one
 void answerSpan(const Evidence& evidence, const Span& span, Answer& answer);
 
 } // namespace ui::why

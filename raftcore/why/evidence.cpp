@@ -357,9 +357,12 @@ Reason stalledDisk(const ActiveFault& stall, const NodeId& node)
 
 Reason ruleOff(const ClusterState& state, Rule rule, const NodeId& node)
 {
-    const Text words = isOn(state, rule, {}) && !isOn(state, rule, node) ? Tr::tr("The rule “%1” is off on %2. %3").arg(rules::title(rule), text::of(node), rules::without(rule))
-                                                                            : Tr::tr("The rule “%1” is off. %2").arg(rules::title(rule), rules::without(rule));
-    return {words, rules::firstCitation(rule), 0, {}, rule, Reason::Weight::Blocks};
+    // What goes wrong without a liveness rule is one story among several, which may not be this run's.
+    const bool isOfSafety = std::ranges::find(allRules(), rule, &RuleInfo::rule)->harm == Harm::Safety;
+    const Text about = isOfSafety ? rules::without(rule) : Tr::tr("It says: %1", "a rule").arg(rules::what(rule));
+    const Text words = isOn(state, rule, {}) && !isOn(state, rule, node) ? Tr::tr("The rule “%1” is off on %2. %3").arg(rules::title(rule), text::of(node), about)
+                                                                            : Tr::tr("The rule “%1” is off. %2").arg(rules::title(rule), about);
+    return {words, rules::firstCitation(rule), 0, {}, rule, Reason::Weight::Plain};
 }
 
 Reason eventReason(const Evidence& evidence, const trace::Event& event)
@@ -386,6 +389,7 @@ void continueWith(Answer& answer, const Answer& next)
     for (const Reason& reason : next.reasons)
         addOnce(answer.reasons, reason);
     addSentence(answer.help, next.help);
+    addSentence(answer.limit, next.limit);
 }
 
 Text Reason::toText() const

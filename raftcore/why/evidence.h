@@ -5,6 +5,7 @@
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/why/answer.h"
 #include "raftcore/why/blame.h"
+#include "raftcore/why/proof.h"
 
 #include <functional>
 #include <map>
@@ -96,6 +97,7 @@ public:
     const raft::trace::TraceStore& store;
     const raft::index::RunIndex& run;
     Memory* const memory; // may be null
+    Prover prover;        // without one, every cause is an estimate
 
 private:
     Events select(bool (raft::index::EventClass::*isKind)() const, const raft::NodeId& node) const;
@@ -149,7 +151,7 @@ Reason lostDisk(const raft::NodeId& node);
 // A vote waits for the disk: one that stalls gives none.
 const raft::trace::ActiveFault* stallOf(const raft::trace::ClusterState& state, const raft::NodeId& node);
 Reason stalledDisk(const raft::trace::ActiveFault& stall, const raft::NodeId& node);
-Reason ruleOff(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // that it is, and what follows
+Reason ruleOff(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // that it is; tellRulesOff() names it as a cause
 Reason eventReason(const Evidence& evidence, const raft::trace::Event& event); // its time and its sentence
 
 void addOnce(std::vector<Reason>& reasons, const Reason& reason);

@@ -6,6 +6,7 @@
 #include "raftcore/trace/leadership.h"
 #include "raftcore/why/campaign.h"
 #include "raftcore/why/causes.h"
+#include "raftcore/why/claims.h"
 #include "raftcore/why/noleader.h"
 #include "raftcore/why/replication.h"
 
@@ -55,7 +56,14 @@ Period timeoutBefore(const Evidence& evidence, const NodeId& node, std::uint64_t
     return {evidence.firstAt(evidence.timeOf(n) - timeout), n, hasFailed};
 }
 
-void tellSilence(const Evidence& evidence, const NodeState& leader, const Diagnosis& diagnosis, Answer& answer)
+// The first election that a node started against the leader of event `elected`.
+Symptom challengeOf(const Evidence& evidence, const NodeState& challenger, std::uint64_t elected)
+{
+    const std::uint64_t first = evidence.all(raft::index::Milestone::Election, challenger.id).after(elected);
+    return pastSymptom(evidence, Symptom::Kind::Challenged, first, elected);
+}
+
+void tellSilence(const Evidence& evidence, const NodeState& leader, const Diagnosis& diagnosis, const Symptom& symptom, Answer& answer)
 {
     if (diagnosis.isEmpty())
         return;
@@ -63,7 +71,7 @@ void tellSilence(const Evidence& evidence, const NodeState& leader, const Diagno
     if (estimate.takes != never && estimate.strain() >= 1)
         addSentence(answer.verdict, Tr::tr("%1 may have to wait about %2 for a heartbeat, but its election timeout is only %3.").arg(text::of(estimate.node->id), waitWords(estimate.takes), timeoutWords(evidence.state, estimate)));
     tellOwnTimers(leader, answer.reasons);
-    tellDiagnosis(evidence, diagnosis, answer);
+    tellDiagnosis(evidence, diagnosis, symptom, answer);
 }
 
 // What keeps a leader in office, or what does not.
@@ -88,15 +96,15 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
         if (answer.help.isEmpty())
             answer.help = Tr::tr("Resume %1.", "paused nodes").arg(text::of(leader.id));
     } else if (const Diagnosis lost = diagnose(evidence, majorityGoal(evidence, leader, {}), {state.n, state.n}); lost.estimate.takes > state.tuningOf(leader.id).electionTimeoutMin) {
-        tellMinority(evidence, leader, reasons);
+        tellMinority(evidence, leader, answer);
         addSentence(answer.verdict, lost.estimate.takes == never ? Tr::tr("It no longer has a majority.") : Tr::tr("It waits about %1 for replies from a majority.").arg(waitWords(lost.estimate.takes)));
         // What blocks the next election may be something else than what took the majority away.
         Answer own, successor;
-        tellDiagnosis(evidence, lost, own);
+        tellDiagnosis(evidence, lost, lastingSymptom(evidence, Symptom::Kind::NoMajority, leader.id), own);
         const bool isBlocked = isNewest && lost.estimate.takes == never && tellBlockedElection(evidence, successor);
-        const auto isTold = [&](const Reason& reason) { return std::find(successor.reasons.begin(), successor.reasons.end(), reason) != successor.reasons.end(); };
+        const auto isTold = [&](const Reason& reason) { return reason.experiment || std::find(successor.reasons.begin(), successor.reasons.end(), reason) != successor.reasons.end(); };
         if (!isBlocked || !std::all_of(own.reasons.begin(), own.reasons.end(), isTold))
-            tellDiagnosis(evidence, lost, answer);
+            continueWith(answer, own);
         if (isBlocked)
             continueWith(answer, successor);
     } else if (!deaf.empty() && isNewest) {
@@ -133,9 +141,10 @@ bool reachesQuorum(const ClusterState& state, const NodeState& leader, std::vect
     return isQuorum(halvesOf(leader.configuration, state, leader.id), can);
 }
 
-void tellMinority(const Evidence& evidence, const NodeState& leader, std::vector<Reason>& reasons)
+void tellMinority(const Evidence& evidence, const NodeState& leader, Answer& answer)
 {
     const ClusterState& state = evidence.state;
+    std::vector<Reason>& reasons = answer.reasons;
     std::vector<NodeId> reached;
     if (reachesQuorum(state, leader, &reached))
         return;
@@ -147,7 +156,7 @@ void tellMinority(const Evidence& evidence, const NodeState& leader, std::vector
                                          : (heard ? Tr::tr("%1 hears only from %2, too few for a majority.") : Tr::tr("%1 reaches only %2, too few for a majority.")).arg(who, nodesInRows(others));
     reasons.push_back({words, cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
     if (!isOn(state, Rule::CheckQuorum, leader.id))
-        reasons.push_back({Tr::tr("CheckQuorum is off, so %1 remains leader until it sees a higher term.").arg(who), cite::dissertation("6.2"), 0, NodeRef{leader.id}, Rule::CheckQuorum, Weight::Plain});
+        tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, leader.id), {Rule::CheckQuorum}, evidence.last(evidence.all(raft::index::Milestone::Leader, leader.id)), answer);
     else if (leader.quorumTimer)
         reasons.push_back({Tr::tr("In %1 it checks whether a majority has replied, and steps down if not.").arg(text::duration(std::max(Duration::zero(), leader.quorumTimer->deadline - evidence.playhead))),
                            cite::dissertation("6.2"), 0, NodeRef{leader.id}, Rule::CheckQuorum, Weight::Plain});
@@ -188,7 +197,9 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
     const Why* why = end ? ui::reasons::whyOf(end->body) : nullptr;
     if (std::get_if<raft::why::QuorumLost>(why)) {
         addSentence(answer.verdict, Tr::tr("%1 stepped down at %2 because it did not hear from a majority.").arg(text::of(leader->id), text::clock(end->t)));
-        return tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, *leader, {}), timeoutBefore(evidence, leader->id, end->n, true)), answer);
+        tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, *leader, {}), timeoutBefore(evidence, leader->id, end->n, true)),
+                      pastSymptom(evidence, Symptom::Kind::Deposed, end->n, elected), answer);
+        return;
     }
     const auto* higher = std::get_if<raft::why::HigherTerm>(why);
     if (why && !higher)
@@ -201,13 +212,15 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
     const NodeState* challenger = began ? evidence.state.node(began->node) : nullptr;
     if (!challenger || challenger == leader || began->n < elected || evidence.as<AdminGiven>(evidence.causeOf(*began)))
         return;
-    addSentence(answer.verdict, Tr::tr("%1 started an election at %2 because it did not hear from leader %3 in time.").arg(text::of(challenger->id), text::clock(began->t), text::of(leader->id)));
+    addSentence(answer.verdict, Tr::tr("%1 started an election for term %4 at %2 because it did not hear from leader %3 in time.").arg(text::of(challenger->id), text::clock(began->t), text::of(leader->id), text::of(next)));
     if (leader->configuration.isMember(challenger->id))
-        tellSilence(evidence, *leader, diagnose(evidence, heartbeatGoal(*leader, *challenger), timeoutBefore(evidence, challenger->id, began->n, true)), answer);
+        tellSilence(evidence, *leader, diagnose(evidence, heartbeatGoal(*leader, *challenger), timeoutBefore(evidence, challenger->id, began->n, true)),
+                    challengeOf(evidence, *challenger, elected), answer);
     else
         addSentence(answer.verdict, Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(text::of(challenger->id), text::of(leader->id)));
-    if (higher && !isOn(evidence.state, Rule::PreVote, challenger->id))
-        addOnce(answer.reasons, ruleOff(evidence.state, Rule::PreVote, challenger->id));
+    // No rule keeps a leader in office that has been replaced already.
+    if (higher && lastElected(evidence, end->n) == elected)
+        tellRulesOff(evidence, pastSymptom(evidence, Symptom::Kind::Deposed, end->n, elected), {Rule::PreVote, Rule::LeaderStickiness}, elected, answer);
 }
 
 void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer)
@@ -218,6 +231,8 @@ void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& ans
     Answer before;
     tellLeaderLoss(evidence, lastElected(evidence, n - 1), before);
     before.help.clear();
+    if (!before.verdict.isEmpty()) // It may be about another candidate's election.
+        before.verdict = Tr::tr("Before that: %1").arg(before.verdict);
     continueWith(answer, before);
 }
 
@@ -238,14 +253,14 @@ void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answ
         answer.verdict = Tr::tr("%1 is the leader of term %2, but %3 is already in term %4 and rejects messages from earlier terms.").arg(leads, term, who, text::of(node.currentTerm));
     else
         answer.verdict = Tr::tr("%1 is the leader of term %2, and %3 has not heard from it lately.").arg(leads, term, who);
-    tellSilence(evidence, *leader, silence, answer);
+    tellSilence(evidence, *leader, silence, lastingSymptom(evidence, Symptom::Kind::Unheard, id), answer);
     if (!leader->configuration.isMember(id))
         answer.reasons.push_back({Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(who, leads), cite::paper("6"), 0, NodeRef{leader->id}, {}, Weight::Blocks});
     if (const auto campaign = lastCampaign(evidence, id); campaign && isCampaigning(node)) {
         answer.reasons.push_back(campaignReason(evidence, *campaign));
         tellBallots(evidence, *campaign, answer.reasons);
-        if (!isOn(state, Rule::PreVote, id))
-            answer.reasons.push_back(ruleOff(state, Rule::PreVote, id));
+        if (node.currentTerm > leader->currentTerm)
+            tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::TermAhead, id), {Rule::PreVote}, evidence.last(evidence.all(raft::index::Milestone::Leader, leader->id)), answer);
     } else if (const ActiveFault* hold = faultOf<fault::HoldTimer>(state, id)) {
         addOnce(answer.reasons, faultReason(*hold));
     } else if (node.electionTimer) {
@@ -263,8 +278,14 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
     const auto role = evidence.as<RoleChanged>(won);
     answer.verdict = role ? Tr::tr("%1 won the election for term %2 at %3.").arg(who, term, text::clock(evidence.timeOf(won)))
                           : Tr::tr("%1 is the leader of term %2.").arg(who, term);
-    tellRecentLeaderLoss(evidence, won, answer);
     if (const auto campaign = role ? lastCampaign(evidence, id, won) : std::nullopt) {
+        std::vector<NodeId> voters;
+        for (const Ballot& ballot : ballotsOf(evidence, *campaign)) {
+            if (ballot.isGranted())
+                voters.push_back(ballot.voter);
+        }
+        if (!voters.empty())
+            addSentence(answer.verdict, Tr::tr("It had the votes of %1.").arg(nodesInRows(voters)));
         tellBeginning(evidence, id, won, answer.reasons);
         tellBallots(evidence, *campaign, answer.reasons);
     }
@@ -276,6 +297,7 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
                                       NodeRef{other.id}, Rule::StepDownOnHigherTerm, Weight::Blocks});
     }
     tellHold(evidence, leader, answer);
+    tellRecentLeaderLoss(evidence, won, answer);
 }
 
 } // namespace ui::why

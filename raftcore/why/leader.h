@@ -17,7 +17,7 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
 // The same for the last leader before event n, if that event is recent.
 void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer);
 // Whom a leader without a majority still reaches, and whether it will step down.
-void tellMinority(const Evidence& evidence, const raft::trace::NodeState& leader, std::vector<Reason>& reasons);
+void tellMinority(const Evidence& evidence, const raft::trace::NodeState& leader, Answer& answer);
 // A node follows a leader that runs, leads its term, and can be heard.
 bool hearsLeader(const raft::trace::ClusterState& state, const raft::trace::NodeState& node);
 // A leader whose links let a majority hear it, and be heard by it.

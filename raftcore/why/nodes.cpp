@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/why/claims.h"
 #include "raftcore/why/events.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/recovery.h"
@@ -129,9 +130,10 @@ void answerNoVote(const Evidence& evidence, const NodeId& id, Answer& answer)
         answer.help = Tr::tr("Make it a voter from its context menu or the Members panel.");
     } else if (const NodeState& node = *evidence.state.node(id); node.up && node.role == Role::Leader) {
         answer.verdict = Tr::tr("%1 is no longer a member of the cluster. It is still the leader, but it does not count itself toward a majority.").arg(who);
-        answer.reasons.push_back(isOn(evidence.state, Rule::RemovedLeaderStepsDown, id)
-                                     ? Reason{Tr::tr("It steps down once the new configuration is committed."), cite::paper("6"), 0, NodeRef{id}, Rule::RemovedLeaderStepsDown, Weight::Plain}
-                                     : ruleOff(evidence.state, Rule::RemovedLeaderStepsDown, id));
+        if (isOn(evidence.state, Rule::RemovedLeaderStepsDown, id))
+            answer.reasons.push_back({Tr::tr("It steps down once the new configuration is committed."), cite::paper("6"), 0, NodeRef{id}, Rule::RemovedLeaderStepsDown, Weight::Plain});
+        else
+            tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, id), {Rule::RemovedLeaderStepsDown}, evidence.firstAt(node.roleSince), answer);
         answer.help = Tr::tr("Add it as a voter or learner from its context menu or the Members panel.");
     } else {
         answer.verdict = Tr::tr("%1 is not a member of the cluster, so its vote does not count.").arg(who);

@@ -4,6 +4,7 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/why/campaign.h"
 #include "raftcore/why/causes.h"
+#include "raftcore/why/claims.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/recovery.h"
 
@@ -62,6 +63,11 @@ bool tellTooFew(const Evidence& evidence, Answer& answer)
              {},
              Rule::StrictMajority,
              Weight::Plain});
+        Answer causes;
+        tellDiagnosis(evidence, diagnose(evidence, electionGoal(evidence), {state.n, state.n}),
+                      lastingSymptom(evidence, Symptom::Kind::NoLeader), causes);
+        causes.help.clear();
+        continueWith(answer, causes);
         return true;
     }
     return false;
@@ -141,10 +147,12 @@ void tellImpossible(const Evidence& evidence, Answer& answer)
 
 void tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
 {
-    answer.verdict =
-        Tr::tr(
-            "A candidate needs about %1 to collect a majority of votes, but its election timeout is only %2.")
-            .arg(waitWords(diagnosis.estimate.takes), timeoutWords(evidence.state, diagnosis.estimate));
+    const Estimate& estimate = diagnosis.estimate;
+    const RaftTuning& tuning = evidence.state.tuningOf(estimate.node->id);
+    const bool mayBeEnough = estimate.strain() < Wait(tuning.electionTimeoutMax) / tuning.electionTimeoutMin;
+    answer.verdict = (mayBeEnough ? Tr::tr("A candidate needs about %1 to collect a majority of votes, and its election timeout of %2 can expire first.")
+                                  : Tr::tr("A candidate needs about %1 to collect a majority of votes, but its election timeout is only %2."))
+                         .arg(waitWords(estimate.takes), timeoutWords(evidence.state, estimate));
     const Header& header = evidence.store.header();
     if (diagnosis.isMistuned)
         addSentence(answer.verdict,
@@ -159,9 +167,17 @@ void tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& a
                               Weight::Plain});
 }
 
-// The next timer to expire among the nodes that can win, and anything that slows it down.
-void tellTimers(const Evidence& evidence, std::vector<Reason>& reasons)
+bool tellElectionRule(const Evidence& evidence, Rule rule, Answer& answer)
 {
+    const Symptom symptom = lastingSymptom(evidence, Symptom::Kind::NoLeader);
+    const Time from = symptom.from - 2 * evidence.state.tuning.electionTimeoutMax;
+    return tellRulesOff(evidence, symptom, {rule}, evidence.firstAt(from) - 1, answer);
+}
+
+// The next timer to expire among the nodes that can win, and anything that slows it down.
+void tellTimers(const Evidence& evidence, Answer& answer)
+{
+    std::vector<Reason>& reasons = answer.reasons;
     const NodeState* next = nullptr;
     std::vector<Reason> held;
     for (const Chance& chance : chancesOf(evidence)) {
@@ -178,7 +194,7 @@ void tellTimers(const Evidence& evidence, std::vector<Reason>& reasons)
     }
     if (!isOn(evidence.state, Rule::TimerOnlyForGoodReason,
               next->id)) { // Any message may reset its timer again.
-        reasons.push_back(ruleOff(evidence.state, Rule::TimerOnlyForGoodReason, next->id));
+        tellElectionRule(evidence, Rule::TimerOnlyForGoodReason, answer);
         return;
     }
     const Duration left = std::max(Duration::zero(), next->electionTimer->deadline - evidence.playhead);
@@ -213,11 +229,11 @@ void tellRivals(const Evidence& evidence, const Campaign& campaign, Answer& answ
     const RaftTuning& tuning = state.tuningOf(candidate.id);
     const Duration range = tuning.electionTimeoutMax - tuning.electionTimeoutMin;
     if (!isOn(state, Rule::RandomTimeouts, candidate.id)) {
-        addSentence(answer.verdict,
-                    Tr::tr("Randomized timeouts are off, so the candidates time out together, every %1, and "
-                           "split the vote.")
-                        .arg(text::duration(tuning.electionTimeoutMin)));
-        answer.reasons.push_back(ruleOff(state, Rule::RandomTimeouts, candidate.id));
+        if (tellElectionRule(evidence, Rule::RandomTimeouts, answer))
+            addSentence(answer.verdict,
+                        Tr::tr("Randomized timeouts are off, so the candidates time out together, every %1, and "
+                               "split the vote.")
+                            .arg(text::duration(tuning.electionTimeoutMin)));
     } else if (range <= evidence.store.header().delay) {
         addSentence(answer.verdict,
                     Tr::tr("The election timeouts differ by at most %1, so the candidates time out together "
@@ -267,7 +283,7 @@ bool tellBlockedElection(const Evidence& evidence, Answer& answer)
         tellImpossible(evidence, answer);
     else
         tellTooSlow(evidence, diagnosis, answer);
-    tellDiagnosis(evidence, diagnosis, answer);
+    tellDiagnosis(evidence, diagnosis, lastingSymptom(evidence, Symptom::Kind::NoLeader), answer);
     return true;
 }
 
@@ -294,13 +310,14 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
     const Time due = evidence.timeOf(since) + state.tuning.electionTimeoutMin;
     const Diagnosis delay = diagnose(evidence, electionGoal(evidence),
                                      {evidence.firstAt(std::max(due, overdue)), state.n, hasFailed});
-    if (delay.causes.empty()) {
-        tellLeaderLoss(evidence, elected, answer);
-    } else {
+    if (Answer causes; !delay.causes.empty()
+        && tellDiagnosis(evidence, delay, lastingSymptom(evidence, Symptom::Kind::NoLeader), causes)) {
         addSentence(answer.verdict, Tr::tr("The election has been delayed."));
-        tellDiagnosis(evidence, delay, answer);
+        continueWith(answer, causes);
+    } else {
+        tellLeaderLoss(evidence, elected, answer);
     }
-    tellTimers(evidence, answer.reasons);
+    tellTimers(evidence, answer);
 }
 
 void tellNoLeader(const Evidence& evidence, Answer& answer)

@@ -28,6 +28,9 @@ Text commitWords(const ClusterState& state, const NodeState& node, Index index)
     // Entries that were on disk when the run began may have been committed before it.
     if (state.highestCommit.isZero() && node.log.termAt(index) != node.currentTerm)
         return Tr::tr("Why is %1's commit index still 0?").arg(text::of(node.id));
+    // The entry that was committed there may survive in snapshots only.
+    if (index > committedIn(state, node) && state.leader() && index <= state.leader()->log.baseIndex())
+        return Tr::tr("Why doesn't %1 know that index %2 is committed?").arg(text::of(node.id), text::of(index));
     return index <= committedIn(state, node) ? Tr::tr("Why doesn't %1 know that entry %2 is committed?").arg(text::of(node.id), text::of(index))
                                              : Tr::tr("Why is entry %1 not committed yet?").arg(text::of(index));
 }
@@ -37,16 +40,36 @@ Question aboutCommit(const ClusterState& state, const NodeState& leader)
     return make(Ask::CommitsNothing, NodeRef{leader.id}, commitWords(state, leader, awaitedBy(state, leader)));
 }
 
-// The last violation, if it was lately: a run that went on for long has other questions.
+// The first of the latest violations, since the others usually follow from it. A run that went on for long has other
+// questions.
 std::optional<std::uint64_t> lateViolation(const ClusterState& state, const TraceStore& store)
 {
-    constexpr std::uint64_t far = 2'000; // events
+    constexpr std::uint64_t far = 2'000, farthest = 50'000; // events
+    std::optional<std::uint64_t> first;
     trace::Event event;
-    for (std::uint64_t n = state.n; state.violationCount > 0 && n > 0 && state.n - n < far; --n) {
-        if (store.read(n, event) && std::holds_alternative<Violated>(event.body))
-            return n;
+    for (std::uint64_t n = state.n, left = state.violationCount; left > 0 && n > 0 && first.value_or(state.n) - n < far && state.n - n < farthest; --n) {
+        if (store.read(n, event) && std::holds_alternative<Violated>(event.body)) {
+            first = n;
+            --left;
+        }
     }
-    return std::nullopt;
+    return first;
+}
+
+bool isOldLeader(const ClusterState& state, const NodeState& node)
+{
+    return node.up && node.role == Role::Leader && node.currentTerm < state.leader()->currentTerm;
+}
+
+std::optional<Question> aboutTwoLeaders(const ClusterState& state)
+{
+    const auto old = std::ranges::find_if(state.nodes, [&](const NodeState& node) { return isOldLeader(state, node); });
+    return old == state.nodes.end() ? std::nullopt : std::optional(make(Ask::TwoLeaders, NodeRef{old->id}, Tr::tr("Why are there two leaders?")));
+}
+
+Question aboutFault(const ActiveFault& fault)
+{
+    return make(Ask::Fault, FaultRef{fault.id}, Tr::tr("What does the fault “%1” do?").arg(Narrator::fault(fault.fault)));
 }
 
 // Of the cluster, behind the questions about what is selected.
@@ -61,10 +84,19 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
         list.push_back(make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
         return;
     }
-    const NodeRef ref{leader->id};
+    const bool isOurs = store.header().knows(Known::Rules);
+    if (const auto two = isOurs ? aboutTwoLeaders(state) : std::nullopt)
+        list.push_back(*two);
     if (leader->log.lastIndex() > leader->commitIndex)
         list.push_back(aboutCommit(state, *leader));
-    list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    // A leader that was just elected or is in trouble is the news. Otherwise the newest fault is.
+    const bool isNews = !isRunning(leader) || !reachesQuorum(state, *leader) || state.faults.empty()
+        || (leader->roleSince > state.faults.back().since && state.t - leader->roleSince <= 10 * state.tuning.electionTimeoutMax);
+    const auto at = static_cast<std::ptrdiff_t>(list.size());
+    constexpr std::size_t mostFaults = 3;
+    for (std::size_t i = 0; isOurs && i < std::min(mostFaults, state.faults.size()); ++i)
+        list.push_back(aboutFault(state.faults[state.faults.size() - 1 - i]));
+    list.insert(isNews ? list.begin() + at : list.end(), make(Ask::Leads, NodeRef{leader->id}, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
 }
 
 void askOfNode(const NodeState& node, const ClusterState& state, const Header& header, std::vector<Question>& list)
@@ -79,9 +111,14 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
         list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
     else if (!hearsLeader(state, node) && (!leader || header.knows(Known::Messages))) // A log may not say whom a node follows.
         list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
+    const bool isOurs = header.knows(Known::Rules);
+    if (isOurs && isRunning(&node) && std::ranges::any_of(state.faults, [&](const ActiveFault& fault) { return isWarning(fault, node.id); }))
+        list.push_back(make(Ask::Warning, ref, Tr::tr("Why does %1 have a warning sign?").arg(who)));
     if (node.up && node.role == Role::Leader) {
         if (node.log.lastIndex() > node.commitIndex)
             list.push_back(aboutCommit(state, node));
+        if (isOurs && isOldLeader(state, node))
+            list.push_back(make(Ask::TwoLeaders, ref, Tr::tr("Why are there two leaders?")));
         list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(who)));
     } else if (leader && leader->id != node.id && (node.log.lastIndex() < leader->log.lastIndex() || node.commitIndex < leader->commitIndex)) {
         list.push_back(make(Ask::Behind, ref, Tr::tr("Why is %1 behind %2?").arg(who, text::of(leader->id))));
@@ -190,7 +227,7 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
                    [&](const FaultRef& ref) {
                        for (const ActiveFault& fault : state.faults) {
                            if (fault.id == ref.fault)
-                               list.push_back(make(Ask::Event, EventRef{fault.event}, Tr::tr("Why did this happen?")));
+                               list.push_back(store.header().knows(Known::Rules) ? aboutFault(fault) : make(Ask::Event, EventRef{fault.event}, Tr::tr("Why did this happen?")));
                        }
                    },
                },
@@ -318,6 +355,9 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     case Ask::Packet: if (packet) answerPacket(evidence, packet->packet, answer); break;
     case Ask::Link: if (link) answerLink(evidence, *link, answer); break;
     case Ask::Request: if (event) answerRequest(evidence, event->n, answer); break;
+    case Ask::Fault: if (const auto* fault = std::get_if<FaultRef>(&question.about)) answerFault(evidence, fault->fault, answer); break;
+    case Ask::Warning: if (node) answerWarning(evidence, node->node, answer); break;
+    case Ask::TwoLeaders: if (node) answerTwoLeaders(evidence, node->node, answer); break;
     case Ask::Span: answerSpan(evidence, question.span, answer); break;
     }
     return answer;
@@ -336,7 +376,7 @@ std::optional<Question> pressing(const Subject& subject, const ClusterState& sta
     // One that leads a minority goes on in vain.
     if (leader && leader->log.lastIndex() > leader->commitIndex && !reachesQuorum(state, *leader))
         return aboutCommit(state, *leader);
-    return std::nullopt;
+    return aboutTwoLeaders(state);
 }
 
 } // namespace ui::why

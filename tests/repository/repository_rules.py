@@ -46,7 +46,7 @@ RULES = {
     "raftcore/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/scenario",
                        "raftcore/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
     "raftcore/narration": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace", "raftcore/index"}, set()),
-    "raftcore/why": (WATCHED | {"raftcore/narration", "raftcore/network"}, set()),
+    "raftcore/why": (WATCHED | {"raftcore/narration", "raftcore/network", "raftcore/check", "raftcore/node"}, set()),
     "ui/theme": ({"raftcore/consensus"}, WINDOW),
     "ui/accessible": ({"ui/theme"}, WINDOW),
     "ui/session": (WATCHED | {"raftcore/narration", "ui/theme"}, WINDOW),

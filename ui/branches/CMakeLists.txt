@@ -7,6 +7,7 @@ raftarium_library(ui_branches COLD
     branchstrip.h
     branchtree.cpp
     branchtree.h
+    commanddifference.cpp
     firstdecision.cpp
     firstdecision.h
     firstdifference.cpp
@@ -14,4 +15,4 @@ raftarium_library(ui_branches COLD
     parting.h
     statedifference.cpp
     statedifference.h
-  LINK ui_accessible ui_session ui_theme raftcore_narration Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration raftcore_cluster Qt6::Widgets)

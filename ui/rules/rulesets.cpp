@@ -40,14 +40,17 @@ QString switched(Rule rule, bool on)
 
 QString title(RuleSet set)
 {
-    return set == RuleSet::Figure2 ? SetsTr::tr("Figure 2") : SetsTr::tr("Production");
+    return set == RuleSet::Basic ? SetsTr::tr("Basic") : set == RuleSet::Figure2 ? SetsTr::tr("Optimized") : SetsTr::tr("Production");
 }
 
 QString description(RuleSet set)
 {
-    return set == RuleSet::Figure2
-        ? SetsTr::tr("Elections as in Figure 2 of the paper: no PreVote, CheckQuorum or leader stickiness.")
-        : SetsTr::tr("Adds PreVote, CheckQuorum and leader stickiness, as many production systems do.");
+    switch (set) {
+    case RuleSet::Basic: return SetsTr::tr("Exactly Figure 2 of the Raft paper.");
+    case RuleSet::Figure2: return SetsTr::tr("Adds a no-op entry, fast backtracking, pipelining and shortcuts to Figure 2.");
+    case RuleSet::Production: break;
+    }
+    return SetsTr::tr("Also adds PreVote, CheckQuorum and leader stickiness, as many production systems do.");
 }
 
 std::optional<RuleSet> inUse(const raft::trace::ClusterState& state)
@@ -59,15 +62,13 @@ std::optional<RuleSet> inUse(const raft::trace::ClusterState& state)
 
 RuleSet nearest(const raft::RuleBook& book)
 {
-    const bool isFigure2 =
-        differences(book, RuleSet::Figure2).size() < differences(book, RuleSet::Production).size();
-    return isFigure2 ? RuleSet::Figure2 : RuleSet::Production;
+    constexpr std::array sets{RuleSet::Production, RuleSet::Figure2, RuleSet::Basic}; // the first wins a tie
+    return *std::ranges::min_element(sets, {}, [&book](RuleSet set) { return differences(book, set).size(); });
 }
 
 bool isNeeded(Rule rule)
 {
-    // Without the no-op entry, older entries merely wait for the next request to commit them.
-    if (rule == Rule::NoOpAtTermStart || !raft::RuleBook::paper().isOn(rule))
+    if (!raft::rulesOf(RuleSet::Basic).isOn(rule))
         return false;
     const auto& all = raft::allRules();
     return std::any_of(all.begin(), all.end(), [rule](const raft::RuleInfo& info) {

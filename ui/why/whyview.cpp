@@ -25,6 +25,7 @@ WhyView::WhyView(Session& session, ThemeManager& themes, QWidget* parent)
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, [this] { refresh(false); });
     connect(&m_session, &Session::refreshed, this, &WhyView::soon);
+    connect(&m_proofs, &ProofQueue::proved, this, &WhyView::soon);
     connect(&m_session, &Session::selectionChanged, this, [this] {
         if (m_isFollowing)
             return;
@@ -34,6 +35,7 @@ WhyView::WhyView(Session& session, ThemeManager& themes, QWidget* parent)
     });
     connect(&m_session, &Session::opened, this, [this] {
         m_memory = {};
+        m_proofs.clear();
         m_kept.reset();
         m_chosen.reset();
         refresh(true);
@@ -77,8 +79,10 @@ void WhyView::refresh(bool anew)
             open = m_questions.front();
         const bool isOther = !open || !open->isSame(m_answer.question);
         why::Answer answer;
+        why::Evidence evidence(m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index(), &m_memory);
+        evidence.prover = [this](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace()); };
         if (open)
-            answer = why::answerTo(*open, why::Evidence(m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index(), &m_memory));
+            answer = why::answerTo(*open, evidence);
         m_answerTook = m_sinceAnswer.elapsed();
         if (!anew && answer == m_answer)
             return;
@@ -113,6 +117,10 @@ void WhyView::lay()
         lines.push_back({reason.rule ? reason.sentence : reason.toText(), FontRole::Small, isPlain ? ColorRole::TextMuted : ColorRole::Text, 8, {}, mark});
         if (reason.event != 0 || !std::holds_alternative<std::monostate>(reason.subject))
             linkTo([this, reason] { follow(reason); }, reason.subject);
+        if (reason.experiment) {
+            lines.push_back({tr("Show me"), FontRole::SmallStrong, ColorRole::Hyperlink, 3, {}, QStringLiteral(" ")});
+            linkTo([this, wanted = *reason.experiment] { Q_EMIT experimentWanted(wanted); });
+        }
         if (!reason.rule)
             continue;
         const QString rule = reason.citation.isEmpty() ? tr("Rule: %1", "a link").arg(rules::title(*reason.rule))
@@ -223,6 +231,7 @@ void WhyView::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
         setAccessibleName(tr("Why"));
+        m_proofs.clear();
         m_kept.reset();
         refresh(true);
     }

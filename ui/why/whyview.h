@@ -3,6 +3,7 @@
 
 #include "raftcore/why/questions.h"
 #include "ui/accessible/textview.h"
+#include "ui/why/proofqueue.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -31,6 +32,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void ruleWanted(raft::Rule rule);
+    void experimentWanted(const ui::why::Experiment& experiment);
 
 protected:
     QString allText() const override { return m_answer.toText(); }
@@ -59,6 +61,7 @@ private:
 
     Session& m_session;
     why::Memory m_memory;
+    ProofQueue m_proofs;
     std::vector<why::Question> m_questions;
     std::optional<why::Question> m_chosen; // by the person; else the first one
     why::Answer m_answer;

@@ -7,6 +7,7 @@
 #include "app/window/runs/lockstep.h"
 #include "app/window/runs/recordingopener.h"
 #include "app/window/windowcontext.h"
+#include "raftcore/why/answer.h"
 #include "ui/dialogs/whatifdialog.h"
 
 namespace app {
@@ -40,6 +41,7 @@ public:
     [[nodiscard]] Comparison& comparison() const { return m_comparison; }
     void toggleComparison();
     void askWhatIf();
+    void showExperiment(const ui::why::Experiment& experiment);
     void compareWithRecording();
     void compareWithFile(const QString& path);
 

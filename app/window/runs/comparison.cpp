@@ -14,6 +14,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QListWidget>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -46,7 +47,7 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     : QWidget(parent), m_session(session), m_themes(themes), m_keeper(keeper), m_half(new QWidget(parent)),
       m_picture(new ui::ClusterView(m_second, themes, actions, m_half)), m_name(new QLabel(this)), m_otherName(new QLabel(this)),
       m_words(new ElidedLabel(this)), m_go(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
-      m_both(new QCheckBox(this))
+      m_both(new QCheckBox(this)), m_commands(new QListWidget(this))
 {
     auto* half = new QHBoxLayout(m_half);
     half->setContentsMargins(0, 0, 0, 0);
@@ -84,7 +85,14 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     bar->setSpacing(2);
     bar->addLayout(names);
     bar->addWidget(m_words);
+    bar->addWidget(m_commands);
     bar->addWidget(m_both);
+    ui::setKind(m_commands, "bare");
+    m_commands->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_commands->setStyleSheet(QStringLiteral("QListView::item { padding: 1px 2px; min-height: 0; }"));
+    m_commands->hide();
+    for (const auto signal : {&QListWidget::itemClicked, &QListWidget::itemActivated})
+        connect(m_commands, signal, this, [this](QListWidgetItem* item) { m_session.seek(m_listed.at(static_cast<std::size_t>(m_commands->row(item))).at); });
     m_both->setChecked(true);
     hide();
     m_half->hide();
@@ -114,6 +122,7 @@ void Comparison::retranslate()
 {
     m_go->setText(tr("Go to difference"));
     m_go->setToolTip(tr("Moves the playhead to the first event that differs."));
+    m_commands->setAccessibleName(tr("Commands that acted differently"));
     m_both->setText(tr("Commands reach both sides"));
     m_swap->setIcon(ui::themedIcon(QStringLiteral("arrows-left-right"), m_themes));
     m_swap->setToolTip(tr("Swap the two branches"));
@@ -352,6 +361,26 @@ void Comparison::tell()
         words << differenceWords();
     m_words->setWords(words.join(QLatin1Char(' ')));
     m_go->setEnabled(hasDifference());
+    listCommands();
+}
+
+// A run that repeats commands under other conditions may find no leader to kill, and then its outcome proves nothing.
+// A fork has its own commands, which are what it is about.
+void Comparison::listCommands()
+{
+    const auto lab = m_keeper.labOf(m_other);
+    std::vector<ui::branches::CommandDifference> found;
+    if (lab && m_keeper.branches().lastCommon(m_current, m_other) == 0)
+        found = ui::branches::differingCommands({*m_session.trace(), m_session.index()}, {*m_second.trace(), m_second.index()},
+                                                std::min(m_session.liveEdge(), lab->clock().now));
+    if (found == m_listed)
+        return;
+    m_listed = std::move(found);
+    m_commands->clear();
+    for (const ui::branches::CommandDifference& each : m_listed)
+        (new QListWidgetItem(ui::themedIcon(QStringLiteral("alert-triangle"), m_themes), each.words, m_commands))->setToolTip(QStringLiteral("<p>%1</p>").arg(each.words.toHtmlEscaped()));
+    m_commands->setFixedHeight(std::min(m_commands->count(), 3) * m_commands->sizeHintForRow(0) + 2 * m_commands->frameWidth());
+    m_commands->setVisible(!m_listed.empty());
 }
 
 } // namespace app

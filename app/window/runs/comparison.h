@@ -5,6 +5,7 @@
 #include <QTimer>
 
 #include "app/window/runs/clusterkeeper.h"
+#include "ui/branches/commanddifference.h"
 #include "ui/branches/firstdecision.h"
 #include "ui/branches/firstdifference.h"
 #include "ui/session/session.h"
@@ -14,6 +15,7 @@
 
 class QCheckBox;
 class QLabel;
+class QListWidget;
 class QToolButton;
 
 namespace ui {
@@ -66,6 +68,7 @@ private:
     void pointAlike();
     void look();
     void tell();
+    void listCommands();
     void retranslate();
     std::optional<ui::branches::Parting> parting() const;
     std::optional<ui::branches::Parting> surplus() const;
@@ -84,6 +87,8 @@ private:
     QToolButton* m_swap;
     QToolButton* m_close;
     QCheckBox* m_both;
+    QListWidget* m_commands; // those that acted differently
+    std::vector<ui::branches::CommandDifference> m_listed;
     RecordingJudge m_judge;
     ui::branches::FirstDifference m_difference; // of two with a beginning in common: the first event
     ui::branches::FirstDecision m_decision;     // of two without

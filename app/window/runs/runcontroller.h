@@ -43,7 +43,7 @@ private:
     const WindowContext& m_context;
     ClusterKeeper& m_keeper;
     BackgroundWork m_saving;
-    raft::RuleSet m_ruleSet = raft::RuleSet::Figure2;
+    raft::RuleSet m_ruleSet = raft::RuleSet::Basic;
 };
 
 } // namespace app

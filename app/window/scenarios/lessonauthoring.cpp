@@ -101,7 +101,7 @@ void LessonController::editNew()
     prepare(tr("New lesson").toStdString(), false, [this](const BackgroundWork::Progress&) {
         return BackgroundWork::Finish([this] {
             raft::cluster::LabOptions options;
-            options.rules = raft::rulesOf(raft::RuleSet::Figure2);
+            options.rules = raft::rulesOf(raft::RuleSet::Basic);
             options.seed = 4; // S1 becomes the first leader.
             m_context.keeper.show(std::make_unique<raft::cluster::Lab>(options, monitors()),
                                   {.paused = true});

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/cluster/lab/changedrun.h"
+
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/cluster/lab/rebuild.h"
+
+#include <algorithm>
+
+namespace raft::cluster {
+
+namespace {
+
+struct Recorded {
+    std::uint64_t n = 0;
+    Time at{};
+    std::uint64_t after = 0; // as in trace::CommandGiven
+    Command command;
+};
+
+// Faults are numbered within one run, so a command that heals one by its number is made to name the fault itself.
+std::vector<Recorded> commandsOf(const trace::TraceStore& run, std::uint64_t last)
+{
+    std::vector<Recorded> commands;
+    std::map<trace::FaultId, trace::Fault> faults;
+    run.forEach(1, last, [&](const trace::Event& event) {
+        if (const auto* began = std::get_if<trace::FaultBegan>(&event.body)) {
+            const auto asked = commands.empty() ? std::nullopt : faultBegunBy(commands.back().command);
+            faults.emplace(began->id,
+                           began->repeat
+                               ? faults.try_emplace(began->repeat->id, asked.value_or(began->fault)).first->second
+                               : began->fault);
+        }
+        const auto* given = std::get_if<trace::CommandGiven>(&event.body);
+        if (given == nullptr)
+            return true;
+        if (Result<Command> read = commandFromTrace(given->command)) {
+            if (const auto* heal = std::get_if<command::Heal>(&*read); heal != nullptr && faults.contains(heal->id))
+                *read = command::HealSame{faults.at(heal->id)};
+            commands.push_back({event.n, event.t, given->after, std::move(*read)});
+        }
+        return true;
+    });
+    return commands;
+}
+
+// A Lab can take over only once every node has come up with its disk.
+std::uint64_t endOfStartup(const trace::TraceStore& run)
+{
+    std::size_t started = 0;
+    std::uint64_t end = 1;
+    run.forEach(1, std::min<std::uint64_t>(run.size(), 10'000), [&](const trace::Event& event) {
+        if (std::holds_alternative<trace::Started>(event.body)) {
+            end = event.n;
+            ++started;
+        }
+        return started < run.header().nodes.size();
+    });
+    return end;
+}
+
+bool undoes(const Command& given, const RunChange& change)
+{
+    const auto* set = std::get_if<command::SetRule>(&given);
+    return set != nullptr && std::ranges::count(change.with, set->rule) > 0;
+}
+
+} // namespace
+
+Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunChange& change,
+                                        ChangedRunOptions options)
+{
+    const auto goesOn = [&](Time now) {
+        return !options.progress
+            || options.progress(static_cast<double>(now.count())
+                                / static_cast<double>(std::max(options.until, Time(1)).count()));
+    };
+    Rebuilt rebuilt = rebuildLab(run, std::max(change.fork, endOfStartup(run)), std::move(options.observers),
+                                 [&](double /*share*/) { return goesOn({}); });
+    if (!rebuilt.lab && rebuilt.report.verdict != ReplayReport::Verdict::Cancelled)
+        return Error{rebuilt.report.reason};
+    if (!rebuilt.lab)
+        return std::unique_ptr<Lab>();
+    Lab& lab = *rebuilt.lab;
+    const std::uint64_t fork = lab.trace()->size();
+    bool isCancelled = false;
+    const auto watch = [&] {
+        if (options.watch)
+            options.watch(lab);
+    };
+    // At the instant of a command, the count of queue items tells which of them came before it.
+    const auto runTo = [&](Time time, std::uint64_t taken) {
+        for (auto next = lab.nextTime();
+             !isCancelled && next && (*next < time || (*next == time && lab.core().taken() < taken));
+             next = lab.nextTime()) {
+            lab.step();
+            watch();
+            isCancelled = lab.steps() % 4'096 == 0 && !goesOn(lab.now());
+        }
+        lab.moveTo(time);
+    };
+    for (const Rule rule : change.with)
+        (void)lab.give(command::SetRule{rule, true, {}});
+    watch();
+    for (const Recorded& each : commandsOf(run, change.last)) {
+        const bool isLeftOut = std::ranges::count(change.without, each.n) > 0;
+        if (const auto fault = faultBegunBy(each.command); fault && isLeftOut && each.n <= fork)
+            (void)lab.give(command::HealSame{*fault}); // It was given while the nodes came up.
+        if (isLeftOut || each.n <= fork || each.at > options.until || undoes(each.command, change))
+            continue;
+        runTo(each.at, each.after);
+        // Once the runs are out of step, a packet's number means another packet.
+        const bool isOfOnePacket = std::holds_alternative<command::HandlePacket>(each.command)
+            || std::holds_alternative<command::ReplayPacket>(each.command);
+        if (!isOfOnePacket || lab.core().taken() == each.after)
+            (void)lab.give(each.command);
+        watch();
+    }
+    runTo(std::max(options.until, lab.now()), ~std::uint64_t{0});
+    if (isCancelled)
+        rebuilt.lab.reset();
+    return std::move(rebuilt.lab);
+}
+
+} // namespace raft::cluster

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/rulebook.h"
+
+namespace raft::cluster {
+
+// How a run is to differ from a recorded one.
+struct RunChange {
+    std::uint64_t fork = 0;               // the runs are the same up to this event
+    std::uint64_t last = 0;               // commands after this event are not given
+    std::vector<std::uint64_t> without{}; // `command` events that are left out
+    std::vector<Rule> with{};             // rules that are on from the fork on
+    friend bool operator==(const RunChange&, const RunChange&) = default;
+};
+
+} // namespace raft::cluster

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/why/claims.h"
+
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/why/causes.h"
+#include "raftcore/why/replication.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+using Kind = Symptom::Kind;
+
+namespace {
+
+// The command that injected the fault of event n, if one did so in that instant.
+std::uint64_t injectionAt(const Evidence& evidence, std::uint64_t n)
+{
+    const std::uint64_t last = evidence.all<CommandGiven>().before(n);
+    const auto given = evidence.as<CommandGiven>(last);
+    if (!given || evidence.timeOf(last) != evidence.timeOf(n))
+        return 0;
+    const auto command = cluster::commandFromTrace(given->command);
+    return command && cluster::faultBegunBy(*command) ? last : 0;
+}
+
+// Whether an earlier fault leads to this one: it stops the node, it is the first round, or this is what is left of it.
+bool leadsTo(const Evidence& evidence, const raft::index::FaultSpan& earlier, const ActiveFault& fault)
+{
+    if (fault.repeat)
+        return earlier.repeat && earlier.repeat->id == fault.repeat->id;
+    if (std::holds_alternative<fault::Down>(fault.fault))
+        return targetOf(earlier.fault) == targetOf(fault.fault)
+            && (std::holds_alternative<fault::CrashAt>(earlier.fault) || std::holds_alternative<fault::FullDisk>(earlier.fault)
+                || std::holds_alternative<fault::BrokenDisk>(earlier.fault) || std::holds_alternative<fault::Rot>(earlier.fault));
+    if (fault.event == 0) // A lost disk is known from the state alone.
+        return earlier.fault == fault.fault;
+    return !targetOf(earlier.fault) && earlier.healed < fault.event && earlier.to == evidence.timeOf(fault.event);
+}
+
+Reason ruleReason(const Evidence& evidence, Rule rule, bool isEstimate)
+{
+    const ClusterState& state = evidence.state;
+    const auto off = std::ranges::find_if(state.nodes, [&](const NodeState& node) { return !isOn(state, rule, node.id); });
+    Reason reason = ruleOff(state, rule, off != state.nodes.end() ? off->id : NodeId());
+    if (off == state.nodes.end())
+        reason.sentence = Tr::tr("The rule “%1” was off earlier in this run.").arg(rules::title(rule));
+    if (isEstimate)
+        reason.sentence = Tr::tr("Estimated cause: %1", "a sentence").arg(reason.sentence);
+    reason.weight = Reason::Weight::Blocks;
+    return reason;
+}
+
+bool tellSuspicions(const Evidence& evidence, const Claim& claim, const TextList& names,
+                    const std::vector<Reason>& faults, Answer& answer)
+{
+    const Checked checked = check(evidence, claim, names, answer);
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        const std::optional<Rule>& rule = claim.suspicions[i].rule;
+        if (checked.isNamed[i])
+            addOnce(answer.reasons, rule ? ruleReason(evidence, *rule, checked.isEstimate) : faults.at(i));
+    }
+    for (const Reason& experiment : checked.experiments)
+        addOnce(answer.reasons, experiment);
+    return std::ranges::count(checked.isNamed, true) > 0;
+}
+
+Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const TextList& names)
+{
+    TextList faults;
+    TextList rules;
+    for (const std::size_t each : cause.suspicions)
+        (claim.suspicions[each].rule ? rules : faults).push_back(Tr::tr("“%1”", "a fault or rule").arg(names[each]));
+    const Text change = rules.empty() ? Tr::tr("without %1", "faults").arg(Text::list(faults))
+        : faults.empty()              ? Tr::tr("with %1 on", "rules").arg(Text::list(rules))
+                         : Tr::tr("without %1 and with %2 on", "faults, rules").arg(Text::list(faults), Text::list(rules));
+    Reason reason;
+    reason.sentence = Tr::tr("Checked in the Lab: %1, %2.", "a change, what happens then").arg(change, reliefWords(claim.symptom));
+    if (cause.suspicions.size() > 1)
+        addSentence(reason.sentence, Tr::tr("It takes these changes together."));
+    reason.experiment = Experiment{cause.change, change.capitalized()};
+    return reason;
+}
+
+} // namespace
+
+Symptom lastingSymptom(const Evidence& evidence, Kind kind, const NodeId& node, Index index, std::uint64_t since)
+{
+    const ClusterState& state = evidence.state;
+    const Duration timeout = state.tuning.electionTimeoutMax;
+    // The run goes on long enough for a healthy cluster to get over the symptom twice.
+    const bool takesTimeouts = kind == Kind::NoLeader || kind == Kind::StaysLeader;
+    const Time until = evidence.playhead + (takesTimeouts ? 5 * timeout : 6 * usualReplicationTime(evidence));
+    const Time began = since != 0 ? evidence.timeOf(since) : kind == Kind::NoLeader ? Time() : evidence.playhead;
+    const NodeState* holder = state.node(node);
+    return {kind,
+            node,
+            index,
+            holder != nullptr && kind == Kind::Uncommitted ? holder->log.termAt(index).value_or(Term()) : Term(),
+            kind == Kind::Unanswered ? since : 0,
+            kind == Kind::Unanswered ? began : std::max(began, evidence.playhead - 3 * timeout),
+            until};
+}
+
+Symptom pastSymptom(const Evidence& evidence, Kind kind, std::uint64_t n, std::uint64_t elected)
+{
+    const Duration timeout = evidence.state.tuning.electionTimeoutMax;
+    const Time at = evidence.timeOf(n);
+    return {kind, {}, {}, {}, n, std::max(evidence.timeOf(elected), at - timeout), at + timeout};
+}
+
+std::uint64_t commandOf(const Evidence& evidence, const ActiveFault& fault)
+{
+    const bool isLaterRound = fault.repeat && fault.repeat->round > 1;
+    if (const std::uint64_t own = isLaterRound || fault.event == 0 ? 0 : injectionAt(evidence, fault.event); own != 0)
+        return own;
+    const auto& spans = evidence.run.timeline().faults();
+    const auto isSource = [&](const raft::index::FaultSpan& span) {
+        return span.began < (fault.event == 0 ? evidence.state.n + 1 : fault.event) && leadsTo(evidence, span, fault);
+    };
+    auto source = std::ranges::find_if(spans, isSource);
+    for (auto later = source; !fault.repeat && later != spans.end(); ++later)
+        source = isSource(*later) ? later : source;
+    if (source == spans.end())
+        return 0;
+    return fault.repeat ? injectionAt(evidence, source->began)
+                        : commandOf(evidence, {source->id, source->fault, source->from, source->began, {}, source->repeat});
+}
+
+Checked check(const Evidence& evidence, Claim claim, const TextList& names, Answer& answer)
+{
+    const Symptom& symptom = claim.symptom;
+    claim.lastCommand = evidence.all<CommandGiven>().before((symptom.lasts() ? evidence.state.n : symptom.event) + 1);
+    const auto isUntraced = [](const Suspicion& each) { return !each.rule && each.commands.empty(); };
+    const Proof proof = !evidence.prover || std::ranges::any_of(claim.suspicions, isUntraced)
+        ? Proof{{}, Tr::tr("The cause is an estimate, because this run cannot be repeated in the Lab.")}
+        : evidence.prover(claim);
+    Checked checked{{}, !proof.obstacle.isEmpty(), {}};
+    addSentence(answer.limit, proof.obstacle);
+    for (const Suspicion& each : claim.suspicions)
+        checked.isNamed.push_back(checked.isEstimate && each.isLikely);
+    for (const Proof::Cause& cause : proof.causes) {
+        for (const std::size_t each : cause.suspicions)
+            checked.isNamed[each] = true;
+        checked.experiments.push_back(experimentReason(claim, cause, names));
+    }
+    return checked;
+}
+
+bool tellRulesOff(const Evidence& evidence, const Symptom& symptom, const std::vector<Rule>& rules, std::uint64_t from,
+                  Answer& answer)
+{
+    Claim claim{symptom, {}, from};
+    TextList names;
+    for (const Rule rule : rules) {
+        const auto isOff = [&](const NodeState& node) { return !isOn(evidence.state, rule, node.id); };
+        if (std::ranges::any_of(evidence.state.nodes, isOff)) {
+            claim.suspicions.push_back({{}, rule});
+            names.push_back(rules::title(rule));
+        }
+    }
+    return !names.empty() && tellSuspicions(evidence, claim, names, {}, answer);
+}
+
+bool tellViolationCauses(const Evidence& evidence, std::uint64_t n, Answer& answer)
+{
+    const Violated violated = evidence.as<Violated>(n).value_or(Violated());
+    const Time began = evidence.timeOf(violated.events.empty() ? n : violated.events.front());
+    Claim claim{pastSymptom(evidence, Kind::Violation, n), {},
+                evidence.firstAt(began - 2 * evidence.state.tuning.electionTimeoutMax) - 1};
+    TextList names;
+    std::vector<Reason> faults;
+    if (const auto* span = violated.assumption ? evidence.run.timeline().fault(*violated.assumption, n) : nullptr) {
+        const ActiveFault fault{span->id, span->fault, span->from, span->began, {}, span->repeat};
+        const std::uint64_t command = commandOf(evidence, fault);
+        claim.suspicions.push_back({command == 0 ? std::vector<std::uint64_t>() : std::vector{command}});
+        names.push_back(Narrator::fault(fault.fault));
+        faults.push_back(faultReason(fault));
+        faults.back().subject = EventRef{fault.event};
+    }
+    for (const RuleInfo& info : allRules()) {
+        if (info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0) {
+            claim.suspicions.push_back({{}, info.rule});
+            names.push_back(rules::title(info.rule));
+        }
+    }
+    return !names.empty() && tellSuspicions(evidence, claim, names, faults, answer);
+}
+
+} // namespace ui::why

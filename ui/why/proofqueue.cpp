@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: MIT
+#include "ui/why/proofqueue.h"
+
+#include <algorithm>
+
+namespace ui {
+
+ProofQueue::~ProofQueue()
+{
+    clear();
+}
+
+void ProofQueue::clear()
+{
+    ++m_generation;
+    if (m_thread.joinable())
+        m_thread.join();
+    m_known.clear();
+}
+
+why::Proof ProofQueue::proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run)
+{
+    const auto known = std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSame(claim); });
+    if (known != m_known.end())
+        return known->second;
+    if (!isBusy()) {
+        m_thread = std::thread([this, claim, run, generation = m_generation.load()] {
+            const auto isWanted = [this, generation](double /*share*/) { return m_generation == generation; };
+            const auto finish = [this, claim, isWanted, proof = why::prove(claim, *run, isWanted)] {
+                if (!proof || !isWanted(1))
+                    return;
+                m_thread.join();
+                constexpr std::size_t mostKept = 64;
+                if (m_known.size() == mostKept)
+                    m_known.pop_front();
+                m_known.emplace_back(claim, *proof);
+                Q_EMIT proved();
+            };
+            QMetaObject::invokeMethod(this, finish, Qt::QueuedConnection);
+        });
+    }
+    return {{}, tr("Checking the estimate in the Lab…").toStdString()};
+}
+
+} // namespace ui
+
+#include "moc_proofqueue.cpp" // NOLINT(bugprone-suspicious-include)

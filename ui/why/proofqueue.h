@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "raftcore/why/proof.h"
+
+#include <atomic>
+#include <deque>
+#include <thread>
+
+namespace ui {
+
+// Checks Why's claims one at a time on a thread, and remembers the latest results. GUI thread.
+class ProofQueue : public QObject {
+    Q_OBJECT
+
+public:
+    ProofQueue() = default;
+    ~ProofQueue() override;
+    Q_DISABLE_COPY_MOVE(ProofQueue)
+
+    // The result if it is known. Otherwise the claim is an estimate for now, and proved() follows.
+    why::Proof proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run);
+    [[nodiscard]] bool isBusy() const { return m_thread.joinable(); }
+    void clear(); // for another run or language
+
+Q_SIGNALS:
+    void proved(); // Ask again: a claim that had to wait is checked next.
+
+private:
+    std::deque<std::pair<why::Claim, why::Proof>> m_known;
+    std::thread m_thread;
+    std::atomic<std::uint64_t> m_generation{0}; // A thread of an earlier one gives up.
+};
+
+} // namespace ui
