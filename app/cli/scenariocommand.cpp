@@ -60,7 +60,7 @@ int list(const std::vector<raft::scenario::Shipped>& scenarios)
         QStringList variants;
         for (const std::string& variant : scenario->variantNames())
             variants << qstring(variant);
-        print(QStringLiteral("%1  %2  (%3)\n").arg(qstring(each.name), -28).arg(qstring(scenario->title), variants.join(QStringLiteral(", "))));
+        print(QStringLiteral("%1  %2  %3  (%4)\n").arg(qstring(each.name), -28).arg(qstring(raft::scenario::numberOf(each.name)), -4).arg(qstring(scenario->title), variants.join(QStringLiteral(", "))));
     }
     return 0;
 }
@@ -114,7 +114,7 @@ void tell(const Report& report, bool quiet)
         if (report.passed() && !report.moral.empty())
             print(ScenarioTr::tr("  Takeaway: %1").arg(qstring(report.moral)) + QLatin1Char('\n'));
         for (const raft::trace::Violated& violated : report.violations) {
-            const QString form = violated.assumption ? ScenarioTr::tr("  violation (not a bug, an assumption was broken): %1 (%2)") : ScenarioTr::tr("  violation: %1 (%2)");
+            const QString form = violated.assumption ? ScenarioTr::tr("  violation (an assumption was broken): %1 (%2)") : ScenarioTr::tr("  violation: %1 (%2)");
             print(form.arg(qstring(std::string(raft::trace::toString(violated.property))), qstring(violated.why.code)) + QLatin1Char('\n'));
             if (&violated - report.violations.data() == 4)
                 break;
@@ -301,7 +301,7 @@ Usage scenarioRunUsage()
                {QStringLiteral("live"), {}, ScenarioTr::tr("Run over real sockets instead of in the Lab.")},
                {QStringLiteral("quiet"), {}, ScenarioTr::tr("Print only results and failures.")},
                forceOption()}}},
-            {QStringLiteral("raftarium-cli scenario run figure-8"), QStringLiteral("raftarium-cli scenario run 9 --variant e --trace e.raftlog"),
+            {QStringLiteral("raftarium-cli scenario run figure-8"), QStringLiteral("raftarium-cli scenario run 3.3 --variant e --trace e.raftlog"),
              QStringLiteral("raftarium-cli scenario run all --quiet --junit report.xml")},
             meant({QStringLiteral("all")}) << QStringLiteral("all")};
 }

@@ -25,6 +25,7 @@
 #include "ui/rules/rulesets.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/plaintext.h"
+#include "ui/why/whylink.h"
 
 #include <QCloseEvent>
 #include <QMenuBar>
@@ -89,6 +90,8 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_tour = std::make_unique<TourController>(m_context, *m_lessons, m_branches->comparison());
     m_workspaces = std::make_unique<Workspaces>(m_context, *m_lessons, *m_timeline);
     connect(m_workspaces.get(), &Workspaces::restored, m_tour.get(), &TourController::refresh);
+    connect(m_lessons.get(), &LessonController::introductionClosed, m_runs.get(), &RunController::startUsual);
+    connect(m_lessons.get(), &LessonController::changed, m_whyLink, [this] { m_whyLink->setSuppressed(m_lessons->isGuided()); });
     connect(&m_tour->bar(), &TourBar::finished, m_workspaces.get(), &Workspaces::revealTimeline);
     makePalette(m_context, languages, *m_lessons);
     new ui::FocusPolicy(*this, m_context.picture);
@@ -290,7 +293,8 @@ void MainWindow::restoreLayout()
 
 QSize MainWindow::firstSize() const
 {
-    return QSettings().contains(QStringLiteral("window/geometry")) ? QSize() : QSize(usualWidth, usualHeight).boundedTo(screen()->availableSize());
+    constexpr QSize frame(16, 56); // The window manager adds a title bar and borders, whose size is not known yet.
+    return QSettings().contains(QStringLiteral("window/geometry")) ? QSize() : QSize(usualWidth, usualHeight).boundedTo(screen()->availableSize() - frame);
 }
 
 void MainWindow::saveLayout()

@@ -17,6 +17,7 @@ namespace ui {
 class ChartsView;
 class LogsView;
 class TimelineView;
+class WhyLink;
 }
 
 namespace app {
@@ -99,6 +100,7 @@ private:
     ui::TimelineView* m_timeline = nullptr;
     ui::ChartsView* m_charts = nullptr;
     ui::LogsView* m_logs = nullptr;
+    ui::WhyLink* m_whyLink = nullptr;
     ui::RequestWatch m_requests;
     QTimer m_refusals; // now and then: strangers' datagrams are no events
     std::size_t m_nodesTold = 0; // in the status line

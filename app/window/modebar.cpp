@@ -13,12 +13,16 @@
 #include <QMenuBar>
 #include <QToolButton>
 
+#include <algorithm>
+#include <utility>
+
 namespace app {
 
 ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& menus)
     : QWidget(&menus)
     , m_menus(menus)
     , m_caption(new QLabel(tr("Rules"), this))
+    , m_rules(new ui::RuleSetBox(this))
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 1, 10, 1);
@@ -30,24 +34,22 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& me
         ui::setKind(button, "chip");
         row->addWidget(button);
     }
-    auto* rules = new ui::RuleSetBox(this);
-    rules->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored); // It is as high as the buttons.
+    m_rules->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored); // It is as high as the buttons.
     ui::setKind(m_caption, "muted");
-    row->addSpacing(16);
+    m_caption->setIndent(16);
     row->addWidget(m_caption);
-    row->addSpacing(4);
-    row->addWidget(rules);
+    row->addWidget(m_rules);
 
-    const auto refresh = [this, &session, &actions, rules] {
+    const auto refresh = [this, &session, &actions] {
         const bool areKnown = session.isOpen() && session.header().knows(raft::trace::Known::Rules);
-        m_caption->setVisible(areKnown);
-        rules->setVisible(areKnown);
-        rules->setEnabled(!actions.reason(actionFor(raft::RuleSet::Figure2)));
-        rules->setRuleSet(ui::rulesets::inUse(session.state()));
+        if (std::exchange(m_knowsRules, areKnown) != areKnown)
+            fit();
+        m_rules->setEnabled(!actions.reason(actionFor(raft::RuleSet::Figure2)));
+        m_rules->setRuleSet(ui::rulesets::inUse(session.state()));
     };
     connect(&session, &ui::Session::opened, this, refresh);
     connect(&session, &ui::Session::refreshed, this, refresh);
-    connect(rules, &ui::RuleSetBox::chosen, this,
+    connect(m_rules, &ui::RuleSetBox::chosen, this,
             [&actions](raft::RuleSet set) { actions.trigger(actionFor(set)); });
     refresh();
     menus.setCornerWidget(this);
@@ -61,11 +63,15 @@ QString ModeBar::actionFor(raft::RuleSet set)
 
 void ModeBar::fit()
 {
-    constexpr int padding = 26; // of a menu's title
-    int needed = sizeHint().width();
+    constexpr int padding = 22; // of a menu's title
+    int room = m_menus.width() - layout()->contentsMargins().right();
     for (const QAction* menu : m_menus.actions())
-        needed += m_menus.fontMetrics().size(Qt::TextShowMnemonic, menu->text()).width() + padding;
-    setVisible(needed <= m_menus.width());
+        room -= m_menus.fontMetrics().size(Qt::TextShowMnemonic, menu->text()).width() + padding;
+    const auto fits = [&](const QWidget* widget) { return (room -= widget->sizeHint().width() + layout()->spacing()) >= 0; };
+    // The caption gives way first, then the rule set, which the picture and the Cluster menu have too.
+    setVisible(std::ranges::all_of(findChildren<QToolButton*>(Qt::FindDirectChildrenOnly), fits));
+    m_rules->setVisible(m_knowsRules && fits(m_rules));
+    m_caption->setVisible(m_knowsRules && fits(m_caption));
     if (!isHidden() && width() != sizeHint().width())
         m_menus.setCornerWidget(this); // The menu bar does not notice a new size by itself.
 }

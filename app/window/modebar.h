@@ -10,6 +10,7 @@ class QMenuBar;
 
 namespace ui {
 class ActionRegistry;
+class RuleSetBox;
 class Session;
 } // namespace ui
 
@@ -32,6 +33,8 @@ private:
 
     QMenuBar& m_menus;
     QLabel* m_caption;
+    ui::RuleSetBox* m_rules;
+    bool m_knowsRules = false;
 };
 
 } // namespace app

@@ -106,7 +106,6 @@ void TopBar::retranslate()
     m_line->setAccessibleName(tr("Entry to append"));
     m_target->setAccessibleName(tr("Target node"));
     m_target->setToolTip(tr("The node that receives the request. A follower forwards it to the leader."));
-    m_leader.caption->setText(tr("LEADER"));
     m_term.caption->setText(tr("TERM"));
     m_committed.caption->setText(tr("COMMITTED"));
     m_find->setText(tr("Find action"));
@@ -142,8 +141,23 @@ void TopBar::refresh()
     const ui::Theme& theme = m_themes.theme();
     if (m_target->count() != static_cast<int>(state.nodes.size()) + 1)
         refreshNodes();
+    // Every node that wears a crown, the newest first.
+    std::vector<const raft::trace::NodeState*> leaders;
+    for (const raft::trace::NodeState& node : state.nodes) {
+        if (node.up && node.role == raft::Role::Leader)
+            leaders.push_back(&node);
+    }
+    std::ranges::stable_sort(leaders, std::greater(), &raft::trace::NodeState::currentTerm);
+    QStringList names, terms;
+    for (const raft::trace::NodeState* each : leaders) {
+        if (names.size() <= 3)
+            names << (names.size() < 3 ? QString(ui::text::of(each->id)) : QStringLiteral("…"));
+        terms << tr("%1 is the leader of term %2.").arg(ui::text::of(each->id), ui::text::of(each->currentTerm));
+    }
     const raft::trace::NodeState* leader = leaderInForce(state);
-    show(m_leader, leader ? ui::text::of(leader->id) : QStringLiteral("–"),
+    m_leader.caption->setText(leaders.size() > 1 ? tr("LEADERS") : tr("LEADER"));
+    m_leader.box->setToolTip(terms.join(u'\n'));
+    show(m_leader, leaders.empty() ? QStringLiteral("–") : names.join(QStringLiteral(", ")),
          leader ? theme.termColor(leader->currentTerm.value()) : theme.color(ColorRole::TextMuted));
     const bool isForeign = !m_session.header().knows(raft::trace::Known::Disks); // then 0 is not known
     const auto orUnknown = [isForeign](const auto& value) { return isForeign && value.isZero() ? QStringLiteral("?") : ui::text::of(value); };

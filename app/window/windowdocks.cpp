@@ -2,6 +2,7 @@
 // What the window is made of.
 #include "app/window/mainwindow.h"
 
+#include "app/window/actions/actionbuilder.h"
 #include "app/window/actions/actions.h"
 #include "app/window/bookmarkcontroller.h"
 #include "app/window/logs/sourceviewer.h"
@@ -37,6 +38,7 @@
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QMessageBox>
+#include <QSettings>
 #include <QToolBar>
 
 namespace app {
@@ -69,6 +71,16 @@ void MainWindow::makeCenter()
     column->addLayout(&m_context.belowPicture);
     auto* headline = new ui::Headline(m_session, m_themes, m_center);
     column->addWidget(headline);
+    const QString lingers = QStringLiteral("playback/linger");
+    headline->setLingers(QSettings().value(lingers, true).toBool());
+    ActionBuilder(m_actions, QStringLiteral("run"), "run.linger", "hourglass")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Linger on key moments"),
+               QT_TRANSLATE_NOOP("app::actions", "At teaching speed, waits at each election, new leader and commit until you have read the sentence."))
+        .checkedIf([headline] { return headline->lingers(); })
+        .does([headline, lingers] {
+            headline->setLingers(!headline->lingers());
+            QSettings().setValue(lingers, headline->lingers());
+        });
     // In a low window, two pictures need the room of the headline, which tells only the left one.
     connect(comparison, &Comparison::changed, headline, [this, comparison, headline] {
         if (m_lessons && !m_lessons->isOn())
@@ -147,7 +159,8 @@ void MainWindow::connectPanels()
         m_panels.show(QStringLiteral("rules"));
         rules->showRule(rule);
     };
-    connect(new ui::WhyLink(m_session, picture), &ui::WhyLink::asked, this, ask);
+    m_whyLink = new ui::WhyLink(m_session, picture);
+    connect(m_whyLink, &ui::WhyLink::asked, this, ask);
     connect(m_charts, &ui::ChartsView::whyWanted, this, [ask](raft::Time from, raft::Time to) { ask(ui::why::aboutSpan({from, to})); });
     connect(picture, &ui::ClusterView::whyWanted, this, askAbout);
     connect(m_logs, &ui::LogsView::whyWanted, this, askAbout);

@@ -42,6 +42,10 @@ void PacedEngine::pump()
         pumpStep();
     else if (!isPaused())
         pumpDue();
+    // Coming up takes no cluster time, so it does not wait until the clock runs again.
+    while (m_startsNode && isPaused() && isOpening() && nextTime().value_or(Time::max()) <= now())
+        handleNext();
+    m_startsNode = m_startsNode && isOpening();
     publish(false);
     announceGrowth();
     rearm();
@@ -247,6 +251,7 @@ void PacedEngine::execute(const Command& command)
     Result<Ok> done = executeTime(command);
     if (done)
         done = carryOut(command);
+    m_startsNode = m_startsNode || (!isOfTheClock(command) && isOpening());
     if (m_hit)
         stops();
     if (!done)

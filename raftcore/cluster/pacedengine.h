@@ -42,6 +42,7 @@ protected:
     // For breakpoints: what handleNext() takes to its receiver, and what a packet is.
     virtual std::optional<PacketFacts> nextDelivery() { return std::nullopt; }
     virtual std::optional<PacketFacts> factsOf(PacketId) { return std::nullopt; }
+    virtual bool isOpening() const = 0; // a node was started, and has not come up yet
     virtual bool isReady() const { return true; }
     // Before each turn: looks after the world outside; when to come back for it.
     virtual std::optional<Wall> attend() { return std::nullopt; }
@@ -81,6 +82,7 @@ private:
     Term m_highestTerm; // that anybody has been in
     bool m_holds = false;              // waits for who looks at it
     bool m_stepReached = false;
+    bool m_startsNode = false; // by a command, while paused
     Wall m_stepWaitSince{};
     std::optional<Wall> m_outside; // when to look after the world outside
     bool m_grown = false;

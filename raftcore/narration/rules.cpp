@@ -4,6 +4,7 @@
 #include "raftcore/narration/citationtext.h"
 #include "raftcore/narration/text.h"
 
+#include <algorithm>
 #include <array>
 
 namespace ui::rules {
@@ -151,6 +152,21 @@ const raft::RuleInfo* infoOf(Rule rule)
     return nullptr;
 }
 
+std::vector<raft::Citation> citations(Rule rule)
+{
+    std::vector<raft::Citation> all;
+    const raft::RuleInfo* info = infoOf(rule);
+    if (!info)
+        return all;
+    for (std::size_t start = 0; start < info->section.size();) {
+        const std::string_view name = info->section.substr(start, info->section.find(", ", start) - start);
+        if (const auto cited = raft::Citation::fromString(name))
+            all.push_back(*cited);
+        start += name.size() + 2;
+    }
+    return all;
+}
+
 } // namespace
 
 Text title(Rule rule) { return say(rule, &Words::title); }
@@ -167,19 +183,9 @@ Text titles(const std::vector<std::string>& names)
     return Text::join(all, ", ");
 }
 
-std::vector<raft::Citation> citations(Rule rule)
+bool isAnyOfSafety(const std::vector<std::string>& names)
 {
-    std::vector<raft::Citation> all;
-    const raft::RuleInfo* info = infoOf(rule);
-    if (!info)
-        return all;
-    for (std::size_t start = 0; start < info->section.size();) {
-        const std::string_view name = info->section.substr(start, info->section.find(", ", start) - start);
-        if (const auto cited = raft::Citation::fromString(name))
-            all.push_back(*cited);
-        start += name.size() + 2;
-    }
-    return all;
+    return std::ranges::any_of(raft::allRules(), [&](const raft::RuleInfo& info) { return info.harm == Harm::Safety && std::ranges::count(names, info.name) > 0; });
 }
 
 raft::Citation firstCitation(Rule rule)

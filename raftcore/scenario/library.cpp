@@ -7,9 +7,12 @@
 
 #include <QDir>
 #include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <map>
 
 // Of a static library: nobody else would pull it in.
 static void initializeResources() { Q_INIT_RESOURCE(scenarios); }
@@ -48,6 +51,24 @@ const std::vector<Shipped>& shippedExercises()
 {
     static const std::vector<Shipped> all = allShipped(QStringLiteral(":/exercises"));
     return all;
+}
+
+std::string numberOf(const std::string& name)
+{
+    static const std::map<std::string, std::string> numbers = [] {
+        shipped(); // registers the resources
+        const Result<std::string> course = readText(QStringLiteral(":/course/course.json"));
+        const QJsonArray chapters = QJsonDocument::fromJson(course ? QByteArray::fromStdString(*course) : QByteArray())[u"chapters"].toArray();
+        std::map<std::string, std::string> found;
+        for (qsizetype chapter = 0; chapter < chapters.size(); ++chapter) {
+            const QJsonArray lessons = chapters[chapter][u"lessons"].toArray();
+            for (qsizetype lesson = 0; lesson < lessons.size(); ++lesson)
+                found[lessons[lesson].toString().toStdString()] = std::to_string(chapter + 1) + '.' + std::to_string(lesson + 1);
+        }
+        return found;
+    }();
+    const auto found = numbers.find(name);
+    return found == numbers.end() ? std::string() : found->second;
 }
 
 std::optional<Lesson> lessonAbout(Rule rule)
@@ -97,7 +118,7 @@ Result<Scenario> find(const std::string& nameOrPath)
         const std::size_t dash = each.name.find('-');
         names.insert(names.end(), {each.name.substr(dash + 1), each.name});
         const std::string number = each.name.substr(each.name.starts_with('0') ? 1 : 0, dash - (each.name.starts_with('0') ? 1 : 0));
-        if (each.name == nameOrPath || each.name.substr(dash + 1) == nameOrPath || number == nameOrPath) {
+        if (each.name == nameOrPath || each.name.substr(dash + 1) == nameOrPath || number == nameOrPath || numberOf(each.name) == nameOrPath) {
             path = each.path;
             break;
         }

@@ -23,7 +23,8 @@ struct Lesson {
     std::string name, variant;
 };
 std::optional<Lesson> lessonAbout(Rule rule);
-// By its name, its number ("7"), or a unique beginning of what follows the number ("figure-7"); else a file's path.
+std::string numberOf(const std::string& name); // in the built-in course: "3.1"; empty for other names
+// By its name, its number ("3.1"), the number in its name ("7"), or a unique beginning of what follows the number ("figure-7"); else a file's path.
 Result<Scenario> find(const std::string& nameOrPath);
 // Whether a regular file has a number in a member that matches the pattern, such as "course". It may still be damaged.
 bool declaresFormat(const std::string& path, const QString& member);

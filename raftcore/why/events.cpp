@@ -82,7 +82,7 @@ void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& vi
     std::vector<Reason>& reasons = answer.reasons;
     if (violated.property != Property::Liveness)
         tellViolationCauses(evidence, n, answer);
-    const bool isRuleOff = std::ranges::any_of(allRules(), [&](const RuleInfo& info) { return info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0; });
+    const bool isRuleOff = rules::isAnyOfSafety(evidence.state.rulesEverOff);
     for (const std::uint64_t cause : violated.events) {
         if (const auto one = evidence.event(cause)) {
             const Story story = evidence.narrator().tell(*one);

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_cluster
   SOURCES
-    boundaries.cpp
-    boundaries.h
     camera.cpp
     camera.h
+    clients.cpp
+    clients.h
     clusterkeys.cpp
     clustermouse.cpp
     clusterpainter.cpp
@@ -29,6 +29,9 @@ raftarium_library(ui_cluster
     picture.h
     placement.cpp
     placement.h
+    sidepainting.cpp
+    sides.cpp
+    sides.h
     smalllog.cpp
     smalllog.h
     sprites.cpp
@@ -37,7 +40,5 @@ raftarium_library(ui_cluster
     traffic.cpp
     traffic.h
     trafficpainting.cpp
-    walls.cpp
-    walls.h
     wordpainting.cpp
   LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions ui_rules Qt6::Widgets)

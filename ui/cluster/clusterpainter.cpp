@@ -61,6 +61,7 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
         painter.drawPixmap(0, 0, m_layer);
     }
     drawFlows(painter, picture);
+    drawRequestLines(painter, picture);
     for (const Subject* subject : {&highlight.hovered, &highlight.selected}) {
         if (const auto* ref = std::get_if<LinkRef>(subject))
             drawChosenLink(painter, picture, *ref);
@@ -79,6 +80,7 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
     drawTransfer(painter, picture);
     drawPackets(painter, picture, highlight);
     drawCrowns(painter, picture);
+    drawClient(painter, picture);
     drawBanner(painter, picture);
     drawDrag(painter, picture, highlight);
 }
@@ -99,8 +101,11 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     now.links.reserve(picture.links.size());
     for (const LinkShape& link : picture.links)
         now.links.emplace_back(link.start, link.end, link.cut, link.held, link.impaired);
-    for (const WallShape& wall : picture.walls)
-        now.walls.push_back(wall.line);
+    now.sides = picture.sides;
+    for (const NodeShape& node : picture.nodes) {
+        if (!picture.sides.empty())
+            now.crowns.push_back(picture.crownOf(node));
+    }
     for (const BoxShape& box : picture.boxes)
         now.boxes.emplace_back(box.rect, box.name);
     if (m_resting == now)
@@ -113,21 +118,22 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     drawLayer(painter, picture);
 }
 
-void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture) const
+void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
 {
     drawGround(painter, picture.size);
     for (const BoxShape& box : picture.boxes)
         drawBox(painter, box);
+    for (const SideShape& side : picture.sides)
+        drawSide(painter, side);
     for (const LinkShape& link : picture.links) {
         if (!link.cut && !link.held && !link.impaired)
-            drawLink(painter, link, m_theme.color(ColorRole::LinkFaint), 1.2);
+            drawLink(painter, link, m_theme.color(link.isOneWay ? ColorRole::Link : ColorRole::LinkFaint), 1.2);
     }
     for (const LinkShape& link : picture.links) {
-        if (link.cut || link.held || link.impaired)
-            drawLink(painter, link, mixed(m_theme.color(ColorRole::Fault), m_theme.color(ColorRole::Canvas), link.walled ? 0.68 : 0.4), 1.2);
+        if ((link.cut || link.held || link.impaired) && !link.walled)
+            drawLink(painter, link, mixed(m_theme.color(ColorRole::Fault), m_theme.color(ColorRole::Canvas), 0.4), 1.2);
     }
-    for (const WallShape& wall : picture.walls)
-        drawWall(painter, wall);
+    drawSideLabels(painter, picture);
     for (const BoxShape& box : picture.boxes)
         drawBoxName(painter, box);
 }
@@ -171,10 +177,16 @@ void ClusterPainter::drawChosenLink(QPainter& painter, const Picture& picture, c
     const QColor color = m_theme.color(link.cut || link.held ? ColorRole::Fault : ColorRole::Accent);
     drawLink(painter, link, color, 2.4);
     // Each direction is a link of its own: its head says which one is meant.
-    const double angle = link.bearing(1) * M_PI / 180.0;
-    const QPointF along(std::cos(angle), std::sin(angle)), across(-along.y(), along.x());
-    painter.setPen(QPen(color, 2.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    painter.drawPolyline(QPolygonF{{link.end - along * 8 + across * 5, link.end, link.end - along * 8 - across * 5}});
+    drawHead(painter, link, 1, color);
+}
+
+void ClusterPainter::drawHead(QPainter& painter, const LinkShape& link, double share, const QColor& color)
+{
+    const double angle = link.bearing(share) * M_PI / 180.0;
+    const QPointF along(std::cos(angle), std::sin(angle)), across(-along.y(), along.x()), tip = link.at(share);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawPolygon(QPolygonF{{tip - along * 10 + across * 5, tip, tip - along * 10 - across * 5}});
 }
 
 void ClusterPainter::drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const
@@ -183,6 +195,14 @@ void ClusterPainter::drawLink(QPainter& painter, const LinkShape& link, const QC
     painter.setPen(pen);
     painter.setBrush(Qt::NoBrush);
     painter.drawPath(curve(link.start, link.control, link.end));
+    if (link.isOneWay && !link.cut)
+        drawHead(painter, link, 1, color);
+    if (link.isOneWay && link.cut) { // an arrow that runs into the bar
+        const double share = link.barrier - 3 / std::max(12.0, QLineF(link.start, link.end).length());
+        painter.setPen(QPen(m_theme.color(ColorRole::Fault), 2.2, Qt::SolidLine, Qt::FlatCap));
+        painter.drawPath(curve(link.start, link.start + (link.control - link.start) * share, link.at(share * 0.9)));
+        drawHead(painter, link, share, m_theme.color(ColorRole::Fault));
+    }
     if ((!link.cut && !link.held) || link.walled)
         return;
     // The wall (cut) or gate (held) that packets meet: a short bar, or two, across the lane.
@@ -198,19 +218,6 @@ void ClusterPainter::drawLink(QPainter& painter, const LinkShape& link, const QC
         for (const double side : {-3.0, 3.0})
             painter.drawLine(middle - across * arm + along * side, middle + across * arm + along * side);
     }
-}
-
-void ClusterPainter::drawWall(QPainter& painter, const WallShape& wall) const
-{
-    QPainterPath path;
-    path.addPolygon(wall.line);
-    painter.setBrush(Qt::NoBrush);
-    painter.setPen(QPen(m_theme.color(ColorRole::FaultSoft), 9, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    painter.drawPath(path);
-    QPen dots(m_theme.color(ColorRole::Fault), 3.2, Qt::CustomDashLine, Qt::RoundCap);
-    dots.setDashPattern({0.6, 2.0});
-    painter.setPen(dots);
-    painter.drawPath(path);
 }
 
 // Leadership that is being handed over: a hollow crown waits above the next leader, dotted from the old one.
@@ -257,6 +264,7 @@ void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture)
         const double r = node.radius;
         now.nodes.insert(now.nodes.end(), {node.label, node.logRect, node.counter, {node.center.x() - r, node.center.y() - r * crownReach, 2 * r, r * (1 + crownReach)}});
     }
+    now.nodes.push_back(picture.clientRoom);
     if (now != m_banner) {
         m_banner = std::move(now);
         m_notices.clear();

@@ -28,7 +28,7 @@ struct Highlight {
     QPointF dragTo;                       // … up to here
 };
 
-// Draws a picture. What rests (ground, links, walls) is kept in a pixmap; the rest is drawn anew each frame.
+// Draws a picture. What rests (ground, sides, links) is kept in a pixmap; the rest is drawn anew each frame.
 class ClusterPainter {
 public:
     explicit ClusterPainter(const Theme& theme);
@@ -44,14 +44,15 @@ public:
     void drawSymbol(QPainter& painter, const NodeShape& node) const;
     void drawCell(QPainter& painter, const Cell& cell) const;
     void drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const;
-    void drawWall(QPainter& painter, const WallShape& wall) const;
+    void drawSide(QPainter& painter, const SideShape& side) const;
 
 private:
     struct Resting { // what the kept layer was drawn from
         QSizeF size;
         double ratio = 0;
         std::vector<std::tuple<QPointF, QPointF, bool, bool, bool>> links;
-        std::vector<QPolygonF> walls;
+        std::vector<SideShape> sides;
+        std::vector<QRectF> crowns; // the labels of sides avoid them
         std::vector<std::pair<QRectF, std::string>> boxes;
         friend bool operator==(const Resting&, const Resting&) = default;
     };
@@ -61,7 +62,7 @@ private:
         QSizeF room;
         LabelSide side = LabelSide::Below;
         raft::Role role = raft::Role::Follower;
-        std::tuple<bool, bool, bool, bool, bool, bool, bool, bool> is; // the flags of the node and picture that its words depend on
+        std::tuple<bool, bool, bool, bool, bool, bool, bool, bool, bool> is; // the flags of the node and picture that its words depend on
         std::size_t votes = 0, needed = 0;
         std::uint64_t hidden = 0;
         std::vector<std::tuple<raft::Index, raft::Term, bool, bool>> cells;
@@ -83,7 +84,12 @@ private:
 
     void stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw);
     void keepLayer(const Picture& picture, double ratio);
-    void drawLayer(QPainter& painter, const Picture& picture) const;
+    void drawLayer(QPainter& painter, const Picture& picture);
+    void drawSideLabels(QPainter& painter, const Picture& picture);
+    void drawRequestLines(QPainter& painter, const Picture& picture) const;
+    void drawClient(QPainter& painter, const Picture& picture);
+    static void drawHead(QPainter& painter, const LinkShape& link, double share, const QColor& color);
+    void drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken) const;
     void drawGround(QPainter& painter, QSizeF size) const;
     void drawBox(QPainter& painter, const BoxShape& box) const;
     void drawBoxName(QPainter& painter, const BoxShape& box) const;
@@ -129,6 +135,7 @@ private:
     Banner m_banner;
     std::vector<Notice> m_notices; // as placed
     QPixmap m_layer;
+    std::vector<QRectF> m_sideLabels; // in the layer
     std::optional<Resting> m_resting;
 };
 

@@ -4,6 +4,7 @@
 #include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/motion.h"
+#include "ui/cluster/sides.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -108,11 +109,11 @@ void ClusterView::onOpened()
 }
 
 // Everything goes from where it is now to where it belongs.
-void ClusterView::travel()
+void ClusterView::travel(int slowness)
 {
     m_before.clear();
     m_travel.stop();
-    const int duration = static_cast<int>(m_themes.theme().duration(DurationRole::Normal).count());
+    const int duration = slowness * static_cast<int>(m_themes.theme().duration(DurationRole::Normal).count());
     if (duration > 0 && isVisible() && !m_picture.nodes.empty()) {
         for (const picture::NodeShape& node : m_picture.nodes)
             m_before.emplace_back(node.id, node.center);
@@ -278,15 +279,19 @@ void ClusterView::rebuild()
     Standing now{m_session.state().nodes.size(), {}};
     if (m_layout.arrangement == Arrangement::Datacentres)
         now.datacentres = picture::datacentresOf(m_session.state(), m_layout.datacentres);
+    else if (m_layout.arrangement != Arrangement::Free)
+        now.places = picture::placesFor(picture::sidesOf(m_session.state()), now.nodes, m_layout.arrangement == Arrangement::Ring);
+    const bool regroups = now.nodes == m_standing.nodes && now.places.size() == m_standing.places.size() && now.places != m_standing.places;
     const bool isOther = now != std::exchange(m_standing, now);
-    if (isOther && !m_original && !m_picture.nodes.empty() && m_travel.state() != QAbstractAnimation::Running)
-        travel();
+    if (isOther && !m_original && !m_picture.nodes.empty() && (regroups || m_travel.state() != QAbstractAnimation::Running))
+        travel(regroups ? 4 : 1); // The eye must be able to follow nodes that change places.
     picture::Look look = lookAt(size(), m_themes.theme());
     const ClusterView& source = m_original ? *m_original : *this;
     if (source.m_travel.state() == QAbstractAnimation::Running) {
         look.way = source.m_travel.currentValue().toDouble();
         look.before = source.m_before;
         look.radiusBefore = source.m_radiusBefore;
+        look.clientRoom = m_picture.clientRoom;
         if (m_original) { // its size may differ
             for (auto& [id, place] : look.before)
                 place = {place.x() / source.width() * width(), place.y() / source.height() * height()};
@@ -314,6 +319,9 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.show = source.m_show;
     look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
     look.votes = m_session.header().knows(raft::trace::Known::Votes);
+    look.faults = m_session.header().knows(raft::trace::Known::Faults);
+    look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.state().clients.empty());
+    look.isSlow = !source.m_session.isRunning() || source.m_session.rate() <= 0.05;
     look.layout = source.m_layout;
     return look;
 }

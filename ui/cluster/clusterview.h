@@ -103,6 +103,7 @@ private:
     struct Standing { // what places follow from, beside the layout
         std::size_t nodes = 0;
         std::vector<picture::Datacentre> datacentres;
+        std::vector<std::size_t> places{};
         friend bool operator==(const Standing&, const Standing&) = default;
     };
     struct Move {
@@ -112,7 +113,7 @@ private:
 
     void onOpened();
     void onFrame();
-    void travel();
+    void travel(int slowness = 1);
     void keepPlaces(); // as they are now: from here on the person puts them
     void noteMove(picture::Layout before);
     std::uint64_t eventsNow() const; // in the trace

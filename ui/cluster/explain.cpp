@@ -9,6 +9,8 @@
 #include "ui/session/standing.h"
 #include "ui/session/session.h"
 
+#include <algorithm>
+
 namespace ui {
 
 using namespace raft::trace;
@@ -65,6 +67,10 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
     for (const auto& active : m_session.state().faults) {
         if (raft::trace::targetOf(active.fault) == id && !std::holds_alternative<raft::trace::fault::Pause>(active.fault))
             lines << QStringLiteral("⚠ ") + Narrator::fault(active.fault);
+    }
+    for (const picture::SideShape& side : m_picture.sides) {
+        if (std::ranges::count(side.nodes, id) > 0)
+            lines << tr("Its side of the partition: %1 (%2).").arg(text::nodesInShort(side.nodes), side.label);
     }
     if (node->paused)
         lines << tr("It is paused. Packets wait in its inbox.");

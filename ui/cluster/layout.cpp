@@ -21,7 +21,7 @@ bool contains(const std::vector<NodeId>& nodes, const NodeId& node)
 }
 
 // The sides of the newest partition that puts every node on one side only.
-std::vector<Datacentre> sidesOf(const ClusterState& state)
+std::vector<Datacentre> groupsOf(const ClusterState& state)
 {
     for (auto active = state.faults.rbegin(); active != state.faults.rend(); ++active) {
         const auto* partition = std::get_if<raft::trace::fault::Partition>(&active->fault);
@@ -164,7 +164,7 @@ std::vector<Datacentre> datacentresOf(const ClusterState& state, const std::vect
 {
     if (state.nodes.empty())
         return {};
-    std::vector<Datacentre> all = named.empty() ? sidesOf(state) : named;
+    std::vector<Datacentre> all = named.empty() ? groupsOf(state) : named;
     if (all.empty())
         return thirdsOf(state);
     Datacentre rest;

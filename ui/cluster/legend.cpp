@@ -9,6 +9,7 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPainter>
+#include <QPainterPath>
 
 #include <functional>
 
@@ -83,13 +84,19 @@ void drawCutSample(QPainter& painter, const Theme& theme)
     picture::LinkShape link;
     link.start = {-12, 0};
     link.end = {12, 0};
-    link.cut = true;
+    link.cut = link.isOneWay = true;
+    link.barrier = 0.8;
+    link.control = (link.start + link.end) / 2;
     ClusterPainter(theme).drawLink(painter, link, theme.color(ColorRole::Fault), 1.2);
 }
 
-void drawWallSample(QPainter& painter, const Theme& theme)
+void drawSideSample(QPainter& painter, const Theme& theme)
 {
-    ClusterPainter(theme).drawWall(painter, {QPolygonF{{QPointF(-9.5, 0), QPointF(9.5, 0)}}, 0});
+    picture::SideShape side;
+    QPainterPath outline;
+    outline.addRoundedRect(QRectF(-12, -7, 24, 14), 7, 7);
+    side.hull = outline.toFillPolygon();
+    ClusterPainter(theme).drawSide(painter, side);
 }
 
 } // namespace
@@ -148,9 +155,9 @@ void Legend::fill()
               {messageSample(MessageKind::AppendEntries), tr("AppendEntries")},
               {messageSample(MessageKind::EntriesAccepted), tr("Entries accepted")},
               {messageSample(MessageKind::Heartbeat), tr("Heartbeat")},
-              {messageSample(MessageKind::Forward), tr("Client request")},
+              {messageSample(MessageKind::Forward), tr("Forwarded request")},
               {drawCutSample, tr("Cut link")},
-              {drawWallSample, tr("Partition")}});
+              {drawSideSample, tr("Side of a partition")}});
     grid->setRowStretch(grid->rowCount() - 1, 1);
 }
 

@@ -22,7 +22,7 @@ bool hasMovingWords(const Picture& picture)
 {
     return picture.contents || !picture.flows.empty()
         || std::any_of(picture.packets.begin(), picture.packets.end(), [](const PacketShape& packet) {
-               return packet.msg || (packet.fate == Fate::Lost && !packet.faint);
+               return packet.msg || packet.isNamed || (packet.fate == Fate::Lost && !packet.faint);
            });
 }
 

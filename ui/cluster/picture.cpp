@@ -2,10 +2,11 @@
 #include "ui/cluster/picture.h"
 
 #include "raftcore/trace/import/importer.h"
+#include "ui/cluster/clients.h"
 #include "ui/cluster/linkcondition.h"
+#include "ui/cluster/sides.h"
 #include "ui/cluster/smalllog.h"
 #include "ui/cluster/traffic.h"
-#include "ui/cluster/walls.h"
 #include "ui/rules/rulesets.h"
 
 #include <QCoreApplication>
@@ -95,42 +96,11 @@ void addLinks(Picture& picture, const ClusterState& state, const Look& look)
             link.cut = condition.cut;
             link.held = condition.held;
             link.impaired = condition.isTargeted && !link.cut && !link.held;
+            if (!isWhole) {
+                const LinkCondition back = conditionOf(state, to.id, from.id, look.playhead);
+                link.isOneWay = link.cut != back.cut;
+            }
             picture.links.push_back(link);
-        }
-    }
-}
-
-// The links that are drawn as working, and those on which a leader's messages travel without a line.
-std::vector<LinkShape> workingLinks(const Picture& picture, const ClusterState& state)
-{
-    std::vector<LinkShape> links = picture.links;
-    std::erase_if(links, [](const LinkShape& link) { return link.cut; });
-    for (const NodeShape& leader : picture.nodes) {
-        if (!leader.up || leader.role != Role::Leader || picture.nodes.size() <= mostMeshed)
-            continue;
-        for (const NodeShape& other : picture.nodes) {
-            if (&other != &leader && !state.isCut(leader.id, other.id))
-                links.insert(links.end(), {linkBetween(leader, other), linkBetween(other, leader)});
-        }
-    }
-    return links;
-}
-
-void addWalls(Picture& picture, const ClusterState& state)
-{
-    for (const ActiveFault& fault : state.faults) {
-        const auto* partition = std::get_if<fault::Partition>(&fault.fault);
-        if (!partition)
-            continue;
-        for (WallShape& wall : withGapsFor(workingLinks(picture, state), wallsOf(picture, *partition), picture.radius * 0.7)) {
-            wall.fault = fault.id;
-            picture.walls.push_back(wall);
-        }
-    }
-    for (LinkShape& link : picture.links) {
-        if (const auto wall = link.cut ? wallOn(link, picture.walls) : std::nullopt) {
-            link.barrier = *wall;
-            link.walled = true;
         }
     }
 }
@@ -290,6 +260,7 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
             return trace::targetOf(active.fault) == shape.id && !std::holds_alternative<trace::fault::HoldTimer>(active.fault);
         });
         shape.center = look.way < 1 ? onTheWay(look, shape.id, placement.centers[i]) : placement.centers[i];
+        shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !canCommit(state, state.nodes[i], look.playhead);
         shape.side = placement.sides[i];
         shape.votesNeeded = members.voters.size() / 2 + 1;
         shape.label = placement.labelled ? labelOf(shape.center, shape.radius, shape.side, placement) : nameOf(shape, picture, look.scale);
@@ -311,7 +282,15 @@ Picture build(const ClusterState& state, const Look& look)
     picture.size = look.size;
     const std::vector<Datacentre> datacentres =
         look.layout.arrangement == Arrangement::Datacentres ? datacentresOf(state, look.layout.datacentres) : std::vector<Datacentre>();
+    const std::vector<Side> sides = sidesOf(state);
     Placement placement = place(state, look.layout, datacentres, look.size, look.scale);
+    if (!sides.empty() && (look.layout.arrangement == Arrangement::Ring || look.layout.arrangement == Arrangement::Grid)) {
+        const Placement usual = placement;
+        for (std::size_t i = 0; const std::size_t at : placesFor(sides, state.nodes.size(), look.layout.arrangement == Arrangement::Ring)) {
+            placement.centers[i] = usual.centers[at];
+            placement.sides[i++] = usual.sides[at];
+        }
+    }
     if (look.way < 1)
         placement.radius = look.radiusBefore * (1 - look.way) + placement.radius * look.way;
     picture.arrangement = look.layout.arrangement;
@@ -335,8 +314,9 @@ Picture build(const ClusterState& state, const Look& look)
     if (std::any_of(picture.nodes.begin(), picture.nodes.end(), [](const NodeShape& node) { return !node.isDiskKnown; }))
         picture.badges << QCoreApplication::translate("ui::ClusterPainter", "Timers and disks are unknown");
     addLinks(picture, state, look);
-    addWalls(picture, state);
+    addSides(picture, state, sides);
     addTraffic(picture, state, look);
+    addClients(picture, state, look);
     return picture;
 }
 

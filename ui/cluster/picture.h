@@ -50,6 +50,7 @@ struct NodeShape {
     bool paused = false;
     bool hasOwnSettings = false;     // its rules or timers differ from the cluster's
     bool isImpaired = false;         // a fault acts on its disk, its clock or its speed
+    bool lacksMajority = false;      // a leader that cannot commit
     bool member = true;              // of the configuration that counts now …
     bool voter = true;               // … with a vote, as far as it knows itself
     std::optional<double> timerLeft; // share of the election timer that is left, 0 … 1; none = not armed
@@ -75,7 +76,8 @@ struct LinkShape { // one direction
     bool held = false;
     bool impaired = false; // a fault on this link drops or delays some of its packets
     double barrier = 0.5; // share of the way at which the wall or the gate stands
-    bool walled = false;  // a partition's wall stands there, so the link needs no bar of its own
+    bool walled = false;  // it leads from one side of a partition to another, and is not drawn
+    bool isOneWay = false; // only this direction, or only the opposite one, is blocked
     QPointF middle() const;
     QPointF at(double share) const;
     double bearing(double share) const; // degrees, clockwise from the right
@@ -96,6 +98,7 @@ struct PacketShape {
     double fade = 1;      // 1 = here, falling to 0 when it has ended
     bool isCopy = false;
     bool faint = false;   // heartbeats and their answers
+    bool isNamed = false; // it is slow enough to carry a label
     std::shared_ptr<const raft::Message> msg; // where it is to be read: from near, and of those shown apart
     friend bool operator==(const PacketShape&, const PacketShape&) = default;
 };
@@ -113,10 +116,24 @@ struct FlowShape {
     friend bool operator==(const FlowShape&, const FlowShape&) = default;
 };
 
-struct WallShape { // between the groups of a partition
-    QPolygonF line;
-    raft::trace::FaultId fault = 0;
-    friend bool operator==(const WallShape&, const WallShape&) = default;
+struct SideShape { // one side of a partition
+    std::vector<raft::NodeId> nodes;
+    QList<QPointF> centers;
+    double reach = 0;         // from a center to the border
+    QPolygonF hull;           // around all of them
+    QList<QPointF> strangers; // other nodes that stand inside the hull
+    QString label;            // "majority, 3 of 5"
+    bool hasMajority = false; // of running voters
+    friend bool operator==(const SideShape&, const SideShape&) = default;
+};
+
+inline constexpr double clientRow = 18; // of the clients' card, at scale 1
+
+struct RequestShape { // one row of that card
+    QString what, state;                          // "set x 3 → S2", "waiting…"
+    std::optional<raft::trace::Outcome> outcome;  // none while it waits
+    std::optional<LinkShape> line;                // to the node while it waits, and back for a fresh reply
+    friend bool operator==(const RequestShape&, const RequestShape&) = default;
 };
 
 struct BoxShape { // a datacentre
@@ -152,7 +169,10 @@ struct Picture {
     std::vector<PacketShape> packets;
     std::vector<FlowShape> flows;
     raft::Duration flowSpan{}; // how much cluster time the flows count; 0: only what is on its way now, and was just lost
-    std::vector<WallShape> walls;
+    std::vector<SideShape> sides;
+    QRectF client, clientRoom; // the clients' card, and the most that it can grow to; null where there is none
+    QString clientName;
+    std::vector<RequestShape> requests;
     std::vector<BoxShape> boxes;
     Arrangement arrangement = Arrangement::Ring;
     std::optional<TransferMark> transfer;
@@ -189,8 +209,12 @@ struct Look {
     // While nodes change their places: where they stood, and which share of the way they have made.
     std::vector<std::pair<raft::NodeId, QPointF>> before;
     double radiusBefore = 0;
+    QRectF clientRoom; // stays where it was meanwhile
     double way = 1;
     bool votes = true; // the trace knows every vote, so a candidate has a tally
+    bool faults = true; // the trace knows its faults, so a leader without a majority is marked
+    bool client = false;
+    bool isSlow = false; // messages carry labels
 };
 
 // Where a node's short name stands without labels: outside of the ring, or below the node.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/traffic.h"
 
-#include "ui/cluster/walls.h"
+#include "ui/cluster/sides.h"
 
 #include <algorithm>
 #include <map>
@@ -99,7 +99,7 @@ public:
         const LinkShape& lane = at(number);
         const auto drawn = std::find_if(m_picture.links.begin(), m_picture.links.end(),
                                         [&lane](const LinkShape& link) { return link.from == lane.from && link.to == lane.to; });
-        return drawn != m_picture.links.end() ? drawn->barrier : wallOn(lane, m_picture.walls).value_or(0.5);
+        return drawn != m_picture.links.end() ? drawn->barrier : borderOn(lane, m_picture).value_or(0.5);
     }
 
 private:
@@ -139,9 +139,23 @@ public:
         m_picture.packets.reserve(m_state.inFlight.size());
         addEnded();
         addFlying();
+        nameThem();
     }
 
 private:
+    // Heartbeats are many and alike, so they are named only in a still picture.
+    void nameThem()
+    {
+        constexpr std::ptrdiff_t mostNamed = 16;
+        const auto isWorthIt = [this](const PacketShape& packet) {
+            return packet.fate == Fate::InFlight && (!packet.faint || m_look.frame <= Duration::zero());
+        };
+        if (!m_look.isSlow || !m_picture.flows.empty() || std::ranges::count_if(m_picture.packets, isWorthIt) > mostNamed)
+            return;
+        for (PacketShape& packet : m_picture.packets)
+            packet.isNamed = isWorthIt(packet);
+    }
+
     bool isRecent(const EndedPacket& ended) const
     {
         const Duration since = m_look.playhead - ended.endedAt;

@@ -42,6 +42,29 @@ QString lossWords(raft::LossCause cause)
     return {};
 }
 
+QString shortName(const PacketShape& packet)
+{
+    using raft::MessageKind;
+    switch (packet.kind) {
+    case MessageKind::VoteAccepted: return PacketTr::tr("vote");
+    case MessageKind::PreVoteAccepted: return PacketTr::tr("pre-vote");
+    case MessageKind::VoteRejected:
+    case MessageKind::PreVoteRejected: return PacketTr::tr("denied");
+    case MessageKind::EntriesAccepted:
+    case MessageKind::SnapshotReceived: return PacketTr::tr("OK");
+    case MessageKind::EntriesRejected: return PacketTr::tr("rejected");
+    case MessageKind::Forward: return PacketTr::tr("request");
+    case MessageKind::ForwardResult: return PacketTr::tr("reply");
+    case MessageKind::RequestVote:
+    case MessageKind::PreVote:
+    case MessageKind::AppendEntries:
+    case MessageKind::Heartbeat:
+    case MessageKind::InstallSnapshot:
+    case MessageKind::TimeoutNow: break;
+    }
+    return Narrator::messageName(packet.kind);
+}
+
 // A triangle points by itself.
 bool needsArrow(const PacketShape& packet)
 {
@@ -238,7 +261,7 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
         if (packet.fate == Fate::Lost) {
             if (labels.empty())
                 labels = takenByNodes(picture);
-            if (packet.cause != raft::LossCause::Cut || picture.walls.empty()) // a wall explains itself
+            if (packet.cause != raft::LossCause::Cut || picture.sides.empty()) // a border explains itself
                 drawLossLabel(painter, picture, packet, labels);
         }
         if (packet.fate == Fate::Held) {
@@ -256,7 +279,31 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
             drawArrow(painter, packet);
     }
     painter.setOpacity(1.0);
+    if (!picture.contents || !highlight.paused)
+        drawNames(painter, picture, std::move(labels));
     drawNotes(painter, picture, highlight);
+}
+
+void ClusterPainter::drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken) const
+{
+    if (std::ranges::none_of(picture.packets, &PacketShape::isNamed))
+        return;
+    if (taken.empty())
+        taken = takenByNodes(picture);
+    taken.insert(taken.end(), m_sideLabels.begin(), m_sideLabels.end());
+    const double gap = m_theme.size(SizeRole::Packet) * 0.7;
+    for (const PacketShape& packet : picture.packets)
+        taken.emplace_back(packet.center - QPointF(gap, gap) * 0.7, QSizeF(gap, gap) * 1.4);
+    painter.setFont(m_theme.font(FontRole::Caption));
+    painter.setPen(m_theme.color(ColorRole::Text));
+    for (const PacketShape& packet : picture.packets) {
+        const QString words = packet.isNamed ? shortName(packet) : QString();
+        const QRectF room = roomForLoss(packet, QFontMetricsF(painter.font()).size(0, words), gap);
+        if (!packet.isNamed || !isFree(room, taken))
+            continue;
+        taken.push_back(room);
+        drawWords(painter, room, Qt::AlignCenter, words);
+    }
 }
 
 void ClusterPainter::stampPacket(QPainter& painter, const PacketShape& packet)

@@ -26,7 +26,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     const double overhang = m_theme.scaled(24); // large type may stand out of its room
     const QRectF room = node.label.united(node.logRect).united(node.counter).adjusted(-overhang, -4, overhang, 8);
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
-    Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, node.hasOwnSettings, node.isImpaired, node.voter, node.isDiskKnown, picture.roles}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
+    Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, node.hasOwnSettings, node.isImpaired, node.voter, node.isDiskKnown, picture.roles, node.lacksMajority}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
     words.cells.reserve(node.log.size());
     for (const Cell& cell : node.log)
         words.cells.emplace_back(cell.index, cell.term, cell.committed, cell.durable);
@@ -61,11 +61,14 @@ QString ClusterPainter::status(const NodeShape& node)
         return QCoreApplication::translate("ui::ClusterPainter", "not a member");
     if (node.role == raft::Role::Learner && node.voter) // only a lost disk takes a voter's vote
         return QCoreApplication::translate("ui::ClusterPainter", "recovering");
+    if (node.lacksMajority && node.role == raft::Role::Leader)
+        return QCoreApplication::translate("ui::ClusterPainter", "leader, no majority");
     if (node.votesHere == 0)
         return Narrator::role(node.role);
-    const QString tally = node.role == raft::Role::PreCandidate ? QCoreApplication::translate("ui::ClusterPainter", "%1 of %2 pre-votes")
-                                                                : QCoreApplication::translate("ui::ClusterPainter", "%1 of %2 votes");
-    return tally.arg(node.votesHere).arg(node.votesNeeded);
+    const int votes = static_cast<int>(node.votesHere);
+    const QString tally = node.role == raft::Role::PreCandidate ? QCoreApplication::translate("ui::ClusterPainter", "%n pre-votes, needs %1", nullptr, votes)
+                                                                : QCoreApplication::translate("ui::ClusterPainter", "%n votes, needs %1", nullptr, votes);
+    return tally.arg(node.votesNeeded);
 }
 
 void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool withRole) const
@@ -84,7 +87,7 @@ void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool wi
     if (!withRole)
         return;
     painter.setFont(small);
-    painter.setPen(m_theme.color(node.up && !node.paused ? ColorRole::TextMuted : ColorRole::Fault));
+    painter.setPen(m_theme.color(node.up && !node.paused && !node.lacksMajority ? ColorRole::TextMuted : ColorRole::Fault));
     drawWords(painter, lower, align, status(node));
 }
 

@@ -30,7 +30,9 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
             m_members.voters.push_back(node.id);
     }
     const raft::trace::NodeState* leader = state.leader();
-    const auto half = (state.nodes.size() + 1) / 2;
+    // The leader and its neighbors are proposed as the minority, which is the partition that shows the most.
+    const std::size_t count = state.nodes.size(), minority = std::max<std::size_t>(1, (count - 1) / 2);
+    const std::size_t first = leader ? static_cast<std::size_t>(leader - state.nodes.data()) : 0;
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
         const raft::trace::NodeState& node = state.nodes[i];
         const int row = static_cast<int>(i) + 1;
@@ -45,7 +47,7 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
             choice->addButton(button, group);
             grid->addWidget(button, row, group + 1, Qt::AlignCenter);
         }
-        choice->button(i < half ? 0 : 1)->setChecked(true);
+        choice->button((i + count - first) % count < minority ? 0 : 1)->setChecked(true);
         connect(choice, &QButtonGroup::idToggled, this, &PartitionDialog::check);
         m_nodes.push_back(node.id);
         if (node.up && !node.paused)

@@ -8,6 +8,7 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
+#include "ui/events/keymoments.h"
 #include "ui/session/session.h"
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
@@ -91,12 +92,14 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
         parent->installEventFilter(this); // how high it wants to be depends on the room that there is
     connect(&m_session, &Session::refreshed, this, &Headline::refresh);
     connect(&m_session, &Session::refreshed, this, &Headline::alert);
+    connect(&m_session, &Session::frameChanged, this, &Headline::watchForKeyMoment);
     connect(&m_session, &Session::selectionChanged, this, [this] {
         m_chosenAt = m_session.state().n;
         refresh();
     });
     connect(&m_session, &Session::opened, this, [this] {
-        m_shown = m_lookedTo = 0;
+        m_shown = m_lookedTo = m_key = 0;
+        m_keysSeen = m_session.trace()->size();
         m_force = true;
         m_heard = {};
         refresh();
@@ -129,10 +132,35 @@ void Headline::dress()
     refresh();
 }
 
+void Headline::setLingers(bool lingers)
+{
+    m_lingers = lingers;
+    m_session.endLingering();
+}
+
+void Headline::watchForKeyMoment()
+{
+    const std::uint64_t now = m_session.state().n;
+    if (now == m_keysSeen || m_session.isLingering())
+        return;
+    constexpr std::uint64_t mostPerFrame = 200; // More is a jump.
+    const bool plays = m_session.isRunning() && !m_session.isPlayingBackwards() && !(m_session.isFollowing() && m_session.isClusterPaused());
+    const bool isTeaching = m_session.rate() <= 0.05 && m_session.rate() >= 0.01;
+    const bool isWanted = m_lingers && isVisible() && plays && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
+    m_key = isWanted ? nextKeyMoment(m_keysSeen, m_session.state(), *m_session.trace(), m_session.index()) : 0;
+    m_keysSeen = m_key != 0 ? m_key : now;
+    if (Event event; m_key != 0 && m_session.trace()->read(m_key, event)) {
+        m_session.linger(readingTime(m_narrator.tell(event).sentence));
+        refresh();
+    }
+}
+
 std::uint64_t Headline::chosenEvent()
 {
     if (!m_session.isOpen())
         return 0;
+    if (m_session.isLingering() && m_key != 0)
+        return m_key;
     const auto* selected = std::get_if<EventRef>(&m_session.selected());
     const std::uint64_t chosen = selected && selected->n <= m_session.state().n ? selected->n : 0;
     if (chosen != 0 && !m_session.isFollowing())
@@ -143,6 +171,9 @@ std::uint64_t Headline::chosenEvent()
     // An old headline stays only if the playhead has moved on from it without a jump.
     const bool isNext = m_lookedTo != 0 && last >= m_lookedTo && last - m_lookedTo <= lookBack;
     if (last - found >= lookBack && !(isNext && found == m_newest))
+        found = 0;
+    // That the nodes of a new cluster have started is less news than what they are waiting for.
+    if (found != 0 && m_session.state().highestTerm.isZero() && m_session.index().events().classOf(found).is<Started>())
         found = 0;
     m_lookedTo = last;
     m_newest = found;
@@ -318,8 +349,8 @@ QString Headline::background(const Event& event) const
                 const auto rule = raft::ruleFromString(e.name);
                 return rule && !e.on ? tr("Without this rule: %1").arg(rules::without(*rule)) : QString();
             },
-            [](const Violated& e) {
-                if (e.assumption)
+            [&](const Violated& e) {
+                if (e.assumption && !rules::isAnyOfSafety(state.rulesEverOff))
                     return tr("This is not a bug: a fault or a command broke one of Raft's assumptions. The Inspector shows the consequences.");
                 return e.property == Property::Liveness
                     ? tr("Raft should make progress while a majority is up and messages arrive in time. The Inspector shows the relevant events.")

@@ -25,6 +25,8 @@ public:
     std::uint64_t shownEvent() const { return m_shown; }
     QString sentence() const;
     QString explanation() const; // the small print below it
+    void setLingers(bool lingers); // on key moments, at teaching speed
+    bool lingers() const { return m_lingers; }
     static QString aboutRead(raft::ReadMode mode);
 
     // Always the same, whatever is told, so that the picture above does not jump; less only where there is no room.
@@ -47,6 +49,7 @@ private:
 
     void refresh();
     void alert();
+    void watchForKeyMoment();
     void fit(); // the background gives way where both do not fit
     void dress();
     std::uint64_t chosenEvent();
@@ -66,6 +69,8 @@ private:
     std::uint64_t m_newest = 0;   // the last headline …
     std::uint64_t m_lookedTo = 0; // … up to this event; 0: nothing was looked at
     std::uint64_t m_chosenAt = 0; // the newest event when one was selected
+    std::uint64_t m_key = 0, m_keysSeen = 0; // the key moment that is being read; those up to this event are over
+    bool m_lingers = false;
     bool m_force = false;
     Heard m_heard;
 };

@@ -2,7 +2,9 @@
 #include "ui/export/film.h"
 
 #include "raftcore/narration/text.h"
+#include "ui/cluster/sides.h"
 
+#include <QEasingCurve>
 #include <QPainter>
 
 #include <algorithm>
@@ -17,6 +19,7 @@ namespace {
 
 constexpr double fadeSeconds = 0.65;     // of the film: as in the window
 constexpr double windowFrameSeconds = 0.016;
+constexpr double glideSeconds = 0.72;
 constexpr double headlineSeconds = 2.5;
 constexpr double footHeight = 34;        // at scale 1
 
@@ -43,6 +46,7 @@ FilmScene::FilmScene(std::shared_ptr<const raft::trace::TraceStore> run, const p
     m_look.scale = theme.scale();
     m_look.fade = Duration(static_cast<std::int64_t>(fadeSeconds * options.rate * 1e6));
     m_look.frame = Duration(static_cast<std::int64_t>(windowFrameSeconds * options.rate * 1e6)); // flows where the window would show them
+    m_look.isSlow = options.rate <= 0.05;
 }
 
 QImage FilmScene::at(Time time)
@@ -63,9 +67,26 @@ QImage FilmScene::at(Time time)
     m_look.playhead = time;
     QImage frame(m_options.size, QImage::Format_RGB32);
     QPainter painter(&frame);
-    m_painter.paint(painter, picture::build(state, m_look), {}, 1);
+    m_painter.paint(painter, pictureOf(state), {}, 1);
     drawFoot(painter, QRectF(0, m_look.size.height(), m_options.size.width(), m_options.size.height() - m_look.size.height()), time);
     return frame;
+}
+
+// Nodes glide to their sides of a partition and back, as in the window.
+picture::Picture FilmScene::pictureOf(const raft::trace::ClusterState& state)
+{
+    const auto places = picture::placesFor(picture::sidesOf(state), state.nodes.size(), m_look.layout.arrangement == picture::Arrangement::Ring);
+    if (std::exchange(m_places, places) != places && !m_shown.nodes.empty()) {
+        m_look.before.clear();
+        for (const picture::NodeShape& node : m_shown.nodes)
+            m_look.before.emplace_back(node.id, node.center);
+        m_look.radiusBefore = m_shown.radius;
+        m_look.clientRoom = m_shown.clientRoom;
+        m_glidesSince = m_look.playhead;
+    }
+    const double way = m_glidesSince ? std::chrono::duration<double>(m_look.playhead - *m_glidesSince).count() / m_options.rate / glideSeconds : 1;
+    m_look.way = QEasingCurve(QEasingCurve::InOutCubic).valueForProgress(way);
+    return m_shown = picture::build(state, m_look);
 }
 
 void FilmScene::drawFoot(QPainter& painter, const QRectF& area, Time time) const

@@ -37,6 +37,7 @@ public:
     QImage at(raft::Time time); // cheapest forwards
 
 private:
+    picture::Picture pictureOf(const raft::trace::ClusterState& state);
     void drawFoot(QPainter& painter, const QRectF& area, raft::Time time) const;
 
     raft::trace::History m_history;
@@ -46,6 +47,9 @@ private:
     picture::ClusterPainter m_painter;
     Narrator m_narrator{{}, [this] { return &m_history.store(); }};
     std::uint64_t m_read = 0;
+    picture::Picture m_shown; // in the previous frame
+    std::vector<std::size_t> m_places;
+    std::optional<raft::Time> m_glidesSince;
     QString m_headline;
     raft::Time m_headlineAt{};
 };

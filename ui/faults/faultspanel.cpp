@@ -73,7 +73,7 @@ QString noFaultsText(const Session& session)
     if (!session.header().knows(raft::trace::Known::Faults))
         return FaultsPanel::tr("Unknown. This run does not record its faults.");
     if (canTryAnything(session))
-        return FaultsPanel::tr("None. Cut a link above, or press L to kill the leader.");
+        return FaultsPanel::tr("None. Cut a link below, or press L to kill the leader.");
     if (session.hasCluster() || !session.header().knows(raft::trace::Known::Inputs))
         return FaultsPanel::tr("There are no active faults.");
     return FaultsPanel::tr("None. To inject faults into a recording, fork it with Ctrl+B.");
@@ -104,19 +104,9 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry&
     setKind(m_scenarios, "link");
     connect(m_scenarios, &QPushButton::clicked, this, [this] { m_actions.trigger(QStringLiteral("cluster.scenarios")); });
     layout->addWidget(m_scenarios, 0, Qt::AlignLeft);
-    m_networkHeading = addHeading(layout);
-    m_delay = {.name = [] { return tr("Delay"); }, .words = timeWords, .step = aMillisecond};
-    m_jitter = {.name = [] { return tr("Jitter"); }, .words = [](std::int64_t us) { return QStringLiteral("± ") + timeWords(us); }, .step = aMillisecond};
-    m_loss = {.name = [] { return tr("Loss"); }, .words = percentWords, .step = onePercent};
-    m_duplicates = {.name = [] { return tr("Duplicates"); }, .words = percentWords, .step = onePercent};
-    makeKnob(m_delay, layout, mostDelayMs, [this] { sendDelay(); });
-    makeKnob(m_jitter, layout, mostJitterMs, [this] { sendDelay(); });
-    makeKnob(m_loss, layout, mostLossPercent, [this] { sendLoss(); });
-    makeKnob(m_duplicates, layout, mostDuplicatesPercent, [this] { sendDuplicates(); });
-    layout->addSpacing(8);
-    m_linksHeading = addHeading(layout);
-    m_matrix = new LinkMatrix(session, themes, this);
-    layout->addWidget(m_matrix);
+    m_addHeading = addHeading(layout);
+    m_form = new FaultForm(session, themes, this);
+    layout->addWidget(m_form);
     layout->addSpacing(8);
     m_wrongHeading = addHeading(layout);
     m_nothingWrong = new QLabel(this);
@@ -128,9 +118,19 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry&
     list->setSpacing(4);
     layout->addWidget(m_wrong);
     layout->addSpacing(8);
-    m_addHeading = addHeading(layout);
-    m_form = new FaultForm(session, themes, this);
-    layout->addWidget(m_form);
+    m_linksHeading = addHeading(layout);
+    m_matrix = new LinkMatrix(session, themes, this);
+    layout->addWidget(m_matrix);
+    layout->addSpacing(8);
+    m_networkHeading = addHeading(layout);
+    m_delay = {.name = [] { return tr("Delay"); }, .words = timeWords, .step = aMillisecond};
+    m_jitter = {.name = [] { return tr("Jitter"); }, .words = [](std::int64_t us) { return QStringLiteral("± ") + timeWords(us); }, .step = aMillisecond};
+    m_loss = {.name = [] { return tr("Loss"); }, .words = percentWords, .step = onePercent};
+    m_duplicates = {.name = [] { return tr("Duplicates"); }, .words = percentWords, .step = onePercent};
+    makeKnob(m_delay, layout, mostDelayMs, [this] { sendDelay(); });
+    makeKnob(m_jitter, layout, mostJitterMs, [this] { sendDelay(); });
+    makeKnob(m_loss, layout, mostLossPercent, [this] { sendLoss(); });
+    makeKnob(m_duplicates, layout, mostDuplicatesPercent, [this] { sendDuplicates(); });
     layout->addSpacing(8);
     m_sums = new QLabel(this);
     m_sums->setWordWrap(true);

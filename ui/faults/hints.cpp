@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/hints.h"
 
+#include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
@@ -45,7 +46,7 @@ QString hintFor(const ClusterState& state, bool isAlive)
         const Running outgoing = runningOf(state, members->outgoing);
         running = outgoing.isMajority() ? running : outgoing;
     }
-    if (state.excusedCount > 0 && state.excusedCount == state.violationCount)
+    if (state.excusedCount > 0 && state.excusedCount == state.violationCount && !rules::isAnyOfSafety(state.rulesEverOff))
         return HintTr::tr("A fault or command broke one of Raft's assumptions, so this is not a bug. The Events panel shows which.");
     if (state.violationCount > 0)
         return HintTr::tr("A property was violated. The red events in the Events panel led to it.");

@@ -12,8 +12,6 @@ using namespace raft::trace;
 
 namespace {
 
-constexpr std::uint64_t emptyColumns = 3; // behind the last entry
-
 double leftOf(Index index, const Measures& m, double scrollX)
 {
     return m.labelWidth + static_cast<double>(index.value() - 1) * m.pitch() - scrollX;
@@ -40,7 +38,7 @@ Index lastIndexOf(const ClusterState& state)
 
 double contentWidth(Index last, const Measures& measures)
 {
-    return measures.labelWidth + static_cast<double>(last.value() + emptyColumns) * measures.pitch();
+    return measures.labelWidth + static_cast<double>(last.value() + measures.emptyColumns) * measures.pitch();
 }
 
 Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, double scrollX, double scrollY)

@@ -23,9 +23,11 @@ struct Measures {
     double gap = 2;
     double rowHeight = 44;
     double type = 12;      // height of a term's number
+    std::uint64_t emptyColumns = 3; // behind the last entry
     double pitch() const { return cellWidth + gap; }
     bool hasTerms() const { return cellWidth >= 0.6 * cell && cell >= type; } // there is room for a term in a cell …
-    bool hasCommands() const { return cellWidth >= 2.2 * cell; } // … and for what it holds
+    bool hasCommands() const { return hasTwoLines() || cellWidth >= 2.2 * cell; } // … and for what it holds
+    bool hasTwoLines() const { return cell >= 2.3 * type && cellWidth >= 3 * type; }
     friend bool operator==(const Measures&, const Measures&) = default;
 };
 

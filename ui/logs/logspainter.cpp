@@ -8,7 +8,9 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <utility>
 
 namespace ui::logs {
 
@@ -68,6 +70,27 @@ Measures fitted(const Measures& measures, std::size_t rows, double height)
     smaller.cell = std::floor(measures.rowHeight * share - between);
     smaller.cellWidth = std::floor(measures.cellWidth * smaller.cell / measures.cell);
     return smaller;
+}
+
+Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room)
+{
+    // The cells change their size only at these lengths, not with every entry.
+    constexpr std::array steps{4, 6, 9, 13, 18, 24};
+    const auto* const columns = std::ranges::find_if(steps, [last](int step) { return std::cmp_greater(step, last.value()); });
+    const double factor = std::pow(1.4, std::clamp(zoom, narrowestZoom, widestZoom));
+    const double usual = measures.cellWidth / factor;
+    const double fitting = columns == steps.end() ? 0 : std::floor((room.width() - measures.labelWidth - 6) / *columns - measures.gap);
+    if (fitting < 0.7 * usual)
+        return measures;
+    Measures larger = measures;
+    larger.emptyColumns = 1;
+    larger.cellWidth = std::round(std::min(fitting, 4 * usual) * factor);
+    const double height = (room.height() - measures.headerHeight) / std::max(1.0, static_cast<double>(rows));
+    const double between = measures.rowHeight - measures.cell;
+    larger.cell = std::max(measures.cell, std::floor(std::min({height - between, larger.cellWidth, 1.8 * measures.cell})));
+    larger.rowHeight = larger.cell + between;
+    larger.type = std::round(measures.type * std::sqrt(larger.cell / measures.cell));
+    return larger;
 }
 
 void LogsPainter::draw(const Layout& layout)
@@ -281,8 +304,12 @@ void LogsPainter::drawBody(const CellShape& cell) const
 void LogsPainter::drawTerm(const CellShape& cell) const
 {
     m_painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
-    m_painter.setFont(m_theme.font(FontRole::LogCell));
-    if (cell.entry) // its words follow
+    QFont font = m_theme.font(FontRole::LogCell);
+    font.setPixelSize(static_cast<int>(m_measures.type));
+    m_painter.setFont(font);
+    if (cell.entry && m_measures.hasTwoLines())
+        m_painter.drawText(cell.rect.adjusted(0, 2, 0, -m_measures.cell * 0.44), Qt::AlignCenter, text::of(cell.term));
+    else if (cell.entry) // its words follow
         m_painter.drawText(cell.rect.adjusted(m_measures.cell * 0.25, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, text::of(cell.term));
     else
         m_painter.drawText(cell.rect, Qt::AlignCenter, text::of(cell.term));
@@ -293,10 +320,11 @@ void LogsPainter::drawWords(const CellShape& cell) const
 {
     const double side = m_measures.cell * 0.25;
     const double term = QFontMetricsF(m_theme.font(FontRole::LogCell)).horizontalAdvance(text::of(cell.term));
-    const QRectF room = cell.rect.adjusted(2 * side + term, 0, -side / 2, 0);
+    const bool isBelow = m_measures.hasTwoLines();
+    const QRectF room = isBelow ? cell.rect.adjusted(2, m_measures.cell * 0.46, -2, -2) : cell.rect.adjusted(2 * side + term, 0, -side / 2, 0);
     m_painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
     m_painter.setFont(m_theme.font(FontRole::Small));
-    m_painter.drawText(room, Qt::AlignVCenter | Qt::AlignLeft, m_painter.fontMetrics().elidedText(wordsOf(*cell.entry), Qt::ElideRight, static_cast<int>(room.width())));
+    m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), m_painter.fontMetrics().elidedText(wordsOf(*cell.entry), Qt::ElideRight, static_cast<int>(room.width())));
 }
 
 // The leader's view of this follower: ▲ under nextIndex, and a tick at the end of what it knows to match.

@@ -17,6 +17,8 @@ Measures measuresOf(const Theme& theme, int zoom = 0);
 // Smaller, as far as all rows need it to have room in this height: of a few nodes down to where colours can still be told
 // apart, of many down to where terms can still be read.
 Measures fitted(const Measures& measures, std::size_t rows, double height);
+// Short logs get larger cells, which fill a panel of this size. The zoom is applied to the result.
+Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room);
 
 struct Marked { // what a person is at; nothing in a picture
     Subject selected, hovered;

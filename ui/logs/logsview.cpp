@@ -90,7 +90,8 @@ void LogsView::changeEvent(QEvent* event)
 QSize LogsView::sizeHint() const
 {
     const auto rows = static_cast<double>(std::max<std::size_t>(5, std::min<std::size_t>(12, m_session.state().nodes.size())));
-    return {440, static_cast<int>(m_measures.headerHeight + rows * m_measures.rowHeight + 14)};
+    const logs::Measures usual = logs::measuresOf(m_themes.theme(), 0);
+    return {440, static_cast<int>(usual.headerHeight + rows * usual.rowHeight + 14)};
 }
 
 void LogsView::measure()
@@ -98,7 +99,10 @@ void LogsView::measure()
     const std::size_t rows = m_session.state().nodes.size();
     const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 : 0; // it may come at any time
     const int room = height() - 2 * frameWidth() - map;
-    m_measures = logs::fitted(measuresFor(m_session.state(), m_themes.theme(), m_zoom), rows, room);
+    const logs::Measures usual = logs::fitted(measuresFor(m_session.state(), m_themes.theme(), m_zoom), rows, room);
+    const bool scrollsDown = usual.headerHeight + static_cast<double>(rows) * usual.rowHeight > room;
+    const QSizeF whole(width() - 2 * frameWidth(), room + (m_zoom > 0 ? 0 : map)); // Logs that fit need no strip.
+    m_measures = scrollsDown ? usual : logs::grown(usual, m_zoom, rows, logs::lastIndexOf(m_session.state()), whole);
 }
 
 void LogsView::updateScrollBars()
@@ -204,7 +208,7 @@ void LogsView::drawEmpty(QPainter& painter) const
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
 void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
 {
-    const logs::Measures measures = measuresFor(m_session.state(), theme, m_zoom);
+    const logs::Measures measures = logs::grown(measuresFor(m_session.state(), theme, m_zoom), m_zoom, m_session.state().nodes.size(), logs::lastIndexOf(m_session.state()), size);
     const double height = measures.headerHeight + static_cast<double>(m_session.state().nodes.size()) * measures.rowHeight;
     const double share = std::min(1.0, size.height() / std::max(1.0, height));
     const QSizeF room = size / share;

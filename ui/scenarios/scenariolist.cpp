@@ -112,7 +112,7 @@ QVariant ScenarioList::data(const QModelIndex& index, int role) const
     if (!offer)
         return {};
     if (role == Qt::DisplayRole)
-        return offer->number > 0 ? tr("%1  %2", "number and title of a scenario").arg(offer->number, 2, 10, QChar(0x2007)).arg(offer->title) : offer->title;
+        return offer->place.isEmpty() ? offer->title : tr("%1  %2", "number and title of a scenario").arg(offer->place, offer->title);
     if (role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole)
         return offer->about;
     return {};

@@ -23,12 +23,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 namespace ui::scenarios {
 
 namespace {
 
-constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 34;
+constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 34, mostMeasured = 50;
 constexpr double captionScale = 1.25; // of the heading: it is read from the last row
 
 // As many lines as fit beside the buttons; the last one ends in dots where there is no room for all.
@@ -413,7 +414,7 @@ void StoryPanel::fitHead()
     }
 }
 
-// As high as what is told now; a third of the room at most, and what is longer is scrolled.
+// As high as the longest caption; under half of the room, and what is longer is scrolled.
 void StoryPanel::fit()
 {
     const QMargins margins = layout()->contentsMargins();
@@ -421,13 +422,41 @@ void StoryPanel::fit()
     fitHead();
     m_answersWidth = wide - m_body->layout()->contentsMargins().right();
     fitAnswers();
-    const int room = parentWidget() ? parentWidget()->height() / 3 : QWIDGETSIZE_MAX;
-    const bool isTight = room < 3 * QFontMetrics(m_large).lineSpacing(); // smaller, then, rather than line by line
+    const int room = parentWidget() ? parentWidget()->height() * (m_isPresenting ? 30 : 42) / 100 : QWIDGETSIZE_MAX;
+    const bool isTight = room < 10 * QFontMetrics(m_large).lineSpacing() && !m_isPresenting; // smaller, then, rather than line by line
     m_caption->setFont(isTight ? m_themes.theme().font(FontRole::BodyStrong) : m_large);
     const int line = QFontMetrics(m_caption->font()).lineSpacing();
-    // In a guided lesson, most captions get the same height, so that Next stays under the pointer and the nodes stay in place.
-    const int steady = m_story.isGuided && !m_isPresenting ? 6 * line - (m_task->isHidden() ? 0 : m_task->sizeHint().height() + gap) : 0;
-    m_scroll->setHeights(line, std::clamp(std::max(steady, m_body->layout()->heightForWidth(wide)), line, std::max(line, room)));
+    // All captions of a story get the same height, so that Next stays under the pointer and the nodes stay in place.
+    const int task = m_task->sizeHint().height() + gap;
+    int wanted = 2 * line;
+    for (const Caption& caption : m_story.captions | std::views::take(mostMeasured))
+        wanted = std::max(wanted, heightOf(caption, m_answersWidth) + (caption.task.isEmpty() ? 0 : task));
+    m_scroll->setHeights(line, std::max(line, std::min(wanted, room) - (m_task->isHidden() ? 0 : task)));
+}
+
+// With its question still open. An explanation may have to be scrolled to.
+int StoryPanel::heightOf(const Caption& caption, int wide) const
+{
+    const auto heightIn = [wide](const QLabel* label, const QString& text) {
+        return text.isEmpty() ? 0 : label->fontMetrics().boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height() + gap;
+    };
+    int height = heightIn(m_caption, caption.text) + heightIn(m_why, caption.why);
+    const int checks = m_isPresenting || m_story.isGuided ? 0 : heightIn(m_expected, QStringLiteral("✓")) * static_cast<int>(caption.expected.size());
+    if (!caption.question)
+        return height + checks + (caption.isEnd ? heightIn(m_moral, tr("Takeaway: %1").arg(m_story.moral)) : 0);
+    height += heightIn(m_question, caption.question->text);
+    const int around = static_cast<int>(m_themes.theme().scaled(aroundAnswer));
+    const QFontMetrics metrics = m_why->fontMetrics();
+    int left = 0;
+    for (const QString& answer : caption.question->answers) {
+        const int needed = metrics.horizontalAdvance(answer) + around + answerGap;
+        if (needed > left) {
+            height += m_next->sizeHint().height() + answerGap + needed / wide * metrics.lineSpacing();
+            left = wide;
+        }
+        left -= needed;
+    }
+    return height;
 }
 
 void StoryPanel::dress()
@@ -463,7 +492,7 @@ void StoryPanel::retranslate()
     m_back->setText(tr("Back to the scenario"));
     m_stops->setToolTip(tr("Pause at each caption"));
     m_stops->setAccessibleName(m_stops->toolTip());
-    m_close->setToolTip(tr("End the scenario and keep the cluster"));
+    m_close->setToolTip(tr("End the lesson"));
     m_close->setAccessibleName(m_close->toolTip());
     tell();
 }

@@ -67,6 +67,7 @@ protected:
 private:
     class Body;
 
+    int heightOf(const Caption& caption, int wide) const;
     QToolButton* button(const char* icon, void (StoryPanel::*wanted)());
     void makeHead(QVBoxLayout* layout);
     void makeBody();

@@ -37,6 +37,8 @@ Session::Session(QObject* parent) : QObject(parent)
     connect(&m_frameTimer, &QTimer::timeout, this, &Session::onFrame);
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &Session::onRefresh);
+    m_lingerTimer.setSingleShot(true);
+    connect(&m_lingerTimer, &QTimer::timeout, this, &Session::endLingering);
     m_readTimer.setInterval(readMs);
     connect(&m_readTimer, &QTimer::timeout, this, &Session::onRead);
 }
@@ -84,6 +86,8 @@ void Session::open(std::shared_ptr<cluster::Cluster> source, std::shared_ptr<con
 
 void Session::close()
 {
+    endLingering();
+    m_usualRate.reset();
     if (m_cluster)
         disconnect(m_cluster.get(), nullptr, this, nullptr);
     m_frameTimer.stop();
@@ -255,6 +259,8 @@ void Session::readClock()
     const cluster::ClockReading before = std::exchange(m_clock, m_cluster->clock());
     if (!controlsTime() && !m_following)
         m_clock.rate = before.rate; // the picture's own
+    if (m_usualRate && m_clock.rate == cluster::PacedClock::slowest)
+        m_clock.rate = *m_usualRate;
     if (before.paused && !m_clock.paused)
         m_holds = false;
 }

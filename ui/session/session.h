@@ -82,7 +82,8 @@ public:
     raft::Time playhead() const { return m_playhead; }
     raft::Time liveEdge() const; // the newest instant that can be looked at …
     bool isAtLiveEdge() const;   // … and that is what is looked at, as far as anybody can tell
-    double rate() const { return m_clock.rate; } // cluster seconds a wall second
+    double rate() const { return m_clock.rate; } // cluster seconds a wall second, as the user set it
+    bool isLingering() const { return m_isLingering; }
     // How much cluster time passes in so much wall time at the present rate; fades and flashes are measured with it,
     // so that a frame stays a function of (state, playhead).
     raft::Duration clusterTimeFor(std::chrono::milliseconds wall) const;
@@ -129,6 +130,9 @@ public Q_SLOTS:
     void stepBack() { stepBackTo(m_stepBy); }
     void stepBackTo(ui::Waypoint kind);
     void setRate(double rate);
+    // Time almost stands still for so long. Only the pace changes, so the run stays the same.
+    void linger(std::chrono::milliseconds wall);
+    void endLingering();
 
     void select(const ui::Subject& subject);
     void hover(const ui::Subject& subject);
@@ -181,6 +185,8 @@ private:
     static constexpr int refreshMs = 100;
     QTimer m_frameTimer;   // runs only while something moves
     QTimer m_refreshTimer; // one shot: coalesces refreshed()
+    QTimer m_lingerTimer;  // one shot
+    std::optional<double> m_usualRate; // while the cluster's clock is slowed down for lingering
     QTimer m_readTimer;    // runs while isReading()
     QElapsedTimer m_wall;  // since the last frame
     raft::Time m_playhead{};
@@ -197,6 +203,7 @@ private:
     bool m_waits = false;      // a Lab that was running when the person began to look back
     bool m_holds = false;      // paused at what was shown, a little before the cluster stopped
     bool m_isPlanned = false;
+    bool m_isLingering = false;
     Waypoint m_stepBy = Waypoint::Event;
     bool m_pinnedToEvent = false; // seekEvent: the state is after that event, not after all of its instant
     Subject m_selected;

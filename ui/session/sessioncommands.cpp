@@ -2,6 +2,8 @@
 // The way of a command from the user to the cluster.
 #include "ui/session/session.h"
 
+#include "raftcore/cluster/clock.h"
+
 #include <algorithm>
 
 namespace ui {
@@ -52,7 +54,10 @@ void Session::submitNow(const std::vector<cluster::Command>& commands)
 {
     if (!m_cluster)
         return;
+    endLingering(); // The user has moved on.
     for (const cluster::Command& command : commands) {
+        if (const auto* speed = std::get_if<cluster::command::SetRate>(&command); speed && m_usualRate)
+            m_usualRate = speed->rate;
         if (m_holds && !std::holds_alternative<cluster::command::Pause>(command)
             && !std::holds_alternative<cluster::command::SetRate>(command)) {
             m_holds = false;
@@ -74,6 +79,23 @@ void Session::setRate(double rate)
         m_clock.rate = rate;
         Q_EMIT transportChanged();
     }
+}
+
+void Session::linger(std::chrono::milliseconds wall)
+{
+    if (m_following && m_cluster && !isLingering()) {
+        m_usualRate = m_clock.rate;
+        m_cluster->submit(cluster::command::SetRate{cluster::PacedClock::slowest});
+    }
+    m_isLingering = true;
+    m_lingerTimer.start(wall);
+}
+
+void Session::endLingering()
+{
+    m_lingerTimer.stop();
+    if (std::exchange(m_isLingering, false) && m_cluster && m_usualRate)
+        m_cluster->submit(cluster::command::SetRate{*m_usualRate});
 }
 
 // A command of the clock, for a cluster that cannot obey it.

@@ -2,6 +2,7 @@
 // The playhead of a session: how it follows, seeks, plays and steps, and the frames in which it moves.
 #include "ui/session/session.h"
 
+#include "raftcore/cluster/clock.h"
 #include "raftcore/cluster/lab/labcluster.h"
 #include "ui/session/indexedhistory.h"
 
@@ -98,6 +99,7 @@ void Session::follow()
 // A Lab has nothing to miss while a person looks back: it waits, and goes on when they are back.
 void Session::leavePresent()
 {
+    endLingering();
     if (m_following && isLab() && isRunning()) {
         submitNow({cluster::command::Pause{}});
         m_waits = !m_clock.paused; // a step that was under way is given up
@@ -289,7 +291,7 @@ void Session::onFollowingFrame()
 
 void Session::onPlayingFrame(double wall)
 {
-    const auto advance = Time(static_cast<std::int64_t>(wall * 1e6 * m_clock.rate));
+    const auto advance = Time(static_cast<std::int64_t>(wall * 1e6 * (m_isLingering ? cluster::PacedClock::slowest : m_clock.rate)));
     if (m_backwards) {
         m_playing = advance < m_playhead;
         moveTo(std::max(Time{}, m_playhead - advance));

@@ -61,13 +61,13 @@ constexpr Entry highContrastRoles[] = {
     {R::DownFill, 0xff1c2126},     {R::Shadow, 0xc0000000},      {R::Scrim, 0xa0000000},
 };
 
-// One cycle for all themes, in this order of hues: sky, straw, pink, green, violet, aqua, rose, bronze. Chosen by a
-// search over OKLab that kept neighbours, and each from accent, fault, alarm and good, apart for normal, deuteranopic
-// and protanopic eyes; the tests hold those distances.
-constexpr QRgb darkTerms[] = {0xff40a1d7, 0xffd9bb3c, 0xfff296c0, 0xff95d986,
-                              0xffae94fd, 0xff14e6da, 0xffd17f84, 0xffbe9433};
-constexpr QRgb lightTerms[] = {0xff0088cf, 0xff898600, 0xffa83781, 0xff1b5903,
-                               0xff6c47a2, 0xff06918a, 0xff7c3845, 0xff776732};
+// The cycle runs blue, pink, green, violet, teal, plum, indigo, and dark green or yellow. It leaves red and orange to
+// violations and faults. A search over OKLab kept neighbors, and each from accent, fault, alarm and good, apart for
+// normal, deuteranopic and protanopic eyes; the tests hold those distances.
+constexpr QRgb darkTerms[] = {0xff5bcffd, 0xfff09fc8, 0xff7fe598, 0xffa5a3e4,
+                              0xff25f2f3, 0xffc17fb3, 0xff5b99ee, 0xffd7cf52};
+constexpr QRgb lightTerms[] = {0xff266fe1, 0xffa5339b, 0xff027e10, 0xff5a2dad,
+                               0xff0e827e, 0xff7e1261, 0xff291a98, 0xff1a5a01};
 
 template <std::size_t RoleCount>
 ColorTable tableOf(const Entry (&roles)[RoleCount], const QRgb (&terms)[Theme::termCycle()], double fillShare)
@@ -88,7 +88,7 @@ ColorTable colorTable(ThemeKind kind)
 {
     switch (kind) {
     case ThemeKind::Light:
-        return tableOf(lightRoles, lightTerms, 0.34);
+        return tableOf(lightRoles, lightTerms, 0.24);
     case ThemeKind::HighContrast:
         return tableOf(highContrastRoles, darkTerms, 0.30);
     case ThemeKind::Dark:

@@ -25,9 +25,15 @@ WhyLink::WhyLink(Session& session, QWidget* picture) : QPushButton(picture), m_s
     connect(&m_session, &Session::opened, this, &WhyLink::refresh);
 }
 
+void WhyLink::setSuppressed(bool isSuppressed)
+{
+    m_isSuppressed = isSuppressed;
+    refresh();
+}
+
 void WhyLink::refresh()
 {
-    m_question = m_session.isOpen() ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
+    m_question = m_session.isOpen() && !m_isSuppressed ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
     if (m_question && (m_question->words != accessibleName() || isHidden())) { // hidden, it did not follow the window's size
         setAccessibleName(m_question->words);
         settle();

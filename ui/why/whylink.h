@@ -16,6 +16,8 @@ class WhyLink : public QPushButton {
 public:
     WhyLink(Session& session, QWidget* picture);
 
+    void setSuppressed(bool isSuppressed); // for a reader who has not met the words in its questions yet
+
 Q_SIGNALS:
     void asked(const ui::why::Question& question);
 
@@ -28,6 +30,7 @@ private:
     void settle(); // in its corner
 
     Session& m_session;
+    bool m_isSuppressed = false;
     std::optional<why::Question> m_question;
 };
 

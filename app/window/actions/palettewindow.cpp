@@ -69,10 +69,11 @@ std::vector<PaletteCommand> lessonCommands(LessonController& controller)
         const ui::scenarios::Offer offer = offerOf(*scenario, name);
         const QString number = QString::number(offer.number), topic = name.section(QLatin1Char('-'), 1);
         PaletteCommand& entry =
-            section.add(QStringLiteral("lesson.") + name, Tr::tr("Lesson: %1").arg(offer.title), offer.about);
+            section.add(QStringLiteral("lesson.") + name, Tr::tr("Lesson %1: %2", "its number, its title").arg(offer.place, offer.title), offer.about);
         entry.phrases = {offer.title,     QString::fromStdString(scenario->title),
                          topic,           lesson + topic,
-                         lesson + number, QStringLiteral("play|start|run ") + lesson + number};
+                         lesson + number, QStringLiteral("play|start|run ") + lesson + number,
+                         lesson + offer.place};
         for (const raft::RuleInfo& info : raft::allRules()) {
             if (info.lesson == offer.number)
                 entry.phrases << lesson + ui::rules::title(info.rule);

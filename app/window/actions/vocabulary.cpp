@@ -81,6 +81,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"export.plantuml", "uml, export plant uml"},
     {"export.csv", "spreadsheet|excel, export spreadsheet|excel|table|data"},
     {"export.pcapng", "wireshark|pcap|tcpdump, export wireshark|pcap|packet, packet capture"},
+    {"run.linger", "linger, dwell|wait|slow down at|on key moments|events, reading time"},
     {"cluster.rules.basic", "figure 2, paper|basic|plain|vanilla rules|raft, rule set, ruleset"},
     {"cluster.rules.figure-2", "optimized|optimised rules|raft, rule set, ruleset"},
     {"cluster.rules.production", "production, default|production|etcd|reset rules"},

@@ -74,6 +74,7 @@ void ClusterKeeper::close()
     m_courses.clear(); // the nodes stop; the traces get their last events
     m_branches.clear();
     m_undone.clear();
+    m_throwawayUntil = 0;
     stopRecording();
 }
 
@@ -209,11 +210,25 @@ bool holdsWork(const raft::trace::TraceStore& trace, const raft::trace::ClusterS
 
 } // namespace
 
+void ClusterKeeper::endThrowaway()
+{
+    if (const auto course = liveCourse(); course != m_courses.end())
+        m_throwawayUntil = std::min(m_throwawayUntil, course->second.live->trace()->size());
+}
+
 bool ClusterKeeper::wouldLoseSomething() const
 {
     const auto course = liveCourse();
     if (course == m_courses.end() || !course->second.live->isTemporary())
         return false;
+    if (const raft::trace::TraceStore& trace = *course->second.live->trace(); m_throwawayUntil != 0) {
+        bool isAsked = false;
+        trace.forEach(std::min(m_throwawayUntil, trace.size()) + 1, trace.size(), [&isAsked](const raft::trace::Event& event) {
+            return !(isAsked = std::holds_alternative<raft::trace::Requested>(event.body));
+        });
+        if (!isAsked)
+            return false;
+    }
     const bool isShown = course->first == m_branches.current();
     if (!isShown && !course->second.history)
         return true; // it is looked at elsewhere

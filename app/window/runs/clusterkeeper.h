@@ -60,6 +60,9 @@ public:
     std::shared_ptr<raft::cluster::LiveCluster> liveCluster() const;
     // The disks of a temporary cluster hold what a client appended, and go with it.
     bool wouldLoseSomething() const;
+    // What the tour has the user append to its live cluster is not worth saving.
+    void beginThrowaway() { m_throwawayUntil = ~std::uint64_t{0}; }
+    void endThrowaway();
     void close(); // the cluster and all branches
 
     // Branches.
@@ -118,6 +121,7 @@ private:
 
     ui::Session& m_session;
     raft::cluster::LiveOptions m_options;
+    std::uint64_t m_throwawayUntil = 0; // an event of the live cluster
     raft::cluster::LabOptions m_labOptions;
     ui::branches::BranchTree m_branches;
     std::map<BranchId, Course> m_courses;

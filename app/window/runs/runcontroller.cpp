@@ -70,8 +70,23 @@ void RunController::start(const StartOptions& options, TourBar& tour)
         connect(&m_keeper, &ClusterKeeper::changed, this, apply, Qt::SingleShotConnection);
     }
     if (startLive(live, options.choosesNodes ? ClusterKeeper::Chosen::Nodes : ClusterKeeper::Chosen::Nothing)
-        && waits)
+        && waits) {
         tour.offerStart(m_context.picture);
+        m_keeper.beginThrowaway();
+    }
+}
+
+void RunController::startUsual()
+{
+    if (std::optional<raft::cluster::LabOptions> lab = m_ownLab) {
+        startLab(*lab, {});
+        return;
+    }
+    raft::cluster::LiveOptions live = m_keeper.liveOptions();
+    live.firstElectionAfter = {};
+    live.startPaused = false;
+    live.rules = raft::rulesOf(m_ruleSet);
+    startLive(live, ClusterKeeper::Chosen::Nothing);
 }
 
 bool RunController::startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen,
@@ -79,6 +94,7 @@ bool RunController::startLive(const raft::cluster::LiveOptions& options, Cluster
 {
     m_context.say({}); // of a former one
     m_context.giveUpWork();
+    m_ownLab.reset();
     if (!options.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(options.directory)) {
         raft::cluster::LiveOptions saved = options;
         saved.rules = {}; // the directory lists only the rules that differ from the defaults
@@ -122,20 +138,21 @@ bool RunController::startLab(const raft::cluster::LabOptions& options,
     m_context.giveUpWork();
     if (const auto started = m_keeper.startLab(options, pace); !started)
         return complain(&m_context.window, Deed::StartLab, started.error()), false;
+    m_ownLab = options;
     return true;
 }
 
 void RunController::newCluster()
 {
     raft::cluster::LiveOptions former = m_keeper.liveOptions();
-    if (m_keeper.isLab()) {
+    if (m_ownLab) {
         const raft::cluster::LiveOptions live = former;
-        static_cast<raft::cluster::ClusterOptions&>(former) = m_keeper.labOptions();
+        static_cast<raft::cluster::ClusterOptions&>(former) = *m_ownLab;
         former.trace = live.trace; // the dialog does not ask for it
     }
     former.firstElectionAfter = {};
     former.rules = raft::rulesOf(m_ruleSet);
-    askForCluster(former, m_keeper.isLab() ? std::optional(m_keeper.labOptions().seed) : std::nullopt);
+    askForCluster(former, m_ownLab ? std::optional(m_ownLab->seed) : std::nullopt);
 }
 
 void RunController::askForCluster(const raft::cluster::LiveOptions& proposed,

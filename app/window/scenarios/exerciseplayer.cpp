@@ -14,6 +14,7 @@
 #include "ui/theme/kind.h"
 
 #include <QBoxLayout>
+#include <QCryptographicHash>
 #include <QInputDialog>
 #include <QMainWindow>
 #include <QMessageBox>
@@ -30,6 +31,13 @@ using ui::scenarios::ExercisePanel;
 namespace {
 
 constexpr QLatin1String studentSetting("lessons/student");
+constexpr QLatin1String attemptSettings("lessons/attempts");
+
+QString settingOf(const raft::scenario::Scenario& exercise, const std::string& student)
+{
+    const QByteArray key = QByteArray::fromStdString(exercise.title + '\n' + (exercise.exercise->seedByStudent ? student : ""));
+    return attemptSettings + u'/' + QString::fromLatin1(QCryptographicHash::hash(key, QCryptographicHash::Sha1).toHex());
+}
 
 QString allowedTitles(const raft::scenario::Exercise& exercise)
 {
@@ -68,12 +76,14 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
             m_rejection.clear(); // The student continues.
     });
     connect(&context.session, &ui::Session::refreshed, this, &ExercisePlayer::evaluate);
+    connect(&context.keeper, &ClusterKeeper::leaving, this, &ExercisePlayer::keepAttempt);
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &ExercisePlayer::followBranches);
 }
 
 void ExercisePlayer::begin(raft::course::Assignment assignment, std::unique_ptr<raft::cluster::Lab> lab,
                            Purpose purpose, raft::course::Answers answers)
 {
+    keepAttempt();
     m_tracker.reset();
     m_assignment = std::move(assignment);
     m_purpose = purpose;
@@ -104,11 +114,36 @@ void ExercisePlayer::end()
 {
     if (!isOn())
         return;
+    keepAttempt();
     m_tracker.reset();
     m_assignment.reset();
     m_attempts.clear();
     m_file = {};
     Q_EMIT ended();
+}
+
+void ExercisePlayer::keepAttempt()
+{
+    const auto run = m_context.session.trace();
+    if (!isShown() || m_purpose != Purpose::Attempt || std::ranges::count(m_attempts, run) == 0)
+        return;
+    const auto attempt = raft::course::submissionOf(*m_assignment, *run, run->size(), m_panel->answers());
+    const QString setting = settingOf(m_assignment->scenario, m_assignment->student);
+    if (attempt.moves.empty() && std::ranges::all_of(attempt.answers, std::logical_not()))
+        QSettings().remove(setting);
+    else
+        QSettings().setValue(setting, QString::fromStdString(raft::course::toJson(attempt)));
+}
+
+std::optional<raft::course::Submission> ExercisePlayer::keptAttempt(const raft::scenario::Scenario& exercise, const std::string& student)
+{
+    auto kept = raft::course::submissionFromJson(QSettings().value(settingOf(exercise, student)).toString().toStdString());
+    return kept ? std::optional(std::move(*kept)) : std::nullopt;
+}
+
+void ExercisePlayer::forgetAttempts()
+{
+    QSettings().remove(attemptSettings);
 }
 
 bool ExercisePlayer::isShown() const

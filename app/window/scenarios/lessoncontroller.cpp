@@ -12,7 +12,6 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/events/headline.h"
-#include "ui/logs/logsview.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -80,12 +79,9 @@ void LessonController::makePresenter()
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
     connect(m_presenter, &Presenter::changed, this, [this] {
         m_lesson->panel().setPresenting(isPresenting());
-        auto* logs = m_context.window.findChild<ui::LogsView*>();
-        if (isPresenting()) {
+        if (isPresenting())
             m_context.picture.setFocus();
-            m_logsZoom = logs->zoom();
-        }
-        logs->setZoom(isPresenting() ? -1 : m_logsZoom); // Narrow cells fit all of Figure 7 on half a screen.
+        labelNeighbors();
         m_context.panels.tabs().settleSoon();
         m_context.actions.refresh();
         Q_EMIT changed();
@@ -120,9 +116,11 @@ void LessonController::declarePlayingActions()
                QT_TRANSLATE_NOOP("app::actions", "Marks all lessons and exercises as not completed."))
         .does([this] {
             if (QMessageBox::question(&m_context.window, tr("Reset progress"),
-                                      tr("Mark all lessons and exercises as not completed?"))
-                == QMessageBox::Yes)
-                Syllabus::forgetProgress();
+                                      tr("Mark all lessons and exercises as not completed, and discard your attempts?"))
+                != QMessageBox::Yes)
+                return;
+            Syllabus::forgetProgress();
+            ExercisePlayer::forgetAttempts();
         });
     menu.action("scenario.next", "player-skip-forward")
         .words(QT_TRANSLATE_NOOP("app::actions", "Next caption"),
@@ -188,6 +186,10 @@ bool LessonController::isPresenting() const
 {
     return m_presenter->isOn();
 }
+bool LessonController::isGuided() const
+{
+    return m_lesson->teller().story().isGuided;
+}
 bool LessonController::wantsTimeline() const
 {
     return isPresenting() || isOn();
@@ -236,9 +238,10 @@ void LessonController::labelNeighbors()
     if (m_editor->isOn())
         m_lesson->panel().setNeighbors(false, tr("Back to the editor"));
     else if (m_lesson->teller().isOn())
-        m_lesson->panel().setNeighbors(
-            m_lesson->teller().story().isGuided && !m_syllabus->neighbor(-1).isEmpty(),
-            m_syllabus->neighbor(1).isEmpty() ? tr("All lessons") : tr("Next lesson"));
+        m_lesson->panel().setNeighbors(!m_syllabus->neighbor(-1).isEmpty(),
+                                       !neighborVariant(1).isEmpty()           ? tr("Next variant")
+                                           : m_syllabus->neighbor(1).isEmpty() ? tr("All lessons")
+                                                                               : tr("Next lesson"));
 }
 
 void LessonController::arrangePanels()
@@ -253,8 +256,20 @@ void LessonController::arrangePanels()
     m_context.panels.tabs().settleSoon();
     if (isPresenting())
         return;
+    const QByteArray before = m_layoutBefore;
     restorePanels();
-    if (m_lesson->teller().story().isGuided) {
+    if (isOn()) {
+        m_layoutBefore = before.isEmpty() ? m_context.window.saveState(Panels::layoutVersion) : before;
+    } else if (!before.isEmpty()) { // The sizes fit only once the timeline has given up its room.
+        QTimer::singleShot(0, this, [this, before] {
+            if (isOn() || isPresenting())
+                return;
+            m_context.window.restoreState(before, Panels::layoutVersion);
+            m_context.panels.tabs().settleSoon();
+            Q_EMIT changed();
+        });
+    }
+    if (isGuided()) {
         // A beginner has not met the words in the top bar either.
         std::vector<QWidget*> all{m_context.window.findChild<QWidget*>(QStringLiteral("topToolBar"))};
         for (const Panels::Panel& panel : m_context.panels.all())
@@ -306,6 +321,8 @@ void LessonController::restorePanels()
         widget->hide();
     for (QWidget* widget : std::exchange(m_hiddenPanels, {}))
         widget->show();
+    if (const QByteArray before = std::exchange(m_layoutBefore, {}); !before.isEmpty() && !isPresenting())
+        m_context.window.restoreState(before, Panels::layoutVersion);
 }
 
 void LessonController::retranslate()
@@ -325,9 +342,12 @@ void LessonController::close()
         return m_editor->resume();
     if (!m_editor->mayEnd())
         return;
+    const bool wasGuided = isGuided();
     m_editor->end();
     m_lesson->teller().end();
     m_exercise->end();
+    if (wasGuided)
+        Q_EMIT introductionClosed();
     arrange();
 }
 
@@ -335,6 +355,7 @@ bool LessonController::mayClose()
 {
     if (!m_editor->mayEnd())
         return false;
+    m_exercise->keepAttempt();
     m_presenter->leave();
     restorePanels();
     return true;

@@ -41,6 +41,7 @@ public:
 
     bool isOn() const;
     bool isPresenting() const;
+    bool isGuided() const; // a part of the Introduction
     bool wantsTimeline() const;
     bool dropsPlanOnFork() const;
     bool returnTo(ui::branches::BranchId branch); // false unless it is the lesson's branch
@@ -51,11 +52,12 @@ public:
 
 Q_SIGNALS:
     void changed(); // isOn(), isPresenting() or wantsTimeline()
+    void introductionClosed(); // Its cluster is of no use to anybody.
 
 private:
     using Scenario = raft::scenario::Scenario;
     using Prepared = raft::Result<BackgroundWork::Finish>;
-    enum class Entry : std::uint8_t { AtStart, AtEnd, Preview };
+    enum class Entry : std::uint8_t { AtStart, AtEnd, AtParting, Preview }; // AtParting: where a variant begins to differ;
 
     void declarePlayingActions();
     void declareAuthoringActions();
@@ -75,6 +77,7 @@ private:
     void openSubmission(const QString& path, const QString& exercisePath);
     void showSolution();
     void goToNeighbor(int step);
+    QString neighborVariant(int step) const; // while presenting; empty if there is none
     bool loadCourse(const QString& path, QWidget* parent);
     static void reportOmissions(QWidget* parent, const QString& heading,
                                 const std::vector<std::string>& omitted);
@@ -95,7 +98,7 @@ private:
     ScenarioPictures* m_pictures = nullptr; // once the gallery was opened
     BackgroundWork m_exporting;
     std::vector<QWidget*> m_hiddenPanels, m_openedPanels; // by the lesson
-    int m_logsZoom = 0;                                   // outside presenter mode
+    QByteArray m_layoutBefore;                            // the lesson
     bool m_isSwitching = false;                           // from one lesson to another
 };
 

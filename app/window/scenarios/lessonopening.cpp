@@ -21,8 +21,22 @@
 #include <QMessageBox>
 
 #include <algorithm>
+#include <utility>
 
 namespace app {
+
+namespace {
+
+// The last of the captions with which every variant begins.
+int lastSharedCaption(const raft::scenario::ScenarioPlayer& player)
+{
+    const auto& steps = player.scenario().steps;
+    const auto parting = std::ranges::find_if(steps, [](const auto& step) { return !step.in.empty(); }) - steps.begin();
+    const auto shared = std::ranges::count_if(player.moments(), [&](const auto& moment) { return std::cmp_less(moment.step, parting); });
+    return std::max(0, static_cast<int>(shared) - 1);
+}
+
+} // namespace
 
 bool LessonController::recognizes(const QString& path)
 {
@@ -124,6 +138,8 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
                         if (entry != Entry::Preview)
                             m_syllabus->enter((**player)->scenario());
                         m_lesson->begin(std::move(**player));
+                        if (entry == Entry::AtParting)
+                            m_lesson->teller().skipTo(lastSharedCaption(*m_lesson->teller().player()));
                         if (entry == Entry::AtEnd)
                             m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
                     });
@@ -135,19 +151,25 @@ void LessonController::playExercise(const Scenario& scenario, const std::string&
     const auto student = scenario.exercise->seedByStudent ? m_exercise->askStudentId() : std::string();
     if (!student)
         return;
+    m_exercise->keepAttempt();
+    const auto kept = isPreview ? std::nullopt : ExercisePlayer::keptAttempt(scenario, *student);
     prepare(
-        title, isPreview, [this, scenario, student, isPreview](const BackgroundWork::Progress&) -> Prepared {
+        title, isPreview, [this, scenario, student, isPreview, kept](const BackgroundWork::Progress&) -> Prepared {
             const auto assignment = raft::course::assign(scenario, *student);
             if (!assignment)
                 return assignment.error();
-            auto lab =
-                std::make_shared<std::unique_ptr<raft::cluster::Lab>>(raft::course::startLab(*assignment));
-            return BackgroundWork::Finish([this, assignment, lab, isPreview] {
+            const bool resumes = kept && raft::course::grade(scenario, *kept).verdict != raft::course::Verdict::Changed;
+            auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
+                resumes ? raft::course::replay(*assignment, *kept).lab : raft::course::startLab(*assignment));
+            return BackgroundWork::Finish([this, assignment, lab, isPreview, resumes, kept] {
                 if (!isPreview)
                     m_syllabus->enter(assignment->scenario);
                 m_exercise->begin(*assignment, std::move(*lab),
                                   isPreview ? ExercisePlayer::Purpose::Preview
-                                            : ExercisePlayer::Purpose::Attempt);
+                                            : ExercisePlayer::Purpose::Attempt,
+                                  resumes ? kept->answers : raft::course::Answers());
+                if (resumes)
+                    m_context.say(tr("This is your last attempt. To discard it, click Start over."));
             });
         });
 }
@@ -202,14 +224,30 @@ void LessonController::showSolution()
 
 // ------------------------------------------------------------ the course
 
+QString LessonController::neighborVariant(int step) const
+{
+    const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
+    if (!isPresenting() || m_editor->isOn() || player == nullptr)
+        return {};
+    const std::vector<std::string> names = player->scenario().variantNames();
+    const std::ptrdiff_t at = std::ranges::find(names, player->variant()) - names.begin() + step;
+    return at >= 0 && at < std::ssize(names) ? QString::fromStdString(names[static_cast<std::size_t>(at)]) : QString();
+}
+
+// A presentation remote has only two keys, so it goes through every variant and leaves out the exercises.
 void LessonController::goToNeighbor(int step)
 {
-    const QString id = m_editor->isOn() ? QString() : m_syllabus->neighbor(step);
+    if (const QString variant = neighborVariant(step); !variant.isEmpty()) {
+        play(Scenario(*playing()), variant, step > 0 ? Entry::AtParting : Entry::AtEnd);
+        return;
+    }
+    const QString id = m_editor->isOn() ? QString() : m_syllabus->neighbor(step, isPresenting());
     if (id.isEmpty()) {
         if (step > 0)
             m_editor->isOn() ? m_editor->resume() : showGallery();
     } else if (const auto scenario = raft::scenario::find(id.toStdString())) {
-        play(*scenario, {}, step > 0 ? Entry::AtStart : Entry::AtEnd);
+        const QString variant = step < 0 && isPresenting() ? QString::fromStdString(scenario->variantNames().back()) : QString();
+        play(*scenario, variant, step > 0 ? Entry::AtStart : Entry::AtEnd);
     } else {
         complain(&m_context.window, Deed::OpenScenario, scenario.error());
     }

@@ -125,7 +125,7 @@ void LessonPlayer::previous()
         return resume(0);
     const std::uint64_t before = m_context.session.state().n;
     m_teller.previous();
-    if (m_teller.story().isGuided && position == m_teller.position() && before == m_context.session.state().n)
+    if (position == m_teller.position() && before == m_context.session.state().n)
         Q_EMIT previousLessonWanted();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/scenariocatalog.h"
 
+#include "raftcore/consensus/ruleset.h"
 #include "raftcore/narration/citation.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
@@ -165,7 +166,10 @@ QString wordsOfCondition(const Condition& condition, const Names& names)
     };
     switch (condition.kind) {
     case Condition::Kind::Node: return factsOfNodes(condition, names);
-    case Condition::Kind::Leaders: return ScenarioTr::tr("leaders: %1").arg(comparison(condition.number));
+    case Condition::Kind::Leaders:
+        if (condition.number.is == Number::Is::Equal && condition.number.value <= 1)
+            return condition.number.value == 0 ? ScenarioTr::tr("there is no leader") : ScenarioTr::tr("there is exactly one leader");
+        return ScenarioTr::tr("the number of leaders is %1").arg(comparison(condition.number));
     case Condition::Kind::Leaderless: return ScenarioTr::tr("%1 without a leader").arg(ui::text::duration(condition.time));
     case Condition::Kind::SplitVotes: return ScenarioTr::tr("split votes in a row: %1").arg(comparison(condition.number));
     case Condition::Kind::Committed: return ScenarioTr::tr("highest commit index %1").arg(comparison(condition.number));
@@ -199,7 +203,9 @@ void tellExpectations(const std::vector<Expectation>& expectations, const Scenar
         const auto failed = std::find_if(failures.begin(), failures.end(), [&each](const Failure& failure) {
             return failure.line == each.that.line && !failure.actual.empty() && failure.message.find(each.that.json) != std::string::npos;
         });
-        out.push_back({wordsOf(each, texts, names), failed == failures.end(), failed == failures.end() ? QString() : words(failed->actual)});
+        // A check without words of its own is the author's, and concerns the reader only if it fails.
+        if (!each.say.empty() || failed != failures.end())
+            out.push_back({ui::Text(wordsOf(each, texts, names).toStdString()).capitalized(), failed == failures.end(), failed == failures.end() ? QString() : words(failed->actual)});
     }
 }
 
@@ -265,11 +271,13 @@ told::Offer offerOf(const Scenario& scenario, const QString& id)
     const Texts texts = textsOf(scenario);
     told::Offer offer{id, static_cast<int>(scenario.lesson), words(texts, scenario.title), words(texts, scenario.about), sections.paper, sections.dissertation,
                       captionsOf(scenario, standard), {}, groupOf(scenario.lesson), firstQuestion(scenario, texts), words(texts, scenario.moral)};
+    const bool isBasic = !scenario.cluster.rules.isOn(raft::Rule::Shortcuts);
     offer.variants.push_back({QString::fromLatin1(standard.data(), static_cast<qsizetype>(standard.size())), {}, {},
-                              rulesOff(scenario.cluster.rules, raft::RuleBook::paper())});
+                              rulesOff(scenario.cluster.rules, raft::rulesOf(isBasic ? raft::RuleSet::Basic : raft::RuleSet::Figure2))});
     for (const Variant& variant : scenario.variants)
         offer.variants.push_back({QString::fromStdString(variant.name), words(texts, variant.title.empty() ? variant.name : variant.title), words(texts, variant.about),
                                   rulesOff(variant.cluster.rules, scenario.cluster.rules)});
+    offer.place = QString::fromStdString(numberOf(id.toStdString()));
     offer.isExercise = scenario.exercise.has_value();
     return offer;
 }

@@ -98,6 +98,8 @@ ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
         node.radius = radius; // links end beneath it
     }
     picture.radius = radius;
+    for (ui::picture::SideShape& side : picture.sides)
+        side.label.clear(); // A card has no room for it.
     picture.arrangement = ui::picture::Arrangement::Ring;
     picture.middle = QPointF(picture.size.width() / 2, picture.size.height() * 0.57);
     picture.labelled = false;

@@ -94,12 +94,14 @@ void Syllabus::forgetProgress()
     QSettings().remove(lastLessonSetting);
 }
 
-QString Syllabus::neighbor(int step)
+QString Syllabus::neighbor(int step, bool skipsExercises)
 {
     QStringList ids;
     for (const raft::course::Chapter& chapter : course().chapters) {
-        for (const raft::course::Lesson& lesson : chapter.lessons)
-            ids << lessonId(lesson.scenario);
+        for (const raft::course::Lesson& lesson : chapter.lessons) {
+            if (const QString id = lessonId(lesson.scenario); !skipsExercises || !lesson.scenario.exercise || id == m_current)
+                ids << id;
+        }
     }
     ids.removeDuplicates();
     return ids.contains(m_current) ? ids.value(ids.indexOf(m_current) + step) : QString();

@@ -19,7 +19,7 @@ public:
     static QString lastEntered();                       // also before the program was restarted
     void completeCurrent() const;
     static void forgetProgress();
-    QString neighbor(int step); // of the current lesson; empty if there is none
+    QString neighbor(int step, bool skipsExercises = false); // of the current lesson; empty if there is none
 
 private:
     QString m_path, m_current;

@@ -181,13 +181,13 @@ Tour::Advice Tour::electionAdvice(const ClusterState& state)
 Tour::Advice Tour::partitionAdvice(const ClusterState& state)
 {
     const NodeState& leader = *state.leader();
-    const QString figure2 = QStringLiteral("cluster.rules.figure-2");
+    const QString basic = QStringLiteral("cluster.rules.basic");
     if (state.rulesOf(leader.id).isOn(raft::Rule::CheckQuorum))
-        return {tr("With CheckQuorum, a leader that is cut off steps down. Switch to Figure 2 to see two "
-                   "leaders."),
-                figure2};
+        return {tr("With CheckQuorum, a leader that is cut off steps down. Switch to the Basic rules to see "
+                   "two leaders."),
+                basic};
     if (!ui::rulesets::neededRulesOff(state).empty())
-        return {tr("A rule that Raft needs is off. Switch to Figure 2 to continue."), figure2};
+        return {tr("A rule that Raft needs is off. Switch to the Basic rules to continue."), basic};
     if (!reachesMajority(state, leader))
         return {tr("%1 cannot reach a majority. Wait for the other side to elect its own leader.")
                     .arg(of(leader.id))};

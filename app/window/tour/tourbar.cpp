@@ -69,10 +69,14 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
     connect(m_introduction, &QPushButton::clicked, this,
             [this] { m_actions.trigger(QStringLiteral("lessons.introduction")); });
     connect(m_lessons, &QPushButton::clicked, this, [this] { m_actions.trigger(lessonsAction); });
-    connect(m_close, &QToolButton::clicked, this, [this] { setWanted(false); });
+    connect(m_close, &QToolButton::clicked, this, [this] {
+        m_showsEnding = false;
+        setWanted(false);
+    });
     connect(&m_session, &ui::Session::opened, this, [this] {
         delete std::exchange(m_start, nullptr);
         m_tour = {};
+        m_showsEnding = false;
         refresh();
         Q_EMIT changed();
     });
@@ -90,6 +94,7 @@ bool TourBar::isOn() const
 void TourBar::setWanted(bool wanted)
 {
     m_isWanted = wanted;
+    m_showsEnding = m_showsEnding && !wanted;
     m_tour = {};
     QSettings().setValue(tourSetting, wanted ? 0 : tourIsOver);
     refresh();
@@ -137,11 +142,18 @@ void TourBar::refresh()
         if (userActed)
             m_session.play();
     }
+    if (m_showsEnding) {
+        m_progress->setText(tr("Done"));
+        m_text->setText(tr("You have seen Raft survive a crash and a partition. Drag along the timeline to review the run, "
+                           "press W to ask why, or go on to the lessons."));
+        m_follow->hide();
+    }
     if (!isOn())
         return;
     if (m_session.isFollowing())
         m_tour.observe(state);
     if (m_tour.step() == Tour::Step::Pause && !m_session.isRunning()) {
+        m_showsEnding = true;
         setWanted(false);
         Q_EMIT finished();
         return;

@@ -28,6 +28,7 @@ public:
     [[nodiscard]] bool isWanted() const { return m_isWanted; }
     void setWanted(bool wanted);     // Starts from the first step.
     [[nodiscard]] bool isOn() const; // It is wanted, and there is a cluster for it.
+    [[nodiscard]] bool showsEnding() const { return m_showsEnding && !m_isSuspended; }
     void setSuspended(bool suspended)
     {
         m_isSuspended = suspended;
@@ -56,6 +57,7 @@ private:
     Tour m_tour;
     bool m_isWanted;
     bool m_isSuspended = false;
+    bool m_showsEnding = false; // until the user closes it or opens another run
     QLabel* m_progress;
     QLabel* m_text;
     QPushButton* m_follow;

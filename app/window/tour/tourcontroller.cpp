@@ -2,6 +2,7 @@
 #include "app/window/tour/tourcontroller.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/tour/tourbar.h"
@@ -32,9 +33,9 @@ TourController::TourController(const WindowContext& context, const LessonControl
     context.window.addToolBarBreak(Qt::TopToolBarArea);
     context.window.addToolBar(Qt::TopToolBarArea, m_stepsBar);
     connect(m_tour, &TourBar::changed, this, &TourController::refresh);
-    connect(m_tour, &TourBar::finished, this, [this] {
-        m_context.say(
-            tr("That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons."));
+    connect(m_tour, &TourBar::changed, this, [this] {
+        if (!m_tour->isWanted())
+            m_context.keeper.endThrowaway();
     });
     ActionBuilder(m_context.actions, QStringLiteral("help"), "help.tour", "route")
         .words(QT_TRANSLATE_NOOP("app::actions", "Start the tour"),
@@ -64,7 +65,7 @@ void TourController::refresh()
     m_tour->setSuspended(isStory || m_comparison.isOn());
     m_context.window.findChild<ui::FaultsPanel*>()->setHintShown(!m_tour->isOn() && !isStory);
     if (!m_lessons.isPresenting())
-        m_stepsBar->setVisible(m_tour->isOn() && hasRoom);
+        m_stepsBar->setVisible((m_tour->isOn() || m_tour->showsEnding()) && hasRoom);
 }
 
 } // namespace app

@@ -59,6 +59,7 @@ public:
 private:
     Time now() const override { return m_lab->now(); }
     std::optional<Time> nextTime() const override { return m_lab->nextTime(); }
+    bool isOpening() const override { return m_lab->core().isOpening(); }
     bool handleNext() override
     {
         m_lab->step();

@@ -42,6 +42,7 @@ private:
     std::optional<PacketFacts> factsOf(PacketId id) override { return cluster::factsOf(m_core, id); }
     bool isReady() const override { return !m_ready; }
     std::optional<Wall> attend() override { return m_world.expireHops(); }
+    bool isOpening() const override { return m_core.isOpening(); }
     bool isSettled() const override { return !m_world.isCarrying() && !m_core.isWriting() && !m_core.isOpening(); }
 
     void post(Item item);
