@@ -1426,6 +1426,10 @@
         <source>Commands reach both sides</source>
         <translation>Befehle gelten für beide Seiten</translation>
     </message>
+    <message>
+        <source>Commands that acted differently</source>
+        <translation>Befehle, die unterschiedlich wirkten</translation>
+    </message>
 </context>
 <context>
     <name>app::DockTabs</name>
@@ -1985,10 +1989,6 @@
         <translation>Fortschritt zurücksetzen</translation>
     </message>
     <message>
-        <source>Mark all lessons and exercises as not completed?</source>
-        <translation>Alle Lektionen und Übungen als nicht abgeschlossen markieren?</translation>
-    </message>
-    <message>
         <source>No exercise is open.</source>
         <translation>Es ist keine Übung geöffnet.</translation>
     </message>
@@ -2042,6 +2042,18 @@
             <numerusform>… und %n weiteres.</numerusform>
             <numerusform>… und %n weitere.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Mark all lessons and exercises as not completed, and discard your attempts?</source>
+        <translation>Alle Lektionen und Übungen als nicht erledigt markieren und die eigenen Versuche verwerfen?</translation>
+    </message>
+    <message>
+        <source>Next variant</source>
+        <translation>Nächste Variante</translation>
+    </message>
+    <message>
+        <source>This is your last attempt. To discard it, click Start over.</source>
+        <translation>Das ist der letzte Versuch. „Neu beginnen“ verwirft ihn.</translation>
     </message>
 </context>
 <context>
@@ -3070,6 +3082,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>partly checked</source>
         <translation>teils geprüft</translation>
     </message>
+    <message>
+        <source>%1 is the leader of term %2.</source>
+        <translation>%1 ist Leader von Term %2.</translation>
+    </message>
+    <message>
+        <source>LEADERS</source>
+        <translation>LEADER</translation>
+    </message>
 </context>
 <context>
     <name>app::Tour</name>
@@ -3108,14 +3128,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>There is no leader. Watch the rings: the first node whose timer runs out starts an election.</source>
         <translation>Es gibt keinen Leader. Achten Sie auf die Ringe: Wessen Timer zuerst abläuft, der startet eine Wahl.</translation>
-    </message>
-    <message>
-        <source>With CheckQuorum, a leader that is cut off steps down. Switch to Figure 2 to see two leaders.</source>
-        <translation>Mit CheckQuorum tritt ein abgetrennter Leader zurück. Wählen Sie „Abbildung 2“, um zwei Leader zu sehen.</translation>
-    </message>
-    <message>
-        <source>A rule that Raft needs is off. Switch to Figure 2 to continue.</source>
-        <translation>Eine notwendige Regel ist aus. Wählen Sie „Abbildung 2“, um fortzufahren.</translation>
     </message>
     <message>
         <source>%1 cannot reach a majority. Wait for the other side to elect its own leader.</source>
@@ -3161,6 +3173,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>%1 sees the higher term and steps down. Watch entry %2 in its log.</source>
         <translation>%1 sieht den höheren Term und tritt zurück. Beobachten Sie Eintrag %2 in seinem Log.</translation>
     </message>
+    <message>
+        <source>With CheckQuorum, a leader that is cut off steps down. Switch to the Basic rules to see two leaders.</source>
+        <translation>Mit CheckQuorum tritt ein abgeschnittener Leader zurück. Mit den Regeln „Basis“ sind zwei Leader zu sehen.</translation>
+    </message>
+    <message>
+        <source>A rule that Raft needs is off. Switch to the Basic rules to continue.</source>
+        <translation>Eine Regel, die Raft braucht, ist aus. Mit den Regeln „Basis“ geht es weiter.</translation>
+    </message>
 </context>
 <context>
     <name>app::TourBar</name>
@@ -3205,13 +3225,17 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>New to Raft? Start here</source>
         <translation>Neu bei Raft? Hier starten</translation>
     </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>You have seen Raft survive a crash and a partition. Drag along the timeline to review the run, press W to ask why, or go on to the lessons.</source>
+        <translation>Raft hat einen Absturz und eine Partition überstanden. Die Zeitleiste zeigt den Lauf noch einmal, W fragt nach dem Warum, und die Lektionen führen weiter.</translation>
+    </message>
 </context>
 <context>
     <name>app::TourController</name>
-    <message>
-        <source>That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons.</source>
-        <translation>Das war die Tour. Blicken Sie mit der Zeitleiste zurück oder öffnen Sie mit Strg+E die Lektionen.</translation>
-    </message>
     <message>
         <source>End the lesson first.</source>
         <translation>Beenden Sie zuerst die Lektion.</translation>
@@ -4638,10 +4662,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Speichert den Lauf als einzelne HTML-Datei, die offline in jedem Browser läuft.</translation>
     </message>
     <message>
-        <source>Lesson: %1</source>
-        <translation>Lektion: %1</translation>
-    </message>
-    <message>
         <source>%1 Default: %2.</source>
         <comment>a description, a value</comment>
         <translation>%1 Standard: %2.</translation>
@@ -4765,6 +4785,19 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Snapshots</source>
         <translation>Snapshots</translation>
+    </message>
+    <message>
+        <source>Lesson %1: %2</source>
+        <comment>its number, its title</comment>
+        <translation>Lektion %1: %2</translation>
+    </message>
+    <message>
+        <source>Linger on key moments</source>
+        <translation>Bei wichtigen Momenten verweilen</translation>
+    </message>
+    <message>
+        <source>At teaching speed, waits at each election, new leader and commit until you have read the sentence.</source>
+        <translation>Wartet im Lehrtempo bei jeder Wahl, jedem neuen Leader und jedem Commit, bis der Satz gelesen ist.</translation>
     </message>
 </context>
 <context>
@@ -5301,10 +5334,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>leaders: %1</source>
-        <translation>Leader: %1</translation>
-    </message>
-    <message>
         <source>highest term %1</source>
         <translation>höchster Term %1</translation>
     </message>
@@ -5408,6 +5437,18 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <comment>an event, how often</comment>
         <translation>Anzahl der Ereignisse „%1“: %2</translation>
     </message>
+    <message>
+        <source>there is no leader</source>
+        <translation>es gibt keinen Leader</translation>
+    </message>
+    <message>
+        <source>there is exactly one leader</source>
+        <translation>es gibt genau einen Leader</translation>
+    </message>
+    <message>
+        <source>the number of leaders is %1</source>
+        <translation>die Zahl der Leader ist %1</translation>
+    </message>
 </context>
 <context>
     <name>app::start</name>
@@ -5496,10 +5537,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Sprache: en, de oder zh_CN.</translation>
     </message>
     <message>
-        <source>--rules: expected figure-2 or production</source>
-        <translation>--rules: erwartet wird figure-2 oder production</translation>
-    </message>
-    <message>
         <source>--data: cannot be used with --lab, whose disks are simulated</source>
         <translation>--data: nicht mit --lab möglich, dort sind die Festplatten simuliert</translation>
     </message>
@@ -5530,10 +5567,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Run in the Lab, in virtual time. The same seed gives the same run.</source>
         <translation>Im Labor in virtueller Zeit ausführen. Derselbe Seed ergibt denselben Lauf.</translation>
-    </message>
-    <message>
-        <source>Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed. A saved cluster keeps its rules unless you give this option.</source>
-        <translation>Regelsatz: figure-2 oder production. Standard ist Ihre letzte Wahl im Fenster (anfangs figure-2), mit --seed production. Ohne diese Option behält ein gespeicherter Cluster seine Regeln.</translation>
     </message>
     <message>
         <source>Speed, 0.001 to 10 times real time. The Lab accepts up to 100000, or max.</source>
@@ -5594,6 +5627,14 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     <message>
         <source>--nodes: a lab&apos;s tests choose their own number of nodes; add --play</source>
         <translation>--nodes: Die Tests eines Labs wählen ihre Knotenzahl selbst; ergänzen Sie --play</translation>
+    </message>
+    <message>
+        <source>Rule set: basic, figure-2 or production. The default is your last choice in the window (basic at first), or production with --seed. A saved cluster keeps its rules unless you give this option.</source>
+        <translation>Regelsatz: basic, figure-2 oder production. Standard ist die letzte Wahl im Fenster (anfangs basic), mit --seed production. Ein gespeicherter Cluster behält ohne diese Option seine Regeln.</translation>
+    </message>
+    <message>
+        <source>--rules: expected basic, figure-2 or production</source>
+        <translation>--rules: erwartet wird basic, figure-2 oder production</translation>
     </message>
 </context>
 <context>
@@ -6074,16 +6115,20 @@ Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu weni
         <translation>    %1</translation>
     </message>
     <message>
-        <source>Rule set: Figure 2 (without %1)</source>
-        <translation>Regelsatz: Abbildung 2 (ohne %1)</translation>
-    </message>
-    <message>
         <source>*** Rules of Raft are off: this run may violate Raft&apos;s guarantees ***</source>
         <translation>*** Raft-Regeln sind aus: Dieser Lauf kann die Garantien von Raft verletzen ***</translation>
     </message>
     <message>
         <source>*** Rules of Raft were off in this run: it may have violated Raft&apos;s guarantees ***</source>
         <translation>*** Raft-Regeln waren aus: Dieser Lauf kann die Garantien von Raft verletzt haben ***</translation>
+    </message>
+    <message>
+        <source>Rule set: Basic (exactly Figure 2 of the Raft paper)</source>
+        <translation>Regelsatz: Basis (genau Abbildung 2 des Raft-Papers)</translation>
+    </message>
+    <message>
+        <source>Rule set: Optimized (without %1)</source>
+        <translation>Regelsatz: Optimiert (ohne %1)</translation>
     </message>
 </context>
 <context>
@@ -6390,10 +6435,6 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig od
     <message>
         <source>the rule “%1” is off already: it is optional, and off by default</source>
         <translation>die Regel „%1“ ist optional und standardmäßig bereits aus</translation>
-    </message>
-    <message>
-        <source>“%1” is not a rule set: expected figure-2 or production</source>
-        <translation>„%1“ ist kein Regelsatz: erwartet wird figure-2 oder production</translation>
     </message>
     <message>
         <source>--heartbeat must be greater than 0 and less than the shortest --election timeout</source>
@@ -6897,10 +6938,6 @@ Jeder Test ist ein eigener Lauf mit den Knoten S0, S1 usw. --trace speichert den
         <translation>Eine Raft-Regel ausschalten; siehe „help rules“. Mehrfach möglich.</translation>
     </message>
     <message>
-        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
-        <translation>Der Regelsatz: figure-2 (Abbildung 2 des Raft-Papers) oder production (zusätzlich PreVote, CheckQuorum und Leader-Stickiness).</translation>
-    </message>
-    <message>
         <source>The one-way delay of every link.</source>
         <translation>Die Latenz jeder Verbindung pro Richtung.</translation>
     </message>
@@ -7094,6 +7131,18 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
         <source>What to do in the window: %1</source>
         <translation>Abhilfe im Fenster: %1</translation>
     </message>
+    <message>
+        <source>“%1” is not a rule set: expected basic, figure-2 or production</source>
+        <translation>„%1“ ist kein Regelsatz: erwartet wird basic, figure-2 oder production</translation>
+    </message>
+    <message>
+        <source>The rule set: basic (exactly Figure 2 of the Raft paper), figure-2 (adds a no-op entry and optimizations) or production (also PreVote, CheckQuorum and leader stickiness).</source>
+        <translation>Der Regelsatz: basic (genau Abbildung 2 des Raft-Papers), figure-2 (mit No-op-Eintrag und Optimierungen) oder production (zusätzlich PreVote, CheckQuorum und Leader-Stickiness).</translation>
+    </message>
+    <message>
+        <source>a run that differs after event %1</source>
+        <translation>ein Lauf, der nach Ereignis %1 abweicht</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7139,10 +7188,6 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
     <message>
         <source>  Takeaway: %1</source>
         <translation>  Fazit: %1</translation>
-    </message>
-    <message>
-        <source>  violation (not a bug, an assumption was broken): %1 (%2)</source>
-        <translation>  Verletzung (kein Bug, eine Annahme galt nicht): %1 (%2)</translation>
     </message>
     <message>
         <source>  violation: %1 (%2)</source>
@@ -7275,6 +7320,10 @@ Exit-Code: 0 = alle bestanden, 1 = Erwartung nicht erfüllt, 2 = ungültige Argu
     <message>
         <source>Print only results and failures.</source>
         <translation>Nur Ergebnisse und Fehlschläge ausgeben.</translation>
+    </message>
+    <message>
+        <source>  violation (an assumption was broken): %1 (%2)</source>
+        <translation>  Verletzung (eine Annahme war gebrochen): %1 (%2)</translation>
     </message>
 </context>
 <context>
@@ -7901,10 +7950,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>should be a range such as “150ms-300ms”</source>
         <translation>muss ein Bereich wie „150ms-300ms“ sein</translation>
-    </message>
-    <message>
-        <source>should be “figure-2” or “production”</source>
-        <translation>muss „figure-2“ oder „production“ sein</translation>
     </message>
     <message>
         <source>should be true or false</source>
@@ -8940,6 +8985,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 is from a new cluster: all nodes started again with empty disks. Merge each cluster&apos;s recordings separately</source>
         <translation>%1 stammt aus einem neuen Cluster: Alle Knoten wurden mit leeren Festplatten neu gestartet. Führen Sie die Aufzeichnungen jedes Clusters getrennt zusammen</translation>
+    </message>
+    <message>
+        <source>should be “basic”, “figure-2” or “production”</source>
+        <translation>sollte „basic“, „figure-2“ oder „production“ sein</translation>
     </message>
 </context>
 <context>
@@ -10026,10 +10075,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Regeln aus: %1</translation>
     </message>
     <message>
-        <source>%1 of %2 votes</source>
-        <translation>%1 von %2 Stimmen</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>Sitzung</translation>
     </message>
@@ -10106,10 +10151,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Wiederherstellung</translation>
     </message>
     <message>
-        <source>%1 of %2 pre-votes</source>
-        <translation>%1 von %2 Pre-Votes</translation>
-    </message>
-    <message>
         <source>no-op</source>
         <translation>No-op</translation>
     </message>
@@ -10120,6 +10161,103 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Timers and disks are unknown</source>
         <translation>Timer und Platten sind unbekannt</translation>
+    </message>
+    <message>
+        <source>waiting…</source>
+        <translation>wartet …</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>angenommen</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>the outcome of a request</comment>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Clients</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>range</source>
+        <translation>Bereich</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>voters</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 old and %2 new</source>
+        <comment>shares of voters</comment>
+        <translation>%1 alt und %2 neu</translation>
+    </message>
+    <message>
+        <source>majority, %1</source>
+        <translation>Mehrheit, %1</translation>
+    </message>
+    <message>
+        <source>%1, but too few can vote</source>
+        <translation>%1, aber zu wenige können abstimmen</translation>
+    </message>
+    <message>
+        <source>minority, %1</source>
+        <translation>Minderheit, %1</translation>
+    </message>
+    <message>
+        <source>no majority, %1</source>
+        <translation>keine Mehrheit, %1</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>Stimme</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>Pre-Vote</translation>
+    </message>
+    <message>
+        <source>denied</source>
+        <translation>verweigert</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>Anfrage</translation>
+    </message>
+    <message>
+        <source>reply</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>leader, no majority</source>
+        <translation>Leader ohne Mehrheit</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pre-votes, needs %1</source>
+        <translation>
+            <numerusform>%n Pre-Vote, braucht %1</numerusform>
+            <numerusform>%n Pre-Votes, braucht %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes, needs %1</source>
+        <translation>
+            <numerusform>%n Stimme, braucht %1</numerusform>
+            <numerusform>%n Stimmen, braucht %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10359,6 +10497,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Its timers are unknown.</source>
         <translation>Seine Timer sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>Its side of the partition: %1 (%2).</source>
+        <translation>Seine Seite der Partition: %1 (%2).</translation>
     </message>
 </context>
 <context>
@@ -10706,10 +10848,6 @@ Ein Klick behebt es.</translation>
         <translation>Pakete: %1 gesendet + %2 dupliziert = %3 zugestellt + %4 verloren + %5 unterwegs</translation>
     </message>
     <message>
-        <source>None. Cut a link above, or press L to kill the leader.</source>
-        <translation>Keine. Trennen Sie oben eine Verbindung oder lassen Sie mit L den Leader abstürzen.</translation>
-    </message>
-    <message>
         <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
         <translation>Keine. Zweigen Sie mit Strg+B von der Aufzeichnung ab, um Störungen auszulösen.</translation>
     </message>
@@ -10763,6 +10901,10 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>Not every command is available in this run. Press Ctrl+K to see which are.</source>
         <translation>In diesem Lauf sind nicht alle Befehle verfügbar. Strg+K zeigt die verfügbaren.</translation>
+    </message>
+    <message>
+        <source>None. Cut a link below, or press L to kill the leader.</source>
+        <translation>Keine. Unten lässt sich eine Verbindung trennen, und L lässt den Leader abstürzen.</translation>
     </message>
 </context>
 <context>
@@ -11241,16 +11383,16 @@ Zum Neustarten klicken.</translation>
         <translation>Heartbeat</translation>
     </message>
     <message>
-        <source>Client request</source>
-        <translation>Client-Anfrage</translation>
-    </message>
-    <message>
         <source>Cut link</source>
         <translation>Verbindung trennen</translation>
     </message>
     <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
+        <source>Forwarded request</source>
+        <translation>Weitergeleitete Anfrage</translation>
+    </message>
+    <message>
+        <source>Side of a partition</source>
+        <translation>Seite einer Partition</translation>
     </message>
 </context>
 <context>
@@ -14051,6 +14193,13 @@ Zum Neustarten klicken.</translation>
     </message>
 </context>
 <context>
+    <name>ui::ProofQueue</name>
+    <message>
+        <source>Checking the estimate in the Lab…</source>
+        <translation>Die Schätzung wird im Labor geprüft …</translation>
+    </message>
+</context>
+<context>
     <name>ui::RateSlider</name>
     <message>
         <source>Speed</source>
@@ -15510,6 +15659,10 @@ ab %2</translation>
         <source>MORE QUESTIONS</source>
         <translation>WEITERE FRAGEN</translation>
     </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeigen</translation>
+    </message>
 </context>
 <context>
     <name>ui::alight</name>
@@ -15823,6 +15976,18 @@ ab %2</translation>
     <message>
         <source>Branch %1</source>
         <translation>Zweig %1</translation>
+    </message>
+    <message>
+        <source>At %1, only on the left: you %2.</source>
+        <translation>Bei %1, nur links: Sie %2.</translation>
+    </message>
+    <message>
+        <source>At %1, only on the right: you %2.</source>
+        <translation>Bei %1, nur rechts: Sie %2.</translation>
+    </message>
+    <message>
+        <source>At %1, on the left you %2, and on the right you %3.</source>
+        <translation>Bei %1, links: Sie %2. Rechts: Sie %3.</translation>
     </message>
 </context>
 <context>
@@ -17931,6 +18096,30 @@ ab %2</translation>
         <source>A deposed leader ignores the higher term and never catches up. Adopting the term without stepping down would violate Election Safety.</source>
         <translation>Ein abgesetzter Leader ignoriert den höheren Term und holt nie auf. Den Term zu übernehmen, ohne zurückzutreten, würde Election Safety verletzen.</translation>
     </message>
+    <message>
+        <source>Pipelining</source>
+        <translation>Pipelining</translation>
+    </message>
+    <message>
+        <source>A leader advances nextIndex when it sends entries, without waiting for the reply.</source>
+        <translation>Ein Leader erhöht nextIndex beim Senden von Einträgen, ohne auf die Antwort zu warten.</translation>
+    </message>
+    <message>
+        <source>Every AppendEntries repeats the unacknowledged entries, and a long backlog takes one round trip per message.</source>
+        <translation>Jedes AppendEntries wiederholt die unbestätigten Einträge, und ein großer Rückstand kostet einen Round-Trip pro Nachricht.</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>Abkürzungen</translation>
+    </message>
+    <message>
+        <source>A follower answers heartbeats without waiting for its disk and skips entries that it has committed. A leader caps leaderCommit, and a candidate gives up once it has lost.</source>
+        <translation>Ein Follower beantwortet Heartbeats, ohne auf seine Festplatte zu warten, und überspringt Einträge, die er committet hat. Ein Leader begrenzt leaderCommit, und ein Kandidat gibt auf, sobald er verloren hat.</translation>
+    </message>
+    <message>
+        <source>A slow disk delays the replies to heartbeats, so CheckQuorum can depose a healthy leader.</source>
+        <translation>Eine langsame Festplatte verzögert die Antworten auf Heartbeats, sodass CheckQuorum einen gesunden Leader absetzen kann.</translation>
+    </message>
 </context>
 <context>
     <name>ui::rulesets</name>
@@ -17945,20 +18134,8 @@ ab %2</translation>
         <translation>%1 aus</translation>
     </message>
     <message>
-        <source>Figure 2</source>
-        <translation>Abbildung 2</translation>
-    </message>
-    <message>
         <source>Production</source>
         <translation>Produktion</translation>
-    </message>
-    <message>
-        <source>Elections as in Figure 2 of the paper: no PreVote, CheckQuorum or leader stickiness.</source>
-        <translation>Wahlen wie in Abbildung 2 des Papers: ohne PreVote, CheckQuorum und Leader-Stickiness.</translation>
-    </message>
-    <message>
-        <source>Adds PreVote, CheckQuorum and leader stickiness, as many production systems do.</source>
-        <translation>Ergänzt PreVote, CheckQuorum und Leader-Stickiness, wie viele Produktivsysteme.</translation>
     </message>
     <message>
         <source>own timers</source>
@@ -17976,6 +18153,26 @@ ab %2</translation>
         <source>* %1: %2</source>
         <comment>footnote: nodes, their settings</comment>
         <translation>* %1: %2</translation>
+    </message>
+    <message>
+        <source>Basic</source>
+        <translation>Basis</translation>
+    </message>
+    <message>
+        <source>Optimized</source>
+        <translation>Optimiert</translation>
+    </message>
+    <message>
+        <source>Exactly Figure 2 of the Raft paper.</source>
+        <translation>Genau Abbildung 2 des Raft-Papers.</translation>
+    </message>
+    <message>
+        <source>Adds a no-op entry, fast backtracking, pipelining and shortcuts to Figure 2.</source>
+        <translation>Ergänzt Abbildung 2 um einen No-op-Eintrag, schnelles Backtracking, Pipelining und Abkürzungen.</translation>
+    </message>
+    <message>
+        <source>Also adds PreVote, CheckQuorum and leader stickiness, as many production systems do.</source>
+        <translation>Ergänzt außerdem PreVote, CheckQuorum und Leader-Stickiness, wie viele Produktivsysteme.</translation>
     </message>
 </context>
 <context>
@@ -18096,10 +18293,6 @@ ab %2</translation>
         <translation>Zurück zum Szenario</translation>
     </message>
     <message>
-        <source>End the scenario and keep the cluster</source>
-        <translation>Szenario beenden und den Cluster behalten</translation>
-    </message>
-    <message>
         <source>You changed the run, so the captions no longer apply.</source>
         <translation>Sie haben den Lauf verändert; die Erläuterungen gelten nicht mehr.</translation>
     </message>
@@ -18172,6 +18365,10 @@ ab %2</translation>
         <source>The answer is “%1”. %2</source>
         <comment>the right answer, its explanation</comment>
         <translation>Die Antwort lautet „%1“. %2</translation>
+    </message>
+    <message>
+        <source>End the lesson</source>
+        <translation>Lektion beenden</translation>
     </message>
 </context>
 <context>
@@ -18703,10 +18900,6 @@ ab %2</translation>
         <translation>; </translation>
     </message>
     <message>
-        <source>Causes: %1; and %2 more.</source>
-        <translation>Ursachen: %1; und %2 weitere.</translation>
-    </message>
-    <message>
         <source>Causes: %1.</source>
         <translation>Ursachen: %1.</translation>
     </message>
@@ -19229,10 +19422,6 @@ ab %2</translation>
         <translation>%1 erreicht nur %2; das ist keine Mehrheit.</translation>
     </message>
     <message>
-        <source>CheckQuorum is off, so %1 remains leader until it sees a higher term.</source>
-        <translation>CheckQuorum ist aus, daher bleibt %1 Leader, bis er einen höheren Term sieht.</translation>
-    </message>
-    <message>
         <source>In %1 it checks whether a majority has replied, and steps down if not.</source>
         <translation>In %1 prüft er, ob eine Mehrheit geantwortet hat, und tritt andernfalls zurück.</translation>
     </message>
@@ -19243,10 +19432,6 @@ ab %2</translation>
     <message>
         <source>%1 stopped being the leader at %2: %3.</source>
         <translation>%1 verlor bei %2 die Leader-Rolle: %3.</translation>
-    </message>
-    <message>
-        <source>%1 started an election at %2 because it did not hear from leader %3 in time.</source>
-        <translation>%1 startete bei %2 eine Wahl, weil er nicht rechtzeitig von Leader %3 hörte.</translation>
     </message>
     <message>
         <source>%1 is the leader of term %2, but no heartbeat can reach %3.</source>
@@ -19779,6 +19964,183 @@ ab %2</translation>
     <message>
         <source>This run does not record why a message was lost. Its receiver may have rejected it, for example because their keys differ.</source>
         <translation>Dieser Lauf zeichnet nicht auf, warum eine Nachricht verloren ging. Der Empfänger kann sie auch verworfen haben, etwa weil die Schlüssel verschieden sind.</translation>
+    </message>
+    <message>
+        <source>%1; and %2 more</source>
+        <comment>causes</comment>
+        <translation>%1; und %2 weitere</translation>
+    </message>
+    <message>
+        <source>Estimated cause: %1.</source>
+        <translation>Geschätzte Ursache: %1.</translation>
+    </message>
+    <message>
+        <source>Estimated causes: %1.</source>
+        <translation>Geschätzte Ursachen: %1.</translation>
+    </message>
+    <message>
+        <source>Estimated cause: %1</source>
+        <comment>a sentence</comment>
+        <translation>Geschätzte Ursache: %1</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <comment>a fault or rule</comment>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>without %1</source>
+        <comment>faults</comment>
+        <translation>Ohne %1</translation>
+    </message>
+    <message>
+        <source>with %1 on</source>
+        <comment>rules</comment>
+        <translation>Mit %1</translation>
+    </message>
+    <message>
+        <source>without %1 and with %2 on</source>
+        <comment>faults, rules</comment>
+        <translation>Ohne %1 und mit %2</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: %1, %2.</source>
+        <comment>a change, what happens then</comment>
+        <translation>Im Labor geprüft: %1 %2.</translation>
+    </message>
+    <message>
+        <source>It takes these changes together.</source>
+        <translation>Dafür sind diese Änderungen zusammen nötig.</translation>
+    </message>
+    <message>
+        <source>The cause is an estimate, because this run cannot be repeated in the Lab.</source>
+        <translation>Die Ursache ist geschätzt, weil sich dieser Lauf im Labor nicht wiederholen lässt.</translation>
+    </message>
+    <message>
+        <source>It says: %1</source>
+        <comment>a rule</comment>
+        <translation>Sie lautet: %1</translation>
+    </message>
+    <message>
+        <source>The Lab can repeat this run %1.</source>
+        <comment>a change</comment>
+        <translation>%1 kann das Labor diesen Lauf wiederholen.</translation>
+    </message>
+    <message>
+        <source>There is no leader.</source>
+        <translation>Es gibt keinen Leader.</translation>
+    </message>
+    <message>
+        <source>Leader %1 still has a majority that replies in time, so the cluster can commit.</source>
+        <translation>Leader %1 hat noch eine Mehrheit, die rechtzeitig antwortet, also kann der Cluster committen.</translation>
+    </message>
+    <message>
+        <source>Leader %1 cannot commit new entries.</source>
+        <translation>Leader %1 kann keine neuen Einträge committen.</translation>
+    </message>
+    <message>
+        <source>Leader %1 needs about %2 to commit an entry.</source>
+        <translation>Leader %1 braucht etwa %2, um einen Eintrag zu committen.</translation>
+    </message>
+    <message>
+        <source>This fault is not active at the playhead.</source>
+        <translation>Dieser Fehler ist zum angezeigten Zeitpunkt nicht aktiv.</translation>
+    </message>
+    <message>
+        <source>%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.</source>
+        <translation>%1 wurde in Term %2 gewählt, und %3, der Leader von Term %4, weiß das noch nicht.</translation>
+    </message>
+    <message>
+        <source>Raft allows one leader per term. A majority has moved on to a later term, so %1 cannot commit new entries.</source>
+        <translation>Raft erlaubt einen Leader pro Term. Eine Mehrheit ist schon in einem späteren Term, also kann %1 keine neuen Einträge committen.</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %4 at %2 because it did not hear from leader %3 in time.</source>
+        <translation>%1 hat bei %2 eine Wahl für Term %4 gestartet, weil er nicht rechtzeitig von Leader %3 gehört hat.</translation>
+    </message>
+    <message>
+        <source>Before that: %1</source>
+        <translation>Davor: %1</translation>
+    </message>
+    <message>
+        <source>It had the votes of %1.</source>
+        <translation>Er hatte die Stimmen von %1.</translation>
+    </message>
+    <message>
+        <source>A candidate needs about %1 to collect a majority of votes, and its election timeout of %2 can expire first.</source>
+        <translation>Ein Kandidat braucht etwa %1, um eine Mehrheit der Stimmen zu sammeln, und sein Wahl-Timeout von %2 kann vorher ablaufen.</translation>
+    </message>
+    <message>
+        <source>The cause is an estimate, because this run is too long to repeat.</source>
+        <translation>Die Ursache ist geschätzt, weil dieser Lauf zu lang ist, um ihn zu wiederholen.</translation>
+    </message>
+    <message>
+        <source>The cause is an estimate, because the Lab does not repeat this live run closely enough.</source>
+        <translation>Die Ursache ist geschätzt, weil das Labor diesen Live-Lauf nicht genau genug wiederholt.</translation>
+    </message>
+    <message>
+        <source>Why doesn&apos;t %1 know that index %2 is committed?</source>
+        <translation>Warum weiß %1 nicht, dass Index %2 committet ist?</translation>
+    </message>
+    <message>
+        <source>Why are there two leaders?</source>
+        <translation>Warum gibt es zwei Leader?</translation>
+    </message>
+    <message>
+        <source>What does the fault “%1” do?</source>
+        <translation>Was bewirkt der Fehler „%1“?</translation>
+    </message>
+    <message>
+        <source>Why does %1 have a warning sign?</source>
+        <translation>Warum hat %1 ein Warnzeichen?</translation>
+    </message>
+    <message>
+        <source>the cluster has a working leader sooner</source>
+        <translation>hat der Cluster früher einen arbeitsfähigen Leader</translation>
+    </message>
+    <message>
+        <source>%1 hears from a majority</source>
+        <translation>hört %1 von einer Mehrheit</translation>
+    </message>
+    <message>
+        <source>the entry is committed sooner</source>
+        <translation>wird der Eintrag früher committet</translation>
+    </message>
+    <message>
+        <source>%1 keeps up with the leader</source>
+        <translation>hält %1 mit dem Leader Schritt</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader</source>
+        <translation>hört %1 vom Leader</translation>
+    </message>
+    <message>
+        <source>the request is answered sooner</source>
+        <translation>wird die Anfrage früher beantwortet</translation>
+    </message>
+    <message>
+        <source>%1 steps down</source>
+        <translation>tritt %1 zurück</translation>
+    </message>
+    <message>
+        <source>%1 stays in the leader&apos;s term</source>
+        <translation>bleibt %1 im Term des Leaders</translation>
+    </message>
+    <message>
+        <source>this election does not take place</source>
+        <translation>findet diese Wahl nicht statt</translation>
+    </message>
+    <message>
+        <source>the leader stays in office</source>
+        <translation>bleibt der Leader im Amt</translation>
+    </message>
+    <message>
+        <source>the entry is not committed at that point</source>
+        <translation>wird der Eintrag zu diesem Zeitpunkt nicht committet</translation>
+    </message>
+    <message>
+        <source>the property holds</source>
+        <translation>gilt die Eigenschaft</translation>
     </message>
 </context>
 </TS>

@@ -184,6 +184,23 @@
     </message>
 </context>
 <context>
+    <name>ui::ClusterPainter</name>
+    <message numerus="yes">
+        <source>%n pre-votes, needs %1</source>
+        <translation>
+            <numerusform>%n pre-vote, needs %1</numerusform>
+            <numerusform>%n pre-votes, needs %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes, needs %1</source>
+        <translation>
+            <numerusform>%n vote, needs %1</numerusform>
+            <numerusform>%n votes, needs %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::HistoryView</name>
     <message numerus="yes">
         <source>? Undecided for %n keys: the check would take too long. All other keys are linearizable.</source>

@@ -1423,6 +1423,10 @@
         <source>Commands reach both sides</source>
         <translation>命令同时作用于两侧</translation>
     </message>
+    <message>
+        <source>Commands that acted differently</source>
+        <translation>效果不同的命令</translation>
+    </message>
 </context>
 <context>
     <name>app::DockTabs</name>
@@ -1981,10 +1985,6 @@
         <translation>重置进度</translation>
     </message>
     <message>
-        <source>Mark all lessons and exercises as not completed?</source>
-        <translation>将所有课程和练习标为未完成吗？</translation>
-    </message>
-    <message>
         <source>No exercise is open.</source>
         <translation>未打开练习。</translation>
     </message>
@@ -2037,6 +2037,18 @@
         <translation>
             <numerusform>……还有 %n 项。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Mark all lessons and exercises as not completed, and discard your attempts?</source>
+        <translation>将所有课程和练习标记为未完成，并丢弃你的尝试？</translation>
+    </message>
+    <message>
+        <source>Next variant</source>
+        <translation>下一个变体</translation>
+    </message>
+    <message>
+        <source>This is your last attempt. To discard it, click Start over.</source>
+        <translation>这是你上次的尝试。要丢弃它，请点击“重新开始”。</translation>
     </message>
 </context>
 <context>
@@ -3062,6 +3074,14 @@ The file may have been moved or changed since the import.</source>
         <source>partly checked</source>
         <translation>已部分检查</translation>
     </message>
+    <message>
+        <source>%1 is the leader of term %2.</source>
+        <translation>%1 是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>LEADERS</source>
+        <translation>领导者</translation>
+    </message>
 </context>
 <context>
     <name>app::Tour</name>
@@ -3100,14 +3120,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>There is no leader. Watch the rings: the first node whose timer runs out starts an election.</source>
         <translation>当前没有领导者。注意圆环：最先超时的节点会发起选举。</translation>
-    </message>
-    <message>
-        <source>With CheckQuorum, a leader that is cut off steps down. Switch to Figure 2 to see two leaders.</source>
-        <translation>启用 CheckQuorum 时，被隔离的领导者会退位。切换到“图 2”即可看到两个领导者。</translation>
-    </message>
-    <message>
-        <source>A rule that Raft needs is off. Switch to Figure 2 to continue.</source>
-        <translation>Raft 必需的一条规则已关闭。请切换到“图 2”以继续。</translation>
     </message>
     <message>
         <source>%1 cannot reach a majority. Wait for the other side to elect its own leader.</source>
@@ -3153,6 +3165,14 @@ The file may have been moved or changed since the import.</source>
         <source>%1 sees the higher term and steps down. Watch entry %2 in its log.</source>
         <translation>%1 发现更高的任期后退位。注意它日志中的条目 %2。</translation>
     </message>
+    <message>
+        <source>With CheckQuorum, a leader that is cut off steps down. Switch to the Basic rules to see two leaders.</source>
+        <translation>启用 CheckQuorum 时，被切断的领导者会退位。切换到“基础”规则即可看到两个领导者。</translation>
+    </message>
+    <message>
+        <source>A rule that Raft needs is off. Switch to the Basic rules to continue.</source>
+        <translation>Raft 需要的一条规则已关闭。切换到“基础”规则以继续。</translation>
+    </message>
 </context>
 <context>
     <name>app::TourBar</name>
@@ -3197,13 +3217,17 @@ The file may have been moved or changed since the import.</source>
         <source>New to Raft? Start here</source>
         <translation>初学 Raft？从这里开始</translation>
     </message>
+    <message>
+        <source>Done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>You have seen Raft survive a crash and a partition. Drag along the timeline to review the run, press W to ask why, or go on to the lessons.</source>
+        <translation>你已看到 Raft 经受住了崩溃和分区。拖动时间线可以回看这次运行，按 W 询问原因，或继续学习课程。</translation>
+    </message>
 </context>
 <context>
     <name>app::TourController</name>
-    <message>
-        <source>That was the tour. Drag along the timeline to review it, or press Ctrl+E for the lessons.</source>
-        <translation>导览到此结束。可拖动时间线回顾，或按 Ctrl+E 查看课程。</translation>
-    </message>
     <message>
         <source>End the lesson first.</source>
         <translation>请先结束课程。</translation>
@@ -4630,10 +4654,6 @@ The file may have been moved or changed since the import.</source>
         <translation>将运行保存为单个 HTML 文件，可在任意浏览器中离线播放。</translation>
     </message>
     <message>
-        <source>Lesson: %1</source>
-        <translation>课程：%1</translation>
-    </message>
-    <message>
         <source>%1 Default: %2.</source>
         <comment>a description, a value</comment>
         <translation>%1默认：%2。</translation>
@@ -4757,6 +4777,19 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Snapshots</source>
         <translation>快照</translation>
+    </message>
+    <message>
+        <source>Lesson %1: %2</source>
+        <comment>its number, its title</comment>
+        <translation>课程 %1：%2</translation>
+    </message>
+    <message>
+        <source>Linger on key moments</source>
+        <translation>在关键时刻停留</translation>
+    </message>
+    <message>
+        <source>At teaching speed, waits at each election, new leader and commit until you have read the sentence.</source>
+        <translation>以教学速度播放时，在每次选举、每个新领导者和每次提交处停留，留出阅读时间。</translation>
     </message>
 </context>
 <context>
@@ -5293,10 +5326,6 @@ The file may have been moved or changed since the import.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>leaders: %1</source>
-        <translation>领导者：%1</translation>
-    </message>
-    <message>
         <source>highest term %1</source>
         <translation>最高任期 %1</translation>
     </message>
@@ -5400,6 +5429,18 @@ The file may have been moved or changed since the import.</source>
         <comment>an event, how often</comment>
         <translation>“%1”事件数：%2</translation>
     </message>
+    <message>
+        <source>there is no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>there is exactly one leader</source>
+        <translation>恰好有一个领导者</translation>
+    </message>
+    <message>
+        <source>the number of leaders is %1</source>
+        <translation>领导者数量为 %1</translation>
+    </message>
 </context>
 <context>
     <name>app::start</name>
@@ -5488,10 +5529,6 @@ The file may have been moved or changed since the import.</source>
         <translation>语言：en、de 或 zh_CN。</translation>
     </message>
     <message>
-        <source>--rules: expected figure-2 or production</source>
-        <translation>--rules：应为 figure-2 或 production</translation>
-    </message>
-    <message>
         <source>--data: cannot be used with --lab, whose disks are simulated</source>
         <translation>--data：不能与 --lab 同用，实验室的磁盘是模拟的</translation>
     </message>
@@ -5522,10 +5559,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Run in the Lab, in virtual time. The same seed gives the same run.</source>
         <translation>在实验室中以虚拟时间运行。种子相同，运行就相同。</translation>
-    </message>
-    <message>
-        <source>Rule set: figure-2 or production. The default is your last choice in the window (figure-2 at first), or production with --seed. A saved cluster keeps its rules unless you give this option.</source>
-        <translation>规则集：figure-2 或 production。默认沿用上次在窗口中的选择（最初为 figure-2），使用 --seed 时为 production。除非指定此选项，已保存的集群会保留其规则。</translation>
     </message>
     <message>
         <source>Speed, 0.001 to 10 times real time. The Lab accepts up to 100000, or max.</source>
@@ -5586,6 +5619,14 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     <message>
         <source>--nodes: a lab&apos;s tests choose their own number of nodes; add --play</source>
         <translation>--nodes：实验的测试自行决定节点数；请加上 --play</translation>
+    </message>
+    <message>
+        <source>Rule set: basic, figure-2 or production. The default is your last choice in the window (basic at first), or production with --seed. A saved cluster keeps its rules unless you give this option.</source>
+        <translation>规则集：basic、figure-2 或 production。默认为你在窗口中上次的选择（起初为 basic）；使用 --seed 时为 production。除非给出此选项，已保存的集群会保留自己的规则。</translation>
+    </message>
+    <message>
+        <source>--rules: expected basic, figure-2 or production</source>
+        <translation>--rules：应为 basic、figure-2 或 production</translation>
     </message>
 </context>
 <context>
@@ -6066,16 +6107,20 @@ A folder stands for the logs in it, and - is standard input. The exit code is 3 
         <translation>    %1</translation>
     </message>
     <message>
-        <source>Rule set: Figure 2 (without %1)</source>
-        <translation>规则集：图 2（不含 %1）</translation>
-    </message>
-    <message>
         <source>*** Rules of Raft are off: this run may violate Raft&apos;s guarantees ***</source>
         <translation>*** Raft 的部分规则已关闭：此运行可能违反 Raft 的保证 ***</translation>
     </message>
     <message>
         <source>*** Rules of Raft were off in this run: it may have violated Raft&apos;s guarantees ***</source>
         <translation>*** 此运行关闭过 Raft 的部分规则：可能已违反 Raft 的保证 ***</translation>
+    </message>
+    <message>
+        <source>Rule set: Basic (exactly Figure 2 of the Raft paper)</source>
+        <translation>规则集：基础（与 Raft 论文图 2 完全一致）</translation>
+    </message>
+    <message>
+        <source>Rule set: Optimized (without %1)</source>
+        <translation>规则集：优化（不含 %1）</translation>
     </message>
 </context>
 <context>
@@ -6374,10 +6419,6 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a mis
     <message>
         <source>the rule “%1” is off already: it is optional, and off by default</source>
         <translation>规则“%1”已关闭：它是可选规则，默认关闭</translation>
-    </message>
-    <message>
-        <source>“%1” is not a rule set: expected figure-2 or production</source>
-        <translation>“%1”不是规则集：应为 figure-2 或 production</translation>
     </message>
     <message>
         <source>--heartbeat must be greater than 0 and less than the shortest --election timeout</source>
@@ -6884,10 +6925,6 @@ Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the fi
         <translation>关闭一条 Raft 规则；见“help rules”。可多次使用。</translation>
     </message>
     <message>
-        <source>The rule set: figure-2 (Figure 2 of the Raft paper) or production (adds PreVote, CheckQuorum and leader stickiness).</source>
-        <translation>规则集：figure-2（Raft 论文的图 2）或 production（增加 PreVote、CheckQuorum 和领导者粘性）。</translation>
-    </message>
-    <message>
         <source>The one-way delay of every link.</source>
         <translation>每条链路的单向延迟。</translation>
     </message>
@@ -7081,6 +7118,18 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
         <source>What to do in the window: %1</source>
         <translation>可在窗口中这样做：%1</translation>
     </message>
+    <message>
+        <source>“%1” is not a rule set: expected basic, figure-2 or production</source>
+        <translation>“%1”不是规则集：应为 basic、figure-2 或 production</translation>
+    </message>
+    <message>
+        <source>The rule set: basic (exactly Figure 2 of the Raft paper), figure-2 (adds a no-op entry and optimizations) or production (also PreVote, CheckQuorum and leader stickiness).</source>
+        <translation>规则集：basic（与 Raft 论文图 2 完全一致）、figure-2（增加空操作条目和若干优化）或 production（再加上 PreVote、CheckQuorum 和领导者粘性）。</translation>
+    </message>
+    <message>
+        <source>a run that differs after event %1</source>
+        <translation>在事件 %1 之后不同的运行</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7124,10 +7173,6 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
     <message>
         <source>  Takeaway: %1</source>
         <translation>  要点：%1</translation>
-    </message>
-    <message>
-        <source>  violation (not a bug, an assumption was broken): %1 (%2)</source>
-        <translation>  违反（不是缺陷，而是假设被打破）：%1（%2）</translation>
     </message>
     <message>
         <source>  violation: %1 (%2)</source>
@@ -7260,6 +7305,10 @@ Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments
     <message>
         <source>Print only results and failures.</source>
         <translation>只输出结果和失败信息。</translation>
+    </message>
+    <message>
+        <source>  violation (an assumption was broken): %1 (%2)</source>
+        <translation>  违反（某个假设被打破）：%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -7873,10 +7922,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>should be a range such as “150ms-300ms”</source>
         <translation>应为范围，如“150ms-300ms”</translation>
-    </message>
-    <message>
-        <source>should be “figure-2” or “production”</source>
-        <translation>应为“figure-2”或“production”</translation>
     </message>
     <message>
         <source>should be true or false</source>
@@ -8920,6 +8965,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 is from a new cluster: all nodes started again with empty disks. Merge each cluster&apos;s recordings separately</source>
         <translation>%1 来自一个新集群：所有节点都以空磁盘重新启动。请分别合并各集群的运行记录</translation>
+    </message>
+    <message>
+        <source>should be “basic”, “figure-2” or “production”</source>
+        <translation>应为“basic”“figure-2”或“production”</translation>
     </message>
 </context>
 <context>
@@ -10005,10 +10054,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>已关闭规则：%1</translation>
     </message>
     <message>
-        <source>%1 of %2 votes</source>
-        <translation>%1 / %2 票</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>会话</translation>
     </message>
@@ -10081,10 +10126,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>非成员</translation>
     </message>
     <message>
-        <source>%1 of %2 pre-votes</source>
-        <translation>预投票 %1 / %2</translation>
-    </message>
-    <message>
         <source>no-op</source>
         <translation>空操作</translation>
     </message>
@@ -10099,6 +10140,101 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Timers and disks are unknown</source>
         <translation>定时器和磁盘未知</translation>
+    </message>
+    <message>
+        <source>waiting…</source>
+        <translation>等待中…</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <comment>the outcome of a request</comment>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>range</source>
+        <translation>范围</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>voters</comment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 old and %2 new</source>
+        <comment>shares of voters</comment>
+        <translation>旧配置 %1，新配置 %2</translation>
+    </message>
+    <message>
+        <source>majority, %1</source>
+        <translation>多数派，%1</translation>
+    </message>
+    <message>
+        <source>%1, but too few can vote</source>
+        <translation>%1，但能投票的太少</translation>
+    </message>
+    <message>
+        <source>minority, %1</source>
+        <translation>少数派，%1</translation>
+    </message>
+    <message>
+        <source>no majority, %1</source>
+        <translation>无多数派，%1</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>denied</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>reply</source>
+        <translation>响应</translation>
+    </message>
+    <message>
+        <source>leader, no majority</source>
+        <translation>领导者，无多数派</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pre-votes, needs %1</source>
+        <translation>
+            <numerusform>%n 张预投票，需要 %1 张</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes, needs %1</source>
+        <translation>
+            <numerusform>%n 票，需要 %1 票</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10338,6 +10474,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Its timers are unknown.</source>
         <translation>其定时器未知。</translation>
+    </message>
+    <message>
+        <source>Its side of the partition: %1 (%2).</source>
+        <translation>它所在的分区一侧：%1（%2）。</translation>
     </message>
 </context>
 <context>
@@ -10681,10 +10821,6 @@ Click to heal it.</source>
         <translation>%1%</translation>
     </message>
     <message>
-        <source>None. Cut a link above, or press L to kill the leader.</source>
-        <translation>无。可在上方切断链路，或按 L 终止领导者。</translation>
-    </message>
-    <message>
         <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
         <translation>无。要向运行记录注入故障，请按 Ctrl+B 分叉。</translation>
     </message>
@@ -10742,6 +10878,10 @@ Click to restart it.</source>
     <message>
         <source>Not every command is available in this run. Press Ctrl+K to see which are.</source>
         <translation>部分命令在这次运行中不可用。按 Ctrl+K 查看可用命令。</translation>
+    </message>
+    <message>
+        <source>None. Cut a link below, or press L to kill the leader.</source>
+        <translation>无。可在下方切断一条链路，或按 L 杀死领导者。</translation>
     </message>
 </context>
 <context>
@@ -11219,16 +11359,16 @@ Click to restart it.</source>
         <translation>心跳</translation>
     </message>
     <message>
-        <source>Client request</source>
-        <translation>客户端请求</translation>
-    </message>
-    <message>
         <source>Cut link</source>
         <translation>切断链路</translation>
     </message>
     <message>
-        <source>Partition</source>
-        <translation>分区</translation>
+        <source>Forwarded request</source>
+        <translation>转发的请求</translation>
+    </message>
+    <message>
+        <source>Side of a partition</source>
+        <translation>分区的一侧</translation>
     </message>
 </context>
 <context>
@@ -14020,6 +14160,13 @@ Click to restart it.</source>
     </message>
 </context>
 <context>
+    <name>ui::ProofQueue</name>
+    <message>
+        <source>Checking the estimate in the Lab…</source>
+        <translation>正在实验室中验证这个估计…</translation>
+    </message>
+</context>
+<context>
     <name>ui::RateSlider</name>
     <message>
         <source>Speed</source>
@@ -15471,6 +15618,10 @@ since %2</source>
         <source>MORE QUESTIONS</source>
         <translation>更多问题</translation>
     </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
 </context>
 <context>
     <name>ui::alight</name>
@@ -15784,6 +15935,18 @@ since %2</source>
     <message>
         <source>Branch %1</source>
         <translation>分支 %1</translation>
+    </message>
+    <message>
+        <source>At %1, only on the left: you %2.</source>
+        <translation>在 %1，仅左侧：你%2。</translation>
+    </message>
+    <message>
+        <source>At %1, only on the right: you %2.</source>
+        <translation>在 %1，仅右侧：你%2。</translation>
+    </message>
+    <message>
+        <source>At %1, on the left you %2, and on the right you %3.</source>
+        <translation>在 %1，左侧：你%2；右侧：你%3。</translation>
     </message>
 </context>
 <context>
@@ -17888,6 +18051,30 @@ since %2</source>
         <source>A deposed leader ignores the higher term and never catches up. Adopting the term without stepping down would violate Election Safety.</source>
         <translation>被取代的领导者会忽略更高的任期，永远追不上进度。若采用该任期却不退位，则会违反选举安全性。</translation>
     </message>
+    <message>
+        <source>Pipelining</source>
+        <translation>流水线</translation>
+    </message>
+    <message>
+        <source>A leader advances nextIndex when it sends entries, without waiting for the reply.</source>
+        <translation>领导者发送条目时就推进 nextIndex，不等待响应。</translation>
+    </message>
+    <message>
+        <source>Every AppendEntries repeats the unacknowledged entries, and a long backlog takes one round trip per message.</source>
+        <translation>每个 AppendEntries 都重复携带未确认的条目，积压较多时每条消息都要一次往返。</translation>
+    </message>
+    <message>
+        <source>Shortcuts</source>
+        <translation>捷径</translation>
+    </message>
+    <message>
+        <source>A follower answers heartbeats without waiting for its disk and skips entries that it has committed. A leader caps leaderCommit, and a candidate gives up once it has lost.</source>
+        <translation>跟随者不等磁盘就响应心跳，并跳过自己已提交的条目。领导者限制 leaderCommit，候选者一旦落败就放弃。</translation>
+    </message>
+    <message>
+        <source>A slow disk delays the replies to heartbeats, so CheckQuorum can depose a healthy leader.</source>
+        <translation>慢磁盘会拖延对心跳的响应，CheckQuorum 因此可能让健康的领导者退位。</translation>
+    </message>
 </context>
 <context>
     <name>ui::rulesets</name>
@@ -17902,20 +18089,8 @@ since %2</source>
         <translation>关闭“%1”</translation>
     </message>
     <message>
-        <source>Figure 2</source>
-        <translation>图 2</translation>
-    </message>
-    <message>
         <source>Production</source>
         <translation>生产环境</translation>
-    </message>
-    <message>
-        <source>Elections as in Figure 2 of the paper: no PreVote, CheckQuorum or leader stickiness.</source>
-        <translation>按论文图 2 进行选举：不使用 PreVote、CheckQuorum 和领导者粘性。</translation>
-    </message>
-    <message>
-        <source>Adds PreVote, CheckQuorum and leader stickiness, as many production systems do.</source>
-        <translation>像许多生产系统一样，加入 PreVote、CheckQuorum 和领导者粘性。</translation>
     </message>
     <message>
         <source>own timers</source>
@@ -17933,6 +18108,26 @@ since %2</source>
         <source>* %1: %2</source>
         <comment>footnote: nodes, their settings</comment>
         <translation>* %1：%2</translation>
+    </message>
+    <message>
+        <source>Basic</source>
+        <translation>基础</translation>
+    </message>
+    <message>
+        <source>Optimized</source>
+        <translation>优化</translation>
+    </message>
+    <message>
+        <source>Exactly Figure 2 of the Raft paper.</source>
+        <translation>与 Raft 论文图 2 完全一致。</translation>
+    </message>
+    <message>
+        <source>Adds a no-op entry, fast backtracking, pipelining and shortcuts to Figure 2.</source>
+        <translation>在图 2 的基础上增加空操作条目、快速回退、流水线和捷径。</translation>
+    </message>
+    <message>
+        <source>Also adds PreVote, CheckQuorum and leader stickiness, as many production systems do.</source>
+        <translation>再加上 PreVote、CheckQuorum 和领导者粘性，与许多生产系统一样。</translation>
     </message>
 </context>
 <context>
@@ -18053,10 +18248,6 @@ since %2</source>
         <translation>回到场景</translation>
     </message>
     <message>
-        <source>End the scenario and keep the cluster</source>
-        <translation>结束场景并保留集群</translation>
-    </message>
-    <message>
         <source>You changed the run, so the captions no longer apply.</source>
         <translation>你改变了运行，解说已不再适用。</translation>
     </message>
@@ -18129,6 +18320,10 @@ since %2</source>
         <source>The answer is “%1”. %2</source>
         <comment>the right answer, its explanation</comment>
         <translation>答案是“%1”。%2</translation>
+    </message>
+    <message>
+        <source>End the lesson</source>
+        <translation>结束课程</translation>
     </message>
 </context>
 <context>
@@ -18655,10 +18850,6 @@ since %2</source>
         <translation>；</translation>
     </message>
     <message>
-        <source>Causes: %1; and %2 more.</source>
-        <translation>原因：%1；另有 %2 项。</translation>
-    </message>
-    <message>
         <source>Causes: %1.</source>
         <translation>原因：%1。</translation>
     </message>
@@ -19169,10 +19360,6 @@ since %2</source>
         <translation>%1 只能联系到 %2，不足以构成多数派。</translation>
     </message>
     <message>
-        <source>CheckQuorum is off, so %1 remains leader until it sees a higher term.</source>
-        <translation>CheckQuorum 已关闭，因此 %1 在见到更高的任期前仍是领导者。</translation>
-    </message>
-    <message>
         <source>In %1 it checks whether a majority has replied, and steps down if not.</source>
         <translation>它将在 %1 后检查多数派是否已响应，若没有则退位。</translation>
     </message>
@@ -19183,10 +19370,6 @@ since %2</source>
     <message>
         <source>%1 stopped being the leader at %2: %3.</source>
         <translation>%1 自 %2 起不再是领导者：%3。</translation>
-    </message>
-    <message>
-        <source>%1 started an election at %2 because it did not hear from leader %3 in time.</source>
-        <translation>%1 因未及时收到领导者 %3 的消息，于 %2 发起选举。</translation>
     </message>
     <message>
         <source>%1 is the leader of term %2, but no heartbeat can reach %3.</source>
@@ -19731,6 +19914,183 @@ since %2</source>
     <message>
         <source>This run does not record why a message was lost. Its receiver may have rejected it, for example because their keys differ.</source>
         <translation>此次运行没有记录消息丢失的原因。接收方也可能拒绝了它，例如因为双方的密钥不同。</translation>
+    </message>
+    <message>
+        <source>%1; and %2 more</source>
+        <comment>causes</comment>
+        <translation>%1；另有 %2 个</translation>
+    </message>
+    <message>
+        <source>Estimated cause: %1.</source>
+        <translation>估计的原因：%1。</translation>
+    </message>
+    <message>
+        <source>Estimated causes: %1.</source>
+        <translation>估计的原因：%1。</translation>
+    </message>
+    <message>
+        <source>Estimated cause: %1</source>
+        <comment>a sentence</comment>
+        <translation>估计的原因：%1</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <comment>a fault or rule</comment>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>without %1</source>
+        <comment>faults</comment>
+        <translation>没有%1</translation>
+    </message>
+    <message>
+        <source>with %1 on</source>
+        <comment>rules</comment>
+        <translation>启用%1</translation>
+    </message>
+    <message>
+        <source>without %1 and with %2 on</source>
+        <comment>faults, rules</comment>
+        <translation>没有%1且启用%2</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: %1, %2.</source>
+        <comment>a change, what happens then</comment>
+        <translation>已在实验室中验证：%1时，%2。</translation>
+    </message>
+    <message>
+        <source>It takes these changes together.</source>
+        <translation>这些改动缺一不可。</translation>
+    </message>
+    <message>
+        <source>The cause is an estimate, because this run cannot be repeated in the Lab.</source>
+        <translation>原因只是估计，因为这次运行无法在实验室中重现。</translation>
+    </message>
+    <message>
+        <source>It says: %1</source>
+        <comment>a rule</comment>
+        <translation>其内容是：%1</translation>
+    </message>
+    <message>
+        <source>The Lab can repeat this run %1.</source>
+        <comment>a change</comment>
+        <translation>实验室可以在%1的情况下重现这次运行。</translation>
+    </message>
+    <message>
+        <source>There is no leader.</source>
+        <translation>没有领导者。</translation>
+    </message>
+    <message>
+        <source>Leader %1 still has a majority that replies in time, so the cluster can commit.</source>
+        <translation>领导者 %1 仍有能及时响应的多数派，所以集群可以提交。</translation>
+    </message>
+    <message>
+        <source>Leader %1 cannot commit new entries.</source>
+        <translation>领导者 %1 无法提交新条目。</translation>
+    </message>
+    <message>
+        <source>Leader %1 needs about %2 to commit an entry.</source>
+        <translation>领导者 %1 提交一个条目约需 %2。</translation>
+    </message>
+    <message>
+        <source>This fault is not active at the playhead.</source>
+        <translation>该故障在当前播放位置未生效。</translation>
+    </message>
+    <message>
+        <source>%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.</source>
+        <translation>%1 在任期 %2 当选，而任期 %4 的领导者 %3 还不知道。</translation>
+    </message>
+    <message>
+        <source>Raft allows one leader per term. A majority has moved on to a later term, so %1 cannot commit new entries.</source>
+        <translation>Raft 允许每个任期有一个领导者。多数派已进入更晚的任期，所以 %1 无法提交新条目。</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %4 at %2 because it did not hear from leader %3 in time.</source>
+        <translation>%1 在 %2 发起了任期 %4 的选举，因为它没有及时收到领导者 %3 的消息。</translation>
+    </message>
+    <message>
+        <source>Before that: %1</source>
+        <translation>在此之前：%1</translation>
+    </message>
+    <message>
+        <source>It had the votes of %1.</source>
+        <translation>它得到了 %1 的选票。</translation>
+    </message>
+    <message>
+        <source>A candidate needs about %1 to collect a majority of votes, and its election timeout of %2 can expire first.</source>
+        <translation>候选者收集多数选票约需 %1，而它 %2 的选举超时可能先到期。</translation>
+    </message>
+    <message>
+        <source>The cause is an estimate, because this run is too long to repeat.</source>
+        <translation>原因只是估计，因为这次运行太长，无法重现。</translation>
+    </message>
+    <message>
+        <source>The cause is an estimate, because the Lab does not repeat this live run closely enough.</source>
+        <translation>原因只是估计，因为实验室无法足够准确地重现这次实时运行。</translation>
+    </message>
+    <message>
+        <source>Why doesn&apos;t %1 know that index %2 is committed?</source>
+        <translation>为什么 %1 不知道索引 %2 已提交？</translation>
+    </message>
+    <message>
+        <source>Why are there two leaders?</source>
+        <translation>为什么有两个领导者？</translation>
+    </message>
+    <message>
+        <source>What does the fault “%1” do?</source>
+        <translation>故障“%1”有什么影响？</translation>
+    </message>
+    <message>
+        <source>Why does %1 have a warning sign?</source>
+        <translation>为什么 %1 有警告标志？</translation>
+    </message>
+    <message>
+        <source>the cluster has a working leader sooner</source>
+        <translation>集群更早有可用的领导者</translation>
+    </message>
+    <message>
+        <source>%1 hears from a majority</source>
+        <translation>%1 能收到多数派的消息</translation>
+    </message>
+    <message>
+        <source>the entry is committed sooner</source>
+        <translation>该条目更早被提交</translation>
+    </message>
+    <message>
+        <source>%1 keeps up with the leader</source>
+        <translation>%1 能跟上领导者</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader</source>
+        <translation>%1 能收到领导者的消息</translation>
+    </message>
+    <message>
+        <source>the request is answered sooner</source>
+        <translation>该请求更早得到响应</translation>
+    </message>
+    <message>
+        <source>%1 steps down</source>
+        <translation>%1 会退位</translation>
+    </message>
+    <message>
+        <source>%1 stays in the leader&apos;s term</source>
+        <translation>%1 留在领导者的任期</translation>
+    </message>
+    <message>
+        <source>this election does not take place</source>
+        <translation>这次选举不会发生</translation>
+    </message>
+    <message>
+        <source>the leader stays in office</source>
+        <translation>领导者继续在任</translation>
+    </message>
+    <message>
+        <source>the entry is not committed at that point</source>
+        <translation>该条目此时不会被提交</translation>
+    </message>
+    <message>
+        <source>the property holds</source>
+        <translation>该性质成立</translation>
     </message>
 </context>
 </TS>

@@ -14,8 +14,8 @@ _raftarium_cli()
         --nodes|--for|--rate|--seed|--chaos|--listen|--append|--write|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --key-file|--trace) paths=default ;;
         --data) paths=dirnames ;;
-        --rules) words=(figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk) ;;
+        --rules) words=(basic figure-2 production) ;;
+        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining shortcuts) ;;
         *) current=${current:--} ;;
         esac ;;
     'lab '*)
@@ -23,8 +23,8 @@ _raftarium_cli()
         case $previous in
         --nodes|--for|--seed|--append|--write|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --schedule|--save-schedule|--trace) paths=default ;;
-        --rules) words=(figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk) ;;
+        --rules) words=(basic figure-2 production) ;;
+        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining shortcuts) ;;
         *) current=${current:--} ;;
         esac ;;
     'why '*)
@@ -38,8 +38,8 @@ _raftarium_cli()
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
-        --rules) words=(figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk) ;;
+        --rules) words=(basic figure-2 production) ;;
+        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining shortcuts) ;;
         *) current=${current:--} ;;
         esac ;;
     'search '*)
@@ -47,8 +47,8 @@ _raftarium_cli()
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
-        --rules) words=(figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk) ;;
+        --rules) words=(basic figure-2 production) ;;
+        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining shortcuts) ;;
         *) words=('two leaders at once' 'a violation' 'violates election safety' 'violates liveness' 'a split vote' 'three split votes' 'no leader for 3s' 'term 20' 'an election' '5 elections' 'an overwritten entry' '5 overwritten entries' 'an unknown outcome' '5 unknown outcomes' 'an installed snapshot' '5 installed snapshots' 'a joint configuration' '5 joint configurations' 'a lost quorum' '5 lost quorums' 'a duplicate' '5 duplicates' 'a crash' '5 crashes') ;;
         esac ;;
     'experiment '*)

@@ -420,6 +420,61 @@ private Q_SLOTS:
         }
         QCOMPARE(std::ranges::count(app::Syllabus().offers(), true, &ui::scenarios::Offer::isDone), 0);
     }
+
+    void anAttemptIsStillThereAfterQuitting()
+    {
+        const QString name = QString::fromStdString(scenario::shippedExercises().front().name);
+        for (const bool isFirst : {true, false}) {
+            Classroom room;
+            const Answers id({enter("ada")});
+            room.window.openScenario(name, {});
+            EVENTUALLY(room.exercise.isOn() && !room.session.state().nodes.empty());
+            if (isFirst)
+                room.session.submit(command::KillNode{raft::NodeId("S2")});
+            EVENTUALLY(std::ranges::any_of(room.session.state().faults, [](const auto& each) {
+                return std::holds_alternative<raft::trace::fault::Down>(each.fault);
+            }));
+            QVERIFY(room.window.close());
+        }
+    }
+
+    void theIntroductionLeavesTheLayoutAndAUsualCluster()
+    {
+        Classroom room;
+        QVERIFY(room.window.startLab({}, {1.0, true, {}}));
+        const auto* legend = room.window.findChild<QDockWidget*>("legend");
+        EVENTUALLY(legend->isVisible() && room.session.state().nodes.size() == 5);
+        QTest::qWait(100);
+        const QSize before = legend->size();
+        QVERIFY(room.choose("lessons.introduction"));
+        EVENTUALLY(room.caption() == 0 && room.session.state().nodes.size() == 1);
+        QVERIFY(room.choose("scenario.end"));
+        EVENTUALLY(room.session.state().nodes.size() == 5);
+        QTRY_COMPARE(legend->size(), before);
+    }
+
+    void thePresenterWalksThroughEveryVariantAndBack()
+    {
+        Classroom room;
+        room.window.openScenario("3.3", {});
+        EVENTUALLY(room.teller.isOn() && room.teller.story().title.startsWith("Figure 8"));
+        QVERIFY(room.choose("view.presenter"));
+        const auto leave = [&room](Qt::Key key) {
+            const int last = static_cast<int>(room.teller.story().captions.size()) - 1;
+            const int edge = key == Qt::Key_Right ? last : 0;
+            room.teller.skipTo(edge);
+            EVENTUALLY(room.caption() == edge);
+            QTest::keyClick(&room.window, key);
+        };
+        for (const char* variant : {"e", "old-terms-count"}) {
+            leave(Qt::Key_Right);
+            EVENTUALLY(room.teller.isOn() && room.teller.player()->variant() == variant);
+        }
+        leave(Qt::Key_Right);
+        EVENTUALLY(room.teller.isOn() && !room.teller.story().title.startsWith("Figure 8"));
+        leave(Qt::Key_Left);
+        EVENTUALLY(room.teller.isOn() && room.teller.player()->variant() == "old-terms-count");
+    }
 };
 
 QTEST_MAIN(ClassroomTest)

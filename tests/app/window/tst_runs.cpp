@@ -7,6 +7,7 @@
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/startoptions.h"
 #include "app/window/topbar.h"
+#include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/narration/rules.h"
@@ -14,11 +15,15 @@
 #include "raftcore/trace/merge.h"
 #include "tests/app/window/answers.h"
 #include "tests/support/supervisingmain.h"
+#include "ui/branches/commanddifference.h"
 #include "ui/dialogs/whatifdialog.h"
+#include "ui/events/headline.h"
 #include "ui/inspector/inspectorview.h"
+#include "ui/why/whyview.h"
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDockWidget>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPlainTextEdit>
@@ -320,6 +325,74 @@ private Q_SLOTS:
                                                QStringLiteral("last-failure.raftlog"))});
         EVENTUALLY(left().isOpen() && !left().hasCluster());
         QVERIFY(!output->isVisible());
+    }
+
+    void showMeOpensTheRunWithoutTheCause()
+    {
+        raft::cluster::LabOptions options;
+        options.schedule = {{1s, command::Inflict{raft::trace::fault::Partition{{}, {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4")}, {NodeId("S5")}}}}, {}, false}};
+        QVERIFY(m_window->startLab(options, {1.0, true, 3s}));
+        EVENTUALLY(left().playhead() == 3s && !left().state().faults.empty());
+        m_window->findChild<QDockWidget*>(QStringLiteral("why"))->show();
+        m_window->findChild<QDockWidget*>(QStringLiteral("why"))->raise();
+        auto* why = m_window->findChild<ui::WhyView*>();
+        EVENTUALLY(QString(why->answer().toText()).contains(u"Checked in the Lab"));
+        for (int item = 0; item < why->itemCount(); ++item) {
+            if (why->itemName(item) == u"Show me")
+                why->activate(item);
+        }
+        EVENTUALLY(right().isOpen() && right().state().leader() != nullptr);
+        QVERIFY(right().state().faults.empty() && left().state().leader() == nullptr);
+    }
+
+    void aKillThatFindsNoLeaderOnOneSideIsListed()
+    {
+        raft::cluster::LabOptions options;
+        options.schedule = {{1s, command::KillLeader{}, {}, false}};
+        raft::cluster::Lab usual(options);
+        options.electionTimeoutMin = 2s;
+        options.electionTimeoutMax = 3s;
+        raft::cluster::Lab slow(options);
+        usual.runUntil(2s);
+        slow.runUntil(2s);
+        const auto here = ui::indexOf(*usual.trace());
+        const auto there = ui::indexOf(*slow.trace());
+        const auto found = ui::branches::differingCommands({*usual.trace(), here}, {*slow.trace(), there}, 2s);
+        QCOMPARE(found.size(), 1U);
+        QVERIFY2(found[0].at == 1s && found[0].words.contains(u"only on the left"), qPrintable(found[0].words));
+        QVERIFY(ui::branches::differingCommands({*usual.trace(), here}, {*usual.trace(), here}, 2s).empty());
+    }
+
+    void lingeringShowsEachKeyMomentAndKeepsTheRun()
+    {
+        raft::cluster::LabOptions options;
+        options.rules = raft::rulesOf(raft::RuleSet::Basic);
+        options.firstElectionAfter = 5ms;
+        QVERIFY(m_window->startLab(options, {0.04, false, {}}));
+        const auto* headline = m_window->findChild<ui::Headline*>();
+        for (const char* words : {"starts an election", "votes for", "becomes"}) {
+            EVENTUALLY(left().isLingering() && headline->sentence().contains(QLatin1String(words)));
+            QCOMPARE(left().rate(), 0.04);
+        }
+        QVERIFY(run("run.linger") && !left().isLingering() && run("run.linger"));
+        raft::cluster::Lab plain(options);
+        plain.runUntil(1s);
+        raft::trace::Event ours, theirs;
+        for (std::uint64_t n = 1; n <= left().state().n; ++n)
+            QVERIFY(left().trace()->read(n, ours) && plain.trace()->read(n, theirs) && ours == theirs);
+    }
+
+    void aNodeThatIsRestartedWhilePausedIsUp()
+    {
+        app::StartOptions options = *parse(QStringLiteral("--nodes 3"));
+        options.cluster.startPaused = true;
+        m_window->start(options);
+        EVENTUALLY(left().isOpen() && left().state().nodes.size() == 3 && isUp(left(), "S2"));
+        left().submit(command::KillNode{NodeId("S2")});
+        EVENTUALLY(!isUp(left(), "S2"));
+        left().submit(command::StartNode{NodeId("S2")});
+        EVENTUALLY(isUp(left(), "S2"));
+        QVERIFY(left().isClusterPaused());
     }
 };
 

@@ -69,13 +69,13 @@ private Q_SLOTS:
     }
     void init() { QSettings().clear(); }
 
-    void newClustersUseFigure2UnlessASeedIsGiven()
+    void newClustersUseBasicUnlessASeedIsGiven()
     {
-        QCOMPARE(Program(QString()).ruleSet(), "figure-2");
+        QCOMPARE(Program(QString()).ruleSet(), "basic");
         QCOMPARE(Program(QStringLiteral("--lab --seed 7")).ruleSet(), "production");
         QCOMPARE(Program(QStringLiteral("--seed 7 --rules Figure-2")).ruleSet(), "figure-2");
         QCOMPARE(Program(QStringLiteral("--rules production")).ruleSet(), "production");
-        QCOMPARE(Program(pausedLab).ruleSet(), "figure-2");
+        QCOMPARE(Program(pausedLab).ruleSet(), "basic");
         QVERIFY(!app::parseStartOptions({QStringLiteral("raftarium"), QStringLiteral("--rules=paxos")}));
     }
 

@@ -66,7 +66,7 @@ struct Student {
             give(command::HealAll{});
         else if (advice.action == u"faults.partition")
             partition(2);
-        else if (advice.action == u"cluster.rules.figure-2")
+        else if (advice.action == u"cluster.rules.basic")
             give(command::SetRule{Rule::CheckQuorum, false});
         wait(50ms);
     }

@@ -9,7 +9,7 @@ raftarium_test(tst_consensus_exhaustive SOURCES tst_exhaustive.cpp LINK test_exh
 add_test(NAME tst_consensus_exhaustive_long COMMAND tst_consensus_exhaustive noOrderBreaksSafety)
 set_tests_properties(tst_consensus_exhaustive_long PROPERTIES LABELS long TIMEOUT 1800
   ENVIRONMENT "RAFTARIUM_LARGE_SEARCH=1;QTEST_FUNCTION_TIMEOUT=1800000")
-foreach(name assertions catchingup checkquorum commitment configuration configurationacts crashes datagrams disruptions durability
+foreach(name assertions basic catchingup checkquorum commitment configuration configurationacts crashes datagrams disruptions durability
              electionrestriction elections figures membership persistence prevote proposals reads recoveryquorum
              rejoining replication scripts snapshots transfer values)
   raftarium_test(tst_consensus_${name} SOURCES tst_${name}.cpp LINK test_support_consensus)

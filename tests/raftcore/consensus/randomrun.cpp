@@ -8,7 +8,8 @@ namespace raft::test {
 namespace {
 
 constexpr std::size_t mostNodes = 9; // those included that were removed
-constexpr Rule harmless[] = {Rule::NoOpAtTermStart, Rule::FastBacktracking, Rule::PreVote, Rule::CheckQuorum, Rule::LeaderStickiness};
+constexpr Rule harmless[] = {Rule::NoOpAtTermStart, Rule::FastBacktracking, Rule::PreVote, Rule::CheckQuorum, Rule::LeaderStickiness,
+                             Rule::Pipelining, Rule::Shortcuts};
 
 } // namespace
 

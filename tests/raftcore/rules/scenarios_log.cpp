@@ -194,6 +194,31 @@ Outcome restartAlone(bool on)
     return of(play, distance(alone.lastApplied(), alone.log().lastIndex()));
 }
 
+// Ten commands arrive before the first acknowledgment does.
+Outcome burstOfCommands(bool on)
+{
+    Play play(3, with(RuleBook(), Rule::Pipelining, on));
+    play.elect(1);
+    for (int i = 0; i < 10; ++i)
+        play.cluster.propose(1, "command " + std::to_string(i));
+    std::uint64_t entries = 0;
+    for (const Packet& packet : play.cluster.packets())
+        entries += packet.to == S(2) ? std::get<AppendEntries>(packet.message).entries.size() : 0;
+    play.settle();
+    return of(play, entries);
+}
+
+Outcome followersWaitForTheirDisks(bool on)
+{
+    Play play(3, with(RuleBook(), Rule::Shortcuts, on));
+    play.elect(1);
+    play.slowDisk(2);
+    play.slowDisk(3);
+    play.cluster.propose(1, "command");
+    play.run(Duration(1'000'000));
+    return of(play, play.cluster.raft(1).role() == Role::Leader ? 0 : 1);
+}
+
 } // namespace
 
 std::vector<Scenario> logScenarios()
@@ -211,6 +236,8 @@ std::vector<Scenario> logScenarios()
         {Rule::FastBacktracking, "the six followers of Figure 7", "", "rejections until the logs are equal", 19, 6, figure7},
         {Rule::SaveCommitIndex, "all nodes restart, and one comes up first", "",
          "committed entries that it cannot apply yet", 11, 0, restartAlone},
+        {Rule::Pipelining, "ten commands arrive within one round trip", "", "entries sent to one follower", 55, 10, burstOfCommands},
+        {Rule::Shortcuts, "both followers wait for their disks", "", "leaders that CheckQuorum deposes", 1, 0, followersWaitForTheirDisks},
     };
 }
 

@@ -25,9 +25,9 @@ ClusterSetup setUp(std::uint64_t seed)
     return setup;
 }
 
-class Troubled {
+class Troubled : StepWatcher {
 public:
-    Troubled(std::uint64_t seed, const RuleBook& rules) : m_prng(seed), m_play(setUp(seed), rules) {}
+    Troubled(std::uint64_t seed, const RuleBook& rules) : m_prng(seed), m_play(setUp(seed), rules) { m_play.cluster.watch(this); }
 
     Trouble run()
     {
@@ -63,6 +63,13 @@ public:
     }
 
 private:
+    void beforeEffects(const Member&, const Input*, const Effects& effects) override
+    {
+        for (const auto& [to, request] : sent<AppendEntries>(effects))
+            m_trouble.sent += request.entries.size();
+    }
+    void afterEffects(const Member&) override {}
+
     NodeId anyNode() { return m_play.cluster.members()[m_prng.below(m_play.cluster.members().size())].id; }
 
     void takeDown(const NodeId& id)
@@ -183,7 +190,7 @@ private:
 Trouble& Trouble::operator+=(const Trouble& other)
 {
     for (const auto member : {&Trouble::terms, &Trouble::leaders, &Trouble::orphaned, &Trouble::stalled, &Trouble::rejections, &Trouble::left,
-                              &Trouble::unusable, &Trouble::foreign})
+                              &Trouble::unusable, &Trouble::foreign, &Trouble::sent})
         this->*member += other.*member;
     return *this;
 }

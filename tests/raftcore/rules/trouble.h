@@ -12,6 +12,7 @@ struct Trouble {
     std::uint64_t orphaned = 0;   // ms without a leader, right after one was to hand over
     std::uint64_t stalled = 0;    // ms in which clients asked, and nothing had been committed for longer than an election takes
     std::uint64_t rejections = 0; // of entries, by followers
+    std::uint64_t sent = 0;       // entries in AppendEntries
     std::uint64_t left = 0;       // entries that are still not committed when all is whole and quiet
     std::uint64_t unusable = 0;   // committed entries that nodes held and could not apply when they came up again
     std::uint64_t foreign = 0;    // ms under a leader that was removed, and could know it

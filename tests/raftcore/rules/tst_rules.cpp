@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest/QtTest>
 
+#include "raftcore/scenario/library.h"
 #include "tests/raftcore/rules/scenarios.h"
 
 #include <QFile>
@@ -28,7 +29,7 @@ const RuleInfo& infoOf(Rule rule)
 std::string rowOf(const Scenario& scenario)
 {
     const std::string result = scenario.property.empty() ? std::to_string(scenario.off) + "→" + std::to_string(scenario.on) : std::string(scenario.property);
-    return " | " + result + " | " + std::to_string(infoOf(scenario.rule).lesson) + " |";
+    return " | " + result + " | " + raft::scenario::numberOf(raft::scenario::lessonAbout(scenario.rule).value().name) + " |";
 }
 
 } // namespace

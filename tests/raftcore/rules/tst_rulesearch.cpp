@@ -52,6 +52,7 @@ constexpr Nuisance nuisances[] = {
     {Rule::CatchUpFirst, stalled, &Trouble::stalled},
     {Rule::RemovedLeaderStepsDown, "ms under a leader that was removed", &Trouble::foreign},
     {Rule::CatchUpBeforeTransfer, "ms without a leader after a transfer", &Trouble::orphaned},
+    {Rule::Pipelining, "entries sent", &Trouble::sent},
 };
 
 } // namespace
@@ -93,7 +94,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("number");
         for (const RuleInfo& info : allRules()) {
             const auto* const found = std::find_if(std::begin(nuisances), std::end(nuisances), [&](const Nuisance& each) { return each.rule == info.rule; });
-            if (info.harm != Harm::Safety)
+            if (info.harm != Harm::Safety && info.rule != Rule::Shortcuts) // It takes slow disks, which this trouble lacks.
                 QTest::newRow(std::string(info.name).c_str()) << static_cast<int>(found - std::begin(nuisances));
         }
     }

@@ -3,7 +3,7 @@
 
 #include "ui/cluster/knownplaces.h"
 #include "ui/cluster/picture.h"
-#include "ui/cluster/walls.h"
+#include "ui/cluster/sides.h"
 
 #include <QSettings>
 #include <QTemporaryDir>
@@ -62,23 +62,6 @@ PacketState packetOn(std::uint64_t number, unsigned from, unsigned to, Time sent
 void partition(ClusterState& state, std::vector<std::vector<NodeId>> groups)
 {
     state.faults.push_back({1, fault::Partition{"free", std::move(groups)}, Time(), 1});
-}
-
-// Where links are drawn, a wall opens for those that work. A cut link in such a gap has a bar of its own.
-bool isBarred(const Picture& picture, const NodeId& a, const NodeId& b)
-{
-    return std::any_of(picture.links.begin(), picture.links.end(), [&](const LinkShape& link) {
-        return link.from == a && link.to == b && link.cut && link.walled == wallOn(link, picture.walls).has_value();
-    });
-}
-
-bool crosses(const Picture& picture, const NodeId& a, const NodeId& b)
-{
-    LinkShape line;
-    line.start = picture.node(a)->center;
-    line.end = picture.node(b)->center;
-    line.control = (line.start + line.end) / 2;
-    return wallOn(line, picture.walls).has_value();
 }
 
 } // namespace
@@ -207,10 +190,10 @@ private Q_SLOTS:
         QCOMPARE(datacentresOf(state, {{"all", state.node(nameOf(1)) ? sides[0] : sides[1]}}).front().name, std::string("all")); // a name goes first
     }
 
-    void wallsPartTheGroupsWhereverNodesStand()
+    void aSideCoversItsNodesAndNoOthersWhereverTheyStand()
     {
-        for (const Arrangement arrangement : {Arrangement::Grid, Arrangement::Datacentres, Arrangement::Free}) {
-            for (const unsigned nodes : {5U, 12U, 30U}) {
+        for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid, Arrangement::Datacentres, Arrangement::Free}) {
+            for (const unsigned nodes : {5U, 9U, 12U, 30U}) {
                 for (const unsigned modulus : {2U, 3U}) {
                     ClusterState state = cluster(nodes);
                     std::vector<std::vector<NodeId>> groups(modulus);
@@ -220,16 +203,26 @@ private Q_SLOTS:
                     Look look = lookAt({1100, 750}, arrangement);
                     look.layout.datacentres = {{"a", {nameOf(1), nameOf(2), nameOf(3)}}}; // the partition goes through it
                     const Picture picture = build(state, look);
-                    QVERIFY(!picture.walls.empty());
-                    for (const NodeState& a : state.nodes) {
-                        for (const NodeState& b : state.nodes) {
-                            if (a.id != b.id && state.isCut(a.id, b.id))
-                                QVERIFY(nodes > 9 ? crosses(picture, a.id, b.id) : isBarred(picture, a.id, b.id));
-                        }
+                    QCOMPARE(picture.sides.size(), modulus);
+                    for (const SideShape& side : picture.sides) {
+                        const QPainterPath region = regionOf(side);
+                        for (const NodeShape& node : picture.nodes)
+                            QCOMPARE(region.contains(node.center), !state.isCut(node.id, side.nodes.front()));
                     }
                 }
             }
         }
+    }
+
+    void nodesMoveOnlyToJoinTheirSide()
+    {
+        const std::vector<std::size_t> unmoved{0, 1, 2, 3, 4};
+        QCOMPARE(placesFor({}, 5, true), unmoved);
+        QCOMPARE(placesFor({{0, 4}, {1, 2, 3}}, 5, true), unmoved);
+        const std::vector<std::size_t> places = placesFor({{0, 2}, {1, 3, 4}}, 5, true);
+        QVERIFY(std::ranges::is_permutation(places, unmoved));
+        QVERIFY((places[0] + 1) % 5 == places[2] || (places[2] + 1) % 5 == places[0]);
+        QCOMPARE(std::ranges::count_if(unmoved, [&](std::size_t i) { return places[i] != i; }), 2);
     }
 
     void whatIsUnderThePointerStaysThereWhileZooming()

@@ -6,7 +6,7 @@
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/lineparting.h"
 #include "ui/cluster/picture.h"
-#include "ui/cluster/walls.h"
+#include "ui/cluster/sides.h"
 
 #include <cmath>
 
@@ -37,15 +37,6 @@ Look lookAt(QSizeF size, Time playhead = {})
     look.playhead = playhead;
     look.fade = Duration(20'000);
     return look;
-}
-
-LinkShape straight(const Picture& picture, const char* from, const char* to)
-{
-    LinkShape line;
-    line.start = picture.node(NodeId(from))->center;
-    line.end = picture.node(NodeId(to))->center;
-    line.control = (line.start + line.end) / 2;
-    return line;
 }
 
 PacketState packetFrom(const char* from, const char* to)
@@ -123,7 +114,7 @@ private Q_SLOTS:
         ClusterState state = cluster(5);
         state.ended.push_back({packetFrom("S1", "S3"), LossCause::Loss, Time(1'400), 9});
         Picture picture = build(state, lookAt({720, 540}, Time(1'500)));
-        const LinkShape lane = linkBetween(picture.nodes[0], picture.nodes[2]);
+        LinkShape lane = linkBetween(picture.nodes[0], picture.nodes[2]);
         QCOMPARE(picture.packets.front().fate, Fate::Lost);
         QVERIFY(distanceOf(picture.packets.front().center, lane.at(0.4)) < 0.01);
         QVERIFY(build(state, lookAt({720, 540}, Time(1'400 + 20'000))).packets.empty()); // it has faded
@@ -131,7 +122,8 @@ private Q_SLOTS:
         state.ended.front().lost = LossCause::Cut;
         state.faults.push_back({1, fault::Partition{"free", {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4"), NodeId("S5")}}}, Time(), 1});
         picture = build(state, lookAt({720, 540}, Time(1'500)));
-        const auto wall = wallOn(lane, picture.walls);
+        lane = linkBetween(picture.nodes[0], picture.nodes[2]);
+        const auto wall = borderOn(lane, picture);
         QVERIFY(wall);
         QVERIFY(distanceOf(picture.packets.front().center, lane.at(*wall)) < 1.0); // at the wall
     }
@@ -230,7 +222,7 @@ private Q_SLOTS:
         QVERIFY(withLogs(3).nodes[1].counter.isEmpty());
     }
 
-    void noWallCrossesALinkThatWorks()
+    void noBorderCrossesALinkThatWorks()
     {
         for (unsigned code = 0; code < 1024; ++code) { // each of five nodes is in neither group, in one, or in both
             ClusterState state = cluster(5);
@@ -247,7 +239,7 @@ private Q_SLOTS:
                 QCOMPARE(picture.links.size(), 20U);
                 for (const LinkShape& link : picture.links) {
                     QCOMPARE(link.cut, state.isCut(link.from, link.to));
-                    QVERIFY2(link.cut || !wallOn(link, picture.walls), qPrintable(QString::number(code)));
+                    QVERIFY2(link.cut || !borderOn(link, picture), qPrintable(QString::number(code)));
                 }
             }
         }
@@ -287,7 +279,7 @@ private Q_SLOTS:
         look.badges = true;
         QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("Rules: Production")});
         state.rulesOff = {"preVote", "checkQuorum", "leaderStickiness"};
-        QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("Rules: Figure 2")});
+        QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("Rules: Optimized")});
         state.rulesOff.insert(state.rulesOff.end(), {"noOpAtTermStart", "fastBacktracking"});
         QVERIFY(build(state, look).rulesOff.empty());
         state.nodes[1].ownRules[Rule::DurableVote] = false;
@@ -303,31 +295,69 @@ private Q_SLOTS:
         state.nodes[0].role = Role::PreCandidate;
         state.nodes[1].role = Role::Candidate;
         const Picture picture = build(state, lookAt({720, 540}));
-        QCOMPARE(ClusterPainter::status(picture.nodes[0]), QStringLiteral("1 of 3 pre-votes"));
-        QCOMPARE(ClusterPainter::status(picture.nodes[1]), QStringLiteral("1 of 3 votes"));
+        QCOMPARE(ClusterPainter::status(picture.nodes[0]), QStringLiteral("1 pre-votes, needs 3"));
+        QCOMPARE(ClusterPainter::status(picture.nodes[1]), QStringLiteral("1 votes, needs 3"));
     }
 
-    void wallsPartTheGroupsAndNobodyElse()
+    // Each of five nodes is in one of three groups, and S1 is the leader.
+    void everyPartitionShowsWhoCanCommit()
     {
-        const std::vector<std::vector<std::vector<NodeId>>> partitions{
-            {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4"), NodeId("S5")}},
-            {{NodeId("S4")}, {NodeId("S1"), NodeId("S2"), NodeId("S3"), NodeId("S5")}},
-            {{NodeId("S1")}, {NodeId("S2"), NodeId("S3")}, {NodeId("S4"), NodeId("S5")}},
-        };
-        for (const auto& groups : partitions) {
+        for (unsigned code = 0; code < 243; ++code) {
             ClusterState state = cluster(5);
+            std::vector<std::vector<NodeId>> groups(3);
+            for (unsigned rest = code; NodeState& node : state.nodes) {
+                node.up = true;
+                node.configuration = Configuration{{NodeId("S1"), NodeId("S2"), NodeId("S3"), NodeId("S4"), NodeId("S5")}, {}, {}};
+                groups[std::exchange(rest, rest / 3) % 3].push_back(node.id);
+            }
+            state.nodes[0].role = Role::Leader;
+            const bool isInMajority = groups[code % 3].size() >= 3;
+            std::erase(groups, std::vector<NodeId>());
             state.faults.push_back({1, fault::Partition{"free", groups}, Time(), 1});
             const Picture picture = build(state, lookAt({720, 540}));
-            QVERIFY(!picture.walls.empty());
-            for (const NodeState& a : state.nodes) {
-                for (const NodeState& b : state.nodes) {
-                    if (a.id == b.id)
-                        continue;
-                    const bool crossed = wallOn(straight(picture, std::string(a.id.view()).c_str(), std::string(b.id.view()).c_str()), picture.walls).has_value();
-                    QCOMPARE(crossed, state.isCut(a.id, b.id));
-                }
+            QCOMPARE(picture.nodes[0].lacksMajority, !isInMajority);
+            QCOMPARE(picture.sides.size(), groups.size() > 1 ? groups.size() : 0);
+            for (const SideShape& side : picture.sides) {
+                QVERIFY(std::ranges::count(groups, side.nodes) == 1);
+                QCOMPARE(side.label, QStringLiteral("%1, %2 of 5").arg(side.nodes.size() >= 3 ? u"majority" : u"minority").arg(side.nodes.size()));
             }
         }
+    }
+
+    void aBridgeIsOnBothSides()
+    {
+        ClusterState state = cluster(5);
+        state.faults.push_back({1, fault::Partition{"bridge", {{NodeId("S1"), NodeId("S2"), NodeId("S3")}, {NodeId("S3"), NodeId("S4"), NodeId("S5")}}}, Time(), 1});
+        const Picture picture = build(state, lookAt({720, 540}));
+        QCOMPARE(picture.sides.size(), 2U);
+        for (const SideShape& side : picture.sides)
+            QVERIFY(regionOf(side).contains(picture.nodes[2].center));
+    }
+
+    void theClientWaitsAndThenHasItsReply()
+    {
+        ClusterState state = cluster(3);
+        Look look = lookAt({720, 540});
+        look.client = true;
+        Requested request;
+        request.client = "you";
+        request.serial = 1;
+        request.entries = {"set x 3"};
+        state.apply({1, Time(), NodeId("S2"), request});
+        Picture picture = build(state, look);
+        QCOMPARE(picture.requests.size(), 1U);
+        QCOMPARE(picture.requests[0].what, QStringLiteral("set x 3 → S2"));
+        QVERIFY(!picture.requests[0].outcome && picture.requests[0].line);
+        for (const NodeShape& node : picture.nodes)
+            QVERIFY(!picture.clientRoom.contains(node.center));
+
+        Responded reply;
+        reply.client = "you";
+        reply.serial = 1;
+        state.apply({2, Time(), NodeId("S2"), reply});
+        QCOMPARE(build(state, look).requests.at(0).state, QStringLiteral("accepted"));
+        look.playhead = Time(1'000'000);
+        QVERIFY(!build(state, look).requests.at(0).line);
     }
 
     // Two leaders, one on each side of a partition: each server goes by the configuration that it has itself.

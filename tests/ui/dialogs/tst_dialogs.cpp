@@ -154,7 +154,7 @@ private Q_SLOTS:
                 sets = box;
         }
         QVERIFY(sets); // "Custom"
-        Q_EMIT sets->activated(sets->findText(QStringLiteral("Figure 2")));
+        Q_EMIT sets->activated(sets->findText(QStringLiteral("Optimized")));
         QVERIFY(dialog.options().rules == raft::RuleBook::paper());
         QCOMPARE(sets->count(), 2);
 

@@ -158,6 +158,17 @@ private Q_SLOTS:
             }
         }
     }
+
+    void shortLogsFillThePanelAndShowTheirCommands()
+    {
+        const ThemeManager themes;
+        const logs::Measures usual = logs::measuresOf(themes.theme());
+        const logs::Measures few = logs::grown(usual, 0, 5, Index(3), {700, 500});
+        QVERIFY(few.hasCommands() && few.labelWidth + 3 * few.pitch() > 350 && few.labelWidth + 4 * few.pitch() <= 700);
+        QVERIFY(few.headerHeight + 5 * few.rowHeight <= 500);
+        QCOMPARE(logs::grown(usual, 0, 5, Index(2), {700, 500}), few);
+        QCOMPARE(logs::grown(usual, 0, 5, Index(100), {700, 500}), usual);
+    }
 };
 
 QTEST_MAIN(LogsViewTest)

@@ -48,7 +48,8 @@ struct Run {
     }
     Told ask(Ask what, ui::Subject about = {}) const
     {
-        const Evidence evidence(state, state.t, *store, index);
+        Evidence evidence(state, state.t, *store, index);
+        evidence.prover = ui::why::proverFor(*store);
         return ui::why::answerTo(Question{what, std::move(about), {}, "?"}, evidence);
     }
     std::vector<Question> questions(const ui::Subject& subject) const { return ui::why::questionsFor(subject, state, *store); }

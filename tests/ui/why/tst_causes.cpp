@@ -9,6 +9,7 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/why/questions.h"
+#include "tests/support/consensus/prng.h"
 
 using namespace raft;
 using namespace std::chrono_literals;
@@ -129,7 +130,7 @@ QStringList argumentsOf(const QString& options)
     return arguments;
 }
 
-void record(const QString& options, Time until, std::shared_ptr<const trace::TraceStore>& store)
+void record(const QString& options, Time until, std::unique_ptr<cluster::Lab>& made, bool mayBeRefused = false)
 {
     app::CommandLine parser(cli::labUsage());
     QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
@@ -140,23 +141,99 @@ void record(const QString& options, Time until, std::shared_ptr<const trace::Tra
     cli::readRun(reader, settings);
     reader.read(schedule);
     QCOMPARE(reader.problem().value_or(Error()).message.c_str(), "");
-    cluster::Lab lab(settings);
+    made = std::make_unique<cluster::Lab>(settings);
+    cluster::Lab& lab = *made;
     trace::History history(lab.trace());
     for (const cli::Timed& timed : schedule) {
         lab.runUntil(timed.at);
-        if (const auto given = lab.give(timed.make(history.stateAt(timed.at))); !given)
+        if (const auto given = lab.give(timed.make(history.stateAt(timed.at))); !given && !mayBeRefused)
             QFAIL(given.error().message.c_str());
     }
     lab.runUntil(until);
-    store = lab.trace();
+}
+
+void record(const QString& options, Time until, std::shared_ptr<const trace::TraceStore>& store)
+{
+    std::unique_ptr<cluster::Lab> lab;
+    record(options, until, lab);
+    if (!QTest::currentTestFailed())
+        store = lab->trace();
 }
 
 // What the panel shows when it is opened.
 ui::why::Answer firstAnswer(const trace::TraceStore& store, const raft::index::RunIndex& run,
-                            const trace::ClusterState& state, Time at, const ui::Subject& selected = {})
+                            const trace::ClusterState& state, Time at, const ui::Subject& selected = {},
+                            const ui::why::Prover& prover = {})
 {
-    return ui::why::answerTo(ui::why::questionsFor(selected, state, store).front(),
-                             ui::why::Evidence(state, at, store, run));
+    ui::why::Evidence evidence(state, at, store, run);
+    evidence.prover = prover ? prover : ui::why::proverFor(store);
+    return ui::why::answerTo(ui::why::questionsFor(selected, state, store).front(), evidence);
+}
+
+// One to three faults of the table, each at a time of its own.
+QString generatedOptions(test::Prng& prng)
+{
+    static const QStringList faults =
+        QStringLiteral("--cut A->B|--cut A+B->leader|--cut leader->followers|--hold leader->A|--isolate A|"
+                       "--isolate leader|--partition A,B|--kill A|--kill leader|--pause-node A|--loss 70%|"
+                       "--link-delay 400ms,from=leader|--link-delay 600ms,to=A|--disk-slow A=400ms|--disk-stall A|"
+                       "--slow-node A=100ms|--drift A=900%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
+                       "--duplicate 30%")
+            .split(u'|');
+    const std::array sets{"basic", "figure-2", "production"};
+    QString options = QStringLiteral("--seed %1 --rules %2 --append 20/s")
+                          .arg(1 + prng.below(1'000'000))
+                          .arg(QLatin1String(sets.at(prng.below(3))));
+    for (std::uint64_t i = 0, count = 1 + prng.below(3); i < count; ++i) {
+        QString fault = faults.at(static_cast<qsizetype>(prng.below(static_cast<std::uint64_t>(faults.size()))));
+        const std::uint64_t node = prng.below(5);
+        fault.replace(QRegularExpression(QStringLiteral("\\bA\\b")), QStringLiteral("S%1").arg(1 + node));
+        fault.replace(u'B', QStringLiteral("S%1").arg(1 + (node + 1 + prng.below(4)) % 5));
+        options += QStringLiteral(" %1@%2ms").arg(fault).arg(1'003 + 100 * i + prng.below(90));
+    }
+    return options;
+}
+
+// Runs an experiment once more from the beginning, without the code that Why uses for it.
+std::shared_ptr<const trace::TraceStore> repeated(const cluster::Lab& first, const cluster::RunChange& change, Time until)
+{
+    cluster::LabOptions options = first.options();
+    options.schedule.clear();
+    cluster::Lab lab(options);
+    bool isForked = false;
+    const auto runTo = [&](Time time) {
+        while (!isForked && lab.trace()->size() < change.fork && lab.nextTime() <= time)
+            lab.step();
+        if (!isForked && lab.trace()->size() >= change.fork) {
+            isForked = true;
+            for (const Rule rule : change.with)
+                (void)lab.give(cluster::command::SetRule{rule, true});
+        }
+        lab.runUntil(time);
+    };
+    for (const cluster::Planned& each : first.schedule()) {
+        const std::uint64_t n = each.events + 1;
+        if (n <= std::max(change.fork, change.last) && std::ranges::count(change.without, n) == 0) {
+            runTo(each.at);
+            (void)lab.give(each.command);
+        }
+    }
+    runTo(until);
+    return lab.trace();
+}
+
+// The roles, terms, logs and commit indexes that a viewer sees while the symptom is looked for.
+std::vector<std::array<std::uint64_t, 5>> courseOf(const std::shared_ptr<const trace::TraceStore>& run,
+                                                   const ui::why::Symptom& symptom)
+{
+    std::vector<std::array<std::uint64_t, 5>> course;
+    trace::History history(run);
+    for (Time at = symptom.from; at <= symptom.until; at += 5ms) {
+        for (const trace::NodeState& node : history.stateAt(at).nodes)
+            course.push_back({static_cast<std::uint64_t>(node.role), node.currentTerm.value(),
+                              node.log.lastIndex().value(), node.durableIndex.value(), node.commitIndex.value()});
+    }
+    return course;
 }
 
 } // namespace
@@ -174,7 +251,7 @@ private Q_SLOTS:
         for (int row = 0; const Case& each : cases) {
             QTest::addRow("%s", each.name) << row << QString();
             if (!*each.selected) // without PreVote, a neglected follower unseats the leader
-                QTest::addRow("%s (Figure 2)", each.name)
+                QTest::addRow("%s (Optimized)", each.name)
                     << row
                     << QStringLiteral("--rule preVote=off@800ms --rule checkQuorum=off@800ms --rule "
                                       "leaderStickiness=off@800ms ");
@@ -214,6 +291,66 @@ private Q_SLOTS:
             for (const QString& fault : innocent)
                 QVERIFY2(!text.contains(fault), qPrintable(text));
         }
+    }
+
+    void everyNamedCauseMakesADifference()
+    {
+        test::Prng prng(30);
+        int confirmed = 0, joint = 0, rules = 0;
+        for (int i = 0; i < 1'000; ++i) {
+            const QString options = generatedOptions(prng);
+            const Time at = 1400ms + static_cast<int>(prng.below(900)) * 1ms;
+            std::unique_ptr<cluster::Lab> lab;
+            record(options, at, lab, true);
+            QVERIFY2(lab, qPrintable(options));
+            const trace::TraceStore& store = *lab->trace();
+            trace::History history(lab->trace());
+            const auto facts = ui::indexOf(store);
+            std::vector<std::pair<ui::why::Symptom, ui::why::Proof::Cause>> named;
+            const auto prover = [&](const ui::why::Claim& claim) {
+                ui::why::Proof proof = ui::why::prove(claim, store).value();
+                for (const ui::why::Proof::Cause& cause : proof.causes)
+                    named.emplace_back(claim.symptom, cause);
+                return proof;
+            };
+            for (const ui::Subject& subject : {ui::Subject(), ui::Subject(ui::NodeRef{NodeId::numbered(1 + prng.below(5))})}) {
+                named.clear();
+                const ui::why::Answer answer = firstAnswer(store, facts, history.stateAt(at), at, subject, prover);
+                const QString text = options + u' ' + ui::text::clock(at) + u' ' + answer.toText();
+                QVERIFY2(!text.contains(u"estimate", Qt::CaseInsensitive), qPrintable(text));
+                const bool blames = text.contains(u"Cause") || text.contains(u"” is off");
+                QVERIFY2(!blames || (!named.empty() && text.contains(u"Checked in the Lab")), qPrintable(text));
+                for (const auto& [symptom, cause] : named) {
+                    const auto unchanged = repeated(*lab, {cause.change.fork, cause.change.last}, symptom.until);
+                    const auto changed = repeated(*lab, cause.change, symptom.until);
+                    QVERIFY2(courseOf(unchanged, symptom) != courseOf(changed, symptom), qPrintable(text));
+                    ++confirmed;
+                    joint += cause.suspicions.size() > 1 ? 1 : 0;
+                    rules += cause.change.with.empty() ? 0 : 1;
+                }
+            }
+        }
+        qInfo("%d causes, of which %d take several changes and %d a rule", confirmed, joint, rules);
+        QVERIFY(confirmed > 400 && joint > 5 && rules > 20);
+    }
+
+    void aRuleThatWouldChangeNothingIsNotBlamed()
+    {
+        std::shared_ptr<const trace::TraceStore> store;
+        record(QStringLiteral("--rules figure-2 --cut S3->S2@1s"), 1400ms, store);
+        QVERIFY(store);
+        trace::History history(store);
+        const QString text = firstAnswer(*store, ui::indexOf(*store), history.stateAt(1400ms), 1400ms).toText();
+        QVERIFY2(text.contains(u"Checked in the Lab") && text.contains(u"S3 → S2") && !text.contains(u"isolated"), qPrintable(text));
+    }
+
+    void aSlowDiskIsWhatItsNodeIsAskedAbout()
+    {
+        std::shared_ptr<const trace::TraceStore> store;
+        record(QStringLiteral("--disk-slow S1=400ms@1s"), 2s, store);
+        QVERIFY(store);
+        trace::History history(store);
+        QCOMPARE(ui::why::questionsFor(ui::NodeRef{NodeId("S1")}, history.stateAt(2s), *store).front().ask, ui::why::Ask::Warning);
     }
 
     void blamesNothingThatRaftTolerates_data()
