@@ -11497,8 +11497,8 @@ Zum Neustarten klicken.</translation>
         <translation>Zu Index gehen…</translation>
     </message>
     <message>
-        <source>No entries yet. Once there is a leader, press A to append one.</source>
-        <translation>Noch keine Einträge. Sobald es einen Leader gibt, hängt A einen an.</translation>
+        <source>No entries yet. Press A to append one.</source>
+        <translation>Noch keine Einträge. Drücken Sie A, um einen anzuhängen.</translation>
     </message>
     <message>
         <source>No entries at this time.</source>
@@ -20044,7 +20044,7 @@ ab %2</translation>
     </message>
     <message>
         <source>This fault is not active at the playhead.</source>
-        <translation>Dieser Fehler ist zum angezeigten Zeitpunkt nicht aktiv.</translation>
+        <translation>Diese Störung ist zum angezeigten Zeitpunkt nicht aktiv.</translation>
     </message>
     <message>
         <source>%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.</source>
@@ -20088,7 +20088,7 @@ ab %2</translation>
     </message>
     <message>
         <source>What does the fault “%1” do?</source>
-        <translation>Was bewirkt der Fehler „%1“?</translation>
+        <translation>Was bewirkt die Störung „%1“?</translation>
     </message>
     <message>
         <source>Why does %1 have a warning sign?</source>

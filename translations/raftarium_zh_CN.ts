@@ -11473,8 +11473,8 @@ Click to restart it.</source>
         <translation>前往索引…</translation>
     </message>
     <message>
-        <source>No entries yet. Once there is a leader, press A to append one.</source>
-        <translation>还没有条目。选出领导者后，按 A 追加一个。</translation>
+        <source>No entries yet. Press A to append one.</source>
+        <translation>还没有条目。按 A 追加一个。</translation>
     </message>
     <message>
         <source>No entries at this time.</source>

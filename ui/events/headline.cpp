@@ -361,12 +361,12 @@ QString Headline::background(const Event& event) const
         event.body);
 }
 
-// The picture is what people look at: words take less than a third of the room. In a narrow one they need a line more.
+// The picture is what people look at: words take a fifth of the room at most. In a narrow one they need a line more.
 QSize Headline::sizeHint() const
 {
     const bool isNarrow = width() < m_themes.theme().scaled(560);
     const int wanted = m_height + (isNarrow ? m_background->fontMetrics().lineSpacing() : 0);
-    const int most = parentWidget() ? parentWidget()->height() * 31 / 100 : wanted;
+    const int most = parentWidget() ? parentWidget()->height() / 5 : wanted;
     return {400, std::clamp(most, m_leastHeight, wanted)};
 }
 

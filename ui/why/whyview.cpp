@@ -111,7 +111,9 @@ void WhyView::lay()
     }
     lines.push_back({m_answer.question.words, FontRole::Heading, ColorRole::Text, 6});
     lines.push_back({m_answer.verdict, FontRole::Body, ColorRole::Text, 5});
-    for (const why::Reason& reason : m_answer.reasons) {
+    std::vector<why::Reason> reasons = m_answer.reasons; // The proof of the verdict's cause stands next to it.
+    std::ranges::stable_partition(reasons, [](const why::Reason& reason) { return reason.experiment.has_value(); });
+    for (const why::Reason& reason : reasons) {
         const bool isPlain = reason.weight == why::Reason::Weight::Plain;
         const QChar mark = isPlain ? u'•' : reason.weight == why::Reason::Weight::Blocks ? u'✕' : u'✓';
         lines.push_back({reason.rule ? reason.sentence : reason.toText(), FontRole::Small, isPlain ? ColorRole::TextMuted : ColorRole::Text, 8, {}, mark});
