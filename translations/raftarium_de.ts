@@ -10241,10 +10241,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>reply</source>
         <translation>Antwort</translation>
     </message>
-    <message>
-        <source>leader, no majority</source>
-        <translation>Leader ohne Mehrheit</translation>
-    </message>
     <message numerus="yes">
         <source>%n pre-votes, needs %1</source>
         <translation>
@@ -10258,6 +10254,19 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
             <numerusform>%n Stimme, braucht %1</numerusform>
             <numerusform>%n Stimmen, braucht %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>no majority</source>
+        <translation>keine Mehrheit</translation>
+    </message>
+    <message>
+        <source>no node reaches a majority</source>
+        <translation>kein Knoten erreicht eine Mehrheit</translation>
+    </message>
+    <message>
+        <source>majority only for %1</source>
+        <comment>nodes</comment>
+        <translation>Mehrheit nur für %1</translation>
     </message>
 </context>
 <context>
@@ -12839,10 +12848,6 @@ Zum Neustarten klicken.</translation>
         <translation>der Verbleib jedes Pakets ist bekannt</translation>
     </message>
     <message>
-        <source>events are recorded in order</source>
-        <translation>Ereignisse werden der Reihe nach aufgezeichnet</translation>
-    </message>
-    <message>
         <source>a read sees every write acknowledged before it</source>
         <translation>ein Lesezugriff sieht alle zuvor bestätigten Schreibzugriffe</translation>
     </message>
@@ -13487,6 +13492,10 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>packet loss</source>
         <translation>Paketverlust</translation>
+    </message>
+    <message>
+        <source>steps happen in the required order, such as persisting before sending</source>
+        <translation>Schritte erfolgen in der nötigen Reihenfolge, etwa Persistieren vor dem Senden</translation>
     </message>
 </context>
 <context>
@@ -19406,14 +19415,6 @@ ab %2</translation>
         <translation>Er hat keinen höheren Term gesehen, und seine Heartbeats halten die anderen von einer Wahl ab.</translation>
     </message>
     <message>
-        <source>%1 hears from no other voter, so it cannot commit.</source>
-        <translation>%1 hört von keinem anderen Voter und kann daher nicht committen.</translation>
-    </message>
-    <message>
-        <source>%1 reaches no other voter, so it cannot commit.</source>
-        <translation>%1 erreicht keinen anderen Voter und kann daher nicht committen.</translation>
-    </message>
-    <message>
         <source>%1 hears only from %2, too few for a majority.</source>
         <translation>%1 hört nur von %2; das ist keine Mehrheit.</translation>
     </message>
@@ -20141,6 +20142,38 @@ ab %2</translation>
     <message>
         <source>the property holds</source>
         <translation>gilt die Eigenschaft</translation>
+    </message>
+    <message>
+        <source>Also violated in this run: %1.</source>
+        <translation>In diesem Lauf ebenfalls verletzt: %1.</translation>
+    </message>
+    <message>
+        <source>A membership change is waiting for %1 to catch up.</source>
+        <translation>Eine Mitgliedschaftsänderung wartet darauf, dass %1 aufholt.</translation>
+    </message>
+    <message>
+        <source>%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.</source>
+        <translation>%1 wurde in Term %2 gewählt, aber %3, der Leader von Term %4, ignoriert höhere Terms.</translation>
+    </message>
+    <message>
+        <source>%1 hears from no other voter, so it cannot commit new entries.</source>
+        <translation>%1 hört von keinem anderen Voter und kann daher keine neuen Einträge committen.</translation>
+    </message>
+    <message>
+        <source>%1 reaches no other voter, so it cannot commit new entries.</source>
+        <translation>%1 erreicht keinen anderen Voter und kann daher keine neuen Einträge committen.</translation>
+    </message>
+    <message>
+        <source>%1 may still commit entry %2: a majority has either acknowledged it or not seen a later term.</source>
+        <translation>%1 kann Eintrag %2 noch committen: Eine Mehrheit hat ihn bestätigt oder noch keinen späteren Term gesehen.</translation>
+    </message>
+    <message>
+        <source>%1 sends nothing until its new term is on its disk, so the others do not learn of that term.</source>
+        <translation>%1 sendet nichts, bis sein neuer Term auf der Festplatte ist, also erfahren die anderen nicht von diesem Term.</translation>
+    </message>
+    <message>
+        <source>Why is %1 still the leader?</source>
+        <translation>Warum ist %1 noch Leader?</translation>
     </message>
 </context>
 </TS>

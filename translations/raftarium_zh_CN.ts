@@ -10220,10 +10220,6 @@ forked from %2 at %3, ends at %4</source>
         <source>reply</source>
         <translation>响应</translation>
     </message>
-    <message>
-        <source>leader, no majority</source>
-        <translation>领导者，无多数派</translation>
-    </message>
     <message numerus="yes">
         <source>%n pre-votes, needs %1</source>
         <translation>
@@ -10235,6 +10231,19 @@ forked from %2 at %3, ends at %4</source>
         <translation>
             <numerusform>%n 票，需要 %1 票</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>no majority</source>
+        <translation>无多数派</translation>
+    </message>
+    <message>
+        <source>no node reaches a majority</source>
+        <translation>没有节点能联系多数派</translation>
+    </message>
+    <message>
+        <source>majority only for %1</source>
+        <comment>nodes</comment>
+        <translation>只有 %1 能联系多数派</translation>
     </message>
 </context>
 <context>
@@ -12797,10 +12806,6 @@ Click to restart it.</source>
         <translation>每个数据包都有明确去向</translation>
     </message>
     <message>
-        <source>events are recorded in order</source>
-        <translation>事件按顺序记录</translation>
-    </message>
-    <message>
         <source>a read sees every write acknowledged before it</source>
         <translation>读取能看到此前确认的所有写入</translation>
     </message>
@@ -13456,6 +13461,10 @@ Click to restart it.</source>
     <message>
         <source>packet loss</source>
         <translation>丢包</translation>
+    </message>
+    <message>
+        <source>steps happen in the required order, such as persisting before sending</source>
+        <translation>各步骤按要求的顺序进行，例如先持久化再发送</translation>
     </message>
 </context>
 <context>
@@ -19344,14 +19353,6 @@ since %2</source>
         <translation>它没有见到更高的任期，它的心跳也使其他节点不会发起选举。</translation>
     </message>
     <message>
-        <source>%1 hears from no other voter, so it cannot commit.</source>
-        <translation>%1 收不到其他任何投票成员的消息，因此无法提交。</translation>
-    </message>
-    <message>
-        <source>%1 reaches no other voter, so it cannot commit.</source>
-        <translation>%1 联系不到其他任何投票成员，因此无法提交。</translation>
-    </message>
-    <message>
         <source>%1 hears only from %2, too few for a majority.</source>
         <translation>%1 只能收到 %2 的消息，不足以构成多数派。</translation>
     </message>
@@ -20091,6 +20092,38 @@ since %2</source>
     <message>
         <source>the property holds</source>
         <translation>该性质成立</translation>
+    </message>
+    <message>
+        <source>Also violated in this run: %1.</source>
+        <translation>这次运行还违反了：%1。</translation>
+    </message>
+    <message>
+        <source>A membership change is waiting for %1 to catch up.</source>
+        <translation>一次成员变更正在等待 %1 追上。</translation>
+    </message>
+    <message>
+        <source>%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.</source>
+        <translation>%1 在任期 %2 当选，但任期 %4 的领导者 %3 无视更高的任期。</translation>
+    </message>
+    <message>
+        <source>%1 hears from no other voter, so it cannot commit new entries.</source>
+        <translation>%1 收不到任何其他投票者的消息，所以无法提交新条目。</translation>
+    </message>
+    <message>
+        <source>%1 reaches no other voter, so it cannot commit new entries.</source>
+        <translation>%1 联系不上任何其他投票者，所以无法提交新条目。</translation>
+    </message>
+    <message>
+        <source>%1 may still commit entry %2: a majority has either acknowledged it or not seen a later term.</source>
+        <translation>%1 仍可能提交条目 %2：多数派要么已确认它，要么还没见到更晚的任期。</translation>
+    </message>
+    <message>
+        <source>%1 sends nothing until its new term is on its disk, so the others do not learn of that term.</source>
+        <translation>%1 在新任期写入磁盘前不发送任何消息，所以其他节点不知道这个任期。</translation>
+    </message>
+    <message>
+        <source>Why is %1 still the leader?</source>
+        <translation>为什么 %1 仍是领导者？</translation>
     </message>
 </context>
 </TS>

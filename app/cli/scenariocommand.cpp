@@ -113,11 +113,12 @@ void tell(const Report& report, bool quiet)
         }
         if (report.passed() && !report.moral.empty())
             print(ScenarioTr::tr("  Takeaway: %1").arg(qstring(report.moral)) + QLatin1Char('\n'));
+        QSet<QString> printed;
         for (const raft::trace::Violated& violated : report.violations) {
             const QString form = violated.assumption ? ScenarioTr::tr("  violation (an assumption was broken): %1 (%2)") : ScenarioTr::tr("  violation: %1 (%2)");
-            print(form.arg(qstring(std::string(raft::trace::toString(violated.property))), qstring(violated.why.code)) + QLatin1Char('\n'));
-            if (&violated - report.violations.data() == 4)
-                break;
+            const QString line = form.arg(qstring(std::string(raft::trace::toString(violated.property))), qstring(violated.why.code));
+            if (!printed.contains(line))
+                print(*printed.insert(line) + QLatin1Char('\n'));
         }
         print(ScenarioTr::tr("  %1 events, hash %2").arg(ui::text::of(report.events), qstring(raft::trace::toHex16(report.hash))) + QLatin1Char('\n'));
     }

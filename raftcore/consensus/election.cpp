@@ -155,6 +155,8 @@ bool Raft::countAnswer(Step& step, Ballot& ballot, const NodeId& from, const Raf
         ignore(step, from, message, why::NotVoter{from});
         return false;
     }
+    if (granted && !m_options.rules.isOn(Rule::Shortcuts)) // A denial may have answered the request of an earlier term.
+        std::erase(ballot.answers, std::pair(from, false));
     if (ballot.answerOf(from)) {
         if (m_options.rules.isOn(Rule::CountVotersOnce)) {
             ignore(step, from, message, why::AlreadyCounted{from});

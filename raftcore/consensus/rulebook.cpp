@@ -59,7 +59,7 @@ const std::vector<RuleInfo>& allRules()
         {Rule::Sessions, "sessions", true, "§8, dissertation §6.3", Harm::Safety, 23},
         {Rule::SnapshotNeedsDisk, "snapshotNeedsDisk", true, "§7", Harm::Safety, 26},
         {Rule::Pipelining, "pipelining", true, "dissertation §10.2.2", Harm::Disturbance, 8},
-        {Rule::Shortcuts, "shortcuts", true, "etcd", Harm::Disturbance, 27},
+        {Rule::Shortcuts, "etcdShortcuts", true, "etcd", Harm::Disturbance, 27},
     };
     return rules;
 }

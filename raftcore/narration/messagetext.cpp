@@ -219,7 +219,7 @@ Text Narrator::property(trace::Property property)
     case P::Acknowledged: return tr("acknowledged writes are never lost");
     case P::ExactlyOnce: return tr("a request takes effect at most once");
     case P::Accounting: return tr("every packet is accounted for");
-    case P::Order: return tr("events are recorded in order");
+    case P::Order: return tr("steps happen in the required order, such as persisting before sending");
     case P::FreshReads: return tr("a read sees every write acknowledged before it");
     case P::Lease: return tr("no other leader is elected during a lease");
     case P::Snapshot: return tr("a snapshot matches the entries that it replaces");

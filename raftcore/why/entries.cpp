@@ -263,6 +263,8 @@ void answerNotCommitted(const Evidence& evidence, const EntryRef& ref, Answer& a
     const NodeState* leader = state.leader(); // of the newest term: the node may lead or follow in an older one
     if (const NodeState* knower = committedAnother(state, ref.index, term))
         return answerReplaced(evidence, ref, term, leader, knower, answer);
+    if (mayStillCommit(state, node, ref.index))
+        leader = &node;
     if (!leader) {
         answer.verdict = Tr::tr("Only a leader can commit entry %1, and there is none.").arg(entry);
         return tellNoLeader(evidence, answer);

@@ -13,6 +13,7 @@
 #include "raftcore/why/replication.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why {
 
@@ -95,6 +96,11 @@ void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& vi
         reasons.push_back({Tr::tr("The violation is at index %1, in term %2.").arg(index, term), section, 0, {}, {}, Weight::Plain});
     else if (!violated.term.isZero())
         reasons.push_back({Tr::tr("The violation is in term %1.").arg(term), section, 0, {}, {}, Weight::Plain});
+    std::set<Property> named{violated.property};
+    for (const Violated& other : evidence.state.violations) {
+        if (named.insert(other.property).second)
+            reasons.push_back({Tr::tr("Also violated in this run: %1.").arg(Narrator::property(other.property)), ui::reasons::citationOf(other.property), 0, {}, {}, Weight::Plain});
+    }
     if (violated.assumption && !isRuleOff)
         reasons.push_back({Tr::tr("This is not a bug: a fault or command broke one of the assumptions that this property depends on."), {}, 0, {}, {}, Weight::Plain});
     else if (!isRuleOff && violated.property != Property::Liveness)

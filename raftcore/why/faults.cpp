@@ -48,6 +48,13 @@ void tellEffect(const Evidence& evidence, Answer& answer)
                     : next.estimate.takes == never
                     ? Tr::tr("Leader %1 cannot commit new entries.").arg(who)
                     : Tr::tr("Leader %1 needs about %2 to commit an entry.").arg(who, waitWords(next.estimate.takes)));
+    TextList awaited;
+    for (const CatchUpView& newcomer : leader->change && leader->change->isUnderWay() ? leader->change->newcomers : std::vector<CatchUpView>()) {
+        if (!newcomer.done)
+            awaited.push_back(text::of(newcomer.peer));
+    }
+    if (!awaited.empty())
+        addSentence(answer.verdict, Tr::tr("A membership change is waiting for %1 to catch up.").arg(Text::list(awaited)));
     for (const NodeState& node : state.nodes) {
         if (const ActiveFault* block = blockOf(state, leader->id, node.id); block != nullptr && &node != leader)
             answer.reasons.push_back(blockReason(*block, leader->id, node.id));
@@ -100,6 +107,12 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
     const NodeState* newest = evidence.state.leader();
     if (newest == nullptr || newest->currentTerm <= old.currentTerm || old.role != Role::Leader) {
         answerLeads(evidence, id, answer);
+        return;
+    }
+    const std::uint64_t elected = evidence.last(evidence.all(raft::index::Milestone::Leader, newest->id));
+    if (tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, id), {Rule::StepDownOnHigherTerm}, elected, answer)) {
+        answer.verdict = Tr::tr("%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.")
+                             .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id), text::of(old.currentTerm));
         return;
     }
     answer.verdict = Tr::tr("%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.")

@@ -141,6 +141,16 @@ bool reachesQuorum(const ClusterState& state, const NodeState& leader, std::vect
     return isQuorum(halvesOf(leader.configuration, state, leader.id), can);
 }
 
+bool mayStillCommit(const ClusterState& state, const NodeState& leader, Index index)
+{
+    const auto counts = [&](const NodeId& id) {
+        const NodeState* voter = state.node(id);
+        return matchOf(state, leader, id) >= index || (voter != nullptr && voter->currentTerm <= leader.currentTerm);
+    };
+    return leader.up && leader.role == Role::Leader && leader.log.termAt(index) == leader.currentTerm
+        && isQuorum(halvesOf(leader.configuration, state, leader.id), counts);
+}
+
 void tellMinority(const Evidence& evidence, const NodeState& leader, Answer& answer)
 {
     const ClusterState& state = evidence.state;
@@ -152,9 +162,12 @@ void tellMinority(const Evidence& evidence, const NodeState& leader, Answer& ans
     std::vector<NodeId> others = heard.value_or(reached);
     std::erase(others, leader.id);
     const Text who = text::of(leader.id);
-    const Text words = others.empty() ? (heard ? Tr::tr("%1 hears from no other voter, so it cannot commit.") : Tr::tr("%1 reaches no other voter, so it cannot commit.")).arg(who)
+    const Text words = others.empty() ? (heard ? Tr::tr("%1 hears from no other voter, so it cannot commit new entries.") : Tr::tr("%1 reaches no other voter, so it cannot commit new entries.")).arg(who)
                                          : (heard ? Tr::tr("%1 hears only from %2, too few for a majority.") : Tr::tr("%1 reaches only %2, too few for a majority.")).arg(who, nodesInRows(others));
     reasons.push_back({words, cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
+    if (state.leader() != &leader && mayStillCommit(state, leader, leader.commitIndex.next()))
+        reasons.push_back({Tr::tr("%1 may still commit entry %2: a majority has either acknowledged it or not seen a later term.").arg(who, text::of(leader.commitIndex.next())),
+                           cite::paper("5.3"), 0, EntryRef{leader.id, leader.commitIndex.next()}, {}, Weight::Helps});
     if (!isOn(state, Rule::CheckQuorum, leader.id))
         tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, leader.id), {Rule::CheckQuorum}, evidence.last(evidence.all(raft::index::Milestone::Leader, leader.id)), answer);
     else if (leader.quorumTimer)
@@ -254,6 +267,11 @@ void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answ
     else
         answer.verdict = Tr::tr("%1 is the leader of term %2, and %3 has not heard from it lately.").arg(leads, term, who);
     tellSilence(evidence, *leader, silence, lastingSymptom(evidence, Symptom::Kind::Unheard, id), answer);
+    if (node.currentTerm > std::max(leader->currentTerm, node.disk.durable.term) && evidence.run.knows(Known::Disks)) {
+        answer.reasons.push_back({Tr::tr("%1 sends nothing until its new term is on its disk, so the others do not learn of that term.").arg(who), cite::dissertation("3.8"), 0, NodeRef{id}, {}, Weight::Blocks});
+        if (const ActiveFault* stall = faultOf<fault::StallDisk>(state, id))
+            addOnce(answer.reasons, faultReason(*stall));
+    }
     if (!leader->configuration.isMember(id))
         answer.reasons.push_back({Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(who, leads), cite::paper("6"), 0, NodeRef{leader->id}, {}, Weight::Blocks});
     if (const auto campaign = lastCampaign(evidence, id); campaign && isCampaigning(node)) {

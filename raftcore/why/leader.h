@@ -16,6 +16,8 @@ std::uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reas
 void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer);
 // The same for the last leader before event n, if that event is recent.
 void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer);
+// Acknowledgments count even after their senders have moved on to a later term.
+bool mayStillCommit(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader, raft::Index index);
 // Whom a leader without a majority still reaches, and whether it will step down.
 void tellMinority(const Evidence& evidence, const raft::trace::NodeState& leader, Answer& answer);
 // A node follows a leader that runs, leads its term, and can be heard.

@@ -87,6 +87,8 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
     const bool isOurs = store.header().knows(Known::Rules);
     if (const auto two = isOurs ? aboutTwoLeaders(state) : std::nullopt)
         list.push_back(*two);
+    if (isOurs && !leader->configuration.isMember(leader->id) && leader->configurationIndex <= leader->commitIndex)
+        list.push_back(make(Ask::NoVote, NodeRef{leader->id}, Tr::tr("Why is %1 still the leader?").arg(text::of(leader->id))));
     if (leader->log.lastIndex() > leader->commitIndex)
         list.push_back(aboutCommit(state, *leader));
     // A leader that was just elected or is in trouble is the news. Otherwise the newest fault is.

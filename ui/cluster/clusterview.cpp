@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/clusterview.h"
 
+#include "raftcore/narration/sides.h"
 #include "raftcore/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/motion.h"
-#include "ui/cluster/sides.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -280,7 +280,7 @@ void ClusterView::rebuild()
     if (m_layout.arrangement == Arrangement::Datacentres)
         now.datacentres = picture::datacentresOf(m_session.state(), m_layout.datacentres);
     else if (m_layout.arrangement != Arrangement::Free)
-        now.places = picture::placesFor(picture::sidesOf(m_session.state()), now.nodes, m_layout.arrangement == Arrangement::Ring);
+        now.places = placesFor(sidesOf(m_session.state()), now.nodes, m_layout.arrangement == Arrangement::Ring);
     const bool regroups = now.nodes == m_standing.nodes && now.places.size() == m_standing.places.size() && now.places != m_standing.places;
     const bool isOther = now != std::exchange(m_standing, now);
     if (isOther && !m_original && !m_picture.nodes.empty() && (regroups || m_travel.state() != QAbstractAnimation::Running))

@@ -1,20 +1,13 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/narration/sides.h"
 #include "ui/cluster/picture.h"
 
 #include <QPainterPath>
 
-// The sides of a partition, whether one fault made it or many cut links did.
+// The regions that show the sides of a partition.
 namespace ui::picture {
-
-using Side = std::vector<std::size_t>; // positions in the state's nodes, ascending
-
-// Empty if the network is whole. A bridge node is on several sides.
-std::vector<Side> sidesOf(const raft::trace::ClusterState& state);
-
-// The place of each node, such that the nodes of a side are neighbors and few nodes have to move.
-std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t nodes, bool isRing);
 
 // The picture must have its nodes, boxes and links. Cut links between sides are marked as walled.
 void addSides(Picture& picture, const raft::trace::ClusterState& state, const std::vector<Side>& sides);

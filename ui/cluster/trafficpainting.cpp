@@ -251,7 +251,8 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
     bool faded = false;
     std::vector<QRectF> labels; // of those that were lost: no two upon each other, and none upon a node
     for (const PacketShape& packet : picture.packets) {
-        if (!picture.isInView(packet.center, 2 * half))
+        const auto isOnLabel = [&](const QRectF& label) { return label.adjusted(-half, -half, half, half).contains(packet.center); };
+        if (!picture.isInView(packet.center, 2 * half) || (packet.fate == Fate::Lost && std::ranges::any_of(m_sideLabels, isOnLabel)))
             continue;
         const bool fades = packet.fate == Fate::Delivered || packet.fate == Fate::Lost;
         if (fades || faded)

@@ -62,7 +62,7 @@ QString ClusterPainter::status(const NodeShape& node)
     if (node.role == raft::Role::Learner && node.voter) // only a lost disk takes a voter's vote
         return QCoreApplication::translate("ui::ClusterPainter", "recovering");
     if (node.lacksMajority && node.role == raft::Role::Leader)
-        return QCoreApplication::translate("ui::ClusterPainter", "leader, no majority");
+        return QCoreApplication::translate("ui::ClusterPainter", "no majority");
     if (node.votesHere == 0)
         return Narrator::role(node.role);
     const int votes = static_cast<int>(node.votesHere);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/film.h"
 
+#include "raftcore/narration/sides.h"
 #include "raftcore/narration/text.h"
-#include "ui/cluster/sides.h"
 
 #include <QEasingCurve>
 #include <QPainter>
@@ -75,7 +75,7 @@ QImage FilmScene::at(Time time)
 // Nodes glide to their sides of a partition and back, as in the window.
 picture::Picture FilmScene::pictureOf(const raft::trace::ClusterState& state)
 {
-    const auto places = picture::placesFor(picture::sidesOf(state), state.nodes.size(), m_look.layout.arrangement == picture::Arrangement::Ring);
+    const auto places = placesFor(sidesOf(state), state.nodes.size(), m_look.layout.arrangement == picture::Arrangement::Ring);
     if (std::exchange(m_places, places) != places && !m_shown.nodes.empty()) {
         m_look.before.clear();
         for (const picture::NodeShape& node : m_shown.nodes)

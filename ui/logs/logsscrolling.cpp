@@ -59,7 +59,8 @@ bool LogsView::hasRoomForMinimap() const
 void LogsView::placeMinimap()
 {
     const int high = MinimapView::heightFor(m_themes.theme(), m_session.state().nodes.size());
-    const bool isWanted = horizontalScrollBar()->maximum() > 0 && hasRoomForMinimap();
+    // The viewport's size depends on the strip, so it must not decide whether there is one.
+    const bool isWanted = logs::contentWidth(logs::lastIndexOf(m_session.state()), m_measures) > width() - 2 * frameWidth() && hasRoomForMinimap();
     if (isWanted != !m_minimap->isHidden()) {
         m_minimap->setVisible(isWanted);
         setHorizontalScrollBarPolicy(isWanted ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);

@@ -192,7 +192,8 @@ bool LessonController::isGuided() const
 }
 bool LessonController::wantsTimeline() const
 {
-    return isPresenting() || isOn();
+    constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
+    return isPresenting() || (isOn() && (m_editor->isOn() || playing() == nullptr || m_context.window.height() >= tall));
 }
 bool LessonController::dropsPlanOnFork() const
 {

@@ -5,6 +5,7 @@
 #include "raftcore/cluster/lab/rebuild.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raft::cluster {
 
@@ -14,6 +15,7 @@ struct Recorded {
     std::uint64_t n = 0;
     Time at{};
     std::uint64_t after = 0; // as in trace::CommandGiven
+    std::uint64_t earlier = 0; // events of its instant, without violations
     Command command;
 };
 
@@ -22,7 +24,11 @@ std::vector<Recorded> commandsOf(const trace::TraceStore& run, std::uint64_t las
 {
     std::vector<Recorded> commands;
     std::map<trace::FaultId, trace::Fault> faults;
+    Time instant{};
+    std::uint64_t seen = 0;
     run.forEach(1, last, [&](const trace::Event& event) {
+        seen = std::exchange(instant, event.t) == event.t ? seen : 0;
+        seen += std::holds_alternative<trace::Violated>(event.body) ? 0U : 1U;
         if (const auto* began = std::get_if<trace::FaultBegan>(&event.body)) {
             const auto asked = commands.empty() ? std::nullopt : faultBegunBy(commands.back().command);
             faults.emplace(began->id,
@@ -36,7 +42,7 @@ std::vector<Recorded> commandsOf(const trace::TraceStore& run, std::uint64_t las
         if (Result<Command> read = commandFromTrace(given->command)) {
             if (const auto* heal = std::get_if<command::Heal>(&*read); heal != nullptr && faults.contains(heal->id))
                 *read = command::HealSame{faults.at(heal->id)};
-            commands.push_back({event.n, event.t, given->after, std::move(*read)});
+            commands.push_back({event.n, event.t, given->after, seen - 1, std::move(*read)});
         }
         return true;
     });
@@ -87,10 +93,12 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
         if (options.watch)
             options.watch(lab);
     };
-    // At the instant of a command, the count of queue items tells which of them came before it.
-    const auto runTo = [&](Time time, std::uint64_t taken) {
-        for (auto next = lab.nextTime();
-             !isCancelled && next && (*next < time || (*next == time && lab.core().taken() < taken));
+    // At the instant of a command, the counts of queue items and of events tell what came before it.
+    const auto runTo = [&](Time time, std::uint64_t taken, std::uint64_t earlier) {
+        const auto isEarly = [&] {
+            return lab.core().taken() < taken || lab.trace()->size() + 1 - lab.trace()->firstAtOrAfter(time) < earlier;
+        };
+        for (auto next = lab.nextTime(); !isCancelled && next && (*next < time || (*next == time && isEarly()));
              next = lab.nextTime()) {
             lab.step();
             watch();
@@ -107,7 +115,7 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
             (void)lab.give(command::HealSame{*fault}); // It was given while the nodes came up.
         if (isLeftOut || each.n <= fork || each.at > options.until || undoes(each.command, change))
             continue;
-        runTo(each.at, each.after);
+        runTo(each.at, each.after, each.earlier);
         // Once the runs are out of step, a packet's number means another packet.
         const bool isOfOnePacket = std::holds_alternative<command::HandlePacket>(each.command)
             || std::holds_alternative<command::ReplayPacket>(each.command);
@@ -115,7 +123,7 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
             (void)lab.give(each.command);
         watch();
     }
-    runTo(std::max(options.until, lab.now()), ~std::uint64_t{0});
+    runTo(std::max(options.until, lab.now()), ~std::uint64_t{0}, 0);
     if (isCancelled)
         rebuilt.lab.reset();
     return std::move(rebuilt.lab);

@@ -48,7 +48,7 @@ class WhyTest(unittest.TestCase):
 
     def test_time_node_and_entry_choose_the_question(self):
         self.record("lab --nodes 3 --for 3s --append 10/s --kill follower-1@1s")
-        leader = self.ask()["question"].split()[2]
+        leader = self.ask("--at 900ms --node leader")["question"].split()[2]
         down = next(node for node in ("S1", "S2", "S3") if "down" in self.ask(f"--node {node}")["question"])
         for arguments, question in (("--at 1ms", "Why is there no leader?"),
                                     ("--node LEADER", f"Why is {leader} the leader?"),
@@ -92,7 +92,7 @@ class WhyTest(unittest.TestCase):
         self.assertIn("violates liveness", output)
         self.assertIn(f"{STUCK} Why", output)
         output = self.call("soak --jobs 1 --nodes 3 --seeds 150 --for 10s --rule-off checkQuorum", 1)
-        self.assertIn("CheckQuorum is off", output.partition(STUCK)[2])
+        self.assertIn("“CheckQuorum” is off", output.partition(STUCK)[2])
 
     def test_a_leader_that_cannot_commit_is_stuck_even_if_it_changes_or_no_entry_waits(self):
         for arguments, words in (("--append 10/s --rule-packet drop,types=append_entries@1s", "dropped"),

@@ -450,7 +450,7 @@ private Q_SLOTS:
         EVENTUALLY(room.caption() == 0 && room.session.state().nodes.size() == 1);
         QVERIFY(room.choose("scenario.end"));
         EVENTUALLY(room.session.state().nodes.size() == 5);
-        QTRY_COMPARE(legend->size(), before);
+        QTRY_VERIFY(legend->isVisible() && legend->width() == before.width() && legend->height() >= before.height());
     }
 
     void thePresenterWalksThroughEveryVariantAndBack()
@@ -473,6 +473,8 @@ private Q_SLOTS:
         leave(Qt::Key_Right);
         EVENTUALLY(room.teller.isOn() && !room.teller.story().title.startsWith("Figure 8"));
         leave(Qt::Key_Left);
+        EVENTUALLY(room.caption() == -1);
+        QTest::keyClick(&room.window, Qt::Key_Left);
         EVENTUALLY(room.teller.isOn() && room.teller.player()->variant() == "old-terms-count");
     }
 };

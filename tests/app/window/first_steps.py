@@ -38,9 +38,9 @@ class Recording:
         return wait_for(fields, lambda: self.find(after, **fields))[0]
 
     def leader(self, after=None):
-        """Wait for a leader that has committed an entry, and return the event of its election."""
+        """Wait for a leader that a follower has answered, and return the event of its election."""
         return wait_for("a leader", lambda: [won for won in self.find(after, kind="role", to="leader")[-1:]
-                                             if self.find(won, kind="commit", node=won["node"])])[0]
+                                             if self.find(won, kind="progress", node=won["node"])[4:]])[0]
 
 
 def locate(desktop, node):
@@ -109,6 +109,8 @@ def follow_readme(desktop, folder, hesitation):
     step("2. Append an entry")
     desktop.do("key", "a")
     run.expect(kind="response", client="you", ok=True)
+    for node in NODES:
+        run.expect(kind="commit", node=node)
 
     step(f"3. Kill the leader, {first['node']}")
     desktop.do("key", "l")

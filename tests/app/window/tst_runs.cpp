@@ -350,6 +350,7 @@ private Q_SLOTS:
         raft::cluster::LabOptions options;
         options.schedule = {{1s, command::KillLeader{}, {}, false}};
         raft::cluster::Lab usual(options);
+        options.firstElectionAfter = {};
         options.electionTimeoutMin = 2s;
         options.electionTimeoutMax = 3s;
         raft::cluster::Lab slow(options);

@@ -165,7 +165,7 @@ private Q_SLOTS:
             QVERIFY(story.captions[i - 1].n < story.captions[i].n);
         QVERIFY(story.captions.back().isEnd);
         QVERIFY(story.captions.front().text.startsWith(QStringLiteral("(a)")));
-        QVERIFY(!story.captions.front().expected.empty());
+        QVERIFY(story.captions.front().expected.empty()); // Its checks have no words for the reader.
         const bool asks = std::any_of(story.captions.begin(), story.captions.end(), [](const auto& each) { return each.question.has_value(); });
         QVERIFY(asks);
         for (const auto& caption : story.captions) {
@@ -213,7 +213,7 @@ private Q_SLOTS:
     {
         auto scenario = fromJson(R"({"scenario": 1, "title": "t", "about": "a", "cluster": {"nodes": 3, "seed": 1},
  "steps": [{"until": {"leaders": 1}, "caption": "{leader} leads",
-  "expect": [{"leaders": 1},
+  "expect": [{"leaders": 1, "say": "one node leads"},
    {"leaders": 2}]}]})");
         QVERIFY(bool(scenario));
         const auto player = ScenarioPlayer::prepare(*scenario, std::string(standard));

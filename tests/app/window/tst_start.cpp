@@ -86,6 +86,9 @@ private Q_SLOTS:
         auto* box = first.window.findChild<ui::RuleSetBox*>();
         QKeyEvent down(QEvent::KeyPress, Qt::Key_Down, Qt::NoModifier);
         QCoreApplication::sendEvent(box, &down);
+        QTRY_COMPARE_WITH_TIMEOUT(first.ruleSet(), "figure-2", patience);
+        QTRY_COMPARE(box->currentText(), QStringLiteral("Optimized"));
+        QCoreApplication::sendEvent(box, &down);
         QTRY_COMPARE_WITH_TIMEOUT(first.ruleSet(), "production", patience);
         QTRY_COMPARE(box->currentText(), QStringLiteral("Production"));
         QCOMPARE(Program(pausedLab).ruleSet(), "production");

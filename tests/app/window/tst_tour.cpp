@@ -3,6 +3,7 @@
 
 #include "app/window/tour/tour.h"
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/consensus/ruleset.h"
 #include "raftcore/trace/history.h"
 
 #include <random>
@@ -25,7 +26,7 @@ cluster::LabOptions optionsFor(std::uint64_t seed, const RuleBook& rules)
 
 // A user in front of a cluster in the Lab.
 struct Student {
-    explicit Student(std::uint64_t seed, const RuleBook& rules = RuleBook::paper())
+    explicit Student(std::uint64_t seed, const RuleBook& rules = rulesOf(RuleSet::Basic))
         : lab(optionsFor(seed, rules))
     { }
 

@@ -131,11 +131,12 @@ struct Server {
                 commitIndex};
     }
 
-    // The figure assumes that a caller knows which request a result belongs to. Returns whether it must retry.
+    // The figure assumes that a caller knows which request a result belongs to, and a failure does not say why.
+    // Returns whether it must retry.
     bool takeResults(Number from, const AppendEntries& asked, Results results)
     {
         see(results.term);
-        if (state != State::Leader || asked.term != currentTerm)
+        if (state != State::Leader || results.term != currentTerm)
             return false;
         if (results.success) {
             matchIndex[from] = std::max<Number>(matchIndex[from], asked.prevLogIndex + asked.entries.size());

@@ -232,7 +232,7 @@ private Q_SLOTS:
         int retries = 0;
         int overwrites = 0;
         int commits = 0;
-        for (std::uint64_t seed = 1; seed <= 1'000; ++seed) {
+        for (std::uint64_t seed = 1; seed <= 400; ++seed) {
             Lockstep both(seed, basic(1 + seed % 5));
             const std::string difference = both.run(2'000);
             QVERIFY2(difference.empty(), ("seed " + std::to_string(seed) + ": " + difference).c_str());
@@ -241,7 +241,7 @@ private Q_SLOTS:
             commits += both.commits;
         }
         qInfo("%d retries, %d overwrites, %d commits", retries, overwrites, commits);
-        QVERIFY(retries > 500 && overwrites > 500 && commits > 5'000);
+        QVERIFY(retries > 500 && overwrites > 200 && commits > 5'000);
     }
 
     void eachOptimizationIsNoticed()

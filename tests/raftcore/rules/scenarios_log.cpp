@@ -194,12 +194,12 @@ Outcome restartAlone(bool on)
     return of(play, distance(alone.lastApplied(), alone.log().lastIndex()));
 }
 
-// Ten commands arrive before the first acknowledgment does.
+// Five commands arrive before the first acknowledgment does.
 Outcome burstOfCommands(bool on)
 {
     Play play(3, with(RuleBook(), Rule::Pipelining, on));
     play.elect(1);
-    for (int i = 0; i < 10; ++i)
+    for (int i = 0; i < 5; ++i)
         play.cluster.propose(1, "command " + std::to_string(i));
     std::uint64_t entries = 0;
     for (const Packet& packet : play.cluster.packets())
@@ -236,7 +236,7 @@ std::vector<Scenario> logScenarios()
         {Rule::FastBacktracking, "the six followers of Figure 7", "", "rejections until the logs are equal", 19, 6, figure7},
         {Rule::SaveCommitIndex, "all nodes restart, and one comes up first", "",
          "committed entries that it cannot apply yet", 11, 0, restartAlone},
-        {Rule::Pipelining, "ten commands arrive within one round trip", "", "entries sent to one follower", 55, 10, burstOfCommands},
+        {Rule::Pipelining, "five commands arrive within one round trip", "", "entries sent to one follower", 15, 5, burstOfCommands},
         {Rule::Shortcuts, "both followers wait for their disks", "", "leaders that CheckQuorum deposes", 1, 0, followersWaitForTheirDisks},
     };
 }

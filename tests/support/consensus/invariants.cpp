@@ -252,7 +252,7 @@ void Invariants::checkEntriesSent(const Member& member, const AppendEntries& app
     const Term prevTerm = before ? before->term : log.termAt(append.prevLogIndex).value_or(Term());
     if (prevTerm != append.prevLogTerm)
         fail(member, "messages", "a false prevLogTerm: " + text(append.prevLogTerm) + " at " + text(append.prevLogIndex) + ", which is " + text(prevTerm));
-    check(append.leaderCommit <= append.prevLogIndex + append.entries.size(), member, "messages",
+    check(!member.raft->rules().isOn(Rule::Shortcuts) || append.leaderCommit <= append.prevLogIndex + append.entries.size(), member, "messages",
           "leaderCommit beyond what the message proves");
     check(append.entries.empty() || append.entries.back()->more == 0, member, "messages", "a batch was split");
     Index index = append.prevLogIndex;

@@ -217,9 +217,9 @@ private Q_SLOTS:
     void nodesMoveOnlyToJoinTheirSide()
     {
         const std::vector<std::size_t> unmoved{0, 1, 2, 3, 4};
-        QCOMPARE(placesFor({}, 5, true), unmoved);
-        QCOMPARE(placesFor({{0, 4}, {1, 2, 3}}, 5, true), unmoved);
-        const std::vector<std::size_t> places = placesFor({{0, 2}, {1, 3, 4}}, 5, true);
+        QCOMPARE(ui::placesFor({}, 5, true), unmoved);
+        QCOMPARE(ui::placesFor({{0, 4}, {1, 2, 3}}, 5, true), unmoved);
+        const std::vector<std::size_t> places = ui::placesFor({{0, 2}, {1, 3, 4}}, 5, true);
         QVERIFY(std::ranges::is_permutation(places, unmoved));
         QVERIFY((places[0] + 1) % 5 == places[2] || (places[2] + 1) % 5 == places[0]);
         QCOMPARE(std::ranges::count_if(unmoved, [&](std::size_t i) { return places[i] != i; }), 2);

@@ -334,6 +334,21 @@ private Q_SLOTS:
             QVERIFY(regionOf(side).contains(picture.nodes[2].center));
     }
 
+    void aStarIsOneSideThatNamesItsCenter()
+    {
+        ClusterState state = cluster(5);
+        std::vector<std::vector<NodeId>> groups;
+        for (NodeState& node : state.nodes) {
+            node.up = true;
+            groups.push_back({NodeId("S1"), node.id});
+        }
+        state.faults.push_back({1, fault::Partition{"free", groups}, Time(), 1});
+        const Picture picture = build(state, lookAt({720, 540}));
+        QCOMPARE(picture.sides.size(), 1U);
+        QCOMPARE(picture.sides[0].label, QStringLiteral("majority only for S1"));
+        QCOMPARE(std::ranges::count_if(picture.links, [](const LinkShape& link) { return link.cut && !link.walled; }), 12);
+    }
+
     void theClientWaitsAndThenHasItsReply()
     {
         ClusterState state = cluster(3);

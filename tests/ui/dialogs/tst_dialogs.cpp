@@ -150,13 +150,13 @@ private Q_SLOTS:
         QCOMPARE(dialog.options().snapshotEntries, std::uint64_t(7));
         QComboBox* sets = nullptr;
         for (QComboBox* box : dialog.findChildren<QComboBox*>()) {
-            if (box->count() == 3 && box->currentIndex() == 2)
+            if (box->count() == 4 && box->currentIndex() == 3)
                 sets = box;
         }
         QVERIFY(sets); // "Custom"
         Q_EMIT sets->activated(sets->findText(QStringLiteral("Optimized")));
         QVERIFY(dialog.options().rules == raft::RuleBook::paper());
-        QCOMPARE(sets->count(), 2);
+        QCOMPARE(sets->count(), 3);
 
         ui::RulesDialog rules(former.rules, themes);
         auto* list = rules.findChild<QTreeView*>();

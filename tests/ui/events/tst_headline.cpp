@@ -105,7 +105,7 @@ private Q_SLOTS:
         ui::ThemeManager themes;
         ui::Headline headline(session, themes);
         session.open(fake, cluster.trace());
-        QTRY_VERIFY2(headline.sentence().contains(QStringLiteral("starts with")), qPrintable(headline.sentence()));
+        QTRY_VERIFY2(headline.sentence().contains(QStringLiteral("start as followers")), qPrintable(headline.sentence()));
         cluster.runUntil(Time(500'000));
         for (int i = 0; i < 5'000; ++i)
             cluster.trace()->append(Time(500'000 + i), cluster.leader(), trace::TimerSet{});

@@ -169,6 +169,18 @@ private Q_SLOTS:
         QCOMPARE(logs::grown(usual, 0, 5, Index(2), {700, 500}), few);
         QCOMPARE(logs::grown(usual, 0, 5, Index(100), {700, 500}), usual);
     }
+
+    // A scroll bar and the strip can each make the other necessary.
+    void everySizeSettles()
+    {
+        World world(11);
+        for (int height = 90; height < 330; height += 3) {
+            for (int width = 300; width < 620; width += 5) {
+                world.view.resize(width, height);
+                QCOMPARE(world.view.findChild<MinimapView*>()->isHidden() || world.view.horizontalScrollBar()->maximum() > 0, true);
+            }
+        }
+    }
 };
 
 QTEST_MAIN(LogsViewTest)

@@ -375,7 +375,7 @@ private Q_SLOTS:
     }
 
     // What it does not need belongs to the picture above.
-    void thePanelIsAsHighAsItsCaptionNeeds()
+    void thePanelKeepsTheHeightThatItsLongestCaptionNeeds()
     {
         ui::ThemeManager themes;
         QWidget window;
@@ -392,10 +392,12 @@ private Q_SLOTS:
         const int low = panel.sizeHint().height();
         panel.setPosition({1, false, StoryPanel::Place::Story});
         const int high = panel.sizeHint().height();
-        QVERIFY2(high > low + 60, qPrintable(QStringLiteral("%1 %2").arg(low).arg(high)));
+        QCOMPARE(high, low);
         QVERIFY(high < 900 / 3 + 80);
+        told.captions[1].why.clear();
+        panel.setStory(told);
         panel.setPosition({0, false, StoryPanel::Place::Story});
-        QCOMPARE(panel.sizeHint().height(), low);
+        QVERIFY(panel.sizeHint().height() < high);
     }
 
     void aRunOfOnesOwnIsNotCalledTheScenario()

@@ -275,7 +275,7 @@ private Q_SLOTS:
         const Told leads = now.ask(Ask::Leads, NodeRef{old});
         SAYS(leads, "too few for a majority");
         SAYS(leads, "has since been elected in term");
-        SAYS(leads, "CheckQuorum is off");
+        SAYS(leads, "“CheckQuorum” is off");
         const Told entry = now.ask(Ask::NotCommitted, EntryRef{old, stale.log.lastIndex()});
         QVERIFY2(QString(entry.verdict).contains(QStringLiteral("will be overwritten: an entry from term")), qPrintable(entry.verdict));
         QVERIFY2(entry.help.isEmpty(), qPrintable(entry.help)); // to mend the links destroys it

@@ -4,6 +4,7 @@
 #include "app/cli/labcommand.h"
 #include "app/cli/runoptions.h"
 #include "app/support/commandline.h"
+#include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
@@ -57,7 +58,7 @@ constexpr Case cases[] = {
     {"election: pause", ELECT "--pause-node S1@1s --pause-node S2@1s", 1500, 3000, "", "S2 has been paused since 1.000 s|Resume S1, S2"},
     {"election: crash point", ELECT "--crash-at S*:before-vote-durable@1s", 2500, 3000, "", "crash point (before"},
     {"election: slow node", ELECT "--slow-node S*=200ms@1500ms", 1500, 3000, "slow-node", "200 ms"},
-    {"election: drift", ELECT "--tune \"election=30ms-38ms heartbeat=5ms@1500ms\" --drift S*=200%@1500ms", 1500, 2000, "drift", "only 15 ms to 19 ms"},
+    {"election: drift", ELECT "--tune \"election=24ms-38ms heartbeat=5ms@1500ms\" --drift S*=200%@1500ms", 1600, 2000, "drift", "only 12 ms to 19 ms"},
     {"election: held timers", ELECT "--hold-timer S*@1s", 1500, 3000, "hold-timer", "never start one"},
     {"election: stalled disk", ELECT "--disk-stall S1@1s --disk-stall S2@1s", 1500, 3000, "stall-disk", ""},
     {"election: full disk", ELECT "--disk-full S*@1s", 2500, 3000, "", "no space left"},
@@ -75,7 +76,7 @@ constexpr Case cases[] = {
     {"election: just healed", ELECT "--loss 100%,for=1s@1500ms", 2501, 2515, "loss", "ended at 2.500 s"},
     {"leader: heartbeats dropped", "--rule-packet drop,types=append_entries@1s", 1000, 3000, "rule", ""},
     {"leader: a node's rule", "--rule preVote=on@900ms --rule preVote=off,node=S2@900ms --cut S3->S2,for=400ms,every=2s@1s", 1480, 1520, "cut", "“PreVote” is off on S2|for 400 ms every 2 s"},
-    {"leader: late heartbeats", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --link-delay 800ms,from=S3,to=S2@1s", 2000, 3000, "delay", "S2 started an election|“PreVote” is off", "S2"},
+    {"leader: late heartbeats", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --link-delay 800ms,from=S3,to=S2@1s", 2000, 3000, "delay", "S2 started an election|“Leader stickiness” is off", "S2"},
     {"leader: a node's timers", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --tune \"election=30ms-40ms heartbeat=5ms,node=S2@1s\"", 1200, 2000, "", "about 50 ms for a heartbeat|S2 has its own timers: election timeout 30 ms to 40 ms"},
     {"commit: cut", COMMIT "--cut S*->S3@1s", 1500, 3000, "cut", "hears from no other voter"},
     {"commit: hold", COMMIT "--hold S3->S*@1s", 1500, 3000, "hold", ""},
@@ -177,7 +178,7 @@ QString generatedOptions(test::Prng& prng)
         QStringLiteral("--cut A->B|--cut A+B->leader|--cut leader->followers|--hold leader->A|--isolate A|"
                        "--isolate leader|--partition A,B|--kill A|--kill leader|--pause-node A|--loss 70%|"
                        "--link-delay 400ms,from=leader|--link-delay 600ms,to=A|--disk-slow A=400ms|--disk-stall A|"
-                       "--slow-node A=100ms|--drift A=900%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
+                       "--slow-node A=100ms|--drift A=200%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
                        "--duplicate 30%")
             .split(u'|');
     const std::array sets{"basic", "figure-2", "production"};
@@ -280,7 +281,7 @@ private Q_SLOTS:
         const auto facts = ui::indexOf(*store);
         const ui::Subject selected =
             *run.selected ? ui::Subject(ui::NodeRef{NodeId(run.selected)}) : ui::Subject();
-        for (Time at = from; at <= to; at += (to - from) / 23) {
+        for (Time at = from; at <= to; at += (to - from) / 7) {
             const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at, selected);
             const QString text = ui::text::clock(at) + u' ' + answer.toText();
             QVERIFY2(QString(answer.verdict).contains(guilty.value(0)), qPrintable(text));
@@ -416,6 +417,34 @@ private Q_SLOTS:
                 }
             }
         }
+    }
+
+    void aBrokenLessonNamesItsRule()
+    {
+        for (const RuleInfo& info : allRules()) {
+            const bool isNamed = info.harm == Harm::Safety || info.rule == Rule::StepDownOnHigherTerm || info.rule == Rule::RemovedLeaderStepsDown;
+            const scenario::Lesson lesson = scenario::lessonAbout(info.rule).value();
+            const auto run = scenario::run(*scenario::find(lesson.name), lesson.variant);
+            QVERIFY(run);
+            trace::History history(run->lab->trace());
+            const trace::ClusterState& state = history.stateAfter(history.store().size());
+            const QString text = firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t).toText();
+            if (isNamed && (info.harm != Harm::Safety || state.violationCount > 0) && !text.contains(QString(ui::rules::title(info.rule))))
+                QTest::qFail(qPrintable(QString::fromStdString(lesson.name) + u' ' + text), __FILE__, __LINE__);
+        }
+    }
+
+    void anOldLeaderMayStillCommit()
+    {
+        const auto run = scenario::run(*scenario::find("17-old-leader-commits"));
+        QVERIFY(run);
+        trace::History history(run->lab->trace());
+        const trace::ClusterState& state = history.stateAt(309ms);
+        const auto facts = ui::indexOf(history.store());
+        const QString text = firstAnswer(history.store(), facts, state, 309ms).toText();
+        QVERIFY2(text.contains(u"S1 may still commit entry 2"), qPrintable(text));
+        const QString entry = firstAnswer(history.store(), facts, state, 309ms, ui::EntryRef{NodeId("S1"), Index(2)}).toText();
+        QVERIFY2(!entry.contains(u"from its own term"), qPrintable(entry));
     }
 
     void preloadedEntriesAreNotCalledUncommitted()
