@@ -29,9 +29,10 @@ Usage windowUsage()
           WindowTr::tr("Random seed for timeouts and the network. The default is random, or 1 in the Lab.")},
          {QStringLiteral("rules"),
           QStringLiteral("SET"),
-          WindowTr::tr("Rule set: basic, figure-2 or production. The default is your last choice in the window "
-                       "(basic at first), or production with --seed. A saved cluster keeps its rules "
-                       "unless you give this option."),
+          WindowTr::tr(
+              "Rule set: basic, figure-2 or production. The default is your last choice in the window "
+              "(basic at first), or production with --seed. A saved cluster keeps its rules "
+              "unless you give this option."),
           {},
           QStringLiteral("basic figure-2 production").split(u' ')},
          {QStringLiteral("rate"), QStringLiteral("R"),

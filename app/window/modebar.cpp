@@ -67,7 +67,9 @@ void ModeBar::fit()
     int room = m_menus.width() - layout()->contentsMargins().right();
     for (const QAction* menu : m_menus.actions())
         room -= m_menus.fontMetrics().size(Qt::TextShowMnemonic, menu->text()).width() + padding;
-    const auto fits = [&](const QWidget* widget) { return (room -= widget->sizeHint().width() + layout()->spacing()) >= 0; };
+    const auto fits = [&](const QWidget* widget) {
+        return (room -= widget->sizeHint().width() + layout()->spacing()) >= 0;
+    };
     // The caption gives way first, then the rule set, which the picture and the Cluster menu have too.
     setVisible(std::ranges::all_of(findChildren<QToolButton*>(Qt::FindDirectChildrenOnly), fits));
     m_rules->setVisible(m_knowsRules && fits(m_rules));

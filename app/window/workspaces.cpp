@@ -246,8 +246,8 @@ void Workspaces::sizeDocks()
 
     const int left = isSmall ? std::min(scaled(212), m_window.width() * 3 / 10) : scaled(232);
     m_window.resizeDocks({dockNamed("faults")}, {left}, Qt::Horizontal);
-    const int right =
-        isAnalyze ? m_window.width() * (isSmall ? 45 : 52) / 100 : std::max(isLearn ? 330 : 300, m_window.width() * 28 / 100);
+    const int right = isAnalyze ? m_window.width() * (isSmall ? 45 : 52) / 100
+                                : std::max(isLearn ? 330 : 300, m_window.width() * 28 / 100);
     m_window.resizeDocks({logs}, {right}, Qt::Horizontal);
 
     const int column = std::max(400, m_window.height() - (isLearn ? 210 : 310));
@@ -257,7 +257,8 @@ void Workspaces::sizeDocks()
     m_window.resizeDocks({logs, dockNamed(isLearn ? "legend" : "events")}, {upper, column - upper},
                          Qt::Vertical);
 
-    const bool namesRows = !isLearn && m_window.height() >= scaled(760); // Below that, the picture needs the room.
+    const bool namesRows =
+        !isLearn && m_window.height() >= scaled(760); // Below that, the picture needs the room.
     const int rows = namesRows ? m_timeline.readableHeight() - m_timeline.minimumSizeHint().height() : 0;
     m_window.resizeDocks({time}, {time->minimumSizeHint().height() + rows}, Qt::Vertical);
 }

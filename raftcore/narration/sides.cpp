@@ -23,13 +23,15 @@ bool isOn(const Side& side, std::size_t node)
 }
 
 // A node that is in no group is alone.
-std::vector<Side> splitBy(const std::vector<Side>& sides, const fault::Partition& partition, const ClusterState& state)
+std::vector<Side> splitBy(const std::vector<Side>& sides, const fault::Partition& partition,
+                          const ClusterState& state)
 {
     std::vector<Side> parts;
     for (const Side& side : sides) {
         for (const std::vector<NodeId>& group : partition.groups)
-            std::ranges::copy_if(side, std::back_inserter(parts.emplace_back()),
-                                 [&](std::size_t i) { return std::ranges::count(group, state.nodes[i].id) > 0; });
+            std::ranges::copy_if(side, std::back_inserter(parts.emplace_back()), [&](std::size_t i) {
+                return std::ranges::count(group, state.nodes[i].id) > 0;
+            });
         for (const std::size_t i : side)
             parts.push_back({i});
     }
@@ -64,7 +66,9 @@ std::vector<Side> largestOnly(std::vector<Side> parts)
     std::ranges::stable_sort(parts, std::greater(), &Side::size);
     std::vector<Side> kept;
     for (Side& part : parts) {
-        if (!part.empty() && std::ranges::none_of(kept, [&](const Side& side) { return std::ranges::includes(side, part); }))
+        if (!part.empty() && std::ranges::none_of(kept, [&](const Side& side) {
+                return std::ranges::includes(side, part);
+            }))
             kept.push_back(std::move(part));
     }
     std::ranges::sort(kept);
@@ -73,7 +77,9 @@ std::vector<Side> largestOnly(std::vector<Side> parts)
 
 bool isUnbroken(const Side& side, std::size_t nodes, bool isRing)
 {
-    return std::ranges::count_if(side, [&](std::size_t i) { return !isOn(side, isRing ? (i + 1) % nodes : i + 1); }) <= 1;
+    return std::ranges::count_if(side,
+                                 [&](std::size_t i) { return !isOn(side, isRing ? (i + 1) % nodes : i + 1); })
+        <= 1;
 }
 
 // The sides that overlap at a node become one if they would hide each other, or hide the node's majority.
@@ -106,10 +112,12 @@ const Configuration& membersOf(const Side& side, const ClusterState& state)
     const NodeState* leader = nullptr;
     for (const std::size_t i : side) {
         const NodeState& node = state.nodes[i];
-        if (node.up && node.role == Role::Leader && (leader == nullptr || node.currentTerm > leader->currentTerm))
+        if (node.up && node.role == Role::Leader
+            && (leader == nullptr || node.currentTerm > leader->currentTerm))
             leader = &node;
     }
-    return leader != nullptr && !leader->configuration.voters.empty() ? leader->configuration : *state.members();
+    return leader != nullptr && !leader->configuration.voters.empty() ? leader->configuration
+                                                                      : *state.members();
 }
 
 } // namespace
@@ -188,12 +196,12 @@ Standing standingOf(const Side& side, const ClusterState& state)
     const auto share = [&](const std::vector<NodeId>& voters) {
         return SidesTr::tr("%1 of %2", "voters").arg(std::ranges::count_if(voters, isHere), voters.size());
     };
-    const Text count = members.isJoint()
-        ? SidesTr::tr("%1 old and %2 new", "shares of voters").arg(share(members.outgoing), share(members.voters))
-        : share(members.voters);
+    const Text count = members.isJoint() ? SidesTr::tr("%1 old and %2 new", "shares of voters")
+                                               .arg(share(members.outgoing), share(members.voters))
+                                         : share(members.voters);
     if (quorumState(members, isRunning) != QuorumState::Won) {
-        const bool isMinority =
-            !members.isJoint() && 2 * std::ranges::count_if(members.voters, isHere) < std::ssize(members.voters);
+        const bool isMinority = !members.isJoint()
+            && 2 * std::ranges::count_if(members.voters, isHere) < std::ssize(members.voters);
         return {(quorumState(members, isHere) == QuorumState::Won ? SidesTr::tr("%1, but too few can vote")
                      : isMinority                                 ? SidesTr::tr("minority, %1")
                                                                   : SidesTr::tr("no majority, %1"))
@@ -213,7 +221,9 @@ Standing standingOf(const Side& side, const ClusterState& state)
     }
     if (hubs.empty())
         return {SidesTr::tr("no node reaches a majority")};
-    return {hasOthers ? SidesTr::tr("majority only for %1", "nodes").arg(Text::list(hubs)) : SidesTr::tr("majority, %1").arg(count), true};
+    return {hasOthers ? SidesTr::tr("majority only for %1", "nodes").arg(Text::list(hubs))
+                      : SidesTr::tr("majority, %1").arg(count),
+            true};
 }
 
 } // namespace ui

@@ -100,9 +100,12 @@ Text causeSentence(const TextList& all, bool isEstimate)
     }
     const Text list =
         Text::join(std::span(causes).first(std::min(most, causes.size())), Tr::tr("; ", "between causes"));
-    const Text whole = causes.size() > most ? Tr::tr("%1; and %2 more", "causes").arg(list, Text::number(causes.size() - most)) : list;
+    const Text whole = causes.size() > most
+        ? Tr::tr("%1; and %2 more", "causes").arg(list, Text::number(causes.size() - most))
+        : list;
     if (isEstimate)
-        return (causes.size() == 1 ? Tr::tr("Estimated cause: %1.") : Tr::tr("Estimated causes: %1.")).arg(whole);
+        return (causes.size() == 1 ? Tr::tr("Estimated cause: %1.") : Tr::tr("Estimated causes: %1."))
+            .arg(whole);
     return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(whole);
 }
 
@@ -132,8 +135,10 @@ Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, const Symptom& s
                 continue;
             const Text name = causeWords(evidence, of, spokesmanOf(of.causes, cause));
             std::size_t at = first;
-            while (at < groups.size() && names[at] != name && std::ranges::count(claim.suspicions[at].commands, command) == 0
-                   && (of.causes.size() <= mostApart || groups[at].front().fault.index() != cause.fault.index()))
+            while (
+                at < groups.size() && names[at] != name
+                && std::ranges::count(claim.suspicions[at].commands, command) == 0
+                && (of.causes.size() <= mostApart || groups[at].front().fault.index() != cause.fault.index()))
                 ++at;
             if (at == groups.size()) {
                 groups.emplace_back();
@@ -226,7 +231,8 @@ void tellLostWrites(const Evidence& evidence, const NodeState& node, std::vector
     }
 }
 
-bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const Symptom& symptom, Answer& answer)
+bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const Symptom& symptom,
+                   Answer& answer)
 {
     if (estimated.isEmpty())
         return false;

@@ -8,7 +8,8 @@ namespace ui::why {
 
 // Appends those causes to the verdict that an experiment confirms, links to each of them among the reasons, and says
 // what to do. Returns whether it named any.
-bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const Symptom& symptom, Answer& answer);
+bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const Symptom& symptom,
+                   Answer& answer);
 // The timers that only this node has, if any.
 void tellOwnTimers(const raft::trace::NodeState& node, std::vector<Reason>& reasons);
 // Why nodes are down or paused; if there are many, only which ones.

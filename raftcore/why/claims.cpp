@@ -34,17 +34,21 @@ bool leadsTo(const Evidence& evidence, const raft::index::FaultSpan& earlier, co
         return earlier.repeat && earlier.repeat->id == fault.repeat->id;
     if (std::holds_alternative<fault::Down>(fault.fault))
         return targetOf(earlier.fault) == targetOf(fault.fault)
-            && (std::holds_alternative<fault::CrashAt>(earlier.fault) || std::holds_alternative<fault::FullDisk>(earlier.fault)
-                || std::holds_alternative<fault::BrokenDisk>(earlier.fault) || std::holds_alternative<fault::Rot>(earlier.fault));
+            && (std::holds_alternative<fault::CrashAt>(earlier.fault)
+                || std::holds_alternative<fault::FullDisk>(earlier.fault)
+                || std::holds_alternative<fault::BrokenDisk>(earlier.fault)
+                || std::holds_alternative<fault::Rot>(earlier.fault));
     if (fault.event == 0) // A lost disk is known from the state alone.
         return earlier.fault == fault.fault;
-    return !targetOf(earlier.fault) && earlier.healed < fault.event && earlier.to == evidence.timeOf(fault.event);
+    return !targetOf(earlier.fault) && earlier.healed < fault.event
+        && earlier.to == evidence.timeOf(fault.event);
 }
 
 Reason ruleReason(const Evidence& evidence, Rule rule, bool isEstimate)
 {
     const ClusterState& state = evidence.state;
-    const auto off = std::ranges::find_if(state.nodes, [&](const NodeState& node) { return !isOn(state, rule, node.id); });
+    const auto off =
+        std::ranges::find_if(state.nodes, [&](const NodeState& node) { return !isOn(state, rule, node.id); });
     Reason reason = ruleOff(state, rule, off != state.nodes.end() ? off->id : NodeId());
     if (off == state.nodes.end())
         reason.sentence = Tr::tr("The rule “%1” was off earlier in this run.").arg(rules::title(rule));
@@ -73,12 +77,15 @@ Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const Tex
     TextList faults;
     TextList rules;
     for (const std::size_t each : cause.suspicions)
-        (claim.suspicions[each].rule ? rules : faults).push_back(Tr::tr("“%1”", "a fault or rule").arg(names[each]));
+        (claim.suspicions[each].rule ? rules : faults)
+            .push_back(Tr::tr("“%1”", "a fault or rule").arg(names[each]));
     const Text change = rules.empty() ? Tr::tr("without %1", "faults").arg(Text::list(faults))
-        : faults.empty()              ? Tr::tr("with %1 on", "rules").arg(Text::list(rules))
-                         : Tr::tr("without %1 and with %2 on", "faults, rules").arg(Text::list(faults), Text::list(rules));
+        : faults.empty()
+        ? Tr::tr("with %1 on", "rules").arg(Text::list(rules))
+        : Tr::tr("without %1 and with %2 on", "faults, rules").arg(Text::list(faults), Text::list(rules));
     Reason reason;
-    reason.sentence = Tr::tr("Checked in the Lab: %1, %2.", "a change, what happens then").arg(change, reliefWords(claim.symptom));
+    reason.sentence = Tr::tr("Checked in the Lab: %1, %2.", "a change, what happens then")
+                          .arg(change, reliefWords(claim.symptom));
     if (cause.suspicions.size() > 1)
         addSentence(reason.sentence, Tr::tr("It takes these changes together."));
     reason.experiment = Experiment{cause.change, change.capitalized()};
@@ -87,19 +94,23 @@ Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const Tex
 
 } // namespace
 
-Symptom lastingSymptom(const Evidence& evidence, Kind kind, const NodeId& node, Index index, std::uint64_t since)
+Symptom lastingSymptom(const Evidence& evidence, Kind kind, const NodeId& node, Index index,
+                       std::uint64_t since)
 {
     const ClusterState& state = evidence.state;
     const Duration timeout = state.tuning.electionTimeoutMax;
     // The run goes on long enough for a healthy cluster to get over the symptom twice.
     const bool takesTimeouts = kind == Kind::NoLeader || kind == Kind::StaysLeader;
     const Time until = evidence.playhead + (takesTimeouts ? 5 * timeout : 6 * usualReplicationTime(evidence));
-    const Time began = since != 0 ? evidence.timeOf(since) : kind == Kind::NoLeader ? Time() : evidence.playhead;
+    const Time began = since != 0 ? evidence.timeOf(since)
+        : kind == Kind::NoLeader  ? Time()
+                                  : evidence.playhead;
     const NodeState* holder = state.node(node);
     return {kind,
             node,
             index,
-            holder != nullptr && kind == Kind::Uncommitted ? holder->log.termAt(index).value_or(Term()) : Term(),
+            holder != nullptr && kind == Kind::Uncommitted ? holder->log.termAt(index).value_or(Term())
+                                                           : Term(),
             kind == Kind::Unanswered ? since : 0,
             kind == Kind::Unanswered ? began : std::max(began, evidence.playhead - 3 * timeout),
             until};
@@ -115,25 +126,29 @@ Symptom pastSymptom(const Evidence& evidence, Kind kind, std::uint64_t n, std::u
 std::uint64_t commandOf(const Evidence& evidence, const ActiveFault& fault)
 {
     const bool isLaterRound = fault.repeat && fault.repeat->round > 1;
-    if (const std::uint64_t own = isLaterRound || fault.event == 0 ? 0 : injectionAt(evidence, fault.event); own != 0)
+    if (const std::uint64_t own = isLaterRound || fault.event == 0 ? 0 : injectionAt(evidence, fault.event);
+        own != 0)
         return own;
     const auto& spans = evidence.run.timeline().faults();
     const auto isSource = [&](const raft::index::FaultSpan& span) {
-        return span.began < (fault.event == 0 ? evidence.state.n + 1 : fault.event) && leadsTo(evidence, span, fault);
+        return span.began < (fault.event == 0 ? evidence.state.n + 1 : fault.event)
+            && leadsTo(evidence, span, fault);
     };
     auto source = std::ranges::find_if(spans, isSource);
     for (auto later = source; !fault.repeat && later != spans.end(); ++later)
         source = isSource(*later) ? later : source;
     if (source == spans.end())
         return 0;
-    return fault.repeat ? injectionAt(evidence, source->began)
-                        : commandOf(evidence, {source->id, source->fault, source->from, source->began, {}, source->repeat});
+    return fault.repeat
+        ? injectionAt(evidence, source->began)
+        : commandOf(evidence, {source->id, source->fault, source->from, source->began, {}, source->repeat});
 }
 
 Checked check(const Evidence& evidence, Claim claim, const TextList& names, Answer& answer)
 {
     const Symptom& symptom = claim.symptom;
-    claim.lastCommand = evidence.all<CommandGiven>().before((symptom.lasts() ? evidence.state.n : symptom.event) + 1);
+    claim.lastCommand =
+        evidence.all<CommandGiven>().before((symptom.lasts() ? evidence.state.n : symptom.event) + 1);
     const auto isUntraced = [](const Suspicion& each) { return !each.rule && each.commands.empty(); };
     const Proof proof = !evidence.prover || std::ranges::any_of(claim.suspicions, isUntraced)
         ? Proof{{}, Tr::tr("The cause is an estimate, because this run cannot be repeated in the Lab.")}
@@ -150,8 +165,8 @@ Checked check(const Evidence& evidence, Claim claim, const TextList& names, Answ
     return checked;
 }
 
-bool tellRulesOff(const Evidence& evidence, const Symptom& symptom, const std::vector<Rule>& rules, std::uint64_t from,
-                  Answer& answer)
+bool tellRulesOff(const Evidence& evidence, const Symptom& symptom, const std::vector<Rule>& rules,
+                  std::uint64_t from, Answer& answer)
 {
     Claim claim{symptom, {}, from};
     TextList names;
@@ -169,11 +184,13 @@ bool tellViolationCauses(const Evidence& evidence, std::uint64_t n, Answer& answ
 {
     const Violated violated = evidence.as<Violated>(n).value_or(Violated());
     const Time began = evidence.timeOf(violated.events.empty() ? n : violated.events.front());
-    Claim claim{pastSymptom(evidence, Kind::Violation, n), {},
+    Claim claim{pastSymptom(evidence, Kind::Violation, n),
+                {},
                 evidence.firstAt(began - 2 * evidence.state.tuning.electionTimeoutMax) - 1};
     TextList names;
     std::vector<Reason> faults;
-    if (const auto* span = violated.assumption ? evidence.run.timeline().fault(*violated.assumption, n) : nullptr) {
+    if (const auto* span =
+            violated.assumption ? evidence.run.timeline().fault(*violated.assumption, n) : nullptr) {
         const ActiveFault fault{span->id, span->fault, span->from, span->began, {}, span->repeat};
         const std::uint64_t command = commandOf(evidence, fault);
         claim.suspicions.push_back({command == 0 ? std::vector<std::uint64_t>() : std::vector{command}});

@@ -37,8 +37,8 @@ struct Period {
 struct Diagnosis {
     std::vector<Suspect> causes;
     Estimate estimate;
-    bool isMistuned = false; // the step takes too long even without faults
-    bool isOver = false;     // the causes no longer held it up at the end of the period
+    bool isMistuned = false;       // the step takes too long even without faults
+    bool isOver = false;           // the causes no longer held it up at the end of the period
     std::vector<Suspect> others{}; // that acted at the same time
     bool isEmpty() const { return causes.empty() && !isMistuned; }
 };

@@ -24,7 +24,8 @@ void tellFault(const Evidence& evidence, const ActiveFault& fault, Answer& answe
     const std::uint64_t command = commandOf(evidence, fault);
     if (command == 0 || !evidence.run.knows(Known::Inputs))
         return;
-    const Text change = Tr::tr("without %1", "faults").arg(Tr::tr("“%1”", "a fault or rule").arg(Narrator::fault(fault.fault)));
+    const Text change = Tr::tr("without %1", "faults")
+                            .arg(Tr::tr("“%1”", "a fault or rule").arg(Narrator::fault(fault.fault)));
     reason.sentence = Tr::tr("The Lab can repeat this run %1.", "a change").arg(change);
     reason.weight = Reason::Weight::Plain;
     reason.experiment = Experiment{{command - 1, evidence.state.n, {command}}, change.capitalized()};
@@ -42,21 +43,29 @@ void tellEffect(const Evidence& evidence, Answer& answer)
         return;
     }
     const Text who = text::of(leader->id);
-    const Diagnosis next = diagnose(evidence, majorityGoal(evidence, *leader, leader->log.lastIndex().next()), {state.n, state.n});
-    addSentence(answer.verdict,
-                next.isEmpty() ? Tr::tr("Leader %1 still has a majority that replies in time, so the cluster can commit.").arg(who)
-                    : next.estimate.takes == never
-                    ? Tr::tr("Leader %1 cannot commit new entries.").arg(who)
-                    : Tr::tr("Leader %1 needs about %2 to commit an entry.").arg(who, waitWords(next.estimate.takes)));
+    const Diagnosis next = diagnose(evidence, majorityGoal(evidence, *leader, leader->log.lastIndex().next()),
+                                    {state.n, state.n});
+    addSentence(
+        answer.verdict,
+        next.isEmpty()
+            ? Tr::tr("Leader %1 still has a majority that replies in time, so the cluster can commit.")
+                  .arg(who)
+            : next.estimate.takes == never ? Tr::tr("Leader %1 cannot commit new entries.").arg(who)
+                                           : Tr::tr("Leader %1 needs about %2 to commit an entry.")
+                                                 .arg(who, waitWords(next.estimate.takes)));
     TextList awaited;
-    for (const CatchUpView& newcomer : leader->change && leader->change->isUnderWay() ? leader->change->newcomers : std::vector<CatchUpView>()) {
+    for (const CatchUpView& newcomer : leader->change && leader->change->isUnderWay()
+             ? leader->change->newcomers
+             : std::vector<CatchUpView>()) {
         if (!newcomer.done)
             awaited.push_back(text::of(newcomer.peer));
     }
     if (!awaited.empty())
-        addSentence(answer.verdict, Tr::tr("A membership change is waiting for %1 to catch up.").arg(Text::list(awaited)));
+        addSentence(answer.verdict,
+                    Tr::tr("A membership change is waiting for %1 to catch up.").arg(Text::list(awaited)));
     for (const NodeState& node : state.nodes) {
-        if (const ActiveFault* block = blockOf(state, leader->id, node.id); block != nullptr && &node != leader)
+        if (const ActiveFault* block = blockOf(state, leader->id, node.id);
+            block != nullptr && &node != leader)
             answer.reasons.push_back(blockReason(*block, leader->id, node.id));
     }
 }
@@ -71,7 +80,8 @@ void answerFault(const Evidence& evidence, FaultId id, Answer& answer)
         return;
     }
     tellFault(evidence, *fault, answer);
-    if (const std::uint64_t elected = lastElected(evidence); elected > fault->event && leaderInForce(evidence.state) != nullptr) {
+    if (const std::uint64_t elected = lastElected(evidence);
+        elected > fault->event && leaderInForce(evidence.state) != nullptr) {
         Answer loss;
         tellLeaderLoss(evidence, lastElected(evidence, elected - 1), loss);
         loss.help.clear();
@@ -110,16 +120,23 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
         return;
     }
     const std::uint64_t elected = evidence.last(evidence.all(raft::index::Milestone::Leader, newest->id));
-    if (tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, id), {Rule::StepDownOnHigherTerm}, elected, answer)) {
-        answer.verdict = Tr::tr("%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.")
-                             .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id), text::of(old.currentTerm));
+    if (tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, id),
+                     {Rule::StepDownOnHigherTerm}, elected, answer)) {
+        answer.verdict =
+            Tr::tr("%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.")
+                .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id),
+                     text::of(old.currentTerm));
         return;
     }
-    answer.verdict = Tr::tr("%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.")
-                         .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id), text::of(old.currentTerm));
-    answer.reasons.push_back({Tr::tr("Raft allows one leader per term. A majority has moved on to a later term, so "
-                                     "%1 cannot commit new entries.").arg(text::of(id)),
-                              cite::paper("5.2"), 0, NodeRef{id}, Rule::StepDownOnHigherTerm, Reason::Weight::Plain});
+    answer.verdict =
+        Tr::tr("%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.")
+            .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id),
+                 text::of(old.currentTerm));
+    answer.reasons.push_back(
+        {Tr::tr("Raft allows one leader per term. A majority has moved on to a later term, so "
+                "%1 cannot commit new entries.")
+             .arg(text::of(id)),
+         cite::paper("5.2"), 0, NodeRef{id}, Rule::StepDownOnHigherTerm, Reason::Weight::Plain});
     tellLeaderLoss(evidence, evidence.last(evidence.all(raft::index::Milestone::Leader, id)), answer);
     if (old.paused)
         answer.reasons.push_back(notRunning(evidence, old));

@@ -150,8 +150,10 @@ void tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& a
     const Estimate& estimate = diagnosis.estimate;
     const RaftTuning& tuning = evidence.state.tuningOf(estimate.node->id);
     const bool mayBeEnough = estimate.strain() < Wait(tuning.electionTimeoutMax) / tuning.electionTimeoutMin;
-    answer.verdict = (mayBeEnough ? Tr::tr("A candidate needs about %1 to collect a majority of votes, and its election timeout of %2 can expire first.")
-                                  : Tr::tr("A candidate needs about %1 to collect a majority of votes, but its election timeout is only %2."))
+    answer.verdict = (mayBeEnough ? Tr::tr("A candidate needs about %1 to collect a majority of votes, and "
+                                           "its election timeout of %2 can expire first.")
+                                  : Tr::tr("A candidate needs about %1 to collect a majority of votes, but "
+                                           "its election timeout is only %2."))
                          .arg(waitWords(estimate.takes), timeoutWords(evidence.state, estimate));
     const Header& header = evidence.store.header();
     if (diagnosis.isMistuned)
@@ -230,10 +232,11 @@ void tellRivals(const Evidence& evidence, const Campaign& campaign, Answer& answ
     const Duration range = tuning.electionTimeoutMax - tuning.electionTimeoutMin;
     if (!isOn(state, Rule::RandomTimeouts, candidate.id)) {
         if (tellElectionRule(evidence, Rule::RandomTimeouts, answer))
-            addSentence(answer.verdict,
-                        Tr::tr("Randomized timeouts are off, so the candidates time out together, every %1, and "
-                               "split the vote.")
-                            .arg(text::duration(tuning.electionTimeoutMin)));
+            addSentence(
+                answer.verdict,
+                Tr::tr("Randomized timeouts are off, so the candidates time out together, every %1, and "
+                       "split the vote.")
+                    .arg(text::duration(tuning.electionTimeoutMin)));
     } else if (range <= evidence.store.header().delay) {
         addSentence(answer.verdict,
                     Tr::tr("The election timeouts differ by at most %1, so the candidates time out together "

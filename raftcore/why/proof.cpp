@@ -106,7 +106,8 @@ private:
         for (const std::size_t each : candidates) {
             Set other = first;
             other.back() = each;
-            if (isLikely(each) && std::ranges::count(first, each) == 0 && cures(other) && smallest(other) == other)
+            if (isLikely(each) && std::ranges::count(first, each) == 0 && cures(other)
+                && smallest(other) == other)
                 causes.push_back({other, changeOf(other)});
         }
     }
@@ -130,7 +131,8 @@ bool Claim::isSame(const Claim& other) const
     return key(*this) == key(other);
 }
 
-std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run, const std::function<bool(double)>& progress)
+std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run,
+                           const std::function<bool(double)>& progress)
 {
     const trace::Header& header = run.header();
     if (!header.knows(trace::Known::Inputs))
@@ -155,17 +157,23 @@ std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run, con
         return std::nullopt;
     if (search.failure)
         return Proof{{}, Tr::tr("The cause is an estimate, because this run cannot be repeated in the Lab.")};
-    const bool isLive = header.mode == trace::Mode::Live || (header.origin && header.origin->mode == trace::Mode::Live);
+    const bool isLive =
+        header.mode == trace::Mode::Live || (header.origin && header.origin->mode == trace::Mode::Live);
     if (!isRepeatedWhole && isLive)
-        return Proof{{}, Tr::tr("The cause is an estimate, because the Lab does not repeat this live run closely enough.")};
+        return Proof{
+            {},
+            Tr::tr(
+                "The cause is an estimate, because the Lab does not repeat this live run closely enough.")};
     return Proof{std::move(search.causes), {}};
 }
 
 Prover proverFor(const trace::TraceStore& run)
 {
     return [&run, known = std::vector<std::pair<Claim, Proof>>()](const Claim& claim) mutable {
-        const auto found = std::ranges::find_if(known, [&](const auto& each) { return each.first.isSame(claim); });
-        return found != known.end() ? found->second : known.emplace_back(claim, prove(claim, run).value_or(Proof())).second;
+        const auto found =
+            std::ranges::find_if(known, [&](const auto& each) { return each.first.isSame(claim); });
+        return found != known.end() ? found->second
+                                    : known.emplace_back(claim, prove(claim, run).value_or(Proof())).second;
     };
 }
 

@@ -99,7 +99,8 @@ private:
             return node.commitIndex() < std::min(index, leader.commitIndex());
         const auto own = node.log().termAt(index);
         const auto wanted = leader.log().termAt(index);
-        return index <= leader.log().lastIndex() && (node.durableIndex() < index || (own && wanted && own != wanted));
+        return index <= leader.log().lastIndex()
+            && (node.durableIndex() < index || (own && wanted && own != wanted));
     }
 
     // A changed run may have another leader, so this follows whoever leads.
@@ -113,9 +114,10 @@ private:
             return false;
         }
         return leader->role() != Role::Leader
-            || (m_symptom.kind == Kind::Challenged && std::ranges::any_of(m_core->nodeIds(), [&](const NodeId& id) {
-                    return raftOf(id) != nullptr && raftOf(id)->currentTerm() > m_term;
-                }));
+            || (m_symptom.kind == Kind::Challenged
+                && std::ranges::any_of(m_core->nodeIds(), [&](const NodeId& id) {
+                       return raftOf(id) != nullptr && raftOf(id)->currentTerm() > m_term;
+                   }));
     }
 
     bool shows()
@@ -124,21 +126,30 @@ private:
         const Raft* leader = newestLeader();
         const bool areBothUp = node != nullptr && leader != nullptr;
         switch (m_symptom.kind) {
-        case Kind::NoLeader: return !hasMajority(leader);
-        case Kind::NoMajority: return !hasMajority(node);
+        case Kind::NoLeader:
+            return !hasMajority(leader);
+        case Kind::NoMajority:
+            return !hasMajority(node);
         case Kind::Uncommitted:
             return node == nullptr || node->log().termAt(m_symptom.index) > m_symptom.term
                 || (node->log().lastIndex() >= m_symptom.index && node->commitIndex() < m_symptom.index);
         case Kind::Lagging:
-        case Kind::Unaware: return !areBothUp || lags(*node, *leader);
-        case Kind::Unheard: return !areBothUp || !isInTouch(*node, *leader);
-        case Kind::StaysLeader: return node != nullptr && node->role() == Role::Leader;
-        case Kind::TermAhead: return areBothUp && node->currentTerm() > leader->currentTerm();
+        case Kind::Unaware:
+            return !areBothUp || lags(*node, *leader);
+        case Kind::Unheard:
+            return !areBothUp || !isInTouch(*node, *leader);
+        case Kind::StaysLeader:
+            return node != nullptr && node->role() == Role::Leader;
+        case Kind::TermAhead:
+            return areBothUp && node->currentTerm() > leader->currentTerm();
         case Kind::Challenged:
-        case Kind::Deposed: return isLeaderInTrouble();
-        case Kind::Committed: return node != nullptr && node->commitIndex() >= m_symptom.index;
+        case Kind::Deposed:
+            return isLeaderInTrouble();
+        case Kind::Committed:
+            return node != nullptr && node->commitIndex() >= m_symptom.index;
         case Kind::Unanswered:
-        case Kind::Violation: break; // Only the events tell.
+        case Kind::Violation:
+            break; // Only the events tell.
         }
         return false;
     }
@@ -183,8 +194,8 @@ bool violates(trace::Property property, const trace::TraceStore& run)
 
 } // namespace
 
-Result<Duration> measure(const Symptom& symptom, const trace::TraceStore& run, const cluster::RunChange& change,
-                         const std::function<bool(double)>& progress)
+Result<Duration> measure(const Symptom& symptom, const trace::TraceStore& run,
+                         const cluster::RunChange& change, const std::function<bool(double)>& progress)
 {
     SymptomWatch watch(symptom, run.header());
     const auto lab = cluster::runChanged(
@@ -193,7 +204,8 @@ Result<Duration> measure(const Symptom& symptom, const trace::TraceStore& run, c
         return lab ? Error{} : lab.error();
     trace::Event event;
     if (symptom.event != 0 && run.read(symptom.event, event)) {
-        if (const auto* request = std::get_if<trace::Requested>(&event.body); request != nullptr && symptom.kind == Kind::Unanswered)
+        if (const auto* request = std::get_if<trace::Requested>(&event.body);
+            request != nullptr && symptom.kind == Kind::Unanswered)
             return waitFor(*request, symptom, *(*lab)->trace());
         if (const auto* violated = std::get_if<trace::Violated>(&event.body))
             return Duration(violates(violated->property, *(*lab)->trace()) ? 1 : 0);
@@ -205,19 +217,31 @@ Text reliefWords(const Symptom& symptom)
 {
     const Text who = text::of(symptom.node);
     switch (symptom.kind) {
-    case Kind::NoLeader: return Tr::tr("the cluster has a working leader sooner");
-    case Kind::NoMajority: return Tr::tr("%1 hears from a majority").arg(who);
-    case Kind::Uncommitted: return Tr::tr("the entry is committed sooner");
+    case Kind::NoLeader:
+        return Tr::tr("the cluster has a working leader sooner");
+    case Kind::NoMajority:
+        return Tr::tr("%1 hears from a majority").arg(who);
+    case Kind::Uncommitted:
+        return Tr::tr("the entry is committed sooner");
     case Kind::Lagging:
-    case Kind::Unaware: return Tr::tr("%1 keeps up with the leader").arg(who);
-    case Kind::Unheard: return Tr::tr("%1 hears from the leader").arg(who);
-    case Kind::Unanswered: return Tr::tr("the request is answered sooner");
-    case Kind::StaysLeader: return Tr::tr("%1 steps down").arg(who);
-    case Kind::TermAhead: return Tr::tr("%1 stays in the leader's term").arg(who);
-    case Kind::Challenged: return Tr::tr("this election does not take place");
-    case Kind::Deposed: return Tr::tr("the leader stays in office");
-    case Kind::Committed: return Tr::tr("the entry is not committed at that point");
-    case Kind::Violation: break;
+    case Kind::Unaware:
+        return Tr::tr("%1 keeps up with the leader").arg(who);
+    case Kind::Unheard:
+        return Tr::tr("%1 hears from the leader").arg(who);
+    case Kind::Unanswered:
+        return Tr::tr("the request is answered sooner");
+    case Kind::StaysLeader:
+        return Tr::tr("%1 steps down").arg(who);
+    case Kind::TermAhead:
+        return Tr::tr("%1 stays in the leader's term").arg(who);
+    case Kind::Challenged:
+        return Tr::tr("this election does not take place");
+    case Kind::Deposed:
+        return Tr::tr("the leader stays in office");
+    case Kind::Committed:
+        return Tr::tr("the entry is not committed at that point");
+    case Kind::Violation:
+        break;
     }
     return Tr::tr("the property holds");
 }

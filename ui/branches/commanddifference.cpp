@@ -26,32 +26,35 @@ using Instants = std::map<raft::Time, std::array<QStringList, 2>>;
 // A command that injects a fault is told by that fault, which names the node that it hit.
 void collect(const IndexedRun& run, std::size_t side, raft::Time until, Instants& instants)
 {
-    const raft::index::EventSet events(run.index.events(),
-                                       [](const auto& each) { return each.template is<CommandGiven, FaultBegan>(); });
+    const raft::index::EventSet events(
+        run.index.events(), [](const auto& each) { return each.template is<CommandGiven, FaultBegan>(); });
     std::optional<raft::Time> commanded;
     Event event;
     int left = 2'000;
-    for (std::uint64_t n = events.after(0); n != 0 && left-- > 0 && run.trace.read(n, event) && event.t <= until;
-         n = events.after(n)) {
+    for (std::uint64_t n = events.after(0);
+         n != 0 && left-- > 0 && run.trace.read(n, event) && event.t <= until; n = events.after(n)) {
         QString words;
         if (const auto* given = std::get_if<CommandGiven>(&event.body)) {
             const auto command = raft::cluster::commandFromTrace(given->command);
             commanded = event.t;
             if (command && !raft::cluster::faultBegunBy(*command))
                 words = deedOf(given->command, &run.trace, n);
-        } else if (const auto& began = std::get<FaultBegan>(event.body); began.repeat || commanded == event.t) {
+        } else if (const auto& began = std::get<FaultBegan>(event.body);
+                   began.repeat || commanded == event.t) {
             words = Narrator::deed(began.fault);
         }
         if (words.isEmpty())
             continue;
-        const auto earlier = instants.find(event.t - raft::Duration(1)); // A what-if gives commands 1 µs later.
+        const auto earlier =
+            instants.find(event.t - raft::Duration(1)); // A what-if gives commands 1 µs later.
         (earlier != instants.end() ? earlier->second : instants[event.t]).at(side) << words;
     }
 }
 
 } // namespace
 
-std::vector<CommandDifference> differingCommands(const IndexedRun& left, const IndexedRun& right, raft::Time until)
+std::vector<CommandDifference> differingCommands(const IndexedRun& left, const IndexedRun& right,
+                                                 raft::Time until)
 {
     Instants instants;
     collect(left, 0, until, instants);
@@ -64,11 +67,14 @@ std::vector<CommandDifference> differingCommands(const IndexedRun& left, const I
             continue;
         const QString when = text::clock(at);
         const QString separator = QStringLiteral("; ");
-        found.push_back({at,
-                         there.isEmpty()  ? CommandsTr::tr("At %1, only on the left: you %2.").arg(when, here.join(separator))
-                             : here.isEmpty() ? CommandsTr::tr("At %1, only on the right: you %2.").arg(when, there.join(separator))
-                                              : CommandsTr::tr("At %1, on the left you %2, and on the right you %3.")
-                                                    .arg(when, here.join(separator), there.join(separator))});
+        found.push_back(
+            {at,
+             there.isEmpty()
+                 ? CommandsTr::tr("At %1, only on the left: you %2.").arg(when, here.join(separator))
+                 : here.isEmpty()
+                 ? CommandsTr::tr("At %1, only on the right: you %2.").arg(when, there.join(separator))
+                 : CommandsTr::tr("At %1, on the left you %2, and on the right you %3.")
+                       .arg(when, here.join(separator), there.join(separator))});
     }
     return found;
 }

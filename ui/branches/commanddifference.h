@@ -21,6 +21,7 @@ struct IndexedRun {
 };
 
 // Of the first 2,000 commands and faults of each side up to `until`.
-std::vector<CommandDifference> differingCommands(const IndexedRun& left, const IndexedRun& right, raft::Time until);
+std::vector<CommandDifference> differingCommands(const IndexedRun& left, const IndexedRun& right,
+                                                 raft::Time until);
 
 } // namespace ui::branches

@@ -34,16 +34,19 @@ QRectF roomFor(const Picture& picture, double scale)
     constexpr double margin = 10;
     QRectF best;
     double least = 0;
-    for (const QSizeF size : {cardSize(200, mostRequests, scale), cardSize(170, 2, scale), cardSize(150, 1, scale), cardSize(78, 0, scale)}) {
+    for (const QSizeF size : {cardSize(200, mostRequests, scale), cardSize(170, 2, scale),
+                              cardSize(150, 1, scale), cardSize(78, 0, scale)}) {
         const double right = picture.size.width() - size.width() - margin;
         const double bottom = picture.size.height() - size.height() - margin;
         const double top = 20 + 22 * scale;
-        for (const QPointF corner : {QPointF(margin, bottom), QPointF(margin, top), QPointF(right, top), QPointF(right, bottom)}) {
+        for (const QPointF corner :
+             {QPointF(margin, bottom), QPointF(margin, top), QPointF(right, top), QPointF(right, bottom)}) {
             const QRectF room(corner, size);
             double covered = 0;
             for (const NodeShape& node : picture.nodes) {
                 const QPointF reach = QPointF(1, 1) * node.radius * 1.1;
-                for (const QRectF& part : {QRectF(node.center - reach, node.center + reach), node.label.adjusted(0, 0, 0, picture.labelled ? 16 * scale : 0)})
+                for (const QRectF& part : {QRectF(node.center - reach, node.center + reach),
+                                           node.label.adjusted(0, 0, 0, picture.labelled ? 16 * scale : 0)})
                     covered += room.intersected(part).width() * room.intersected(part).height();
             }
             if (covered == 0)
@@ -62,9 +65,12 @@ QString stateOf(const ClientRequestView& asked)
     const bool isRead = asked.request.entries.empty() && !asked.response->result.empty();
     switch (asked.response->outcome) {
     case Outcome::Ok:
-        return isRead ? QStringLiteral("✓ ") + QString(text::plain(asked.response->result, 10)) : ClientsTr::tr("accepted");
-    case Outcome::Refused: return ClientsTr::tr("rejected");
-    case Outcome::Unknown: break;
+        return isRead ? QStringLiteral("✓ ") + QString(text::plain(asked.response->result, 10))
+                      : ClientsTr::tr("accepted");
+    case Outcome::Refused:
+        return ClientsTr::tr("rejected");
+    case Outcome::Unknown:
+        break;
     }
     return ClientsTr::tr("unknown", "the outcome of a request");
 }
@@ -75,7 +81,8 @@ LinkShape lineBetween(const QRectF& card, const NodeShape& node, QPointF middle,
     LinkShape line;
     const QPointF straight = (card.center() + node.center) / 2;
     line.control = straight + (middle - straight) * 0.6;
-    line.start = {std::clamp(line.control.x(), card.left(), card.right()), std::clamp(line.control.y(), card.top(), card.bottom())};
+    line.start = {std::clamp(line.control.x(), card.left(), card.right()),
+                  std::clamp(line.control.y(), card.top(), card.bottom())};
     QLineF toRim(node.center, line.control);
     toRim.setLength(node.radius * 1.16);
     line.end = toRim.p2();
@@ -91,7 +98,9 @@ void addClients(Picture& picture, const ClusterState& state, const Look& look)
     if (!look.client || !look.show.clients || picture.nodes.empty())
         return;
     // A reply is fresh for as long as it takes to notice it. The user's own requests come before a stream's.
-    const auto isFresh = [&](const ClientRequestView& asked) { return !asked.response || look.playhead - asked.changedAt < 4 * look.fade; };
+    const auto isFresh = [&](const ClientRequestView& asked) {
+        return !asked.response || look.playhead - asked.changedAt < 4 * look.fade;
+    };
     std::vector<const ClientRequestView*> shown;
     for (const ClientView& client : state.clients) {
         const auto latest = std::ranges::max_element(client.history, {}, &ClientRequestView::answerEvent);
@@ -100,20 +109,25 @@ void addClients(Picture& picture, const ClusterState& state, const Look& look)
                 shown.push_back(&asked);
         }
     }
-    picture.clientRoom = look.way < 1 && !look.clientRoom.isNull() ? look.clientRoom : roomFor(picture, look.scale);
-    const auto rows = static_cast<std::size_t>(std::lround(picture.clientRoom.height() / look.scale / clientRow - 1.5));
+    picture.clientRoom =
+        look.way < 1 && !look.clientRoom.isNull() ? look.clientRoom : roomFor(picture, look.scale);
+    const auto rows =
+        static_cast<std::size_t>(std::lround(picture.clientRoom.height() / look.scale / clientRow - 1.5));
     std::ranges::sort(shown, std::greater(), [](const ClientRequestView* asked) {
         return std::pair(asked->request.client == user, std::max(asked->event, asked->answerEvent));
     });
     shown.resize(std::min(shown.size(), std::max<std::size_t>(rows, 1)));
     std::ranges::sort(shown, {}, &ClientRequestView::event);
 
-    const bool isOne = std::ranges::all_of(shown, [&](const auto* asked) { return asked->request.client == shown.front()->request.client; });
+    const bool isOne = std::ranges::all_of(
+        shown, [&](const auto* asked) { return asked->request.client == shown.front()->request.client; });
     picture.clientName = !isOne ? ClientsTr::tr("Clients")
-        : shown.empty() || shown.front()->request.client == user ? ClientsTr::tr("Client")
-                                                                 : QString(text::plain(shown.front()->request.client, 20));
+        : shown.empty() || shown.front()->request.client == user
+        ? ClientsTr::tr("Client")
+        : QString(text::plain(shown.front()->request.client, 20));
     picture.client = picture.clientRoom;
-    const QSizeF size = cardSize(shown.empty() ? 78 : picture.client.width() / look.scale, std::min(rows, shown.size()), look.scale);
+    const QSizeF size = cardSize(shown.empty() ? 78 : picture.client.width() / look.scale,
+                                 std::min(rows, shown.size()), look.scale);
     picture.client.setSize(size);
     if (picture.clientRoom.center().y() > picture.size.height() / 2)
         picture.client.moveBottom(picture.clientRoom.bottom());
@@ -131,7 +145,8 @@ void addClients(Picture& picture, const ClusterState& state, const Look& look)
         shape.what = what + QStringLiteral(" → ") + QString(text::of(asked->node));
         shape.state = stateOf(*asked);
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
-        if (const NodeShape* node = picture.node(asked->node); node != nullptr && isFresh(*asked) && picture.flows.empty())
+        if (const NodeShape* node = picture.node(asked->node);
+            node != nullptr && isFresh(*asked) && picture.flows.empty())
             shape.line = lineBetween(picture.client, *node, picture.middle, asked->response.has_value());
     }
 }

@@ -18,7 +18,7 @@ ColorRole colorOf(const SideShape& side)
 
 ColorRole colorOf(const RequestShape& request)
 {
-    return !request.outcome ? ColorRole::Accent
+    return !request.outcome                           ? ColorRole::Accent
         : request.outcome == raft::trace::Outcome::Ok ? ColorRole::Good
                                                       : ColorRole::Fault;
 }
@@ -28,7 +28,8 @@ ColorRole colorOf(const RequestShape& request)
 // The line style repeats what the color says, for those who cannot tell green from orange.
 void ClusterPainter::drawSide(QPainter& painter, const SideShape& side) const
 {
-    painter.setPen(QPen(m_theme.color(colorOf(side), 0.75), 1.5, side.hasMajority ? Qt::SolidLine : Qt::DashLine));
+    painter.setPen(
+        QPen(m_theme.color(colorOf(side), 0.75), 1.5, side.hasMajority ? Qt::SolidLine : Qt::DashLine));
     painter.setBrush(m_theme.color(colorOf(side), m_theme.isDark() ? 0.11 : 0.085));
     painter.drawPath(regionOf(side));
 }
@@ -41,8 +42,10 @@ void ClusterPainter::drawSideLabels(QPainter& painter, const Picture& picture)
     std::vector<QRectF> taken{picture.clientRoom};
     for (const NodeShape& node : picture.nodes) {
         const QPointF reach = QPointF(1, 1) * node.radius * 1.06;
-        taken.insert(taken.end(), {{node.center - reach, node.center + reach}, picture.crownOf(node),
-                                   node.label.adjusted(0, 0, 0, picture.labelled ? m_theme.scaled(16) : 0)});
+        taken.insert(taken.end(),
+                     {{node.center - reach, node.center + reach},
+                      picture.crownOf(node),
+                      node.label.adjusted(0, 0, 0, picture.labelled ? m_theme.scaled(16) : 0)});
     }
     painter.setFont(m_theme.font(FontRole::SmallStrong));
     for (const SideShape& side : picture.sides) {
@@ -95,9 +98,11 @@ void ClusterPainter::drawClient(QPainter& painter, const Picture& picture)
         on.setPen(Qt::NoPen);
         on.setBrush(m_theme.color(ColorRole::Accent));
         on.drawEllipse(head, row * 0.18, row * 0.18);
-        on.drawChord(QRectF(head.x() - row * 0.35, head.y() + row * 0.24, row * 0.7, row * 0.62), 0, 180 * 16);
+        on.drawChord(QRectF(head.x() - row * 0.35, head.y() + row * 0.24, row * 0.7, row * 0.62), 0,
+                     180 * 16);
         const auto write = [&on](const QRectF& room, const QString& words) {
-            on.drawText(room, Qt::AlignVCenter, QFontMetricsF(on.font()).elidedText(words, Qt::ElideRight, room.width()));
+            on.drawText(room, Qt::AlignVCenter,
+                        QFontMetricsF(on.font()).elidedText(words, Qt::ElideRight, room.width()));
         };
         on.setFont(m_theme.font(FontRole::SmallStrong));
         on.setPen(m_theme.color(ColorRole::Text));

@@ -88,7 +88,9 @@ void addSides(Picture& picture, const ClusterState& state, const std::vector<Sid
         const Standing standing = standingOf(side, state);
         shape.label = standing.label;
         shape.hasMajority = standing.hasMajority;
-        const auto box = std::ranges::find_if(picture.boxes, [&](const BoxShape& each) { return std::ranges::is_permutation(each.nodes, shape.nodes); });
+        const auto box = std::ranges::find_if(picture.boxes, [&](const BoxShape& each) {
+            return std::ranges::is_permutation(each.nodes, shape.nodes);
+        });
         shape.hull = box != picture.boxes.end() ? QPolygonF(box->rect) : hullOf(shape.centers, shape.reach);
         const QPolygonF near = hullOf(shape.centers, shape.reach + picture.radius * 0.8);
         const auto isInside = [&near](QPointF center) { return near.containsPoint(center, Qt::OddEvenFill); };
@@ -113,7 +115,8 @@ std::optional<double> borderOn(const LinkShape& lane, const Picture& picture)
             return std::nullopt;
         constexpr double step = 1.0 / 32;
         double share = 3 * step;
-        while (side.strangers.isEmpty() && share < 1 - 3 * step && side.hull.containsPoint(lane.at(share), Qt::OddEvenFill))
+        while (side.strangers.isEmpty() && share < 1 - 3 * step
+               && side.hull.containsPoint(lane.at(share), Qt::OddEvenFill))
             share += step;
         border = std::max(border.value_or(0), share);
     }
@@ -146,15 +149,18 @@ QPainterPath regionOf(const SideShape& side)
     return region;
 }
 
-QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size, const std::vector<QRectF>& taken)
+QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size,
+                    const std::vector<QRectF>& taken)
 {
-    const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF()) / static_cast<double>(side.centers.size());
+    const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
+        / static_cast<double>(side.centers.size());
     const QPainterPath own = regionOf(side);
     std::vector<QPointF> places{middle};
     constexpr int around = 48;
     for (int i = 0; i < around; ++i) {
         const QPointF edge = own.pointAtPercent(static_cast<double>(i) / around);
-        for (const QPointF aside : {QPointF(), QPointF(0.42, 0), QPointF(-0.42, 0), QPointF(0, 0.45), QPointF(0, -0.45)})
+        for (const QPointF aside :
+             {QPointF(), QPointF(0.42, 0), QPointF(-0.42, 0), QPointF(0, 0.45), QPointF(0, -0.45)})
             places.push_back(edge + QPointF(aside.x() * size.width(), aside.y() * size.height()));
     }
     QRectF best;

@@ -17,7 +17,8 @@ std::optional<double> borderOn(const LinkShape& lane, const Picture& picture);
 
 QPainterPath regionOf(const SideShape& side);
 // The room for a side's label, clear of nodes and of what is taken. Null if there is none.
-QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size, const std::vector<QRectF>& taken);
+QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size,
+                    const std::vector<QRectF>& taken);
 
 // Whether a leader exchanges messages with a majority of running voters that are not in a later term.
 bool canCommit(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader, raft::Time now);

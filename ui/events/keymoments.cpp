@@ -22,7 +22,8 @@ std::uint64_t nextKeyMoment(std::uint64_t seen, const ClusterState& state, const
             && state.t - client.history.back().askedAt < state.tuning.electionTimeoutMax;
     });
     Event event;
-    for (std::uint64_t n = headlines.after(seen); n != 0 && n <= state.n && trace.read(n, event); n = headlines.after(n)) {
+    for (std::uint64_t n = headlines.after(seen); n != 0 && n <= state.n && trace.read(n, event);
+         n = headlines.after(n)) {
         const std::uint64_t before = headlines.before(n);
         const bool isRepeat = before != 0 && index.events().classOf(before).kind == event.body.index();
         if (std::holds_alternative<RoleChanged>(event.body)
@@ -35,7 +36,8 @@ std::uint64_t nextKeyMoment(std::uint64_t seen, const ClusterState& state, const
 // About 300 words a minute. A Chinese character carries as much as four letters.
 std::chrono::milliseconds readingTime(const QString& sentence)
 {
-    const auto letters = sentence.size() + 3 * std::ranges::count(sentence, QChar::Script_Han, [](QChar each) { return each.script(); });
+    const auto letters = sentence.size()
+        + 3 * std::ranges::count(sentence, QChar::Script_Han, [](QChar each) { return each.script(); });
     return std::chrono::milliseconds(std::clamp<qsizetype>(35 * letters, 1'500, 3'500));
 }
 

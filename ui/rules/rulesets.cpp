@@ -40,15 +40,20 @@ QString switched(Rule rule, bool on)
 
 QString title(RuleSet set)
 {
-    return set == RuleSet::Basic ? SetsTr::tr("Basic") : set == RuleSet::Figure2 ? SetsTr::tr("Optimized") : SetsTr::tr("Production");
+    return set == RuleSet::Basic  ? SetsTr::tr("Basic")
+        : set == RuleSet::Figure2 ? SetsTr::tr("Optimized")
+                                  : SetsTr::tr("Production");
 }
 
 QString description(RuleSet set)
 {
     switch (set) {
-    case RuleSet::Basic: return SetsTr::tr("Exactly Figure 2 of the Raft paper.");
-    case RuleSet::Figure2: return SetsTr::tr("Adds a no-op entry, fast backtracking, pipelining and shortcuts to Figure 2.");
-    case RuleSet::Production: break;
+    case RuleSet::Basic:
+        return SetsTr::tr("Exactly Figure 2 of the Raft paper.");
+    case RuleSet::Figure2:
+        return SetsTr::tr("Adds a no-op entry, fast backtracking, pipelining and shortcuts to Figure 2.");
+    case RuleSet::Production:
+        break;
     }
     return SetsTr::tr("Also adds PreVote, CheckQuorum and leader stickiness, as many production systems do.");
 }
@@ -63,7 +68,8 @@ std::optional<RuleSet> inUse(const raft::trace::ClusterState& state)
 RuleSet nearest(const raft::RuleBook& book)
 {
     constexpr std::array sets{RuleSet::Production, RuleSet::Figure2, RuleSet::Basic}; // the first wins a tie
-    return *std::ranges::min_element(sets, {}, [&book](RuleSet set) { return differences(book, set).size(); });
+    return *std::ranges::min_element(sets, {},
+                                     [&book](RuleSet set) { return differences(book, set).size(); });
 }
 
 bool isNeeded(Rule rule)

@@ -18,9 +18,11 @@ void ProofQueue::clear()
     m_known.clear();
 }
 
-why::Proof ProofQueue::proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run)
+why::Proof ProofQueue::proofOf(const why::Claim& claim,
+                               const std::shared_ptr<const raft::trace::TraceStore>& run)
 {
-    const auto known = std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSame(claim); });
+    const auto known =
+        std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSame(claim); });
     if (known != m_known.end())
         return known->second;
     if (!isBusy()) {

@@ -68,11 +68,15 @@ std::vector<PaletteCommand> lessonCommands(LessonController& controller)
         const QString name = QString::fromStdString(shipped.name);
         const ui::scenarios::Offer offer = offerOf(*scenario, name);
         const QString number = QString::number(offer.number), topic = name.section(QLatin1Char('-'), 1);
-        PaletteCommand& entry =
-            section.add(QStringLiteral("lesson.") + name, Tr::tr("Lesson %1: %2", "its number, its title").arg(offer.place, offer.title), offer.about);
-        entry.phrases = {offer.title,     QString::fromStdString(scenario->title),
-                         topic,           lesson + topic,
-                         lesson + number, QStringLiteral("play|start|run ") + lesson + number,
+        PaletteCommand& entry = section.add(
+            QStringLiteral("lesson.") + name,
+            Tr::tr("Lesson %1: %2", "its number, its title").arg(offer.place, offer.title), offer.about);
+        entry.phrases = {offer.title,
+                         QString::fromStdString(scenario->title),
+                         topic,
+                         lesson + topic,
+                         lesson + number,
+                         QStringLiteral("play|start|run ") + lesson + number,
                          lesson + offer.place};
         for (const raft::RuleInfo& info : raft::allRules()) {
             if (info.lesson == offer.number)

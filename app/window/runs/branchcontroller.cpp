@@ -356,11 +356,13 @@ void BranchController::showExperiment(const ui::why::Experiment& experiment)
     pauseForFork();
     cluster::RunChange change = experiment.change;
     change.last = m_session.state().n;
-    const auto run = [change, trace = m_session.trace(), until = m_session.playhead()](const Forker::Progress& progress) {
+    const auto run = [change, trace = m_session.trace(),
+                      until = m_session.playhead()](const Forker::Progress& progress) {
         return cluster::runChanged(*trace, change, {until, monitors(), progress});
     };
     make(run, Deed::RunAgain, [this, name = QString(experiment.name)](Forked forked) {
-        m_comparison.compareWith(m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name));
+        m_comparison.compareWith(
+            m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name));
         m_context.say(tr("The run on the right has one change (%1).", "a difference").arg(name));
     });
 }

@@ -25,7 +25,7 @@ public:
     bool startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen, Then ifNot = {});
     bool startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace);
     void newCluster();
-    void startUsual(); // a cluster like the last one that the user started
+    void startUsual();                       // a cluster like the last one that the user started
     void rememberRuleSet(raft::RuleSet set); // for new clusters
     void applyRuleSet(raft::RuleSet set);
     bool leaveCluster(Then then, bool isAgreed = false); // see WindowContext

@@ -35,8 +35,10 @@ constexpr QLatin1String attemptSettings("lessons/attempts");
 
 QString settingOf(const raft::scenario::Scenario& exercise, const std::string& student)
 {
-    const QByteArray key = QByteArray::fromStdString(exercise.title + '\n' + (exercise.exercise->seedByStudent ? student : ""));
-    return attemptSettings + u'/' + QString::fromLatin1(QCryptographicHash::hash(key, QCryptographicHash::Sha1).toHex());
+    const QByteArray key =
+        QByteArray::fromStdString(exercise.title + '\n' + (exercise.exercise->seedByStudent ? student : ""));
+    return attemptSettings + u'/'
+        + QString::fromLatin1(QCryptographicHash::hash(key, QCryptographicHash::Sha1).toHex());
 }
 
 QString allowedTitles(const raft::scenario::Exercise& exercise)
@@ -135,9 +137,11 @@ void ExercisePlayer::keepAttempt()
         QSettings().setValue(setting, QString::fromStdString(raft::course::toJson(attempt)));
 }
 
-std::optional<raft::course::Submission> ExercisePlayer::keptAttempt(const raft::scenario::Scenario& exercise, const std::string& student)
+std::optional<raft::course::Submission> ExercisePlayer::keptAttempt(const raft::scenario::Scenario& exercise,
+                                                                    const std::string& student)
 {
-    auto kept = raft::course::submissionFromJson(QSettings().value(settingOf(exercise, student)).toString().toStdString());
+    auto kept = raft::course::submissionFromJson(
+        QSettings().value(settingOf(exercise, student)).toString().toStdString());
     return kept ? std::optional(std::move(*kept)) : std::nullopt;
 }
 

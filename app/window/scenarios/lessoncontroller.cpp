@@ -115,8 +115,9 @@ void LessonController::declarePlayingActions()
         .words(QT_TRANSLATE_NOOP("app::actions", "Reset progress…"),
                QT_TRANSLATE_NOOP("app::actions", "Marks all lessons and exercises as not completed."))
         .does([this] {
-            if (QMessageBox::question(&m_context.window, tr("Reset progress"),
-                                      tr("Mark all lessons and exercises as not completed, and discard your attempts?"))
+            if (QMessageBox::question(
+                    &m_context.window, tr("Reset progress"),
+                    tr("Mark all lessons and exercises as not completed, and discard your attempts?"))
                 != QMessageBox::Yes)
                 return;
             Syllabus::forgetProgress();
@@ -193,7 +194,8 @@ bool LessonController::isGuided() const
 bool LessonController::wantsTimeline() const
 {
     constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
-    return isPresenting() || (isOn() && (m_editor->isOn() || playing() == nullptr || m_context.window.height() >= tall));
+    return isPresenting()
+        || (isOn() && (m_editor->isOn() || playing() == nullptr || m_context.window.height() >= tall));
 }
 bool LessonController::dropsPlanOnFork() const
 {

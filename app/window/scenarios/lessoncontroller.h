@@ -51,13 +51,18 @@ public:
     bool mayClose(); // asks about unsaved work, and leaves presenter mode
 
 Q_SIGNALS:
-    void changed(); // isOn(), isPresenting() or wantsTimeline()
+    void changed();            // isOn(), isPresenting() or wantsTimeline()
     void introductionClosed(); // Its cluster is of no use to anybody.
 
 private:
     using Scenario = raft::scenario::Scenario;
     using Prepared = raft::Result<BackgroundWork::Finish>;
-    enum class Entry : std::uint8_t { AtStart, AtEnd, AtParting, Preview }; // AtParting: where a variant begins to differ;
+    enum class Entry : std::uint8_t {
+        AtStart,
+        AtEnd,
+        AtParting,
+        Preview
+    }; // AtParting: where a variant begins to differ;
 
     void declarePlayingActions();
     void declareAuthoringActions();

@@ -31,8 +31,10 @@ namespace {
 int lastSharedCaption(const raft::scenario::ScenarioPlayer& player)
 {
     const auto& steps = player.scenario().steps;
-    const auto parting = std::ranges::find_if(steps, [](const auto& step) { return !step.in.empty(); }) - steps.begin();
-    const auto shared = std::ranges::count_if(player.moments(), [&](const auto& moment) { return std::cmp_less(moment.step, parting); });
+    const auto parting =
+        std::ranges::find_if(steps, [](const auto& step) { return !step.in.empty(); }) - steps.begin();
+    const auto shared = std::ranges::count_if(
+        player.moments(), [&](const auto& moment) { return std::cmp_less(moment.step, parting); });
     return std::max(0, static_cast<int>(shared) - 1);
 }
 
@@ -153,25 +155,27 @@ void LessonController::playExercise(const Scenario& scenario, const std::string&
         return;
     m_exercise->keepAttempt();
     const auto kept = isPreview ? std::nullopt : ExercisePlayer::keptAttempt(scenario, *student);
-    prepare(
-        title, isPreview, [this, scenario, student, isPreview, kept](const BackgroundWork::Progress&) -> Prepared {
-            const auto assignment = raft::course::assign(scenario, *student);
-            if (!assignment)
-                return assignment.error();
-            const bool resumes = kept && raft::course::grade(scenario, *kept).verdict != raft::course::Verdict::Changed;
-            auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
-                resumes ? raft::course::replay(*assignment, *kept).lab : raft::course::startLab(*assignment));
-            return BackgroundWork::Finish([this, assignment, lab, isPreview, resumes, kept] {
-                if (!isPreview)
-                    m_syllabus->enter(assignment->scenario);
-                m_exercise->begin(*assignment, std::move(*lab),
-                                  isPreview ? ExercisePlayer::Purpose::Preview
-                                            : ExercisePlayer::Purpose::Attempt,
-                                  resumes ? kept->answers : raft::course::Answers());
-                if (resumes)
-                    m_context.say(tr("This is your last attempt. To discard it, click Start over."));
+    prepare(title, isPreview,
+            [this, scenario, student, isPreview, kept](const BackgroundWork::Progress&) -> Prepared {
+                const auto assignment = raft::course::assign(scenario, *student);
+                if (!assignment)
+                    return assignment.error();
+                const bool resumes =
+                    kept && raft::course::grade(scenario, *kept).verdict != raft::course::Verdict::Changed;
+                auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
+                    resumes ? raft::course::replay(*assignment, *kept).lab
+                            : raft::course::startLab(*assignment));
+                return BackgroundWork::Finish([this, assignment, lab, isPreview, resumes, kept] {
+                    if (!isPreview)
+                        m_syllabus->enter(assignment->scenario);
+                    m_exercise->begin(*assignment, std::move(*lab),
+                                      isPreview ? ExercisePlayer::Purpose::Preview
+                                                : ExercisePlayer::Purpose::Attempt,
+                                      resumes ? kept->answers : raft::course::Answers());
+                    if (resumes)
+                        m_context.say(tr("This is your last attempt. To discard it, click Start over."));
+                });
             });
-        });
 }
 
 void LessonController::openSubmission(const QString& path, const QString& exercisePath)
@@ -231,7 +235,8 @@ QString LessonController::neighborVariant(int step) const
         return {};
     const std::vector<std::string> names = player->scenario().variantNames();
     const std::ptrdiff_t at = std::ranges::find(names, player->variant()) - names.begin() + step;
-    return at >= 0 && at < std::ssize(names) ? QString::fromStdString(names[static_cast<std::size_t>(at)]) : QString();
+    return at >= 0 && at < std::ssize(names) ? QString::fromStdString(names[static_cast<std::size_t>(at)])
+                                             : QString();
 }
 
 // A presentation remote has only two keys, so it goes through every variant and leaves out the exercises.
@@ -246,7 +251,8 @@ void LessonController::goToNeighbor(int step)
         if (step > 0)
             m_editor->isOn() ? m_editor->resume() : showGallery();
     } else if (const auto scenario = raft::scenario::find(id.toStdString())) {
-        const QString variant = step < 0 && isPresenting() ? QString::fromStdString(scenario->variantNames().back()) : QString();
+        const QString variant =
+            step < 0 && isPresenting() ? QString::fromStdString(scenario->variantNames().back()) : QString();
         play(*scenario, variant, step > 0 ? Entry::AtStart : Entry::AtEnd);
     } else {
         complain(&m_context.window, Deed::OpenScenario, scenario.error());

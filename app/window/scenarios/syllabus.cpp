@@ -99,7 +99,8 @@ QString Syllabus::neighbor(int step, bool skipsExercises)
     QStringList ids;
     for (const raft::course::Chapter& chapter : course().chapters) {
         for (const raft::course::Lesson& lesson : chapter.lessons) {
-            if (const QString id = lessonId(lesson.scenario); !skipsExercises || !lesson.scenario.exercise || id == m_current)
+            if (const QString id = lessonId(lesson.scenario);
+                !skipsExercises || !lesson.scenario.exercise || id == m_current)
                 ids << id;
         }
     }

@@ -144,8 +144,9 @@ void TourBar::refresh()
     }
     if (m_showsEnding) {
         m_progress->setText(tr("Done"));
-        m_text->setText(tr("You have seen Raft survive a crash and a partition. Drag along the timeline to review the run, "
-                           "press W to ask why, or go on to the lessons."));
+        m_text->setText(tr(
+            "You have seen Raft survive a crash and a partition. Drag along the timeline to review the run, "
+            "press W to ask why, or go on to the lessons."));
         m_follow->hide();
     }
     if (!isOn())

@@ -14,7 +14,7 @@ namespace {
 struct Recorded {
     std::uint64_t n = 0;
     Time at{};
-    std::uint64_t after = 0; // as in trace::CommandGiven
+    std::uint64_t after = 0;   // as in trace::CommandGiven
     std::uint64_t earlier = 0; // events of its instant, without violations
     Command command;
 };
@@ -31,16 +31,18 @@ std::vector<Recorded> commandsOf(const trace::TraceStore& run, std::uint64_t las
         seen += std::holds_alternative<trace::Violated>(event.body) ? 0U : 1U;
         if (const auto* began = std::get_if<trace::FaultBegan>(&event.body)) {
             const auto asked = commands.empty() ? std::nullopt : faultBegunBy(commands.back().command);
-            faults.emplace(began->id,
-                           began->repeat
-                               ? faults.try_emplace(began->repeat->id, asked.value_or(began->fault)).first->second
-                               : began->fault);
+            faults.emplace(
+                began->id,
+                began->repeat
+                    ? faults.try_emplace(began->repeat->id, asked.value_or(began->fault)).first->second
+                    : began->fault);
         }
         const auto* given = std::get_if<trace::CommandGiven>(&event.body);
         if (given == nullptr)
             return true;
         if (Result<Command> read = commandFromTrace(given->command)) {
-            if (const auto* heal = std::get_if<command::Heal>(&*read); heal != nullptr && faults.contains(heal->id))
+            if (const auto* heal = std::get_if<command::Heal>(&*read);
+                heal != nullptr && faults.contains(heal->id))
                 *read = command::HealSame{faults.at(heal->id)};
             commands.push_back({event.n, event.t, given->after, seen - 1, std::move(*read)});
         }
@@ -96,10 +98,11 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
     // At the instant of a command, the counts of queue items and of events tell what came before it.
     const auto runTo = [&](Time time, std::uint64_t taken, std::uint64_t earlier) {
         const auto isEarly = [&] {
-            return lab.core().taken() < taken || lab.trace()->size() + 1 - lab.trace()->firstAtOrAfter(time) < earlier;
+            return lab.core().taken() < taken
+                || lab.trace()->size() + 1 - lab.trace()->firstAtOrAfter(time) < earlier;
         };
-        for (auto next = lab.nextTime(); !isCancelled && next && (*next < time || (*next == time && isEarly()));
-             next = lab.nextTime()) {
+        for (auto next = lab.nextTime();
+             !isCancelled && next && (*next < time || (*next == time && isEarly())); next = lab.nextTime()) {
             lab.step();
             watch();
             isCancelled = lab.steps() % 4'096 == 0 && !goesOn(lab.now());

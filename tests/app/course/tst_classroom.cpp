@@ -450,7 +450,8 @@ private Q_SLOTS:
         EVENTUALLY(room.caption() == 0 && room.session.state().nodes.size() == 1);
         QVERIFY(room.choose("scenario.end"));
         EVENTUALLY(room.session.state().nodes.size() == 5);
-        QTRY_VERIFY(legend->isVisible() && legend->width() == before.width() && legend->height() >= before.height());
+        QTRY_VERIFY(legend->isVisible() && legend->width() == before.width()
+                    && legend->height() >= before.height());
     }
 
     void thePresenterWalksThroughEveryVariantAndBack()

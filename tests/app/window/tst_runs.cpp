@@ -330,7 +330,12 @@ private Q_SLOTS:
     void showMeOpensTheRunWithoutTheCause()
     {
         raft::cluster::LabOptions options;
-        options.schedule = {{1s, command::Inflict{raft::trace::fault::Partition{{}, {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4")}, {NodeId("S5")}}}}, {}, false}};
+        options.schedule = {
+            {1s,
+             command::Inflict{raft::trace::fault::Partition{
+                 {}, {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4")}, {NodeId("S5")}}}},
+             {},
+             false}};
         QVERIFY(m_window->startLab(options, {1.0, true, 3s}));
         EVENTUALLY(left().playhead() == 3s && !left().state().faults.empty());
         m_window->findChild<QDockWidget*>(QStringLiteral("why"))->show();
@@ -358,9 +363,11 @@ private Q_SLOTS:
         slow.runUntil(2s);
         const auto here = ui::indexOf(*usual.trace());
         const auto there = ui::indexOf(*slow.trace());
-        const auto found = ui::branches::differingCommands({*usual.trace(), here}, {*slow.trace(), there}, 2s);
+        const auto found =
+            ui::branches::differingCommands({*usual.trace(), here}, {*slow.trace(), there}, 2s);
         QCOMPARE(found.size(), 1U);
-        QVERIFY2(found[0].at == 1s && found[0].words.contains(u"only on the left"), qPrintable(found[0].words));
+        QVERIFY2(found[0].at == 1s && found[0].words.contains(u"only on the left"),
+                 qPrintable(found[0].words));
         QVERIFY(ui::branches::differingCommands({*usual.trace(), here}, {*usual.trace(), here}, 2s).empty());
     }
 

@@ -80,8 +80,8 @@ struct Server {
     Results receive(const RequestVote& rpc)
     {
         see(rpc.term);
-        const bool isUpToDate =
-            std::pair(rpc.lastLogTerm, rpc.lastLogIndex) >= std::pair<Number, Number>(termAt(log.size()), log.size());
+        const bool isUpToDate = std::pair(rpc.lastLogTerm, rpc.lastLogIndex)
+            >= std::pair<Number, Number>(termAt(log.size()), log.size());
         if (rpc.term < currentTerm || (votedFor != 0 && votedFor != rpc.candidateId) || !isUpToDate)
             return {currentTerm, false};
         votedFor = rpc.candidateId;
@@ -100,7 +100,10 @@ struct Server {
         countVote(id, {currentTerm, true});
     }
 
-    [[nodiscard]] RequestVote requestVote() const { return {currentTerm, id, log.size(), termAt(log.size())}; }
+    [[nodiscard]] RequestVote requestVote() const
+    {
+        return {currentTerm, id, log.size(), termAt(log.size())};
+    }
 
     void countVote(Number from, Results results)
     {
@@ -127,8 +130,9 @@ struct Server {
     [[nodiscard]] AppendEntries appendEntries(Number to) const
     {
         const Number prev = nextIndex.at(to) - 1;
-        return {currentTerm, id, prev, termAt(prev), {log.begin() + static_cast<std::ptrdiff_t>(prev), log.end()},
-                commitIndex};
+        return {
+            currentTerm, id, prev, termAt(prev), {log.begin() + static_cast<std::ptrdiff_t>(prev), log.end()},
+            commitIndex};
     }
 
     // The figure assumes that a caller knows which request a result belongs to, and a failure does not say why.
@@ -154,7 +158,8 @@ struct Server {
     {
         matchIndex[id] = log.size();
         for (Number n = log.size(); n > commitIndex; --n) {
-            const auto copies = std::ranges::count_if(matchIndex, [n](const auto& each) { return each.second >= n; });
+            const auto copies =
+                std::ranges::count_if(matchIndex, [n](const auto& each) { return each.second >= n; });
             if (2 * static_cast<Number>(copies) > servers && termAt(n) == currentTerm)
                 commitIndex = n;
         }

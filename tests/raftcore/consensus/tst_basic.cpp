@@ -35,7 +35,11 @@ figure2::AppendEntries plain(const AppendEntries& rpc)
     std::vector<Number> terms;
     for (const EntryPtr& entry : rpc.entries)
         terms.push_back(entry->term.value());
-    return {rpc.term.value(), numberOf(rpc.leaderId), rpc.prevLogIndex.value(), rpc.prevLogTerm.value(), terms,
+    return {rpc.term.value(),
+            numberOf(rpc.leaderId),
+            rpc.prevLogIndex.value(),
+            rpc.prevLogTerm.value(),
+            terms,
             rpc.leaderCommit.value()};
 }
 
@@ -56,9 +60,7 @@ std::optional<figure2::Results> resultsIn(const RaftMessage& message)
 // Gives the same inputs to our nodes and to the transcription, and compares their states and messages after each.
 class Lockstep : StepWatcher {
 public:
-    Lockstep(std::uint64_t seed, ClusterSetup setup)
-        : m_prng(seed)
-        , m_cluster(std::move(setup))
+    Lockstep(std::uint64_t seed, ClusterSetup setup) : m_prng(seed), m_cluster(std::move(setup))
     {
         m_cluster.start();
         m_cluster.watch(this);
@@ -119,7 +121,8 @@ private:
     {
         const std::uint64_t kind = m_prng.below(100);
         if (kind < 80 && !m_flights.empty()) {
-            const auto at = m_flights.begin() + static_cast<std::ptrdiff_t>(m_prng.below(std::min<std::size_t>(m_flights.size(), 12)));
+            const auto at = m_flights.begin()
+                + static_cast<std::ptrdiff_t>(m_prng.below(std::min<std::size_t>(m_flights.size(), 12)));
             const Flight flight = *at;
             if (m_prng.chance(90)) // or else it arrives twice
                 m_flights.erase(at);
@@ -170,7 +173,8 @@ private:
             duty.reply = server.receive(plain(*vote));
         } else if (const auto* append = std::get_if<AppendEntries>(&message)) {
             duty = {server.receive(plain(*append)), {}, plain(*append)};
-        } else if (std::holds_alternative<VoteAccepted>(message) || std::holds_alternative<VoteRejected>(message)) {
+        } else if (std::holds_alternative<VoteAccepted>(message)
+                   || std::holds_alternative<VoteRejected>(message)) {
             server.countVote(from, results);
             if (server.state == State::Leader && before != State::Leader)
                 duty = callAll(server);
@@ -204,9 +208,11 @@ private:
             if (const auto* vote = std::get_if<RequestVote>(&packet.message))
                 expect(duty.calls.erase(to) == 1 && plain(*vote) == server.requestVote(), "RequestVote");
             else if (const auto* append = std::get_if<AppendEntries>(&packet.message))
-                expect(duty.calls.erase(to) == 1 && plain(*append) == server.appendEntries(to), "AppendEntries");
+                expect(duty.calls.erase(to) == 1 && plain(*append) == server.appendEntries(to),
+                       "AppendEntries");
             else
-                expect(duty.reply && resultsIn(packet.message) == std::exchange(duty.reply, std::nullopt), "results");
+                expect(duty.reply && resultsIn(packet.message) == std::exchange(duty.reply, std::nullopt),
+                       "results");
             m_flights.push_back({packet, duty.asked});
         }
         expect(!duty.reply, "a missing reply");
@@ -246,7 +252,8 @@ private Q_SLOTS:
 
     void eachOptimizationIsNoticed()
     {
-        for (const Rule rule : {Rule::NoOpAtTermStart, Rule::FastBacktracking, Rule::Pipelining, Rule::Shortcuts}) {
+        for (const Rule rule :
+             {Rule::NoOpAtTermStart, Rule::FastBacktracking, Rule::Pipelining, Rule::Shortcuts}) {
             ClusterSetup setup = ClusterSetup::ofSize(5);
             setup.adjust = [rule](RaftOptions& options) {
                 options.rules = rulesOf(RuleSet::Basic);
@@ -282,7 +289,9 @@ private Q_SLOTS:
             cluster.campaign(1);
             cluster.deliverAll();
             QCOMPARE(cluster.raft(1).log().lastIndex(), Index());
-            cluster.step(1, isRead ? Input(Read{1, ReadMode::ReadIndex}) : Input(ChangeMembers{{{S(1), S(2)}, {}, {}}, false}));
+            cluster.step(1,
+                         isRead ? Input(Read{1, ReadMode::ReadIndex})
+                                : Input(ChangeMembers{{{S(1), S(2)}, {}, {}}, false}));
             cluster.deliverAll();
             QCOMPARE(cluster.raft(1).commitIndex(), Index(isRead ? 1 : 2));
             QCOMPARE(cluster.raft(1).configuration().voters.size(), isRead ? 3U : 2U);

@@ -131,7 +131,8 @@ QStringList argumentsOf(const QString& options)
     return arguments;
 }
 
-void record(const QString& options, Time until, std::unique_ptr<cluster::Lab>& made, bool mayBeRefused = false)
+void record(const QString& options, Time until, std::unique_ptr<cluster::Lab>& made,
+            bool mayBeRefused = false)
 {
     app::CommandLine parser(cli::labUsage());
     QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
@@ -175,18 +176,20 @@ ui::why::Answer firstAnswer(const trace::TraceStore& store, const raft::index::R
 QString generatedOptions(test::Prng& prng)
 {
     static const QStringList faults =
-        QStringLiteral("--cut A->B|--cut A+B->leader|--cut leader->followers|--hold leader->A|--isolate A|"
-                       "--isolate leader|--partition A,B|--kill A|--kill leader|--pause-node A|--loss 70%|"
-                       "--link-delay 400ms,from=leader|--link-delay 600ms,to=A|--disk-slow A=400ms|--disk-stall A|"
-                       "--slow-node A=100ms|--drift A=200%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
-                       "--duplicate 30%")
+        QStringLiteral(
+            "--cut A->B|--cut A+B->leader|--cut leader->followers|--hold leader->A|--isolate A|"
+            "--isolate leader|--partition A,B|--kill A|--kill leader|--pause-node A|--loss 70%|"
+            "--link-delay 400ms,from=leader|--link-delay 600ms,to=A|--disk-slow A=400ms|--disk-stall A|"
+            "--slow-node A=100ms|--drift A=200%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
+            "--duplicate 30%")
             .split(u'|');
     const std::array sets{"basic", "figure-2", "production"};
     QString options = QStringLiteral("--seed %1 --rules %2 --append 20/s")
                           .arg(1 + prng.below(1'000'000))
                           .arg(QLatin1String(sets.at(prng.below(3))));
     for (std::uint64_t i = 0, count = 1 + prng.below(3); i < count; ++i) {
-        QString fault = faults.at(static_cast<qsizetype>(prng.below(static_cast<std::uint64_t>(faults.size()))));
+        QString fault =
+            faults.at(static_cast<qsizetype>(prng.below(static_cast<std::uint64_t>(faults.size()))));
         const std::uint64_t node = prng.below(5);
         fault.replace(QRegularExpression(QStringLiteral("\\bA\\b")), QStringLiteral("S%1").arg(1 + node));
         fault.replace(u'B', QStringLiteral("S%1").arg(1 + (node + 1 + prng.below(4)) % 5));
@@ -196,7 +199,8 @@ QString generatedOptions(test::Prng& prng)
 }
 
 // Runs an experiment once more from the beginning, without the code that Why uses for it.
-std::shared_ptr<const trace::TraceStore> repeated(const cluster::Lab& first, const cluster::RunChange& change, Time until)
+std::shared_ptr<const trace::TraceStore> repeated(const cluster::Lab& first, const cluster::RunChange& change,
+                                                  Time until)
 {
     cluster::LabOptions options = first.options();
     options.schedule.clear();
@@ -232,7 +236,8 @@ std::vector<std::array<std::uint64_t, 5>> courseOf(const std::shared_ptr<const t
     for (Time at = symptom.from; at <= symptom.until; at += 5ms) {
         for (const trace::NodeState& node : history.stateAt(at).nodes)
             course.push_back({static_cast<std::uint64_t>(node.role), node.currentTerm.value(),
-                              node.log.lastIndex().value(), node.durableIndex.value(), node.commitIndex.value()});
+                              node.log.lastIndex().value(), node.durableIndex.value(),
+                              node.commitIndex.value()});
     }
     return course;
 }
@@ -314,15 +319,19 @@ private Q_SLOTS:
                     named.emplace_back(claim.symptom, cause);
                 return proof;
             };
-            for (const ui::Subject& subject : {ui::Subject(), ui::Subject(ui::NodeRef{NodeId::numbered(1 + prng.below(5))})}) {
+            for (const ui::Subject& subject :
+                 {ui::Subject(), ui::Subject(ui::NodeRef{NodeId::numbered(1 + prng.below(5))})}) {
                 named.clear();
-                const ui::why::Answer answer = firstAnswer(store, facts, history.stateAt(at), at, subject, prover);
+                const ui::why::Answer answer =
+                    firstAnswer(store, facts, history.stateAt(at), at, subject, prover);
                 const QString text = options + u' ' + ui::text::clock(at) + u' ' + answer.toText();
                 QVERIFY2(!text.contains(u"estimate", Qt::CaseInsensitive), qPrintable(text));
                 const bool blames = text.contains(u"Cause") || text.contains(u"” is off");
-                QVERIFY2(!blames || (!named.empty() && text.contains(u"Checked in the Lab")), qPrintable(text));
+                QVERIFY2(!blames || (!named.empty() && text.contains(u"Checked in the Lab")),
+                         qPrintable(text));
                 for (const auto& [symptom, cause] : named) {
-                    const auto unchanged = repeated(*lab, {cause.change.fork, cause.change.last}, symptom.until);
+                    const auto unchanged =
+                        repeated(*lab, {cause.change.fork, cause.change.last}, symptom.until);
                     const auto changed = repeated(*lab, cause.change, symptom.until);
                     QVERIFY2(courseOf(unchanged, symptom) != courseOf(changed, symptom), qPrintable(text));
                     ++confirmed;
@@ -341,8 +350,11 @@ private Q_SLOTS:
         record(QStringLiteral("--rules figure-2 --cut S3->S2@1s"), 1400ms, store);
         QVERIFY(store);
         trace::History history(store);
-        const QString text = firstAnswer(*store, ui::indexOf(*store), history.stateAt(1400ms), 1400ms).toText();
-        QVERIFY2(text.contains(u"Checked in the Lab") && text.contains(u"S3 → S2") && !text.contains(u"isolated"), qPrintable(text));
+        const QString text =
+            firstAnswer(*store, ui::indexOf(*store), history.stateAt(1400ms), 1400ms).toText();
+        QVERIFY2(text.contains(u"Checked in the Lab") && text.contains(u"S3 → S2")
+                     && !text.contains(u"isolated"),
+                 qPrintable(text));
     }
 
     void aSlowDiskIsWhatItsNodeIsAskedAbout()
@@ -351,7 +363,8 @@ private Q_SLOTS:
         record(QStringLiteral("--disk-slow S1=400ms@1s"), 2s, store);
         QVERIFY(store);
         trace::History history(store);
-        QCOMPARE(ui::why::questionsFor(ui::NodeRef{NodeId("S1")}, history.stateAt(2s), *store).front().ask, ui::why::Ask::Warning);
+        QCOMPARE(ui::why::questionsFor(ui::NodeRef{NodeId("S1")}, history.stateAt(2s), *store).front().ask,
+                 ui::why::Ask::Warning);
     }
 
     void blamesNothingThatRaftTolerates_data()
@@ -422,15 +435,19 @@ private Q_SLOTS:
     void aBrokenLessonNamesItsRule()
     {
         for (const RuleInfo& info : allRules()) {
-            const bool isNamed = info.harm == Harm::Safety || info.rule == Rule::StepDownOnHigherTerm || info.rule == Rule::RemovedLeaderStepsDown;
+            const bool isNamed = info.harm == Harm::Safety || info.rule == Rule::StepDownOnHigherTerm
+                || info.rule == Rule::RemovedLeaderStepsDown;
             const scenario::Lesson lesson = scenario::lessonAbout(info.rule).value();
             const auto run = scenario::run(*scenario::find(lesson.name), lesson.variant);
             QVERIFY(run);
             trace::History history(run->lab->trace());
             const trace::ClusterState& state = history.stateAfter(history.store().size());
-            const QString text = firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t).toText();
-            if (isNamed && (info.harm != Harm::Safety || state.violationCount > 0) && !text.contains(QString(ui::rules::title(info.rule))))
-                QTest::qFail(qPrintable(QString::fromStdString(lesson.name) + u' ' + text), __FILE__, __LINE__);
+            const QString text =
+                firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t).toText();
+            if (isNamed && (info.harm != Harm::Safety || state.violationCount > 0)
+                && !text.contains(QString(ui::rules::title(info.rule))))
+                QTest::qFail(qPrintable(QString::fromStdString(lesson.name) + u' ' + text), __FILE__,
+                             __LINE__);
         }
     }
 
@@ -443,7 +460,8 @@ private Q_SLOTS:
         const auto facts = ui::indexOf(history.store());
         const QString text = firstAnswer(history.store(), facts, state, 309ms).toText();
         QVERIFY2(text.contains(u"S1 may still commit entry 2"), qPrintable(text));
-        const QString entry = firstAnswer(history.store(), facts, state, 309ms, ui::EntryRef{NodeId("S1"), Index(2)}).toText();
+        const QString entry =
+            firstAnswer(history.store(), facts, state, 309ms, ui::EntryRef{NodeId("S1"), Index(2)}).toText();
         QVERIFY2(!entry.contains(u"from its own term"), qPrintable(entry));
     }
 
