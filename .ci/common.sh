@@ -42,7 +42,7 @@ install_missing() {
     if is_macos; then
         [[ -e $top/build/build.ninja ]] ||
             say "On macOS, install Apple's compiler and the libraries first:" "" "    xcode-select --install" \
-                "    brew install cmake ninja ccache qt giflib libb2 protozero rapidjson" ""
+                "    brew install cmake ninja ccache qt giflib libb2 libzip protozero rapidjson" ""
         command -v cmake >/dev/null || exit 1
         return
     fi

@@ -28,6 +28,7 @@ install(FILES ${PROJECT_SOURCE_DIR}/LICENSE icons/LICENSE.tabler DESTINATION ${d
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME raftarium-cli)
 install(FILES raftarium.lua DESTINATION ${data}/raftarium)
+install(FILES ${PROJECT_BINARY_DIR}/share/raftarium/engine.wasm DESTINATION share/raftarium OPTIONAL) # see app/page
 install(PROGRAMS examples/maelstrom_node.py DESTINATION ${data}/doc/raftarium/examples)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${data}/doc/raftarium)
 

@@ -2055,6 +2055,10 @@
         <source>This is your last attempt. To discard it, click Start over.</source>
         <translation>Das ist der letzte Versuch. „Neu beginnen“ verwirft ihn.</translation>
     </message>
+    <message>
+        <source>Saved %1. The page only plays; for commands and exercises, build Raftarium with ./run --web.</source>
+        <translation>%1 gespeichert. Die Seite spielt nur ab; für Befehle und Übungen bauen Sie Raftarium mit ./run --web.</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -2879,6 +2883,18 @@ Esc  Beenden</translation>
     <message>
         <source>Recorded to %1.</source>
         <translation>Aufgezeichnet in %1.</translation>
+    </message>
+    <message>
+        <source>it was forked from a live cluster or a recording</source>
+        <translation>er wurde von einem Live-Cluster oder einer Aufzeichnung abgezweigt</translation>
+    </message>
+    <message>
+        <source>Link copied. Paste it into a web page of Raftarium, or open it in another window.</source>
+        <translation>Link kopiert. Fügen Sie ihn in eine Webseite von Raftarium ein, oder öffnen Sie ihn in einem anderen Fenster.</translation>
+    </message>
+    <message>
+        <source>There is no link to this run: %1.</source>
+        <translation>Zu diesem Lauf gibt es keinen Link: %1.</translation>
     </message>
 </context>
 <context>
@@ -4799,6 +4815,26 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>At teaching speed, waits at each election, new leader and commit until you have read the sentence.</source>
         <translation>Wartet im Lehrtempo bei jeder Wahl, jedem neuen Leader und jedem Commit, bis der Satz gelesen ist.</translation>
     </message>
+    <message>
+        <source>Open copied link</source>
+        <translation>Kopierten Link öffnen</translation>
+    </message>
+    <message>
+        <source>Opens the run whose link is on the clipboard, for example from a web page of Raftarium.</source>
+        <translation>Öffnet den Lauf, dessen Link in der Zwischenablage liegt, etwa von einer Webseite von Raftarium.</translation>
+    </message>
+    <message>
+        <source>Copy link to this run</source>
+        <translation>Link zu diesem Lauf kopieren</translation>
+    </message>
+    <message>
+        <source>Copies the seed and the commands up to the playhead, for a web page or another Raftarium.</source>
+        <translation>Kopiert den Seed und die Befehle bis zum angezeigten Zeitpunkt, für eine Webseite oder ein anderes Raftarium.</translation>
+    </message>
+    <message>
+        <source>Only a run in the Lab can be repeated from a link.</source>
+        <translation>Nur ein Lauf im Labor lässt sich aus einem Link wiederholen.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -5264,6 +5300,286 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
         <translation>der Lauf ist zu lang für eine Webseite: Er hat %1 Ereignisse, eine Seite fasst %2. Wählen Sie einen kürzeren Bereich, etwa %3 bis %4 (--from %3 --to %4)</translation>
     </message>
+    <message>
+        <source>Play freely</source>
+        <translation>Frei ausprobieren</translation>
+    </message>
+    <message>
+        <source>Your own cluster: append entries, kill nodes, partition the network and ask why.</source>
+        <translation>Ihr eigener Cluster: Hängen Sie Einträge an, lassen Sie Knoten abstürzen, partitionieren Sie das Netz und fragen Sie nach dem Warum.</translation>
+    </message>
+    <message>
+        <source>New cluster…</source>
+        <translation>Neuer Cluster…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>Seed</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Append</source>
+        <translation>Anhängen</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>Kill leader</source>
+        <translation>Leader abstürzen lassen</translation>
+    </message>
+    <message>
+        <source>Partition…</source>
+        <translation>Partition…</translation>
+    </message>
+    <message>
+        <source>Check the nodes of one side. You can also draw a line across the picture.</source>
+        <translation>Wählen Sie die Knoten einer Seite. Sie können auch eine Linie durch das Bild ziehen.</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>Alles beheben</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>Mehr…</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>Warum?</translation>
+    </message>
+    <message>
+        <source>Inspector</source>
+        <translation>Inspektor</translation>
+    </message>
+    <message>
+        <source>Click a node, a message or an entry.</source>
+        <translation>Klicken Sie auf einen Knoten, eine Nachricht oder einen Eintrag.</translation>
+    </message>
+    <message>
+        <source>Messages in flight</source>
+        <translation>Offene Nachrichten</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>Zurück zur Lektion</translation>
+    </message>
+    <message>
+        <source>This is your own run now. The lesson continues where you left it.</source>
+        <translation>Das ist jetzt Ihr eigener Lauf. Die Lektion geht dort weiter, wo Sie sie verlassen haben.</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>Abgeben</translation>
+    </message>
+    <message>
+        <source>Student ID</source>
+        <translation>Matrikelnummer</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each student. Enter the ID that your lecturer knows you by.</source>
+        <translation>Die Übung ist für jede Person anders. Geben Sie die Kennung ein, unter der Ihre Lehrperson Sie kennt.</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>Züge: %1</translation>
+    </message>
+    <message>
+        <source>Completed</source>
+        <translation>Abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Open a file…</source>
+        <translation>Datei öffnen…</translation>
+    </message>
+    <message>
+        <source>Save this run</source>
+        <translation>Diesen Lauf speichern</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Sprache</translation>
+    </message>
+    <message>
+        <source>You can also drop an exercise, a submission or a saved run on this page.</source>
+        <translation>Sie können auch eine Übung, eine Abgabe oder einen gespeicherten Lauf auf diese Seite ziehen.</translation>
+    </message>
+    <message>
+        <source>The file is too large.</source>
+        <translation>Die Datei ist zu groß.</translation>
+    </message>
+    <message>
+        <source>This page only plays. To give commands and solve exercises, export it from a Raftarium that was built with ./run --web.</source>
+        <translation>Diese Seite spielt nur ab. Für Befehle und Übungen exportieren Sie sie aus einem Raftarium, das mit ./run --web gebaut wurde.</translation>
+    </message>
+    <message>
+        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, and 1 to 9 select a node.</source>
+        <translation>A hängt an, L lässt den Leader abstürzen, H behebt, Z macht rückgängig, W fragt nach dem Warum, und 1 bis 9 wählen einen Knoten.</translation>
+    </message>
+    <message>
+        <source>Allowed: %1</source>
+        <translation>Erlaubt: %1</translation>
+    </message>
+    <message>
+        <source>The engine has stopped. Reload the page.</source>
+        <translation>Die Simulation wurde beendet. Laden Sie die Seite neu.</translation>
+    </message>
+    <message>
+        <source>Append at %1</source>
+        <translation>Bei %1 anhängen</translation>
+    </message>
+    <message>
+        <source>The goal has not been reached yet. You can still hand in this attempt.</source>
+        <translation>Das Ziel ist noch nicht erreicht. Sie können diesen Versuch trotzdem abgeben.</translation>
+    </message>
+    <message>
+        <source>All nodes start as followers. Press Play to watch the first election.</source>
+        <translation>Alle Knoten beginnen als Follower. Starten Sie die Wiedergabe, um die erste Wahl zu sehen.</translation>
+    </message>
+    <message>
+        <source>Click a node, a link or a message for its commands. Draw a line across the picture to partition the cluster.</source>
+        <translation>Ein Klick auf einen Knoten, eine Verbindung oder eine Nachricht zeigt die Befehle dazu. Eine Linie durch das Bild partitioniert den Cluster.</translation>
+    </message>
+    <message>
+        <source>%1 (at some point)</source>
+        <translation>%1 (irgendwann)</translation>
+    </message>
+    <message>
+        <source>%1 (the whole time)</source>
+        <translation>%1 (durchgehend)</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>Freigeben</translation>
+    </message>
+    <message>
+        <source>Hold</source>
+        <translation>Zurückhalten</translation>
+    </message>
+    <message>
+        <source>Deliver now</source>
+        <translation>Jetzt zustellen</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>Duplizieren</translation>
+    </message>
+    <message>
+        <source>Voters</source>
+        <translation>Voter</translation>
+    </message>
+    <message>
+        <source>Learners</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Read mode</source>
+        <translation>Lesemodus</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Restore %1 → %2</source>
+        <translation>%1 → %2 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Cut %1 → %2</source>
+        <translation>%1 → %2 trennen</translation>
+    </message>
+    <message>
+        <source>Heal: %1</source>
+        <translation>Beheben: %1</translation>
+    </message>
+    <message>
+        <source>Fill in every field.</source>
+        <translation>Füllen Sie alle Felder aus.</translation>
+    </message>
+    <message>
+        <source>Basic</source>
+        <translation>Basis</translation>
+    </message>
+    <message>
+        <source>Optimized</source>
+        <translation>Optimiert</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
+    </message>
+    <message>
+        <source>The run is too long for a web page. Undo a command, or start over.</source>
+        <translation>Der Lauf ist zu lang für eine Webseite. Machen Sie einen Befehl rückgängig, oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>Es gibt nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>Solved at %1.</source>
+        <translation>Gelöst bei %1.</translation>
+    </message>
+    <message>
+        <source>The run is too long for this exercise. Undo a move, or start over.</source>
+        <translation>Der Lauf ist zu lang für diese Übung. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
+        <translation>Ein Teilziel, das durchgehend gelten muss, ist verletzt. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>a link holds at most %1 characters, %2 events and one hour of cluster time</source>
+        <translation>ein Link fasst höchstens %1 Zeichen, %2 Ereignisse und eine Stunde Cluster-Zeit</translation>
+    </message>
+    <message>
+        <source>the link is damaged or incomplete</source>
+        <translation>der Link ist beschädigt oder unvollständig</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -5448,6 +5764,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>the number of leaders is %1</source>
         <translation>die Zahl der Leader ist %1</translation>
+    </message>
+    <message>
+        <source>terms with a tied vote: %1</source>
+        <translation>Terms mit Patt: %1</translation>
     </message>
 </context>
 <context>
@@ -6302,10 +6622,106 @@ Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist 
         <translation>Die Tabelle als JSON ausgeben.</translation>
     </message>
     <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+        <source>there is no exercise in “%1”</source>
+        <translation>„%1“ enthält keine Übung</translation>
+    </message>
+    <message>
+        <source>--points is given more often than there are exercises</source>
+        <translation>--points ist öfter angegeben, als es Übungen gibt</translation>
+    </message>
+    <message>
+        <source>--points: “%1” is not a number of points; expected a list such as 8,1,0.5</source>
+        <translation>--points: „%1“ ist keine Punktzahl; erwartet wird eine Liste wie 8,1,0.5</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A course stands for its exercises, and a folder or zip file for all files in it. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
 Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a missing file, 3 = the table could not be written.</source>
-        <translation>Spielt jede Abgabe mit der Lehrendenfassung der Übung nach. Ein Ordner steht für alle Dateien darin, auch in Unterordnern. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
-Exit-Code: 0 = jede Datei hat eine Zeile, 2 = Argumente oder Übung ungültig oder Datei fehlt, 3 = Tabelle nicht schreibbar.</translation>
+        <translation>Spielt jede Abgabe mit der Lehrfassung der Übung nach. Ein Kurs steht für seine Übungen, ein Ordner oder eine Zip-Datei für alle Dateien darin. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
+Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung oder eine fehlende Datei, 3 = die Tabelle ließ sich nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>Grade this exercise too. You can repeat the option.</source>
+        <translation>Bewertet auch diese Übung. Die Option lässt sich wiederholen.</translation>
+    </message>
+    <message>
+        <source>The points for the goal and for each question, such as 8,1,1. Repeat it for each exercise. The default is 1 each.</source>
+        <translation>Die Punkte für das Ziel und für jede Frage, etwa 8,1,1. Für jede Übung wiederholbar. Standard ist je 1.</translation>
+    </message>
+    <message>
+        <source>The class list, as CSV. Adds a table with one row per student, which --csv then writes.</source>
+        <translation>Die Teilnehmerliste als CSV. Ergänzt eine Tabelle mit einer Zeile pro Person, die --csv dann schreibt.</translation>
+    </message>
+    <message>
+        <source>Accept submissions that were made for another goal, other limits or other allowed commands.</source>
+        <translation>Nimmt Abgaben an, die für ein anderes Ziel, andere Grenzen oder andere erlaubte Befehle entstanden sind.</translation>
+    </message>
+    <message>
+        <source>Write both tables as an .xlsx workbook.</source>
+        <translation>Schreibt beide Tabellen als .xlsx-Arbeitsmappe.</translation>
+    </message>
+    <message>
+        <source>Write a CSV file for Moodle&apos;s grade import.</source>
+        <translation>Schreibt eine CSV-Datei für den Bewertungsimport von Moodle.</translation>
+    </message>
+    <message>
+        <source>Write a CSV file for the Canvas gradebook.</source>
+        <translation>Schreibt eine CSV-Datei für das Notenbuch von Canvas.</translation>
+    </message>
+    <message>
+        <source>Write Gradescope&apos;s results.json for one student&apos;s files.</source>
+        <translation>Schreibt die results.json von Gradescope für die Dateien einer Person.</translation>
+    </message>
+    <message>
+        <source>this is not a readable zip file</source>
+        <translation>das ist keine lesbare Zip-Datei</translation>
+    </message>
+    <message>
+        <source>the zip file has more than %1 files</source>
+        <translation>die Zip-Datei enthält mehr als %1 Dateien</translation>
+    </message>
+    <message>
+        <source>zip files may be nested %1 deep</source>
+        <translation>Zip-Dateien dürfen %1 Ebenen tief verschachtelt sein</translation>
+    </message>
+    <message>
+        <source>the file is damaged or encrypted</source>
+        <translation>die Datei ist beschädigt oder verschlüsselt</translation>
+    </message>
+    <message>
+        <source>the file is too large for a submission</source>
+        <translation>die Datei ist zu groß für eine Abgabe</translation>
+    </message>
+    <message>
+        <source>the zip file holds more than %1 MiB</source>
+        <translation>die Zip-Datei enthält mehr als %1 MiB</translation>
+    </message>
+    <message>
+        <source>the workbook could not be made</source>
+        <translation>die Arbeitsmappe ließ sich nicht erstellen</translation>
+    </message>
+    <message>
+        <source>Points</source>
+        <translation>Punkte</translation>
+    </message>
+    <message>
+        <source>edited by hand</source>
+        <translation>von Hand bearbeitet</translation>
+    </message>
+    <message>
+        <source>same moves as %1</source>
+        <translation>dieselben Züge wie %1</translation>
+    </message>
+    <message>
+        <source>%1: question %2</source>
+        <translation>%1: Frage %2</translation>
+    </message>
+    <message>
+        <source>%1 is not text in UTF-8; save the roster as “CSV UTF-8”</source>
+        <translation>%1 ist kein Text in UTF-8; speichern Sie die Liste als „CSV UTF-8“</translation>
+    </message>
+    <message>
+        <source>%1 lists no students; it needs a column such as “Student ID”, “ID number”, “SIS User ID”, “Username” or “Email”, or one ID on each line</source>
+        <translation>%1 nennt niemanden; nötig ist eine Spalte wie „Matrikelnummer“, „ID-Nummer“, „SIS User ID“, „Anmeldename“ oder „Email“, oder eine Kennung pro Zeile</translation>
     </message>
 </context>
 <context>
@@ -7282,12 +7698,6 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Fassung n
         <translation>Szenariodateien auf Fehler prüfen.</translation>
     </message>
     <message>
-        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
-Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
-        <translation>Prüft auch die Übersetzungen neben jeder Datei. Die Lösung einer Übung muss zum Ziel führen, Nichtstun darf es nicht.
-Exit-Code: 0 = keine Fehler, 2 = ungültige Argumente oder Dateien.</translation>
-    </message>
-    <message>
         <source>Run lessons and other scenarios.</source>
         <translation>Lektionen und andere Szenarien ausführen.</translation>
     </message>
@@ -7324,6 +7734,24 @@ Exit-Code: 0 = alle bestanden, 1 = Erwartung nicht erfüllt, 2 = ungültige Argu
     <message>
         <source>  violation (an assumption was broken): %1 (%2)</source>
         <translation>  Verletzung (eine Annahme war gebrochen): %1 (%2)</translation>
+    </message>
+    <message>
+        <source>the page only plays; for commands and exercises, build Raftarium with ./run --web</source>
+        <translation>die Seite spielt nur ab; für Befehle und Übungen bauen Sie Raftarium mit ./run --web</translation>
+    </message>
+    <message>
+        <source>  solved at the start by %1</source>
+        <translation>  gleich zu Beginn gelöst durch %1</translation>
+    </message>
+    <message>
+        <source>Also takes a course, and checks the translations beside each file. An exercise&apos;s solution must reach the goal, for 200 student IDs if the seed varies, and doing nothing must not.
+Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
+        <translation>Nimmt auch einen Kurs, und prüft die Übersetzungen neben jeder Datei. Die Lösung einer Übung muss das Ziel erreichen, bei wechselndem Seed für 200 Kennungen, und Nichtstun darf es nicht erreichen.
+Exit-Code: 0 = keine Fehler, 2 = ungültige Argumente oder Dateien.</translation>
+    </message>
+    <message>
+        <source>List the shortest ways to solve an exercise with up to three commands at its start.</source>
+        <translation>Listet die kürzesten Wege, eine Übung gleich zu Beginn mit bis zu drei Befehlen zu lösen.</translation>
     </message>
 </context>
 <context>
@@ -8665,10 +9093,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>sie gehört zu einer anderen Übung, „%1“</translation>
     </message>
     <message>
-        <source>the student&apos;s exercise differs from the lecturer&apos;s copy</source>
-        <translation>die abgegebene Übung weicht von der Lehrendenfassung ab</translation>
-    </message>
-    <message>
         <source>it takes %1 moves, but the budget is %2</source>
         <translation>%1 Züge überschreiten das Limit von %2</translation>
     </message>
@@ -8989,6 +9413,70 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>should be “basic”, “figure-2” or “production”</source>
         <translation>sollte „basic“, „figure-2“ oder „production“ sein</translation>
+    </message>
+    <message>
+        <source>An entry is overwritten</source>
+        <translation>Ein Eintrag wird überschrieben</translation>
+    </message>
+    <message>
+        <source>A leader steps down</source>
+        <translation>Ein Leader tritt zurück</translation>
+    </message>
+    <message>
+        <source>Some node wins an election</source>
+        <translation>Irgendein Knoten gewinnt eine Wahl</translation>
+    </message>
+    <message>
+        <source>A later term begins</source>
+        <translation>Ein späterer Term beginnt</translation>
+    </message>
+    <message>
+        <source>Some node installs a snapshot</source>
+        <translation>Irgendein Knoten installiert einen Snapshot</translation>
+    </message>
+    <message>
+        <source>Some node commits an entry</source>
+        <translation>Irgendein Knoten committet einen Eintrag</translation>
+    </message>
+    <message>
+        <source>A vote is split</source>
+        <translation>Eine Wahl endet im Patt</translation>
+    </message>
+    <message>
+        <source>A read is stale</source>
+        <translation>Ein Lesezugriff liefert einen veralteten Wert</translation>
+    </message>
+    <message>
+        <source>Some node is the leader</source>
+        <translation>Irgendein Knoten ist Leader</translation>
+    </message>
+    <message>
+        <source>the number or order of the questions differs</source>
+        <translation>Zahl oder Reihenfolge der Fragen weichen ab</translation>
+    </message>
+    <message>
+        <source>the number or order of the answers to question %1 differs</source>
+        <translation>Zahl oder Reihenfolge der Antworten auf Frage %1 weichen ab</translation>
+    </message>
+    <message>
+        <source>the cluster or its preparation differs</source>
+        <translation>der Cluster oder seine Vorbereitung weicht ab</translation>
+    </message>
+    <message>
+        <source>the goal differs (see --regrade)</source>
+        <translation>das Ziel weicht ab (siehe --regrade)</translation>
+    </message>
+    <message>
+        <source>the allowed commands differ (see --regrade)</source>
+        <translation>die erlaubten Befehle weichen ab (siehe --regrade)</translation>
+    </message>
+    <message>
+        <source>the limit on moves or time differs (see --regrade)</source>
+        <translation>die Grenze für Züge oder Zeit weicht ab (siehe --regrade)</translation>
+    </message>
+    <message>
+        <source>the solution fails for %1 of %2 student IDs, such as %3</source>
+        <translation>die Lösung scheitert für %1 von %2 Kennungen, etwa %3</translation>
     </message>
 </context>
 <context>

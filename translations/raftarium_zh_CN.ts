@@ -2050,6 +2050,10 @@
         <source>This is your last attempt. To discard it, click Start over.</source>
         <translation>这是你上次的尝试。要丢弃它，请点击“重新开始”。</translation>
     </message>
+    <message>
+        <source>Saved %1. The page only plays; for commands and exercises, build Raftarium with ./run --web.</source>
+        <translation>已保存 %1。该网页只能播放；如需命令和练习，请用 ./run --web 构建 Raftarium。</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -2872,6 +2876,18 @@ Esc  退出</translation>
     <message>
         <source>Recorded to %1.</source>
         <translation>已记录到 %1。</translation>
+    </message>
+    <message>
+        <source>it was forked from a live cluster or a recording</source>
+        <translation>它是从实时集群或运行记录分叉出来的</translation>
+    </message>
+    <message>
+        <source>Link copied. Paste it into a web page of Raftarium, or open it in another window.</source>
+        <translation>链接已复制。可将它粘贴到 Raftarium 网页中，或在另一个窗口中打开。</translation>
+    </message>
+    <message>
+        <source>There is no link to this run: %1.</source>
+        <translation>无法生成这次运行的链接：%1。</translation>
     </message>
 </context>
 <context>
@@ -4791,6 +4807,26 @@ The file may have been moved or changed since the import.</source>
         <source>At teaching speed, waits at each election, new leader and commit until you have read the sentence.</source>
         <translation>以教学速度播放时，在每次选举、每个新领导者和每次提交处停留，留出阅读时间。</translation>
     </message>
+    <message>
+        <source>Open copied link</source>
+        <translation>打开已复制的链接</translation>
+    </message>
+    <message>
+        <source>Opens the run whose link is on the clipboard, for example from a web page of Raftarium.</source>
+        <translation>打开剪贴板中的链接所指的运行，例如来自 Raftarium 网页的链接。</translation>
+    </message>
+    <message>
+        <source>Copy link to this run</source>
+        <translation>复制这次运行的链接</translation>
+    </message>
+    <message>
+        <source>Copies the seed and the commands up to the playhead, for a web page or another Raftarium.</source>
+        <translation>复制种子和播放位置之前的命令，供网页或另一个 Raftarium 使用。</translation>
+    </message>
+    <message>
+        <source>Only a run in the Lab can be repeated from a link.</source>
+        <translation>只有实验室中的运行才能通过链接重现。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -5256,6 +5292,286 @@ The file may have been moved or changed since the import.</source>
         <source>the run is too long for a web page: it has %1 events, and a page holds %2. Choose a shorter range, such as %3 to %4 (--from %3 --to %4)</source>
         <translation>运行过长，无法导出为网页：共有 %1 个事件，而一个网页最多容纳 %2 个。请缩小范围，例如 %3 到 %4（--from %3 --to %4）</translation>
     </message>
+    <message>
+        <source>Play freely</source>
+        <translation>自由探索</translation>
+    </message>
+    <message>
+        <source>Your own cluster: append entries, kill nodes, partition the network and ask why.</source>
+        <translation>你自己的集群：追加条目、杀死节点、制造网络分区，并询问原因。</translation>
+    </message>
+    <message>
+        <source>New cluster…</source>
+        <translation>新建集群…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Append</source>
+        <translation>追加</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Kill leader</source>
+        <translation>终止领导者</translation>
+    </message>
+    <message>
+        <source>Partition…</source>
+        <translation>分区…</translation>
+    </message>
+    <message>
+        <source>Check the nodes of one side. You can also draw a line across the picture.</source>
+        <translation>勾选其中一侧的节点。你也可以在图上画一条线。</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>全部恢复</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>更多…</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Inspector</source>
+        <translation>检查器</translation>
+    </message>
+    <message>
+        <source>Click a node, a message or an entry.</source>
+        <translation>点击节点、消息或条目。</translation>
+    </message>
+    <message>
+        <source>Messages in flight</source>
+        <translation>在途消息数</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>发送时间</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>返回课程</translation>
+    </message>
+    <message>
+        <source>This is your own run now. The lesson continues where you left it.</source>
+        <translation>现在是你自己的运行。课程会从你离开的地方继续。</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>交作业</translation>
+    </message>
+    <message>
+        <source>Student ID</source>
+        <translation>学号</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each student. Enter the ID that your lecturer knows you by.</source>
+        <translation>每位学生的练习都不同。请输入老师用来识别你的学号。</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>步数：%1</translation>
+    </message>
+    <message>
+        <source>Completed</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Open a file…</source>
+        <translation>打开文件…</translation>
+    </message>
+    <message>
+        <source>Save this run</source>
+        <translation>保存这次运行</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>语言</translation>
+    </message>
+    <message>
+        <source>You can also drop an exercise, a submission or a saved run on this page.</source>
+        <translation>你也可以把练习、提交文件或保存的运行拖到本页面上。</translation>
+    </message>
+    <message>
+        <source>The file is too large.</source>
+        <translation>文件太大。</translation>
+    </message>
+    <message>
+        <source>This page only plays. To give commands and solve exercises, export it from a Raftarium that was built with ./run --web.</source>
+        <translation>本网页只能播放。如需发出命令和完成练习，请用以 ./run --web 构建的 Raftarium 导出。</translation>
+    </message>
+    <message>
+        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, and 1 to 9 select a node.</source>
+        <translation>A 追加，L 杀死领导者，H 修复，Z 撤销，W 询问原因，1 到 9 选择节点。</translation>
+    </message>
+    <message>
+        <source>Allowed: %1</source>
+        <translation>允许：%1</translation>
+    </message>
+    <message>
+        <source>The engine has stopped. Reload the page.</source>
+        <translation>引擎已停止。请重新加载页面。</translation>
+    </message>
+    <message>
+        <source>Append at %1</source>
+        <translation>在 %1 追加</translation>
+    </message>
+    <message>
+        <source>The goal has not been reached yet. You can still hand in this attempt.</source>
+        <translation>目标尚未达成。你仍然可以提交这次尝试。</translation>
+    </message>
+    <message>
+        <source>All nodes start as followers. Press Play to watch the first election.</source>
+        <translation>所有节点都以跟随者身份启动。点击播放观看第一次选举。</translation>
+    </message>
+    <message>
+        <source>Click a node, a link or a message for its commands. Draw a line across the picture to partition the cluster.</source>
+        <translation>点击节点、链路或消息可查看相应命令。在图上画一条线即可制造分区。</translation>
+    </message>
+    <message>
+        <source>%1 (at some point)</source>
+        <translation>%1（某一时刻）</translation>
+    </message>
+    <message>
+        <source>%1 (the whole time)</source>
+        <translation>%1（全程）</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>放行</translation>
+    </message>
+    <message>
+        <source>Hold</source>
+        <translation>暂扣</translation>
+    </message>
+    <message>
+        <source>Deliver now</source>
+        <translation>立即投递</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>Voters</source>
+        <translation>投票成员</translation>
+    </message>
+    <message>
+        <source>Learners</source>
+        <translation>学习者</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Read mode</source>
+        <translation>读模式</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Restore %1 → %2</source>
+        <translation>恢复 %1 → %2</translation>
+    </message>
+    <message>
+        <source>Cut %1 → %2</source>
+        <translation>切断 %1 → %2</translation>
+    </message>
+    <message>
+        <source>Heal: %1</source>
+        <translation>恢复：%1</translation>
+    </message>
+    <message>
+        <source>Fill in every field.</source>
+        <translation>请填写所有字段。</translation>
+    </message>
+    <message>
+        <source>Basic</source>
+        <translation>基础</translation>
+    </message>
+    <message>
+        <source>Optimized</source>
+        <translation>优化</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>生产环境</translation>
+    </message>
+    <message>
+        <source>The run is too long for a web page. Undo a command, or start over.</source>
+        <translation>这次运行对网页来说太长了。请撤销命令或重新开始。</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>没有可撤销的操作。</translation>
+    </message>
+    <message>
+        <source>Solved at %1.</source>
+        <translation>已在 %1 解出。</translation>
+    </message>
+    <message>
+        <source>The run is too long for this exercise. Undo a move, or start over.</source>
+        <translation>运行超出了本练习的长度限制。请撤销一步，或重新开始。</translation>
+    </message>
+    <message>
+        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
+        <translation>有一项须全程成立的条件已不成立。请撤销一步，或重新开始。</translation>
+    </message>
+    <message>
+        <source>a link holds at most %1 characters, %2 events and one hour of cluster time</source>
+        <translation>链接最多容纳 %1 个字符、%2 个事件和一小时的集群时间</translation>
+    </message>
+    <message>
+        <source>the link is damaged or incomplete</source>
+        <translation>链接已损坏或不完整</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -5440,6 +5756,10 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>the number of leaders is %1</source>
         <translation>领导者数量为 %1</translation>
+    </message>
+    <message>
+        <source>terms with a tied vote: %1</source>
+        <translation>选票被瓜分的任期数：%1</translation>
     </message>
 </context>
 <context>
@@ -6294,10 +6614,106 @@ A run that the format cannot express is refused. The file - is standard input. d
         <translation>以 JSON 输出表格。</translation>
     </message>
     <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A folder stands for all files in it and in its subfolders. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
+        <source>there is no exercise in “%1”</source>
+        <translation>“%1”中没有练习</translation>
+    </message>
+    <message>
+        <source>--points is given more often than there are exercises</source>
+        <translation>--points 的次数多于练习的数量</translation>
+    </message>
+    <message>
+        <source>--points: “%1” is not a number of points; expected a list such as 8,1,0.5</source>
+        <translation>--points：“%1”不是分数；应为 8,1,0.5 这样的列表</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A course stands for its exercises, and a folder or zip file for all files in it. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
 Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a missing file, 3 = the table could not be written.</source>
-        <translation>依据教师版练习重放每份作业。文件夹代表其中及其子文件夹中的所有文件。每个文件一行结果：solved（已解出）、unsolved（未解出）、forbidden（违规）、changed（被改动）、damaged（损坏）或 over-limit（超限）。
-退出码：0 = 每个文件都有结果，2 = 参数或练习无效，或文件不存在，3 = 无法写入表格。</translation>
+        <translation>用练习的教师版重放每份提交。课程代表其中的所有练习，文件夹或 zip 文件代表其中的所有文件。每个文件占一行：solved、unsolved、forbidden、changed、damaged 或 over-limit。
+退出码：0 = 每个文件都有一行，2 = 参数或练习无效，或文件不存在，3 = 无法写入表格。</translation>
+    </message>
+    <message>
+        <source>Grade this exercise too. You can repeat the option.</source>
+        <translation>同时批改这个练习。该选项可重复使用。</translation>
+    </message>
+    <message>
+        <source>The points for the goal and for each question, such as 8,1,1. Repeat it for each exercise. The default is 1 each.</source>
+        <translation>目标和各个问题的分数，例如 8,1,1。可为每个练习重复给出。默认各为 1。</translation>
+    </message>
+    <message>
+        <source>The class list, as CSV. Adds a table with one row per student, which --csv then writes.</source>
+        <translation>CSV 格式的班级名单。会增加一张每位学生一行的表，--csv 将写入这张表。</translation>
+    </message>
+    <message>
+        <source>Accept submissions that were made for another goal, other limits or other allowed commands.</source>
+        <translation>接受针对其他目标、其他限制或其他允许命令所做的提交。</translation>
+    </message>
+    <message>
+        <source>Write both tables as an .xlsx workbook.</source>
+        <translation>将两张表写为 .xlsx 工作簿。</translation>
+    </message>
+    <message>
+        <source>Write a CSV file for Moodle&apos;s grade import.</source>
+        <translation>写出可供 Moodle 导入成绩的 CSV 文件。</translation>
+    </message>
+    <message>
+        <source>Write a CSV file for the Canvas gradebook.</source>
+        <translation>写出可供 Canvas 成绩册导入的 CSV 文件。</translation>
+    </message>
+    <message>
+        <source>Write Gradescope&apos;s results.json for one student&apos;s files.</source>
+        <translation>为一位学生的文件写出 Gradescope 的 results.json。</translation>
+    </message>
+    <message>
+        <source>this is not a readable zip file</source>
+        <translation>这不是可读取的 zip 文件</translation>
+    </message>
+    <message>
+        <source>the zip file has more than %1 files</source>
+        <translation>zip 文件包含超过 %1 个文件</translation>
+    </message>
+    <message>
+        <source>zip files may be nested %1 deep</source>
+        <translation>zip 文件最多嵌套 %1 层</translation>
+    </message>
+    <message>
+        <source>the file is damaged or encrypted</source>
+        <translation>文件已损坏或已加密</translation>
+    </message>
+    <message>
+        <source>the file is too large for a submission</source>
+        <translation>文件太大，不可能是提交文件</translation>
+    </message>
+    <message>
+        <source>the zip file holds more than %1 MiB</source>
+        <translation>zip 文件的内容超过 %1 MiB</translation>
+    </message>
+    <message>
+        <source>the workbook could not be made</source>
+        <translation>无法生成工作簿</translation>
+    </message>
+    <message>
+        <source>Points</source>
+        <translation>分数</translation>
+    </message>
+    <message>
+        <source>edited by hand</source>
+        <translation>经过手工修改</translation>
+    </message>
+    <message>
+        <source>same moves as %1</source>
+        <translation>操作与 %1 相同</translation>
+    </message>
+    <message>
+        <source>%1: question %2</source>
+        <translation>%1：问题 %2</translation>
+    </message>
+    <message>
+        <source>%1 is not text in UTF-8; save the roster as “CSV UTF-8”</source>
+        <translation>%1 不是 UTF-8 文本；请将名单另存为“CSV UTF-8”</translation>
+    </message>
+    <message>
+        <source>%1 lists no students; it needs a column such as “Student ID”, “ID number”, “SIS User ID”, “Username” or “Email”, or one ID on each line</source>
+        <translation>%1 中没有学生；需要有“学号”“ID number”“SIS User ID”“Username”或“Email”这样的列，或者每行一个学号</translation>
     </message>
 </context>
 <context>
@@ -7267,12 +7683,6 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the copy could not b
         <translation>检查场景文件是否有误。</translation>
     </message>
     <message>
-        <source>Also checks the translations beside each file. An exercise&apos;s solution must reach the goal, and doing nothing must not.
-Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
-        <translation>同时检查各文件附带的译文。练习的解法必须能达成目标，且不做任何操作时不得达成目标。
-退出码：0 = 没有错误，2 = 参数或文件无效。</translation>
-    </message>
-    <message>
         <source>Run lessons and other scenarios.</source>
         <translation>运行课程和其他场景。</translation>
     </message>
@@ -7309,6 +7719,24 @@ Exit code: 0 = all passed, 1 = an expectation was not met, 2 = invalid arguments
     <message>
         <source>  violation (an assumption was broken): %1 (%2)</source>
         <translation>  违反（某个假设被打破）：%1（%2）</translation>
+    </message>
+    <message>
+        <source>the page only plays; for commands and exercises, build Raftarium with ./run --web</source>
+        <translation>该网页只能播放；如需命令和练习，请用 ./run --web 构建 Raftarium</translation>
+    </message>
+    <message>
+        <source>  solved at the start by %1</source>
+        <translation>  开局即可解出：%1</translation>
+    </message>
+    <message>
+        <source>Also takes a course, and checks the translations beside each file. An exercise&apos;s solution must reach the goal, for 200 student IDs if the seed varies, and doing nothing must not.
+Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
+        <translation>也可以检查整个课程，并会检查每个文件旁的翻译。练习的解法必须达成目标（种子可变时对 200 个学号都要成立），而什么都不做则不能达成。
+退出码：0 = 没有错误，2 = 参数或文件无效。</translation>
+    </message>
+    <message>
+        <source>List the shortest ways to solve an exercise with up to three commands at its start.</source>
+        <translation>列出在开局用至多三条命令解出练习的最短方法。</translation>
     </message>
 </context>
 <context>
@@ -8645,10 +9073,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>它属于另一个练习“%1”</translation>
     </message>
     <message>
-        <source>the student&apos;s exercise differs from the lecturer&apos;s copy</source>
-        <translation>学生的练习与教师版不一致</translation>
-    </message>
-    <message>
         <source>it takes %1 moves, but the budget is %2</source>
         <translation>用了 %1 步，但上限为 %2 步</translation>
     </message>
@@ -8969,6 +9393,70 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>should be “basic”, “figure-2” or “production”</source>
         <translation>应为“basic”“figure-2”或“production”</translation>
+    </message>
+    <message>
+        <source>An entry is overwritten</source>
+        <translation>有条目被覆盖</translation>
+    </message>
+    <message>
+        <source>A leader steps down</source>
+        <translation>有领导者退位</translation>
+    </message>
+    <message>
+        <source>Some node wins an election</source>
+        <translation>某个节点赢得选举</translation>
+    </message>
+    <message>
+        <source>A later term begins</source>
+        <translation>更晚的任期开始</translation>
+    </message>
+    <message>
+        <source>Some node installs a snapshot</source>
+        <translation>某个节点安装快照</translation>
+    </message>
+    <message>
+        <source>Some node commits an entry</source>
+        <translation>某个节点提交条目</translation>
+    </message>
+    <message>
+        <source>A vote is split</source>
+        <translation>选票被瓜分</translation>
+    </message>
+    <message>
+        <source>A read is stale</source>
+        <translation>有读请求读到过期的值</translation>
+    </message>
+    <message>
+        <source>Some node is the leader</source>
+        <translation>某个节点是领导者</translation>
+    </message>
+    <message>
+        <source>the number or order of the questions differs</source>
+        <translation>问题的数量或顺序不同</translation>
+    </message>
+    <message>
+        <source>the number or order of the answers to question %1 differs</source>
+        <translation>问题 %1 的选项数量或顺序不同</translation>
+    </message>
+    <message>
+        <source>the cluster or its preparation differs</source>
+        <translation>集群或其准备步骤不同</translation>
+    </message>
+    <message>
+        <source>the goal differs (see --regrade)</source>
+        <translation>目标不同（参见 --regrade）</translation>
+    </message>
+    <message>
+        <source>the allowed commands differ (see --regrade)</source>
+        <translation>允许的命令不同（参见 --regrade）</translation>
+    </message>
+    <message>
+        <source>the limit on moves or time differs (see --regrade)</source>
+        <translation>步数或时间限制不同（参见 --regrade）</translation>
+    </message>
+    <message>
+        <source>the solution fails for %1 of %2 student IDs, such as %3</source>
+        <translation>解法对 %2 个学号中的 %1 个失败，例如 %3</translation>
     </message>
 </context>
 <context>

@@ -7,8 +7,11 @@
 #include "app/support/commandline.h"
 #include "app/support/console.h"
 #include "app/support/progress.h"
+#include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/live/livecluster.h"
 #include "raftcore/course/authoring.h"
+#include "raftcore/course/course.h"
+#include "raftcore/course/review.h"
 #include "raftcore/files/output.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/scenario/library.h"
@@ -81,25 +84,48 @@ bool checkLanguages(const Scenario& scenario)
     return isSound;
 }
 
-int check(const QStringList& files)
+bool checkScenario(const QString& file, const Scenario& scenario, bool findsShortcuts)
 {
-    int code = 0;
-    for (const QString& file : files) {
-        const auto scenario = raft::scenario::find(file.toStdString());
-        if (!scenario) {
-            Terminal::problem(qstring(scenario.error().message));
-            code = 2;
-            continue;
-        }
-        print(ScenarioTr::tr("%1: a scenario of %n steps", nullptr, static_cast<int>(scenario->steps.size())).arg(file) + QLatin1Char('\n'));
-        if (!checkLanguages(*scenario))
-            code = 2;
-        for (const std::string& problem : raft::course::problemsOf(*scenario)) {
-            Terminal::problem(file + QStringLiteral(": ") + qstring(problem));
-            code = 2;
-        }
+    print(ScenarioTr::tr("%1: a scenario of %n steps", nullptr, static_cast<int>(scenario.steps.size())).arg(file) + QLatin1Char('\n'));
+    const bool isTranslated = checkLanguages(scenario);
+    const std::vector<std::string> problems = raft::course::problemsOf(scenario);
+    for (const std::string& problem : problems)
+        Terminal::problem(file + QStringLiteral(": ") + qstring(problem));
+    constexpr std::size_t mostShown = 10;
+    const auto shortcuts = findsShortcuts ? raft::course::shortcutsOf(scenario) : std::vector<std::vector<raft::cluster::Command>>();
+    for (std::size_t i = 0; i < std::min(shortcuts.size(), mostShown); ++i) {
+        QStringList moves;
+        for (const raft::cluster::Command& move : shortcuts[i])
+            moves << qstring(raft::cluster::toJson(move));
+        print(ScenarioTr::tr("  solved at the start by %1").arg(moves.join(u' ')) + QLatin1Char('\n'));
     }
-    return code;
+    return isTranslated && problems.empty();
+}
+
+int check(const QStringList& files, bool findsShortcuts)
+{
+    bool isFine = true;
+    for (const QString& file : files) {
+        std::vector<std::string> problems;
+        if (!raft::course::isCourse(file.toStdString())) {
+            const auto scenario = raft::scenario::find(file.toStdString());
+            isFine = scenario && checkScenario(file, *scenario, findsShortcuts) && isFine;
+            if (!scenario)
+                problems = {scenario.error().message};
+        } else if (const auto course = raft::course::loadCourse(file.toStdString())) {
+            problems = course->problems;
+            for (const raft::course::Chapter& chapter : course->chapters) {
+                for (const raft::course::Lesson& lesson : chapter.lessons)
+                    isFine = checkScenario(qstring(lesson.id), lesson.scenario, findsShortcuts) && isFine;
+            }
+        } else {
+            problems = {course.error().message};
+        }
+        for (const std::string& problem : problems)
+            Terminal::problem(qstring(problem));
+        isFine = isFine && problems.empty();
+    }
+    return isFine ? 0 : 2;
 }
 
 void tell(const Report& report, bool quiet)
@@ -163,7 +189,7 @@ Result<Report> runOne(const Wanted& wanted, const Scenario& scenario, const std:
     if (!run)
         return run.error();
     trace = run->lab->trace();
-    for (const std::string& problem : raft::course::problemsOf(scenario))
+    for (const std::string& problem : raft::course::problemsOf(scenario, 0))
         run->report.failures.push_back({0, problem});
     return std::move(run->report);
 }
@@ -282,9 +308,9 @@ Usage scenarioListUsage()
 Usage scenarioCheckUsage()
 {
     return {QStringLiteral("raftarium-cli scenario check"), QStringLiteral("FILE..."), ScenarioTr::tr("Check scenario files for errors."),
-            ScenarioTr::tr("Also checks the translations beside each file. An exercise's solution must reach the goal, and doing nothing must not.\n"
+            ScenarioTr::tr("Also takes a course, and checks the translations beside each file. An exercise's solution must reach the goal, for 200 student IDs if the seed varies, and doing nothing must not.\n"
                            "Exit code: 0 = no errors, 2 = invalid arguments or files."),
-            {},
+            {{ScenarioTr::tr("Options"), {{QStringLiteral("shortcuts"), {}, ScenarioTr::tr("List the shortest ways to solve an exercise with up to three commands at its start.")}}}},
             {QStringLiteral("raftarium-cli scenario check figure-8"), QStringLiteral("raftarium-cli scenario check 1 2 3"),
              QStringLiteral("raftarium-cli scenario check e01")}};
 }
@@ -320,7 +346,7 @@ int runScenarioCheck(const QStringList& arguments)
 {
     app::CommandLine line(scenarioCheckUsage());
     ignoreRunOptions(line);
-    return readScenarioLine(line, arguments, true) ? check(line.words()) : 2;
+    return readScenarioLine(line, arguments, true) ? check(line.words(), line.isSet(QStringLiteral("shortcuts"))) : 2;
 }
 
 int runScenarioRun(const QStringList& arguments)

@@ -1,9 +1,20 @@
 # SPDX-License-Identifier: MIT
-raftarium_library(app_page COLD
-  SOURCES
-    film.cpp film.h
-    page.cpp page.h
-  LINK raftcore_course raftcore_scenario raftcore_trace raftcore_narration Qt6::Core)
-set(player page.html page.css film.js picture.js panels.js player.js)
+raftarium_library(app_page COLD SOURCES page.cpp page.h LINK raftcore_page raftcore_course raftcore_scenario Qt6::Core)
+set(player page.html page.css film.js engine.js picture.js panels.js inspector.js commands.js exercise.js player.js pages.js)
 list(TRANSFORM player PREPEND ${PROJECT_SOURCE_DIR}/resources/page/)
 qt_add_resources(app_page player PREFIX /page BASE ${PROJECT_SOURCE_DIR}/resources/page FILES ${player})
+
+# The programs look for the engine when they export a page, so they are the same with it and without.
+set(engine ${PROJECT_BINARY_DIR}/share/raftarium/engine.wasm)
+find_program(RAFTARIUM_CLANG clang++-22)
+if(RAFTARIUM_WEB OR (RAFTARIUM_TESTS AND RAFTARIUM_CLANG)) # Without Clang, the tests that need the engine fail.
+  include(ExternalProject)
+  set(cross_build ${PROJECT_BINARY_DIR}/webassembly)
+  ExternalProject_Add(webassembly SOURCE_DIR ${PROJECT_SOURCE_DIR} BINARY_DIR ${cross_build}
+    CMAKE_ARGS --preset webassembly -B ${cross_build} -DRAFTARIUM_WERROR=${RAFTARIUM_WERROR} -DRAFTARIUM_TESTS=${RAFTARIUM_TESTS}
+    INSTALL_COMMAND ${CMAKE_COMMAND} -E copy ${cross_build}/bin/engine.wasm ${engine}
+    BUILD_ALWAYS ON LOG_CONFIGURE ON LOG_BUILD ON LOG_OUTPUT_ON_FAILURE ON)
+  add_dependencies(raftarium-cli webassembly)
+else()
+  file(REMOVE ${engine})
+endif()

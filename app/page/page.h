@@ -29,6 +29,9 @@ struct Options {
     std::function<bool(double)> progress{}; // gets 0 … 1; false cancels
 };
 
+// Whether lessons become pages that run the Lab. Without the engine, they only play.
+bool hasEngine();
+
 // A range that is too long is refused, and the error names one that fits.
 raft::Result<std::string> ofRun(const raft::trace::TraceStore& run, const Options& options = {});
 // With all variants. Of an exercise, the page has only what the students' copy has.

@@ -18,6 +18,7 @@
 #include "app/window/workspaces.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/page/runlink.h"
 #include "ui/actions/focuspolicy.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"
@@ -27,6 +28,8 @@
 #include "ui/theme/plaintext.h"
 #include "ui/why/whylink.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QCloseEvent>
 #include <QMenuBar>
 #include <QScreen>
@@ -117,6 +120,8 @@ WindowDeeds MainWindow::makeDeeds()
     WindowDeeds deeds;
     deeds.open = [this] { m_opener->choose(); };
     deeds.anotherRun = [this] { m_opener->chooseAnotherRun(); };
+    deeds.openLink = [this] { m_runs->openLink(QGuiApplication::clipboard()->text()); };
+    deeds.copyLink = [this] { m_runs->copyLink(); };
     deeds.append = [this] { m_topBar->append(); };
     deeds.partition = [this] { choosePartition(m_context); };
     deeds.resetLayout = [this] { m_workspaces->defaultLayout(); };
@@ -152,7 +157,14 @@ bool MainWindow::startLive(const raft::cluster::LiveOptions& options, ClusterKee
 }
 
 bool MainWindow::startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace) { return m_runs->startLab(options, pace); }
-void MainWindow::open(const QStringList& paths) { m_opener->open(paths); }
+void MainWindow::open(const QStringList& paths)
+{
+    if (paths.size() == 1 && raft::page::isRunLink(paths.first().toStdString()))
+        m_runs->openLink(paths.first());
+    else
+        m_opener->open(paths);
+}
+
 void MainWindow::openRecording(const QString& path) { m_opener->openRecording(path); }
 void MainWindow::openScenario(const QString& nameOrPath, const QString& variant) { m_lessons->openScenario(nameOrPath, variant); }
 

@@ -3,6 +3,7 @@
 
 #include "raftcore/course/submission.h"
 #include "raftcore/files/errortext.h"
+#include "raftcore/scenario/electionrecord.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/json.h"
 
@@ -39,6 +40,36 @@ public:
     {
         if (number > 0)
             add(member, jsonString(std::string(">= ").append(std::to_string(number))), say.arg(number));
+    }
+
+    void addEvents(const trace::TraceStore& run, std::uint64_t start, std::uint64_t last)
+    {
+        scenario::ElectionRecord elections;
+        run.forEach(1, last, [&](const trace::Event& event) {
+            elections.observe(event);
+            if (event.n == start)
+                elections.restart(event.t);
+            if (event.n <= start)
+                return true;
+            const auto* role = std::get_if<RoleChanged>(&event.body);
+            const auto* snapshot = std::get_if<SnapshotNoted>(&event.body);
+            if (std::holds_alternative<LogTruncated>(event.body))
+                add("event", R"("truncate")", ErrorText::tr("An entry is overwritten"));
+            else if (role != nullptr && role->from == Role::Leader)
+                add("event", R"("role","from":"leader")", ErrorText::tr("A leader steps down"));
+            else if (role != nullptr && role->to == Role::Leader)
+                add("event", R"("role","to":"leader")", ErrorText::tr("Some node wins an election"));
+            else if (role != nullptr && role->to == Role::Candidate)
+                add("event", R"("role","to":"candidate")", ErrorText::tr("A later term begins"));
+            else if (snapshot != nullptr && snapshot->what == SnapshotNoted::What::Installed)
+                add("event", R"("snapshot","what":"installed")",
+                    ErrorText::tr("Some node installs a snapshot"));
+            else if (std::holds_alternative<CommitAdvanced>(event.body))
+                add("event", R"("commit")", ErrorText::tr("Some node commits an entry"));
+            return true;
+        });
+        if (elections.tiedTerms() > 0)
+            add("tiedTerms", R"(">= 1")", ErrorText::tr("A vote is split"));
     }
 
     void addContents(const trace::NodeState& node)
@@ -82,20 +113,26 @@ private:
 
 } // namespace
 
-std::vector<scenario::GoalPart> goalCandidates(const trace::ClusterState& state)
+std::vector<scenario::GoalPart> goalCandidates(const trace::ClusterState& state, const trace::TraceStore& run,
+                                               std::uint64_t start)
 {
     Candidates found;
     for (const trace::Violated& violation : state.violations) {
         const std::string_view property = trace::toString(violation.property);
         found.add("violation", jsonString(property),
-                  ErrorText::tr("The property “%1” is violated").arg(property));
+                  violation.property == trace::Property::FreshReads
+                      ? ErrorText::tr("A read is stale")
+                      : ErrorText::tr("The property “%1” is violated").arg(property));
     }
+    found.addEvents(run, start, state.n);
     const auto leads = [](const trace::NodeState& node) { return node.up && node.role == Role::Leader; };
     const auto leaders =
         static_cast<std::uint64_t>(std::count_if(state.nodes.begin(), state.nodes.end(), leads));
     if (leaders == 0)
         found.add("leaders", "0", ErrorText::tr("There is no leader"));
-    else if (leaders > 1)
+    else if (leaders == 1)
+        found.add("leaders", R"(">= 1")", ErrorText::tr("Some node is the leader"));
+    else
         found.addAtLeast("leaders", leaders, ErrorText::tr("%1 nodes are leaders at the same time"));
     for (const trace::NodeState& node : state.nodes) {
         if (leads(node))
@@ -120,26 +157,6 @@ std::vector<scenario::GoalPart> goalCandidates(const trace::ClusterState& state)
     for (const trace::NodeState& node : state.nodes)
         found.addContents(node);
     return found.take();
-}
-
-std::vector<std::string> problemsOf(const Scenario& exercise)
-{
-    if (!exercise.exercise)
-        return {};
-    const Result<Assignment> assignment = assign(exercise);
-    if (!assignment)
-        return {assignment.error().message};
-    std::vector<std::string> problems;
-    if (runToGoal(*assignment, *startLab(*assignment)).isSolved)
-        problems.push_back(ErrorText::tr("the goal is reached without any move"));
-    if (!exercise.exercise->solution.empty() || !exercise.exercise->solutionSchedule.empty()) {
-        const Result<Submission> solution = solve(*assignment);
-        const std::string reason =
-            solution ? grade(exercise, *solution, {}).reason : solution.error().message;
-        if (!reason.empty())
-            problems.push_back(ErrorText::tr("the solution fails (%1)").arg(reason));
-    }
-    return problems;
 }
 
 Scenario studentsCopy(Scenario exercise)

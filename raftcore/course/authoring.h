@@ -5,11 +5,10 @@
 
 namespace raft::course {
 
-// Facts of a state that make good parts of a goal, the most telling first. Each has a translated `say`.
-std::vector<scenario::GoalPart> goalCandidates(const trace::ClusterState& state);
-
-// What an author should know before handing it out: the solution fails, or doing nothing reaches the goal.
-std::vector<std::string> problemsOf(const scenario::Scenario& exercise);
+// Facts that make good parts of a goal: what has happened after event `start`, and then what holds in the state.
+// Facts about some node come before those about a certain one. Each has a translated `say`.
+std::vector<scenario::GoalPart> goalCandidates(const trace::ClusterState& state, const trace::TraceStore& run,
+                                               std::uint64_t start);
 
 // Without answer keys, explanations, expectations, moral and solution.
 scenario::Scenario studentsCopy(scenario::Scenario exercise);

@@ -124,6 +124,15 @@ std::vector<const scenario::Question*> questionsOf(const Scenario& exercise)
     return questions;
 }
 
+bool isSpoiled(const scenario::Exercise& exercise, const GoalStatus& status)
+{
+    for (std::size_t i = 0; i < status.parts.size(); ++i) {
+        if (!status.parts[i] && exercise.goal[i].when == scenario::When::Always)
+            return true;
+    }
+    return false;
+}
+
 // The goal is evaluated between instants and before commands, never in the middle of a node's input.
 // There, a leader that is stepping down would briefly seem to lead the new term.
 class GoalTracker::Impl {

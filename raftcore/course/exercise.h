@@ -53,6 +53,9 @@ struct GoalStatus {
     friend bool operator==(const GoalStatus&, const GoalStatus&) = default;
 };
 
+// A part that must hold the whole time has failed, so the goal can no longer be reached.
+bool isSpoiled(const scenario::Exercise& exercise, const GoalStatus& status);
+
 // Evaluates the goal over a run, for the window and the grader alike. The assignment must outlive it.
 class GoalTracker {
 public:

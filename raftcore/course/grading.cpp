@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/course/authoring.h"
 #include "raftcore/course/submission.h"
 #include "raftcore/files/errortext.h"
@@ -39,6 +40,34 @@ std::string unmetParts(const Assignment& assignment, const GoalStatus& status)
                 .append(part.say.empty() ? part.that.json : assignment.filled(part.say));
     }
     return ErrorText::tr("not met: %1").arg(parts);
+}
+
+// Pausing a running cluster stops it at an arbitrary microsecond. The start, steps and round waits are the same for all.
+void noteHints(const Assignment& assignment, const Submission& submission, const trace::TraceStore& run,
+               Grade& result)
+{
+    std::string moves;
+    bool hasOwnTiming = false;
+    for (const Move& move : submission.moves) {
+        trace::Event before;
+        trace::Event event;
+        const bool isRead = move.event > 1 && run.read(move.event - 1, before) && run.read(move.event, event);
+        const auto* given = isRead ? std::get_if<trace::CommandGiven>(&event.body) : nullptr;
+        const auto recorded = given != nullptr ? cluster::commandFromTrace(given->command) : Error{};
+        const std::string command = cluster::toJson(move.command);
+        if (!recorded || event.t != move.at || given->after != move.after
+            || cluster::toJson(*recorded) != command)
+            result.isHandEdited = true;
+        run.read(run.firstAtOrAfter(move.at) - 1, before);
+        const bool isAtEvent = run.firstAtOrAfter(move.at) < move.event && isRead && given != nullptr;
+        const auto isRound = [](Duration time) { return time.count() % 1'000 == 0; };
+        hasOwnTiming = hasOwnTiming
+            || (move.at > assignment.startTime + Duration(1) && !isAtEvent && !isRound(move.at)
+                && !isRound(move.at - before.t));
+        moves.append(std::to_string(move.at.count())).append(command);
+    }
+    if (hasOwnTiming)
+        result.fingerprint = moves;
 }
 
 // The Lab after the steps of the solution.
@@ -127,7 +156,7 @@ std::string_view toString(Verdict verdict)
 }
 
 Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission,
-            const std::string& normalized)
+            const std::string& normalized, Grading how)
 {
     Grade result;
     result.student = submission.student;
@@ -136,22 +165,25 @@ Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submissio
         result.reason = std::move(reason);
         return result;
     };
-    if (submission.exercise.title != lecturersCopy.title)
-        return conclude(Verdict::Changed,
-                        ErrorText::tr("it is for another exercise, “%1”").arg(submission.exercise.title));
-    if (scenario::toJson(studentsCopy(submission.exercise)) != scenario::toJson(studentsCopy(lecturersCopy)))
-        return conclude(Verdict::Changed,
-                        ErrorText::tr("the student's exercise differs from the lecturer's copy"));
+    if (const Text difference = differenceBetween(submission.exercise, lecturersCopy, how);
+        !difference.isEmpty())
+        return conclude(
+            Verdict::Changed,
+            submission.exercise.title == lecturersCopy.title
+                ? difference
+                : ErrorText::tr("it is for another exercise, “%1”").arg(submission.exercise.title));
     const Result<Assignment> assignment = assign(lecturersCopy, submission.student, normalized);
     if (!assignment)
         return conclude(Verdict::Damaged, assignment.error().message);
     const scenario::Exercise& exercise = assignment->exercise();
 
     const auto questions = questionsOf(lecturersCopy);
+    result.answers.resize(questions.size());
     for (std::size_t i = 0; i < std::min(questions.size(), submission.answers.size()); ++i) {
-        if (questions[i]->hasKey && submission.answers[i] == questions[i]->right)
-            ++result.rightAnswers;
+        if (submission.answers[i])
+            result.answers[i] = questions[i]->hasKey && submission.answers[i] == questions[i]->right;
     }
+    result.rightAnswers = static_cast<std::size_t>(std::ranges::count(result.answers, true));
     result.moves = static_cast<std::uint64_t>(
         std::count_if(submission.moves.begin(), submission.moves.end(),
                       [](const Move& move) { return !scenario::moveKind(move.command).empty(); }));
@@ -179,7 +211,13 @@ Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submissio
         || submission.events > assignment->startEvent + mostAttemptEvents)
         return conclude(Verdict::OverLimit, tooLong);
 
-    const GoalStatus status = replay(*assignment, submission).status;
+    auto [lab, status] = replay(*assignment, submission);
+    noteHints(*assignment, submission, *lab->trace(), result);
+    // The student stopped where the former goal was reached, and the new one may need the rest of the run.
+    if (!status.isSolved && !differenceBetween(submission.exercise, lecturersCopy).isEmpty()) {
+        if (const GoalStatus later = runToGoal(*assignment, *lab); later.isSolved)
+            status = later;
+    }
     result.moves = status.moves; // a command to a group is one move for each node
     if (result.moves > budget)
         return overBudget();

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Normalizing an id takes Unicode's tables, which the engine leaves to its host.
 #include "raftcore/course/submission.h"
+#include "raftcore/scenario/library.h"
 
-#include <QString>
+#include <QFileInfo>
 
 namespace raft::course {
 
@@ -20,9 +21,21 @@ Result<Assignment> assign(scenario::Scenario exercise, const std::string& studen
     return assign(std::move(exercise), student, normalizedId(student));
 }
 
-Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission)
+Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission, Grading how)
 {
-    return grade(lecturersCopy, submission, normalizedId(submission.student));
+    const std::string id = normalizedId(submission.student);
+    for (const scenario::Shipped& each : scenario::shippedExercises()) {
+        const QString earlier = QString::fromStdString(":/course/earlier/" + each.name + ".json");
+        if (how == Grading::AgainstNewGoal || !QFileInfo::exists(earlier))
+            continue;
+        const auto current = scenario::find(each.name);
+        const auto text = scenario::readText(earlier);
+        const auto former = text ? scenario::fromJson(*text) : text.error();
+        if (current && former && differenceBetween(*current, lecturersCopy).isEmpty()
+            && differenceBetween(submission.exercise, *former).isEmpty())
+            return grade(*former, submission, id);
+    }
+    return grade(lecturersCopy, submission, id, how);
 }
 
 } // namespace raft::course

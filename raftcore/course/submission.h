@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/course/exercise.h"
+#include "raftcore/text/text.h"
 
 namespace raft::course {
 
@@ -52,10 +53,23 @@ struct Grade {
     std::size_t partsMet = 0;
     std::uint64_t moves = 0;
     std::size_t rightAnswers = 0;
+    std::vector<std::optional<bool>> answers{}; // whether each is right; none = not answered
+    // Hints for the lecturer.
+    bool isHandEdited = false; // The replay does not record the moves as the file has them.
+    std::string fingerprint{}; // the moves, if their timing is one that honest students are unlikely to share
 };
-Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission);
+
+enum class Grading : std::uint8_t { AsHandedOut, AgainstNewGoal };
+
+// What differs in a way that affects the run or the answers; empty if nothing does. Both must be exercises.
+Text differenceBetween(const scenario::Scenario& handedIn, const scenario::Scenario& lecturers,
+                       Grading how = Grading::AsHandedOut);
+
+// A submission for an earlier version of a built-in exercise is graded by that version.
+Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission,
+            Grading how = Grading::AsHandedOut);
 // The engine's part of it, for a host that has normalized the student's id.
 Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submission,
-            const std::string& normalized);
+            const std::string& normalized, Grading how = Grading::AsHandedOut);
 
 } // namespace raft::course

@@ -113,6 +113,7 @@ std::uint64_t amount(const Condition& condition, const Circumstances& now)
     case Condition::Kind::Event: return now.happened(condition);
     case Condition::Kind::Leaders: return leaders(now.state);
     case Condition::Kind::SplitVotes: return now.elections.splitVotes();
+    case Condition::Kind::TiedTerms: return now.elections.tiedTerms();
     case Condition::Kind::Committed: return now.state.highestCommit.value();
     case Condition::Kind::Term: return now.state.highestTerm.value();
     case Condition::Kind::Violation: return violations(condition, now.state);
@@ -178,6 +179,7 @@ bool holds(const Condition& condition, const Circumstances& now)
     case Condition::Kind::Event:
     case Condition::Kind::Leaders:
     case Condition::Kind::SplitVotes:
+    case Condition::Kind::TiedTerms:
     case Condition::Kind::Committed:
     case Condition::Kind::Term:
     case Condition::Kind::Violation: return condition.number.holds(amount(condition, now));
@@ -206,6 +208,7 @@ std::string whatIs(const Condition& condition, const Circumstances& now)
     case Condition::Kind::Event:
     case Condition::Kind::Leaders:
     case Condition::Kind::SplitVotes:
+    case Condition::Kind::TiedTerms:
     case Condition::Kind::Committed:
     case Condition::Kind::Term: return std::to_string(amount(condition, now));
     case Condition::Kind::Violation:

@@ -39,7 +39,7 @@ struct Number {
 // Something that can be true of a cluster, as docs/scenarios.md describes it.
 struct Condition {
     enum class Kind : std::uint8_t {
-        Node, Event, Leaders, Leaderless, SplitVotes, Committed, Term, Violation, Time, After, Quiet, All, Any, Not
+        Node, Event, Leaders, Leaderless, SplitVotes, Committed, Term, Violation, Time, After, Quiet, All, Any, Not, TiedTerms
     };
     Kind kind = Kind::Quiet;
     std::string json; // as it stands in the file

@@ -21,11 +21,11 @@ constexpr std::size_t longestTerms = 1'000;
 using Kind = Condition::Kind;
 
 // The member that says which kind it is.
-constexpr std::array<std::pair<std::string_view, Kind>, 15> kinds{{
+constexpr std::array<std::pair<std::string_view, Kind>, 16> kinds{{
     {"node", Kind::Node}, {"nodes", Kind::Node}, {"event", Kind::Event}, {"leaders", Kind::Leaders},
     {"committed", Kind::Committed}, {"term", Kind::Term}, {"violation", Kind::Violation}, {"time", Kind::Time},
     {"after", Kind::After}, {"quiet", Kind::Quiet}, {"all", Kind::All}, {"any", Kind::Any}, {"not", Kind::Not},
-    {"leaderless", Kind::Leaderless}, {"splitVotes", Kind::SplitVotes},
+    {"leaderless", Kind::Leaderless}, {"splitVotes", Kind::SplitVotes}, {"tiedTerms", Kind::TiedTerms},
 }};
 
 class ConditionReader {
@@ -95,6 +95,7 @@ private:
         case Kind::Event: return readEvent();
         case Kind::Leaders:
         case Kind::SplitVotes:
+        case Kind::TiedTerms:
         case Kind::Committed:
         case Kind::Term:
             only({member});

@@ -4,6 +4,8 @@
 #include "raftcore/index/leadership.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace raft::scenario {
 
@@ -12,6 +14,8 @@ class ElectionRecord {
 public:
     // The most terms in a row in which several stood, and nobody won.
     std::uint64_t splitVotes() const { return m_mostInARow; }
+    // The terms in which so many votes went to different candidates that none of them could win any more.
+    std::uint64_t tiedTerms() const { return m_tied.size(); }
     // The longest time in which nobody led, up to the last event.
     Duration leaderless() const { return m_longest; }
 
@@ -19,6 +23,7 @@ public:
     {
         if (const index::LeaderSpans& claims = m_leadership.claims(); claims.empty() || !claims.back().leader)
             m_longest = std::max(m_longest, event.t - (claims.size() > 1 ? std::max(m_since, claims.back().from) : m_since));
+        countVote(event);
         const auto& elections = m_leadership.elections();
         const auto* role = std::get_if<RoleChanged>(&event.body);
         if (role && role->to == Role::Leader) {
@@ -34,9 +39,31 @@ public:
         m_since = now;
         m_longest = {};
         m_inARow = m_mostInARow = 0;
+        m_tied.clear();
     }
 
 private:
+    // A node that has not voted counts as a possible vote, even if it is down or has moved on to a later term.
+    void countVote(const trace::Event& event)
+    {
+        if (std::holds_alternative<trace::Started>(event.body))
+            m_nodes.insert(event.node);
+        const auto* vote = std::get_if<VoteDecided>(&event.body);
+        if (vote == nullptr || !vote->granted || vote->pre)
+            return;
+        auto& votes = m_votes[vote->term];
+        votes[event.node] = vote->candidate;
+        const auto canWin = [&](const auto& each) {
+            const auto others = std::ranges::count_if(votes, [&](const auto& other) { return other.second != each.second; });
+            return 2 * others < std::ssize(m_nodes);
+        };
+        if (std::ranges::none_of(votes, canWin))
+            m_tied.insert(vote->term);
+    }
+
+    std::set<NodeId> m_nodes;
+    std::map<Term, std::map<NodeId, NodeId>> m_votes;
+    std::set<Term> m_tied;
     index::Leadership m_leadership;
     Time m_since{};
     Duration m_longest{};

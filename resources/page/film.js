@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
-// The data that app/page writes, and how to look things up in it. The player knows no rule of Raft.
-/* exported countWhile, rowAt, unpack, termClass, seconds */
+// The data that raftcore/page writes, and how to look things up in it. The player knows no rule of Raft.
+/* exported countWhile, rowAt, unpack, extend, packetsAt, termClass, seconds, filled */
 "use strict";
 
 /**
@@ -11,37 +11,47 @@
  * @typedef {object} FilmNode
  * @property {string} name
  * @property {Track} state CSS classes, role, term, votes, values
+ * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
  * @property {Track} timer length (0 if it is not set), start
  * @property {Track} log first, last, committed and durable index
  * @property {Track} entries index, term, contents
- * @property {Map<number, Track>} cells `entries` by index, added by unpack()
+ * @property {Map<number, Track>} cells `entries` by index, added by extend()
  *
- * @typedef {{text: string, why: string, right: number, answers: {text: string, why: string}[]}} Question
- * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
- *            show?: string[], question?: Question}} Caption
- *
- * @typedef {object} Film
- * @property {number[]} times of the frames; stored as differences
- * @property {number[]} events the last one of each frame; stored as differences
+ * @typedef {object} Film A film arrives in pieces, in which frames, times and events are stored as differences.
+ * @property {number[]} times of the frames
+ * @property {number[]} events the last one of each frame
  * @property {number} end
  * @property {number} delay how long a message usually travels
  * @property {boolean} hasLogs
  * @property {string[]} texts
  * @property {FilmNode[]} nodes
- * @property {number[][]} packets first frame, number of frames, sender, receiver, shape, name, term, 1 if lost, time
- *     of sending, and then pairs of the time since sending and the percentage of the way, without the delivery
+ * @property {number[][]} packets first frame, number of frames, sender, receiver, shape, description, term, 1 if lost,
+ *     time of sending, id, and then pairs of the time since sending and the percentage of the way
+ * @property {number[][]} open the packets that are in flight at the end
  * @property {Track} summary leader, term, commit index, violations
  * @property {Track} faults description, and then the two ends of each cut link
- * @property {Track} sentences subject, the rest, 1 for a violation
- * @property {Caption[]} captions
+ * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
+ *     1 for a majority, its size and its nodes
+ * @property {Track} client request, its state, and 0 while it waits, 1 if it succeeded or 2 if it did not
+ * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation
  *
- * @typedef {{id: string, title: string, about?: string, film: string}} Variant
- * @typedef {{goal: string[], hints: string[], moves: number, file: string}} Exercise
- * @typedef {{id: string, title: string, about?: string, moral?: string, variants: Variant[],
- *            showsValues?: boolean, exercise?: Exercise}} Lesson
- * @typedef {{title: string, about: string, labels: Record<string, string>,
- *            chapters: {title: string, about?: string, lessons: Lesson[]}[]}} Course
- * @typedef {{film: Film, frame: number, time: number, highlight: string[], shows: (part: string) => boolean}} View
+ * @typedef {{text: string, why: string, right: number, answers: {text: string, why: string}[]}} Question
+ * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
+ *            show?: string[], question?: Question}} Caption
+ * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
+ *            event: number, time: number}} Exercise
+ * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
+ *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
+ * @typedef {{film: Film, story?: Story, isNew?: boolean, isLive?: boolean}} Piece
+ *
+ * @typedef {{id: string, file: string, isExercise: boolean, varies: boolean, films: Record<string, string>,
+ *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson
+ * @typedef {{title: string, about: string}} Heading
+ * @typedef {{chapters: Lesson[][], headings: Record<string, Heading & {chapters: Heading[]}>}} Course
+ *
+ * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
+ * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,
+ *            shows: (part: string) => boolean}} View
  */
 
 /**
@@ -69,30 +79,65 @@ function rowAt(track, frame) {
   return (track[countWhile(track, row => row[0] <= frame) - 1] || []).slice(1);
 }
 
-/** @param {string} base64 */
-async function unpack(base64) {
-  const bytes = new Blob([Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))]);
+/** @param {string} base64 of a zlib stream */
+function unpack(base64) {
+  const letters = atob(base64);
+  const bytes = new Uint8Array(letters.length);
+  for (let i = 0; i < letters.length; ++i) bytes[i] = letters.charCodeAt(i);
   const Inflater = Reflect.get(window, "DecompressionStream"); // TypeScript 4.8 does not declare it
+  return new Response(new Blob([bytes]).stream().pipeThrough(new Inflater("deflate")));
+}
+
+/**
+ * Adds a piece to a film, or makes a film of it.
+ * @param {Film | undefined} before
+ * @param {Film} piece
+ */
+function extend(before, piece) {
   /** @type {Film} */
-  const film = await new Response(bytes.stream().pipeThrough(new Inflater("deflate"))).json();
-  for (let i = 1; i < film.times.length; ++i) {
-    film.times[i] += film.times[i - 1];
-    film.events[i] += film.events[i - 1];
-  }
-  /** @type {(rows: number[][], timeColumn?: number) => void} */
-  const makeAbsolute = (rows, timeColumn) => rows.forEach((row, i) => {
-    if (i > 0) row[0] += rows[i - 1][0];
-    if (timeColumn) row[timeColumn] += film.times[row[0]];
+  const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], faults: [],
+    sides: [], client: [], sentences: []};
+  film.end = piece.end;
+  if (!piece.times) return film;
+  piece.times.forEach((time, i) => {
+    film.times.push((film.times[film.times.length - 1] || 0) + time);
+    film.events.push((film.events[film.events.length - 1] || 0) + piece.events[i]);
   });
-  makeAbsolute(film.packets, 8);
-  makeAbsolute(film.sentences);
-  for (const node of film.nodes) {
-    for (const track of [node.state, node.log, node.entries]) makeAbsolute(track);
-    makeAbsolute(node.timer, 2);
-    node.cells = new Map();
-    for (const row of node.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);
-  }
+  for (const text of piece.texts) film.texts.push(text);
+  /** @type {(track: Track, rows: Track) => Track} */
+  const append = (track, rows) => {
+    for (const row of rows) {
+      row[0] += track.length > 0 ? track[track.length - 1][0] : 0;
+      track.push(row);
+    }
+    return track;
+  };
+  for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "client", "sentences"]))
+    append(film[name], piece[name]);
+  film.open = append([], piece.open);
+  for (const row of [...piece.packets, ...piece.open]) row[8] += film.times[row[0]];
+  piece.nodes.forEach((news, i) => {
+    const node = film.nodes[i] ||
+      (film.nodes[i] = {name: news.name, state: [], facts: [], timer: [], log: [], entries: [], cells: new Map()});
+    for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries"]))
+      append(node[name], news[name]);
+    for (const row of news.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);
+  });
   return film;
+}
+
+/**
+ * The packets that are in flight in a frame, or were lost just before it.
+ * @param {Film} film
+ * @param {number} frame
+ */
+function packetsAt({packets, open, times, delay}, frame) {
+  const found = [];
+  for (let i = countWhile(packets, row => times[row[0] + row[1]] + delay < times[frame]); i < packets.length; ++i) {
+    const row = packets[i];
+    if (row[0] <= frame && (frame < row[0] + row[1] || row[7])) found.push(row);
+  }
+  return found.concat(open.filter(row => row[0] <= frame));
 }
 
 /** @param {number} term */
@@ -103,4 +148,12 @@ function termClass(term) {
 /** @param {number} time */
 function seconds(time) {
   return `${(time / 1e6).toFixed(3)} s`;
+}
+
+/**
+ * @param {string} text with %1, %2, …
+ * @param {(string | number)[]} values
+ */
+function filled(text, ...values) {
+  return text.replace(/%(\d)/g, (_, place) => String(values[place - 1]));
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Everything around the picture. Texts enter the page only as text nodes.
 /* global SHAPES, countWhile, rowAt, seconds, svg, termClass */
-/* exported drawPanels, drawMarks, drawLegend, drawContents, questionParts, exerciseParts */
+/* exported drawPanels, drawMarks, drawLegend, questionParts, button, notify, saveFile, page, engine, kept */
 "use strict";
 
 /** @param {string} id */
@@ -9,9 +9,41 @@ function byId(id) {
   return /** @type {HTMLElement} */ (document.getElementById(id));
 }
 
-/** @type {Course} */
-const course = JSON.parse(byId("data").textContent || "");
-const labels = course.labels;
+/**
+ * What app/page puts into the page: a course or a recording, and perhaps the engine. All three are packed.
+ * @type {{course?: string, recording?: string, engine?: string, catalogs: Record<string, string>, language: string,
+ *         labels: Record<string, string>}}
+ */
+const page = JSON.parse(byId("data").textContent || "");
+const labels = page.labels;
+/** @type {Engine | undefined} */
+let engine; // eslint-disable-line prefer-const
+
+/** What the page remembers. Where the browser does not allow that, it lasts until the page is closed. */
+const kept = {
+  /** @type {Map<string, string>} */
+  values: new Map(),
+  /** @param {string} key */
+  get(key) {
+    try {
+      return this.values.get(key) || localStorage.getItem(`raftarium ${key}`) || "";
+    } catch (error) {
+      return "";
+    }
+  },
+  /**
+   * @param {string} key
+   * @param {string} value
+   */
+  set(key, value) {
+    this.values.set(key, value);
+    try {
+      localStorage.setItem(`raftarium ${key}`, value);
+    } catch (error) {
+      // The value above is all that can be kept.
+    }
+  },
+};
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -24,6 +56,44 @@ function html(tag, classes, ...children) {
   element.className = classes;
   element.append(...children);
   return element;
+}
+
+/**
+ * @param {string} text
+ * @param {() => unknown} action
+ */
+function button(text, action, classes = "") {
+  return Object.assign(html("button", classes, text), {type: "button", onclick: action});
+}
+
+/**
+ * Replaces the children unless they are the same, which spares the browser a layout.
+ * @param {HTMLElement} element
+ * @param {(Node | string)[]} children
+ */
+function update(element, ...children) {
+  const wanted = /** @type {HTMLElement} */ (element.cloneNode());
+  wanted.append(...children.filter(Boolean));
+  if (!wanted.isEqualNode(element)) element.replaceChildren(...wanted.childNodes);
+}
+
+let noticeTimer = 0;
+
+/** @param {string} text */
+function notify(text, duration = 6000) {
+  byId("notice").textContent = text;
+  clearTimeout(noticeTimer);
+  noticeTimer = setTimeout(() => byId("notice").replaceChildren(), duration);
+}
+
+/**
+ * @param {string} name
+ * @param {string} json
+ */
+function saveFile(name, json) {
+  const href = URL.createObjectURL(new Blob([json], {type: "application/json"}));
+  Object.assign(html("a", ""), {href, download: name}).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60000);
 }
 
 /**
@@ -45,7 +115,8 @@ function logRow({film, frame, shows}, node, columns) {
     const status = index <= committed ? "committed" : index <= durable ? "uncommitted" : "volatile";
     const cell = html("td", `entry ${status} ${termClass(term)}`, shows("terms") ? String(term || "?") : "");
     cell.title = `${index}: ${film.texts[contents || 0]}\n${labels[status]}`;
-    cell.dataset.index = String(index);
+    if (columns.length <= 6) cell.dataset.command = film.texts[contents || 0].replace(/^[“„](.*)[”“]$/, "$1");
+    Object.assign(cell.dataset, {index, node: node.name});
     row.append(cell);
   }
   return row;
@@ -57,7 +128,7 @@ function drawLogs(view) {
   const panel = byId("logs");
   if (!film.hasLogs) return panel.replaceChildren(html("p", "why", labels.noLogs));
   const nodes = film.nodes.filter(node => node.log[0][0] <= frame);
-  const indexes = new Set([1, 2, 3, 4, 5, 6]);
+  const indexes = new Set([1, 2, 3, 4]);
   const tail = Math.max(8, Math.floor(500 / nodes.length)); // long logs show only their ends
   for (const node of nodes) {
     const [first, last] = rowAt(node.log, frame);
@@ -65,7 +136,7 @@ function drawLogs(view) {
   }
   const columns = [...indexes].sort((a, b) => a - b);
   const heads = columns.map((index, i) => html("th", "", `${i > 0 && columns[i - 1] < index - 1 ? "…" : ""}${index}`));
-  const table = html("table", "", html("tr", "", html("td", ""), ...heads),
+  const table = html("table", columns.length <= 6 ? "short" : "", html("tr", "", html("td", ""), ...heads),
     ...nodes.map(node => logRow(view, node, columns)));
   if (table.isEqualNode(panel.firstChild)) return;
   const followsEnd = panel.scrollLeft + panel.clientWidth >= panel.scrollWidth - 4;
@@ -81,34 +152,42 @@ function drawSummary({film, frame, shows}) {
     html("div", "", html("dt", "", label), html("dd", classes, value === -1 ? "?" : String(value)));
   const node = film.nodes[leader];
   const color = node && shows("terms") ? termClass(rowAt(node.state, frame)[2]) : "";
-  byId("summary").replaceChildren(
+  update(byId("summary"),
     shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
     shows("terms") ? fact(labels.term, term) : "",
     shows("logs") ? fact(labels.committed, committed) : "",
     violations > 0 ? fact(labels.violations, violations, "alarm") : "");
 }
 
-/** @param {View} view */
-function drawPanels(view) {
+/**
+ * @param {View} view
+ * @param {boolean} hasNews for the list of events
+ */
+function drawPanels(view, hasNews) {
   const {film, frame, shows} = view;
   byId("log-panel").hidden = !shows("logs");
   byId("event-panel").hidden = byId("legend-panel").hidden = !shows("everything");
   byId("player").classList.toggle("plain", !shows("logs"));
-  byId("faults").textContent = byId("faults").title = film.texts[rowAt(film.faults, frame)[0]];
+  update(byId("faults"), film.texts[rowAt(film.faults, frame)[0]]);
+  const [request, state, outcome] = rowAt(film.client, frame);
+  update(byId("client"), ...state === undefined ? [] : [html("b", "", labels.client),
+    html("span", "", film.texts[request]), html("b", ["waiting", "right", "wrong"][outcome], film.texts[state])]);
   drawSummary(view);
   drawLogs(view);
+  if (!hasNews) return;
   const count = countWhile(film.sentences, row => row[0] <= frame);
   const recent = film.sentences.slice(Math.max(0, count - 20), count).reverse();
-  byId("events").replaceChildren(...recent.map(([at, subject, rest, isAlarm]) =>
-    html("li", isAlarm ? "alarm" : "", html("time", "", seconds(film.times[at])),
+  byId("events").replaceChildren(...recent.map(([at, subject, rest, weight]) =>
+    html("li", weight === 2 ? "alarm" : "", html("time", "", seconds(film.times[at])),
       html("span", "", html("b", "", film.texts[subject]), " ", film.texts[rest]))));
 }
 
 /**
  * Colors the timeline by the leader's term, and marks the captions.
  * @param {Film} film
+ * @param {Caption[]} captions
  */
-function drawMarks(film) {
+function drawMarks(film, captions) {
   /** @type {(classes: string, from: number, to?: number) => HTMLElement} */
   const mark = (classes, from, to) => {
     const percent = 100 / (film.end - film.times[0] || 1);
@@ -121,31 +200,17 @@ function drawMarks(film) {
   const bars = changes.map(([frame, leader], i) => leader < 0 ? "" :
     mark(termClass(rowAt(film.nodes[leader].state, frame)[2]), film.times[frame],
       changes[i + 1] ? film.times[changes[i + 1][0]] : film.end));
-  byId("marks").replaceChildren(...bars, ...film.captions.map(caption => mark("stop", caption.time)));
+  byId("marks").replaceChildren(...bars, ...captions.map(caption => mark("stop", caption.time)));
 }
 
 function drawLegend() {
+  byId("legend").replaceChildren();
   for (const look of ["committed", "uncommitted", "volatile"])
     byId("legend").append(html("li", "t1", html("span", `entry ${look}`), labels[look]));
   for (const [look, d] of Object.entries(SHAPES)) {
     const icon = svg("svg", {viewBox: "-11 -11 22 22"}, svg("path", {class: `packet ${look}`, d}));
     byId("legend").append(html("li", "t1", icon, labels[look]));
   }
-}
-
-function drawContents() {
-  byId("chapters").append(html("p", "", course.about));
-  course.chapters.forEach((chapter, i) => {
-    const cards = chapter.lessons.map((lesson, k) => {
-      const number = `${i + 1}.${k + 1}${lesson.exercise ? ` · ${labels.exercise}` : ""}`;
-      const card = html("a", "", html("small", "", number), html("b", "", lesson.title),
-        html("p", "", lesson.about || ""));
-      card.href = `#${new URLSearchParams({lesson: lesson.id})}`;
-      return html("li", "", card);
-    });
-    byId("chapters").append(html("h2", "", chapter.title), html("p", "", chapter.about || ""),
-      html("ol", termClass(i + 1), ...cards));
-  });
 }
 
 /**
@@ -155,14 +220,10 @@ function drawContents() {
  */
 function questionParts(question, picks, pick) {
   const asked = html("p", "question", question.text);
-  if (question.right < 0) return [asked, html("ul", "", ...question.answers.map(each => html("li", "", each.text)))];
   const shown = picks.map(each => each < 0 ? question.right : each);
-  const buttons = question.answers.map((answer, i) => {
-    const button = html("button", !shown.includes(i) ? "" : i === question.right ? "right" : "wrong", answer.text);
-    button.id = `answer-${i}`;
-    button.onclick = () => pick(i);
-    return button;
-  });
+  const buttons = question.answers.map((answer, i) => Object.assign(
+    button(answer.text, () => pick(i), !shown.includes(i) ? "" : i === question.right ? "right" : "wrong"),
+    {id: `answer-${i}`}));
   const feedback = html("p", "feedback");
   if (picks.length > 0) {
     const latest = shown[shown.length - 1];
@@ -171,22 +232,4 @@ function questionParts(question, picks, pick) {
       question.answers[latest].why, " ", verdict === "right" ? question.why : "");
   }
   return [asked, html("div", "answers", ...buttons), feedback];
-}
-
-/**
- * @param {Lesson} lesson
- * @param {Exercise} exercise
- */
-function exerciseParts(lesson, exercise) {
-  const link = html("a", "", labels.download);
-  link.href = `data:application/json;charset=utf-8,${encodeURIComponent(exercise.file)}`;
-  link.download = `${lesson.id}.json`;
-  return [
-    html("p", "question", lesson.about || labels.exercise),
-    html("ul", "", ...exercise.goal.map(part => html("li", "", part))),
-    html("p", "why", exercise.moves > 0 ? labels.budget.replace("%1", String(exercise.moves)) : ""),
-    link,
-    ...exercise.hints.map((hint, i) =>
-      html("details", "", html("summary", "why", labels.hint.replace("%1", String(i + 1))), hint)),
-  ];
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
-// Draws the cluster: nodes, links and messages.
-/* global rowAt, termClass */
-/* exported drawCluster */
+// Draws the cluster: nodes, the sides of a partition, links and messages.
+/* global labels, packetsAt, rowAt, termClass */
+/* exported Picture */
 "use strict";
 
 /** @typedef {{x: number, y: number}} Point */
@@ -70,23 +70,69 @@ function along(a, b, share, bend = 36) {
   return {point: `${x} ${y}`, transform: `translate(${x} ${y}) rotate(${angle * 180 / Math.PI})`};
 }
 
+/** @param {View} view */
+function sidesAt({film, frame}) {
+  const [count, ...rest] = rowAt(film.sides, frame);
+  const places = rest.splice(0, count);
+  const sides = [];
+  while (rest.length > 0) {
+    const [label, hasMajority, size] = rest.splice(0, 3);
+    sides.push({label: film.texts[label], look: hasMajority ? "majority" : "minority", nodes: rest.splice(0, size)});
+  }
+  return {places, sides};
+}
+
+/**
+ * The regions, and their labels. A thick line through the nodes of a side, which are neighbors, makes its region.
+ * @param {View} view
+ * @param {Point[]} points
+ */
+function drawSides(view, points) {
+  const {places, sides} = sidesAt(view);
+  /** @type {(some: Point[]) => Point} */
+  const middleOf = some => ({x: some.reduce((sum, each) => sum + each.x, 0) / some.length,
+    y: some.reduce((sum, each) => sum + each.y, 0) / some.length});
+  const [regions, words] = [svg("g", {}), svg("g", {})];
+  for (const {label, look, nodes} of sides) {
+    const corners = nodes.slice().sort((a, b) => places[a] - places[b]).map(node => points[node]);
+    regions.append(svg("path", {class: `side ${look}`, d: `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}Z`}));
+    const [own, all] = [middleOf(corners), middleOf(points)];
+    const inward = (nodes.length < 3 ? RADIUS + 22 : 0) / (Math.hypot(all.x - own.x, all.y - own.y) || 1);
+    const [x, y] = [own.x + (all.x - own.x) * inward, own.y + (all.y - own.y) * inward];
+    const width = 22 + [...label].reduce((sum, letter) => sum + (letter > "\u2e80" ? 14 : 7.4), 0);
+    words.append(svg("g", {class: `standing ${look}`, transform: `translate(${x} ${y})`},
+      svg("rect", {x: -width / 2, y: -12, width, height: 24, rx: 12}), svg("text", {}, label)));
+  }
+  return [regions, words];
+}
+
 /**
  * @param {View} view
  * @param {Point[]} places
  */
-function drawLinks({film, frame}, places) {
+function drawLinks(view, places) {
+  const {film, frame} = view;
   const ends = rowAt(film.faults, frame).slice(1);
   const cuts = new Set(ends.map((end, i) => i % 2 === 0 ? `${end} ${ends[i + 1]}` : ""));
   const present = [...places.keys()].filter(i => film.nodes[i].state[0][0] <= frame);
+  const {sides} = sidesAt(view);
   const links = svg("g", {});
   for (const from of present) {
     for (const to of present) {
       const isCut = cuts.has(`${from} ${to}`);
-      if (from === to || (!isCut && places.length > 9)) continue;
+      const areApart = sides.length > 0 && !sides.some(({nodes}) => nodes.includes(from) && nodes.includes(to));
+      if (from === to || areApart || (!isCut && places.length > 9)) continue;
       const [a, b] = [places[from], places[to]];
-      const d = `M${along(a, b, 0).point}Q${along(a, b, 0.5, 72).point} ${along(a, b, 1).point}`;
-      links.append(svg("path", {class: isCut ? "link cut" : "link", d}));
-      if (isCut) links.append(svg("path", {class: "scissors", d: "M0-7v14", transform: along(a, b, 0.5).transform}));
+      /** @type {(share: number) => string} */
+      const upTo = share => {
+        const control = along(a, b, share / 2, share < 1 ? 48 : 72);
+        return `M${along(a, b, 0).point}Q${control.point} ${along(a, b, share).point}`;
+      };
+      links.append(svg("path", {class: isCut ? "link cut" : "link", d: upTo(isCut ? 0.5 : 1)}),
+        svg("path", {"class": "grip", "d": upTo(1), "data-node": film.nodes[from].name,
+          "data-to": film.nodes[to].name}));
+      const {transform} = along(a, b, 0.5);
+      if (isCut) links.append(svg("path", {class: "scissors", d: "M0-8v16M-10-4l7 4-7 4", transform}));
     }
   }
   return links;
@@ -103,28 +149,6 @@ function shareOfWay(path, age) {
     [time, percent] = [path[i], path[i + 1]];
   }
   return percent / 100;
-}
-
-/**
- * @param {View} view
- * @param {Point[]} places
- */
-function drawPackets({film, frame, time, shows}, places) {
-  const packets = svg("g", {});
-  for (const row of film.packets) {
-    const last = row[0] + row[1];
-    const hasEnded = frame >= last;
-    if (frame < row[0] || (hasEnded && !(row[7] && time < film.times[last] + film.delay))) continue;
-    const [, , from, to, shape, name, term, , sentAt, ...path] = row;
-    if (!shows(film.texts[shape] === "heartbeat" ? "heartbeats" : "messages")) continue;
-    if (!row[7] && last < film.times.length) path.push(film.times[last] - sentAt, 100);
-    const share = shareOfWay(path, (hasEnded ? film.times[last] : time) - sentAt);
-    const look = hasEnded ? "lost" : film.texts[shape];
-    const {transform} = along(places[from], places[to], hasEnded ? share || 0.4 : share);
-    const classes = `packet ${look} ${termClass(shows("terms") ? term : 1)}`;
-    packets.append(svg("path", {class: classes, d: SHAPES[look], transform}, svg("title", {}, film.texts[name])));
-  }
-  return packets;
 }
 
 /**
@@ -163,7 +187,7 @@ function drawLabel(lines, cells, side) {
  * @param {Point} place
  * @param {string} side of its label
  */
-function drawNode({film, frame, time, highlight, shows}, node, place, side) {
+function drawNode({film, frame, highlight, selected, shows}, node, place, side) {
   const [look, role, term, votes, values] = rowAt(node.state, frame);
   if (look === undefined) return "";
   const isDown = film.texts[look] === "down";
@@ -173,14 +197,9 @@ function drawNode({film, frame, time, highlight, shows}, node, place, side) {
     "transform": `translate(${place.x} ${place.y})`,
     "data-node": node.name,
   });
-  if (highlight.includes(node.name)) group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
+  if (highlight.includes(node.name) || (selected.node === node.name && !selected.to))
+    group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
   group.append(svg("circle", {class: "back", r: RADIUS}), svg("circle", {class: "disc", r: RADIUS - 8}));
-  const [length, start] = rowAt(node.timer, frame);
-  if (length > 0 && shows("timers")) {
-    const left = Math.max(0, 1 - (time - start) / length) * 2 * Math.PI * RADIUS;
-    group.append(svg("circle", {"class": "timer", "r": RADIUS, "stroke-dasharray": `${left} 999`,
-      "transform": "rotate(-90)"}));
-  }
   if (group.classList.contains("leader"))
     group.append(svg("path", {class: "crown", d: "M-14-46l-4-17 11 7 7-12 7 12 11-7-4 17z"}));
   if (isDown) group.append(svg("path", {class: "cross", d: "M-22-22l11 11M22-22l-11 11M-22 22l11-11M22 22l-11-11"}));
@@ -193,18 +212,109 @@ function drawNode({film, frame, time, highlight, shows}, node, place, side) {
   return group;
 }
 
-/**
- * @param {Element} stage
- * @param {View} view
- */
-function drawCluster(stage, view) {
-  const {nodes} = view.film;
-  const {places, isNarrow, box} = arrange(nodes.length, (stage.clientWidth || 1) / (stage.clientHeight || 1));
-  const sides = places.map((place, i) => {
-    if (isNarrow && (i > 0 || places.length < 3)) return "below";
-    return place.x < -1 ? "left" : "right";
-  });
-  stage.setAttribute("viewBox", box);
-  stage.replaceChildren(drawLinks(view, places), ...nodes.map((node, i) => drawNode(view, node, places[i], sides[i])),
-    drawPackets(view, places));
+// What moves has a layer of its own, so that most frames change a few attributes and repaint little.
+class Picture {
+  /**
+   * @param {Element} still
+   * @param {Element} moving
+   */
+  constructor(still, moving) {
+    this.still = still;
+    this.moving = moving;
+    this.aspect = 1;
+    /** @type {Point[]} */
+    this.points = [];
+    /** @type {Point[]} */
+    this.former = [];
+    this.arrangement = "";
+    this.movedAt = 0;
+    this.drawn = "";
+    /** @type {((time: number) => void)[]} */
+    this.movers = [];
+    /** @type {View | undefined} */
+    this.view = undefined;
+  }
+
+  /**
+   * @param {View} view
+   * @param {boolean} hasChanged in more than its time
+   */
+  draw(view, hasChanged) {
+    this.view = view;
+    if (hasChanged) {
+      this.drawStill(view);
+      this.drawMoving(view);
+    }
+    for (const move of this.movers) move(view.time);
+  }
+
+  /** @param {View} view */
+  drawStill(view) {
+    const {film: {nodes, faults, texts}, frame} = view;
+    const {places: ring, isNarrow, box} = arrange(nodes.length, this.aspect);
+    const {places} = sidesAt(view);
+    const arrangement = `${box} ${nodes.length}: ${places}`;
+    if (arrangement !== this.arrangement) {
+      const glides = arrangement.split(":")[0] === this.arrangement.split(":")[0] &&
+        !matchMedia("(prefers-reduced-motion: reduce)").matches;
+      [this.former, this.arrangement] = [this.points, arrangement];
+      this.movedAt = glides ? performance.now() : -Infinity;
+    }
+    const way = Math.min(1, (performance.now() - this.movedAt) / 500);
+    this.points = nodes.map((_, i) => {
+      const [from, to] = [this.former[i], ring[i < places.length ? places[i] : i]];
+      return way < 1 ? {x: from.x + (to.x - from.x) * way, y: from.y + (to.y - from.y) * way} : to;
+    });
+    if (way < 1) requestAnimationFrame(() => this.view && this.draw(this.view, true));
+    const look = JSON.stringify([arrangement, way, labels.client, view.highlight, view.selected,
+      ["roles", "terms", "votes", "logs", "values"].map(view.shows), rowAt(faults, frame), sidesAt(view),
+      nodes.map(node => [rowAt(node.state, frame).map(each => texts[each] + each), lastCells(node, frame)])]);
+    if (look === this.drawn) return;
+    this.drawn = look;
+    const [regions, words] = drawSides(view, this.points);
+    const drawn = this.points.map((point, i) => {
+      const isOnTop = point.y < ring[0].y + 1 && nodes.length > 2;
+      return drawNode(view, nodes[i], point, isNarrow && !isOnTop ? "below" : point.x < -1 ? "left" : "right");
+    });
+    for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
+    this.still.replaceChildren(regions, drawLinks(view, this.points), ...drawn, words);
+  }
+
+  /** @param {View} view */
+  drawMoving({film, frame, shows, selected}) {
+    /** @type {Element[]} */
+    const shapes = [];
+    this.movers = [];
+    film.nodes.forEach((node, i) => {
+      const [length, start] = rowAt(node.timer, frame);
+      if (!(length > 0) || !shows("timers")) return;
+      const ring = svg("circle", {class: `timer ${termClass(shows("terms") ? rowAt(node.state, frame)[2] : 1)}`,
+        r: RADIUS, transform: `translate(${this.points[i].x} ${this.points[i].y}) rotate(-90)`});
+      shapes.push(ring);
+      let shown = -1;
+      this.movers.push(time => {
+        const left = Math.round(Math.max(0, 1 - (time - start) / length) * 4 * Math.PI * RADIUS) / 2;
+        if (left !== shown) ring.setAttribute("stroke-dasharray", `${shown = left} 999`);
+      });
+    });
+    for (const [first, frames, from, to, shape, words, term, isLost, sentAt, id, ...path] of packetsAt(film, frame)) {
+      if (!shows(film.texts[shape] === "heartbeat" ? "heartbeats" : "messages")) continue;
+      const endedAt = frames < 0 ? Infinity : film.times[first + frames];
+      const hasEnded = frames >= 0 && frame >= first + frames;
+      if (!isLost && frames >= 0) path.push(endedAt - sentAt, 100);
+      const look = hasEnded ? "lost" : film.texts[shape];
+      const packet = svg("g", {"class": id === selected.packet ? "message selected" : "message", "data-packet": id},
+        svg("circle", {r: 15}),
+        svg("path", {class: `packet ${look} ${termClass(shows("terms") ? term : 1)}`, d: SHAPES[look]}),
+        svg("title", {}, film.texts[words]));
+      shapes.push(packet);
+      this.movers.push(time => {
+        const share = shareOfWay(path, Math.min(time, endedAt) - sentAt);
+        const {transform} = along(this.points[from], this.points[to], hasEnded ? Math.min(share || 0.4, 0.45) : share);
+        packet.setAttribute("transform", transform);
+        if (hasEnded) packet.setAttribute("opacity", String(Math.max(0, 1 - (time - endedAt) / film.delay)));
+      });
+    }
+    this.moving.replaceChildren(...shapes);
+  }
 }

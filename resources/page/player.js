@@ -1,33 +1,145 @@
 // SPDX-License-Identifier: MIT
-// The playhead, its controls, and the links that lead to a lesson and an instant.
-/* global byId, countWhile, course, drawCluster, drawContents, drawLegend, drawMarks, drawPanels, exerciseParts, html,
-   labels, questionParts, seconds, unpack */
+// The playhead of one run, and what is shown for it.
+/* global COMMANDS, Picture, button, byId, countWhile, drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend,
+   filled, go, hideMenu, html, kept, labels, notify, questionParts, remember, seconds, sequelOf, showMenu, visit */
+/* exported Player */
 "use strict";
 
-const SPEEDS = [0.005, 0.01, 0.02, 0.04, 0.1, 0.2, 0.5, 1, 2, 10];
-const lessons = course.chapters.flatMap(chapter => chapter.lessons);
 const scrubber = /** @type {HTMLInputElement} */ (byId("scrub"));
 const speedBox = /** @type {HTMLSelectElement} */ (byId("speed"));
-const variantBox = /** @type {HTMLSelectElement} */ (byId("variant"));
+const picture = new Picture(byId("cluster"), byId("motion"));
+
+/**
+ * @param {HTMLElement} element
+ * @param {string} text
+ */
+function setLabel(element, text) {
+  element.title = text;
+  element.setAttribute("aria-label", text);
+}
 
 class Player {
   /**
-   * @param {Lesson} lesson
-   * @param {Variant} variant
-   * @param {Film} film
+   * @param {Piece} piece
+   * @param {string} title if the piece has no story
+   * @param {Lesson} [lesson]
    */
-  constructor(lesson, variant, film) {
+  constructor(piece, title, lesson) {
     this.lesson = lesson;
-    this.variant = variant;
-    this.film = film;
+    /** @type {Story} */
+    this.story = piece.story || {title, variants: [], captions: []};
+    this.captions = this.story.captions; // none once the user has changed a lesson's run
+    this.film = extend(undefined, piece.film);
+    this.isLive = Boolean(piece.isLive); // The engine goes on where the film ends.
     this.frame = 0;
-    this.time = film.times[0];
+    this.time = this.film.times[0];
     this.step = -1; // the caption; several can share a frame
+    this.leftAt = -1; // the caption at which the user changed the run
     this.animation = 0;
     this.isTurning = false; // on the way to the next caption, after Next
-    this.drawn = {frame: -1, step: -2};
+    this.drawn = {frame: -1, step: -2, sentences: -1, controlsAt: 0};
+    /** @type {Subject} */
+    this.selected = {};
+    this.question = -1; // of Why; -1 while it is closed
     /** @type {number[][]} */
-    this.picks = film.captions.map(() => []);
+    this.picks = this.captions.map(() => []);
+    /** @type {ExercisePanel | undefined} */
+    this.exercise = undefined;
+    /** @type {Set<string>} */
+    this.verbs = new Set(engine ? this.ask("forms").forms.map((/** @type {Form} */ form) => form.verb) : []);
+  }
+
+  /**
+   * @param {string} request
+   * @param {object} [details]
+   */
+  ask(request, details) {
+    const playhead = {event: this.film.events[this.frame], time: Math.floor(this.time)};
+    return engine && engine.call(request, {...playhead, ...details});
+  }
+
+  isChangeable() {
+    return Boolean(engine);
+  }
+
+  /** @param {string} verb */
+  allows(verb) {
+    return this.verbs.has(verb) || (verb === "rule" && !this.story.exercise);
+  }
+
+  /**
+   * Returns the problem, if there is one.
+   * @param {string} request
+   * @param {object} [details]
+   * @returns {string | undefined}
+   */
+  change(request, details) {
+    const reply = this.ask(request, details);
+    if (reply.error) return reply.error;
+    if (reply.isAsked) return void this.turn();
+    if (!this.isLive) [this.leftAt, this.captions, this.isLive] = [this.step, [], true];
+    this.film = extend(reply.isNew ? undefined : this.film, reply.film);
+    this.seek(Infinity);
+    this.drawn.step = -2;
+    if (this.animation && !this.isTurning) this.draw();
+    else this.pause();
+    if (this.exercise) this.exercise.keep();
+  }
+
+  /** @param {string | undefined} problem */
+  report(problem) {
+    if (problem) notify(problem);
+    return !problem;
+  }
+
+  /** @param {object} command as in a schedule */
+  give(command) {
+    return this.report(this.change("give", {command: JSON.stringify(command)}));
+  }
+
+  /** @param {number} time */
+  advance(time) {
+    const reply = this.ask("advance", {time: Math.ceil(time)});
+    if (!reply.error) extend(this.film, reply.film);
+    return this.report(reply.error);
+  }
+
+  /** @param {Subject} subject */
+  menuItems(subject) {
+    /** @type {{title: string, command: string}[]} */
+    const items = this.ask("menu", subject).items;
+    return items.map(item => button(item.title, () => this.give(JSON.parse(item.command))));
+  }
+
+  /**
+   * @param {Subject} subject
+   * @param {Element | null} opener
+   */
+  select(subject, opener) {
+    this.selected = subject;
+    this.question = Math.min(this.question, 0);
+    hideMenu();
+    if (engine && opener) {
+      const {node, to, index} = subject;
+      const takesWrites = node && !to && !index && this.allows("append");
+      showMenu([...takesWrites ? [button(filled(labels.appendAt, node), () => COMMANDS.append(this, {node}))] : [],
+        ...this.menuItems(subject), button(labels.why, () => this.askWhy())], opener);
+    }
+    if (subject.packet) this.pause();
+    else this.draw(true);
+  }
+
+  /** @param {Element | null} element */
+  selectElement(element) {
+    const [node, to, index, packet] =
+      ["node", "to", "index", "packet"].map(name => element && element.getAttribute(`data-${name}`) || undefined);
+    this.select({node, to, index: Number(index) || undefined, packet: Number(packet) || undefined}, element);
+  }
+
+  askWhy(question = 0) {
+    this.question = question;
+    this.pause();
+    byId("why-panel").scrollIntoView({block: "nearest"});
   }
 
   /** @param {number} event */
@@ -37,23 +149,23 @@ class Player {
 
   /** @param {number} time */
   seek(time) {
-    const {times, end, captions} = this.film;
+    const {times, end} = this.film;
     this.time = Math.max(times[0], Math.min(time, end));
     this.frame = countWhile(times, each => each <= this.time) - 1;
-    this.step = countWhile(captions, caption => caption.time <= this.time) - 1;
+    this.step = countWhile(this.captions, caption => caption.time <= this.time) - 1;
   }
 
   /** @param {number} frame */
   seekFrame(frame) {
-    const {times, events, captions} = this.film;
+    const {times, events} = this.film;
     this.frame = frame;
     this.time = times[frame];
-    this.step = countWhile(captions, caption => caption.event <= events[frame] && caption.time <= this.time) - 1;
+    this.step = countWhile(this.captions, caption => caption.event <= events[frame] && caption.time <= this.time) - 1;
   }
 
   /** @param {number} step */
   seekStep(step) {
-    const caption = this.film.captions[step];
+    const caption = this.captions[step];
     this.frame = caption ? this.frameOf(caption.event) : 0;
     this.time = caption ? caption.time : this.film.times[0];
     this.step = caption ? step : -1;
@@ -61,11 +173,14 @@ class Player {
 
   /** @param {number} direction */
   stepEvent(direction) {
-    const {sentences, end} = this.film;
-    const row = direction > 0 ? sentences[countWhile(sentences, each => each[0] <= this.frame)]
-      : sentences[countWhile(sentences, each => each[0] < this.frame) - 1];
+    const {sentences} = this.film;
+    const place = countWhile(sentences, each => direction > 0 ? each[0] <= this.frame : each[0] < this.frame);
+    const limit = this.film.end + 2e6;
+    while (direction > 0 && this.isLive && !sentences[place] && this.film.end < limit &&
+      this.advance(this.film.end + 5000));
+    const row = sentences[direction > 0 ? place : place - 1];
     if (row || direction < 0) this.seekFrame(row ? row[0] : 0);
-    else this.seek(end);
+    else this.seek(Infinity);
     this.pause();
   }
 
@@ -76,41 +191,48 @@ class Player {
   play(speed) {
     cancelAnimationFrame(this.animation);
     const target = this.step + 1;
-    const stop = this.film.captions[target];
     let before = performance.now();
     const tick = () => {
       const now = performance.now();
       const time = this.time + Math.min(now - before, 250) * 1000 * speed();
+      const stop = this.captions[target];
       before = now;
+      const goesOn = time <= this.film.end || (this.isLive && this.advance(time));
       if (stop && time >= stop.time) this.seekStep(target);
       else this.seek(time);
-      if (time >= (stop ? stop.time : this.film.end)) return this.pause();
+      if (stop ? time >= stop.time : !goesOn) return this.pause();
       this.animation = requestAnimationFrame(tick);
       this.draw();
     };
+    this.drawn.controlsAt = 0;
     tick();
   }
 
-  pause() {
+  leave() {
     cancelAnimationFrame(this.animation);
     this.animation = 0;
     this.isTurning = false;
-    this.draw();
-    remember(this.link(), false);
+  }
+
+  pause() {
+    this.leave();
+    this.draw(true);
+    if (this.exercise) this.exercise.keep();
+    remember(this.exercise ? this.place() : this.link(), false);
   }
 
   togglePlay() {
     if (this.animation) return this.pause();
-    if (this.time >= this.film.end && this.isAtLastStep()) this.seekStep(-1);
+    if (!this.isLive && this.time >= this.film.end && this.isAtLastStep()) this.seekStep(-1);
     this.play(() => Number(speedBox.value));
   }
 
   isAtLastStep() {
-    return this.step === this.film.captions.length - 1;
+    return this.step === this.captions.length - 1;
   }
 
   hidesAnswer() {
-    const question = this.step >= 0 && this.film.captions[this.step].question;
+    const question = this.step >= 0 && this.captions[this.step].question;
     return question && question.right >= 0 && !this.picks[this.step].some(pick => pick < 0 || pick === question.right);
   }
 
@@ -122,39 +244,55 @@ class Player {
     if (answer >= 0) byId(`answer-${answer}`).focus();
   }
 
-  /** Where Next leads from the last caption. */
-  sequel() {
-    const variant = this.lesson.variants[this.lesson.variants.indexOf(this.variant) + 1];
-    const lesson = lessons[lessons.indexOf(this.lesson) + 1];
-    if (variant) return {label: labels.nextVariant, link: linkTo(this.lesson, variant)};
-    if (lesson) return {label: labels.nextLesson, link: linkTo(lesson, lesson.variants[0])};
-    return {label: lessons.length > 1 ? labels.contents : labels.again, link: new URLSearchParams()};
+  markDone() {
+    if (this.lesson) kept.set(`done ${this.lesson.id}`, "1");
+  }
+
+  /** The link to the lesson and its variant. */
+  place() {
+    const {lesson, story: {variant, variants}} = this;
+    const link = new URLSearchParams(lesson ? {lesson: lesson.id} : {});
+    if (variant && variant !== variants[0].id) link.set("variant", variant);
+    return link;
+  }
+
+  returnToLesson() {
+    const link = this.place();
+    link.set("step", String(this.leftAt + 1));
+    visit(link);
   }
 
   next() {
-    if (byId("story").hidden) return this.stepEvent(1);
+    if (!this.lesson) return this.stepEvent(1);
+    if (this.isLive && !this.exercise) return this.returnToLesson();
     if (this.hidesAnswer()) return this.pick(-1);
-    if (this.isAtLastStep()) return go(this.sequel().link);
+    if (this.isAtLastStep() || this.exercise) return go(sequelOf(this.lesson, this.story).link);
+    this.turn();
+  }
+
+  turn() {
+    if (this.isAtLastStep()) return;
     if (this.isTurning || matchMedia("(prefers-reduced-motion: reduce)").matches) {
       this.seekStep(this.step + 1);
       return this.pause();
     }
-    const inFourSeconds = (this.film.captions[this.step + 1].time - this.time) / 4e6;
+    const inFourSeconds = (this.captions[this.step + 1].time - this.time) / 4e6;
     this.isTurning = true;
     this.play(() => Math.max(Number(speedBox.value), inFourSeconds));
   }
 
   previous() {
-    if (byId("story").hidden) return this.stepEvent(-1);
-    const caption = this.film.captions[this.step];
+    if (!this.lesson || this.isLive) return this.stepEvent(-1);
+    const caption = this.captions[this.step];
     this.seekStep(caption && this.time > caption.time ? this.step : this.step - 1);
     this.pause();
   }
 
   link() {
-    const link = linkTo(this.lesson, this.variant);
-    const {captions, times, events} = this.film;
-    const caption = captions[this.step];
+    const link = this.place();
+    if (this.isLive) return new URLSearchParams(String(this.ask("link").link || link).replace("#", ""));
+    const {times, events} = this.film;
+    const caption = this.captions[this.step];
     if (caption && caption.time === this.time && this.frameOf(caption.event) === this.frame)
       link.set("step", String(this.step + 1));
     else if (this.step < 0 && this.frame === 0 && this.time === times[0])
@@ -171,209 +309,86 @@ class Player {
     const [time, event, step] = ["t", "event", "step"].map(name => parseFloat(link.get(name) || ""));
     if (time >= 0) this.seek(Math.round(time * 1e6));
     else if (event >= 0) this.seekFrame(this.frameOf(event));
+    else if (this.isLive || this.exercise) this.seek(Infinity);
     else this.seekStep(step - 1);
     this.pause();
   }
 
-  drawStory() {
-    const {lesson, step, film: {captions}} = this;
-    const caption = captions[step];
-    /** @type {HTMLElement[]} */
-    const parts = [html("p", "text", caption ? caption.text : lesson.about || lesson.title),
-      html("p", "why", caption ? caption.why : this.variant.about || "")];
-    if (caption && caption.question)
-      parts.push(...questionParts(caption.question, this.picks[step], answer => this.pick(answer)));
-    const isOver = this.isAtLastStep() && !this.hidesAnswer();
-    if (isOver && lesson.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", lesson.moral));
-    if (isOver && lesson.exercise) parts.push(...exerciseParts(lesson, lesson.exercise));
-    byId("caption").replaceChildren(...parts);
-    byId("position").textContent =
-      caption ? labels.position.replace("%1", String(step + 1)).replace("%2", String(captions.length)) : "";
-    byId("next").textContent =
-      isOver ? this.sequel().label : this.hidesAnswer() ? labels.reveal : caption && caption.action || labels.next;
+  headline() {
+    const {sentences, texts} = this.film;
+    for (let i = countWhile(sentences, row => row[0] <= this.frame) - 1; i >= 0; --i) {
+      const [, subject, rest, weight] = sentences[i];
+      if (weight > 0 && this.time > 0) return `${texts[subject]} ${texts[rest]}.`.replace(/^./, x => x.toUpperCase());
+    }
+    return labels.begin;
   }
 
-  draw() {
-    const {film, frame, time, step} = this;
-    const caption = film.captions[step];
-    // On the way to a caption, the picture already has the parts that it will talk about.
-    const {show} = (!caption || time > caption.time) && film.captions[step + 1] || caption || {show: undefined};
-    /** @type {View} */
-    const view = {film, frame, time, highlight: caption ? caption.highlight : [],
-      shows: part => show ? show.includes(part) : part !== "values" || Boolean(this.lesson.showsValues)};
-    if (step !== this.drawn.step) this.drawStory();
-    if (!this.animation || step !== this.drawn.step || frame !== this.drawn.frame) drawPanels(view);
-    this.drawn = {frame, step};
-    drawCluster(byId("cluster"), view);
-    scrubber.value = String(time);
+  drawStory() {
+    const {story, step, captions, lesson, exercise} = this;
+    const caption = captions[step];
+    const isOwn = this.isLive && !exercise;
+    const isOver = !isOwn && this.isAtLastStep() && !this.hidesAnswer();
+    const variant = story.variants.find(each => each.id === story.variant);
+    /** @type {HTMLElement[]} */
+    const parts = exercise ? exercise.parts
+      : isOwn ? [html("p", "text", this.headline()), html("p", "why", lesson ? labels.ownRun : labels.freeHelp)]
+        : [html("p", "text", caption ? caption.text : story.about || story.title),
+          html("p", "why", caption ? caption.why : variant && variant.about || "")];
+    if (caption && caption.question)
+      parts.push(...questionParts(caption.question, this.picks[step], answer => this.pick(answer)));
+    if (isOver && !exercise) {
+      this.markDone();
+      if (story.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", story.moral));
+    }
+    if (parts[0].parentNode === null) byId("caption").replaceChildren(...parts);
+    byId("position").textContent = caption && !exercise ? filled(labels.position, step + 1, captions.length) : "";
+    byId("story").classList.toggle("short", !lesson);
+    byId("previous").hidden = this.isLive || Boolean(exercise);
+    byId("next").hidden = !lesson || Boolean(exercise && !exercise.isSolved && engine);
+    if (lesson) {
+      byId("next").textContent = isOwn ? labels.resume : isOver || exercise ? sequelOf(lesson, story).label
+        : this.hidesAnswer() ? labels.reveal : caption && caption.action || labels.next;
+    }
+  }
+
+  drawControls() {
+    const {film, time} = this;
+    Object.assign(scrubber, {min: film.times[0], max: film.end, value: time});
     scrubber.setAttribute("aria-valuetext", seconds(time));
+    drawMarks(film, this.exercise ? [] : this.captions);
     byId("clock").textContent = seconds(time);
-    byId("previous").setAttribute("aria-disabled", String(step < 0 && time === film.times[0]));
+    byId("previous").setAttribute("aria-disabled", String(this.step < 0 && time === film.times[0]));
     byId("play-icon").setAttribute("d", this.animation ? "M7 6h3v12H7zM14 6h3v12h-3z" : "M8 5l11 7-11 7z");
     setLabel(byId("play"), this.animation ? labels.pause : labels.play);
   }
-}
 
-/** @type {Player | undefined} */
-let player;
-let latestLink = new URLSearchParams();
-
-/**
- * @param {HTMLElement} element
- * @param {string} text
- */
-function setLabel(element, text) {
-  element.title = text;
-  element.setAttribute("aria-label", text);
-}
-
-/**
- * @param {Lesson} lesson
- * @param {Variant} variant
- */
-function linkTo(lesson, variant) {
-  const link = new URLSearchParams(lessons.length > 1 ? {lesson: lesson.id} : {});
-  if (variant !== lesson.variants[0]) link.set("variant", variant.id);
-  return link;
-}
-
-/** @param {URLSearchParams} link */
-function addressOf(link) {
-  return `${location.href.split("#")[0]}#${link}`;
-}
-
-/**
- * @param {URLSearchParams} link
- * @param {boolean} isNewPage
- */
-function remember(link, isNewPage) {
-  try {
-    history[isNewPage ? "pushState" : "replaceState"](null, "", addressOf(link));
-  } catch (error) {
-    // A sandboxed frame may not change its address. The page works without it.
+  draw(isForced = false) {
+    const {film, frame, time, step, drawn, captions} = this;
+    const caption = captions[step];
+    // On the way to a caption, the picture already has the parts that it will talk about.
+    const {show} = !this.exercise && ((!caption || time > caption.time) && captions[step + 1] || caption) ||
+      {show: undefined};
+    /** @type {View} */
+    const view = {film, frame, time, highlight: caption ? caption.highlight : [], selected: this.selected,
+      shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
+    const sentences = countWhile(film.sentences, row => row[0] <= frame);
+    const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;
+    if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();
+    const hasNews = isForced || step !== drawn.step || sentences !== drawn.sentences;
+    if (step !== drawn.step || (hasNews && this.isLive)) this.drawStory();
+    if (hasChanged) {
+      drawPanels(view, hasNews);
+      byId("inspector-panel").hidden = !view.shows("everything");
+      if (hasNews || this.selected.node)
+        drawInspector(view, Boolean(this.animation), (subject, opener) => this.select(subject, opener));
+      byId("why-panel").hidden = this.question < 0 || Boolean(this.animation);
+      if (!byId("why-panel").hidden)
+        drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.askWhy(each));
+    }
+    picture.draw(view, hasChanged);
+    const now = performance.now();
+    const showsTime = isForced || now - drawn.controlsAt > 200; // Text is what costs the most to draw.
+    if (showsTime) this.drawControls();
+    this.drawn = {frame, step, sentences, controlsAt: showsTime ? now : drawn.controlsAt};
   }
 }
-
-/** @param {URLSearchParams} link */
-function go(link) {
-  remember(link, true);
-  visit(link);
-}
-
-/** @param {Player | undefined} shown none for the table of contents */
-function present(shown) {
-  player = shown;
-  document.title = byId("title").textContent = shown ? shown.lesson.title : course.title;
-  byId("chapters").hidden = Boolean(shown);
-  byId("player").hidden = byId("link").hidden = byId("summary").hidden = !shown;
-  byId("contents").hidden = !shown || lessons.length < 2;
-  variantBox.hidden = !shown || shown.lesson.variants.length < 2;
-  if (!shown) return;
-  const {lesson, variant, film} = shown;
-  byId("story").hidden = film.captions.length === 0 && !lesson.exercise && lessons.length < 2;
-  variantBox.replaceChildren(...lesson.variants.map(each => new Option(each.title, each.id, false, each === variant)));
-  scrubber.min = String(film.times[0]);
-  scrubber.max = String(film.end);
-  speedBox.value = String(SPEEDS.find(speed => speed >= 0.02 && (film.end - film.times[0]) / speed <= 120e6) || 1);
-  drawMarks(film);
-  scrollTo(0, 0);
-}
-
-/** @param {URLSearchParams} link */
-async function visit(link) {
-  latestLink = link;
-  if (player) cancelAnimationFrame(player.animation);
-  const lesson = lessons.length > 1 ? lessons.find(each => each.id === link.get("lesson")) : lessons[0];
-  if (!lesson) return present(undefined);
-  const variant = lesson.variants.find(each => each.id === link.get("variant")) || lesson.variants[0];
-  document.body.setAttribute("aria-busy", "true");
-  const film = player && player.variant === variant ? player.film : await unpack(variant.film);
-  document.body.removeAttribute("aria-busy");
-  if (link !== latestLink) return;
-  const shown = new Player(lesson, variant, film);
-  present(shown);
-  shown.follow(link);
-}
-
-/** @param {Player} shown */
-async function copyLink(shown) {
-  shown.pause();
-  const notice = byId("notice");
-  try {
-    await navigator.clipboard.writeText(addressOf(shown.link()));
-    notice.textContent = labels.copied;
-    setTimeout(() => notice.replaceChildren(), 2000);
-  } catch (error) { // no clipboard here, so the reader copies it by hand
-    notice.textContent = addressOf(shown.link());
-    setTimeout(() => notice.replaceChildren(), 15000);
-  }
-}
-
-/** @type {Record<string, (shown: Player) => void>} */
-const ACTIONS = {
-  play: shown => shown.togglePlay(),
-  next: shown => shown.next(),
-  previous: shown => shown.previous(),
-  forward: shown => shown.stepEvent(1),
-  back: shown => shown.stepEvent(-1),
-  link: copyLink,
-  contents: () => go(new URLSearchParams()),
-};
-
-/** @type {Record<string, (shown: Player) => void>} */
-const KEYS = {
-  " ": ACTIONS.play, ".": ACTIONS.forward, ",": ACTIONS.back,
-  "ArrowRight": ACTIONS.next, "PageDown": ACTIONS.next, "ArrowLeft": ACTIONS.previous, "PageUp": ACTIONS.previous,
-  "Home": shown => shown.follow(new URLSearchParams()),
-  "End": shown => shown.follow(new URLSearchParams({t: "Infinity"})),
-};
-
-/** @param {KeyboardEvent} event */
-function pressKey(event) {
-  const needsKeyItself = event.key === " " ? "button, select, summary" : /^Arrow/.test(event.key) ?
-    "input, select, #logs" : "select";
-  if (!player || !KEYS[event.key] || event.ctrlKey || event.altKey || event.metaKey) return;
-  if (event.target instanceof Element && event.target.matches(needsKeyItself)) return;
-  event.preventDefault();
-  KEYS[event.key](player);
-}
-
-function connectControls() {
-  for (const [id, action] of Object.entries(ACTIONS)) byId(id).onclick = () => player && action(player);
-  scrubber.oninput = () => player && player.follow(new URLSearchParams({t: String(Number(scrubber.value) / 1e6)}));
-  variantBox.onchange = () => player && go(linkTo(player.lesson, player.lesson.variants[variantBox.selectedIndex]));
-  byId("theme").onclick = () => document.documentElement.classList.toggle("dark");
-  for (const card of byId("chapters").querySelectorAll("a")) {
-    card.onclick = event => { // in a frame with srcdoc, the browser would open the surrounding page
-      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-      event.preventDefault();
-      go(new URLSearchParams(card.hash.slice(1)));
-    };
-  }
-  addEventListener("keydown", pressKey);
-  addEventListener("resize", () => player && player.draw());
-}
-
-function startPage() {
-  const dark = matchMedia("(prefers-color-scheme: dark)");
-  const followTheme = () => document.documentElement.classList.toggle("dark", dark.matches);
-  dark.onchange = followTheme;
-  followTheme();
-  if (!("DecompressionStream" in window)) return;
-  byId("unsupported").hidden = true;
-  for (const element of document.querySelectorAll("[data-text]"))
-    element.textContent = labels[element.getAttribute("data-text") || ""];
-  for (const element of document.querySelectorAll("[data-label]"))
-    setLabel(byId(element.id), labels[element.getAttribute("data-label") || ""]);
-  byId("cluster").setAttribute("aria-label", labels.cluster);
-  byId("legend-panel").toggleAttribute("open", innerWidth > 720 && innerHeight > 800);
-  speedBox.append(...SPEEDS.map(speed => new Option(speed < 1 ? `1/${1 / speed}×` : `${speed}×`, String(speed))));
-  drawLegend();
-  drawContents();
-  connectControls();
-  const followAddress = () => visit(new URLSearchParams(location.hash.slice(1)));
-  addEventListener("hashchange", followAddress);
-  followAddress();
-}
-
-startPage();

@@ -47,6 +47,7 @@ RULES = {
                        "raftcore/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
     "raftcore/narration": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace", "raftcore/index"}, set()),
     "raftcore/why": (WATCHED | {"raftcore/narration", "raftcore/network", "raftcore/check", "raftcore/node"}, set()),
+    "raftcore/page": (WATCHED | {"raftcore/narration", "raftcore/scenario", "raftcore/course"}, set()),
     "ui/theme": ({"raftcore/consensus"}, WINDOW),
     "ui/accessible": ({"ui/theme"}, WINDOW),
     "ui/session": (WATCHED | {"raftcore/narration", "ui/theme"}, WINDOW),

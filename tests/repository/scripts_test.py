@@ -23,6 +23,8 @@ class ScriptsTest(unittest.TestCase):
         self.bin.mkdir()
         (self.top / "resources").mkdir()
         (self.top / "resources/debian-packages.txt").write_text(LIST)
+        (self.top / "resources/page").mkdir()
+        (self.top / "resources/page/debian-packages.txt").write_text("")
         shutil.copytree(TOP / ".ci", self.top / ".ci")
         for name in TOOLS:
             (self.bin / name).symlink_to(shutil.which(name))

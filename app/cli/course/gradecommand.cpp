@@ -1,41 +1,39 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/commandfiles.h"
 #include "app/cli/course/coursecommands.h"
+#include "app/cli/course/gradebook.h"
 #include "app/cli/scenariocommand.h"
 #include "app/cli/terminal.h"
 #include "app/support/commandline.h"
 #include "app/support/console.h"
 #include "app/support/progress.h"
-#include "raftcore/course/submission.h"
+#include "raftcore/course/course.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
-#include "raftcore/trace/export/csv.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
-#include <filesystem>
 #include <thread>
 
 namespace cli {
 
+using namespace Qt::StringLiterals;
 using app::Usage;
+using raft::course::normalizedId;
 
 namespace {
 
-struct GradeTr {
-    Q_DECLARE_TR_FUNCTIONS(cli::grade)
+struct GradeOutput {
+    const char* option;
+    const char* suffix;
+    raft::Result<std::string> (*write)(const Gradebook&);
 };
 
-struct GradedFile {
-    std::string path; // not always UTF-8: archives from Windows have names in other encodings
-    raft::course::Grade grade{};
-    bool isDuplicate = false; // another file has the same student id
-};
+constexpr std::array gradeOutputs{
+    GradeOutput{"csv", ".csv", gradesAsCsv}, GradeOutput{"excel", ".xlsx", gradesForExcel},
+    GradeOutput{"moodle", ".csv", gradesForMoodle}, GradeOutput{"canvas", ".csv", gradesForCanvas},
+    GradeOutput{"gradescope", "results.json", gradesForGradescope}};
 
 int cannotGrade(const std::string& reason, int code = 2)
 {
@@ -43,61 +41,106 @@ int cannotGrade(const std::string& reason, int code = 2)
     return code;
 }
 
-bool isGradeTable(const QString& path)
+bool isGradeTable(const QString& path, const char* suffix)
 {
-    if (path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive))
+    if (path.endsWith(QLatin1String(suffix), Qt::CaseInsensitive))
         return true;
     QFile file(path);
     return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly)
         && file.read(32).contains("file,student,result");
 }
 
-// Learning platforms give each student a subfolder. Every file gets a row, so that a wrong upload is noticed. So does
-// a broken link, and a folder that cannot be read.
-void addFolder(const std::filesystem::path& folder, const QStringList& ownFiles,
-               std::vector<GradedFile>& rows)
+// A course stands for its exercises.
+raft::Result<std::vector<GradedExercise>> exercisesNamed(const QStringList& names)
 {
-    std::error_code error, ignored;
-    for (std::filesystem::directory_iterator each(folder, error), end; each != end; each.increment(error)) {
-        const std::filesystem::path& path = each->path();
-        const auto isThis = [&](const QString& own) { return equivalent(path, own.toStdString(), ignored); };
-        if (path.filename().native().starts_with('.') || std::ranges::any_of(ownFiles, isThis))
-            continue;
-        if (each->is_directory(ignored) && !each->is_symlink(ignored))
-            addFolder(path, ownFiles, rows);
-        else if (each->is_regular_file(ignored) || !each->exists(ignored))
-            rows.push_back({path});
+    std::vector<GradedExercise> exercises;
+    for (const QString& name : names) {
+        const std::size_t before = exercises.size();
+        if (raft::course::isCourse(name.toStdString())) {
+            const auto course = raft::course::loadCourse(name.toStdString());
+            if (!course || !course->problems.empty())
+                return course ? raft::Error{course->problems.front()} : course.error();
+            for (const raft::course::Chapter& chapter : course->chapters) {
+                for (const raft::course::Lesson& lesson : chapter.lessons) {
+                    if (lesson.scenario.exercise)
+                        exercises.push_back({lesson.scenario});
+                }
+            }
+        } else if (auto exercise = raft::scenario::find(name.toStdString())) {
+            exercises.push_back({std::move(*exercise)});
+        } else {
+            return exercise.error();
+        }
+        if (exercises.size() == before)
+            return raft::Error{GradeTr::tr("there is no exercise in “%1”").arg(name).toStdString()};
     }
-    if (error)
-        rows.push_back({folder});
+    for (const GradedExercise& each : exercises) {
+        if (const auto assignment = raft::course::assign(each.scenario); !assignment)
+            return assignment.error();
+        if (each.scenario.exercise->isForStudents)
+            return raft::Error{GradeTr::tr("“%1” is the students' copy; grading needs the lecturer's copy")
+                                   .arg(QString::fromStdString(each.scenario.path))
+                                   .toStdString()};
+    }
+    return exercises;
 }
 
-std::vector<GradedFile> filesToGrade(const QStringList& arguments, const QStringList& ownFiles)
+// The last number stands for the remaining questions, and the last list for the remaining exercises.
+raft::Result<raft::Ok> weigh(std::vector<GradedExercise>& exercises, const QStringList& lists)
 {
-    std::vector<GradedFile> rows;
-    for (const QString& argument : arguments) {
-        const auto first = std::ssize(rows);
-        if (QFileInfo(argument).isDir())
-            addFolder(argument.toStdString(), ownFiles, rows);
-        else
-            rows.push_back({argument.toStdString()});
-        std::ranges::sort(rows.begin() + first, rows.end(), {}, &GradedFile::path);
+    if (lists.size() > std::ssize(exercises))
+        return raft::Error{
+            GradeTr::tr("--points is given more often than there are exercises").toStdString()};
+    for (qsizetype i = 0; GradedExercise& exercise : exercises) {
+        for (const QString& word : lists.value(std::min(i++, lists.size() - 1), u"1"_s).split(u',')) {
+            bool isNumber = false;
+            exercise.weights.push_back(word.toDouble(&isNumber));
+            if (!isNumber || !(exercise.weights.back() >= 0 && exercise.weights.back() <= 1e6))
+                return raft::Error{
+                    GradeTr::tr("--points: “%1” is not a number of points; expected a list such as 8,1,0.5")
+                        .arg(word)
+                        .toStdString()};
+        }
+        exercise.weights.resize(1 + raft::course::questionsOf(exercise.scenario).size(),
+                                exercise.weights.size() > 1 ? exercise.weights.back() : 1);
     }
-    return rows;
+    return raft::Ok{};
 }
 
-void gradeFiles(const raft::scenario::Scenario& exercise, std::vector<GradedFile>& rows)
+void gradeFile(const std::vector<GradedExercise>& exercises, raft::course::Grading how, GradedFile& file)
+{
+    const auto submission = !file.contents ? raft::course::loadSubmission(file.path)
+        : *file.contents                   ? raft::course::submissionFromJson(**file.contents)
+                                           : file.contents->error();
+    if (submission) {
+        const auto fit = [&](const GradedExercise& each) {
+            return std::pair(
+                each.scenario.title == submission->exercise.title,
+                raft::course::differenceBetween(submission->exercise, each.scenario, how).isEmpty());
+        };
+        file.exercise =
+            static_cast<std::size_t>(std::ranges::max_element(exercises, {}, fit) - exercises.begin());
+        file.grade = raft::course::grade(exercises[file.exercise].scenario, *submission, how);
+    } else {
+        file.grade.reason = submission.error().message;
+    }
+    file.points = exercises[file.exercise].weights;
+    for (std::size_t i = 0; i < file.points.size(); ++i) {
+        const bool isEarned = i == 0 ? file.grade.verdict == raft::course::Verdict::Solved
+                                     : i <= file.grade.answers.size() && file.grade.answers[i - 1] == true;
+        file.points[i] = isEarned ? file.points[i] : 0;
+    }
+}
+
+void gradeFiles(Gradebook& book, raft::course::Grading how)
 {
     app::Progress progress(GradeTr::tr("Grading"));
-    std::atomic<std::size_t> next = 0, done = 0;
+    std::atomic<std::size_t> next = 0;
+    std::atomic<std::size_t> done = 0;
     const auto work = [&] {
-        for (std::size_t k = next++; k < rows.size(); k = next++) {
-            GradedFile& row = rows[k];
-            if (const auto submission = raft::course::loadSubmission(row.path))
-                row.grade = raft::course::grade(exercise, *submission);
-            else
-                row.grade.reason = submission.error().message;
-            progress.set(++done, rows.size());
+        for (std::size_t k = next++; k < book.files.size(); k = next++) {
+            gradeFile(book.exercises, how, book.files[k]);
+            progress.set(++done, book.files.size());
         }
     };
     std::vector<std::thread> workers(std::max(1U, std::thread::hardware_concurrency()));
@@ -105,122 +148,139 @@ void gradeFiles(const raft::scenario::Scenario& exercise, std::vector<GradedFile
         worker = std::thread(work);
     for (std::thread& worker : workers)
         worker.join();
-    std::map<std::string, int> filesOfStudent;
-    for (const GradedFile& row : rows)
-        ++filesOfStudent[raft::course::normalizedId(row.grade.student)];
-    for (GradedFile& row : rows)
-        row.isDuplicate =
-            !row.grade.student.empty() && filesOfStudent[raft::course::normalizedId(row.grade.student)] > 1;
 }
 
-// The columns of the CSV file, which are also the members in JSON.
-std::vector<std::pair<const char*, QVariant>> gradeColumns(const raft::scenario::Scenario& exercise,
-                                                           const GradedFile& row)
+// Gives each file to its student, and compares it with those of the others.
+void tally(Gradebook& book)
 {
-    const auto text = [](std::string_view bytes) { return QString::fromStdString(std::string(bytes)); };
-    return {{"file", text(row.path)},
-            {"student", text(row.grade.student)},
-            {"result", text(toString(row.grade.verdict))},
-            {"goals_met", qulonglong{row.grade.partsMet}},
-            {"goals", qulonglong{exercise.exercise->goal.size()}},
-            {"moves", qulonglong{row.grade.moves}},
-            {"answers_right", qulonglong{row.grade.rightAnswers}},
-            {"questions", qulonglong{raft::course::questionsOf(exercise).size()}},
-            {"duplicate_id", row.isDuplicate},
-            {"reason", text(row.grade.reason)}};
-}
-
-std::string gradesAsCsv(const raft::scenario::Scenario& exercise, const std::vector<GradedFile>& rows)
-{
-    std::string csv;
-    const auto endLine = [&csv] {
-        csv.back() = '\r';
-        csv += '\n';
-    };
-    for (const auto& column : gradeColumns(exercise, {}))
-        csv.append(column.first).append(",");
-    endLine();
-    for (const GradedFile& row : rows) {
-        for (const auto& column : gradeColumns(exercise, row)) {
-            QString cell = column.second.toString();
-            std::replace_if(
-                cell.begin(), cell.end(), [](QChar c) { return c.category() == QChar::Other_Control; },
-                QLatin1Char(' '));
-            csv.append(raft::trace::csvText(cell.toStdString())).append(",");
+    std::map<std::string, std::size_t> places;
+    for (const bool isMain : {true, false}) { // One student's ID wins over another's alias.
+        for (std::size_t i = 0; i < book.students.size(); ++i) {
+            for (const QString& alias : isMain ? QStringList{book.students[i].id} : book.students[i].aliases)
+                places.emplace(normalizedId(alias.toStdString()), i);
         }
-        endLine();
     }
-    return csv;
+    std::map<std::pair<std::size_t, std::size_t>, std::vector<GradedFile*>> byStudent;
+    std::map<std::pair<std::size_t, std::string>, std::map<std::size_t, const GradedFile*>> byMoves;
+    for (GradedFile& file : book.files) {
+        const std::string id = normalizedId(file.grade.student);
+        if (id.empty())
+            continue;
+        const auto [place, isNew] = places.try_emplace(id, book.students.size());
+        if (isNew)
+            book.students.push_back({QString::fromStdString(file.grade.student), {}});
+        byStudent[{place->second, file.exercise}].push_back(&file);
+        if (!file.grade.fingerprint.empty())
+            byMoves[{file.exercise, file.grade.fingerprint}].emplace(place->second, &file);
+    }
+    for (Student& student : book.students)
+        student.best.resize(book.exercises.size());
+    for (const auto& [key, files] : byStudent) {
+        const auto [student, exercise] = key;
+        book.students[student].best[exercise] = *std::ranges::max_element(files, {}, &GradedFile::total);
+        for (GradedFile* file : files) {
+            file->isDuplicate = files.size() > 1;
+            const auto& alike = byMoves[{exercise, file->grade.fingerprint}];
+            const auto other = std::ranges::find_if(
+                alike, [&key = key](const auto& each) { return each.first != key.first; });
+            file->sameMovesAs = other != alike.end() ? other->second->path : std::string();
+        }
+    }
 }
 
-std::string gradesAsJson(const raft::scenario::Scenario& exercise, const std::vector<GradedFile>& rows)
+raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
 {
-    QJsonArray submissions;
-    for (const GradedFile& row : rows) {
-        QJsonObject object;
-        for (const auto& [name, value] : gradeColumns(exercise, row))
-            object.insert(QLatin1String(name), QJsonValue::fromVariant(value));
-        submissions.append(object);
+    const QStringList words = line.words();
+    if (words.size() < 2)
+        return raft::Error{
+            GradeTr::tr("expected an exercise, followed by submissions or folders").toStdString()};
+    auto exercises = exercisesNamed(words.first(1) + line.values(u"exercise"_s));
+    if (const auto weighed = exercises ? weigh(*exercises, line.values(u"points"_s)) : exercises.error();
+        !weighed)
+        return weighed.error();
+    Gradebook book{std::move(*exercises), {}, {}, line.isSet(u"roster"_s)};
+    auto roster = book.hasRoster ? loadRoster(line.value(u"roster"_s).toStdString()) : std::vector<Student>();
+    if (!roster)
+        return roster.error();
+    book.students = std::move(*roster);
+    for (const QString& word : words.mid(1)) {
+        if (const auto readable = raft::files::checkReadable(word.toStdString()); !readable)
+            return readable.error();
     }
-    const QJsonObject all{{QStringLiteral("exercise"), QString::fromStdString(exercise.title)},
-                          {QStringLiteral("submissions"), submissions}};
-    return QJsonDocument(all).toJson().toStdString();
+    QStringList ownFiles{line.value(u"roster"_s)};
+    for (const GradedExercise& exercise : book.exercises)
+        ownFiles << QString::fromStdString(exercise.scenario.path);
+    for (const GradeOutput& output : gradeOutputs) {
+        if (const QString path = line.value(QLatin1String(output.option)); isGradeTable(path, output.suffix))
+            ownFiles << path;
+    }
+    book.files = filesToGrade(words.mid(1), ownFiles);
+    if (book.files.empty() && !line.isSet(u"gradescope"_s))
+        return raft::Error{GradeTr::tr("there are no submissions in “%1”").arg(words[1]).toStdString()};
+    return book;
 }
 
-void printGrades(const raft::scenario::Scenario& exercise, const std::vector<GradedFile>& rows)
+int checkFiles(const app::CommandLine& line, const Gradebook& book)
 {
-    constexpr qsizetype widestColumn = 48;
-    const auto share = [](std::size_t part, std::size_t all) {
-        return QStringLiteral("%1/%2").arg(part).arg(all);
-    };
-    QList<QStringList> table{{GradeTr::tr("File"), GradeTr::tr("Student"), GradeTr::tr("Result"),
-                              GradeTr::tr("Goals"), GradeTr::tr("Moves"), GradeTr::tr("Answers"),
-                              GradeTr::tr("Reason")}};
-    for (const auto& [path, grade, isDuplicate] : rows) {
-        const QString student = QString::fromStdString(grade.student);
-        table.append({QString::fromStdString(path),
-                      isDuplicate ? GradeTr::tr("%1 (duplicate)").arg(student) : student,
-                      QString::fromStdString(std::string(toString(grade.verdict))),
-                      share(grade.partsMet, exercise.exercise->goal.size()), QString::number(grade.moves),
-                      share(grade.rightAnswers, raft::course::questionsOf(exercise).size()),
-                      QString::fromStdString(grade.reason)});
+    CommandFiles files(isForced(line));
+    bool areTables = true;
+    for (const GradeOutput& output : gradeOutputs) {
+        const QString option = QLatin1String(output.option);
+        areTables = areTables && (!line.isSet(option) || isGradeTable(line.value(option), output.suffix));
     }
-    for (qsizetype column = 0; column < table.first().size(); ++column) {
-        qsizetype width = 0;
-        for (const QStringList& cells : table)
-            width = std::clamp(cells[column].size(), width, widestColumn);
-        for (QStringList& cells : table)
-            cells[column] = app::console::oneLine(cells[column]).leftJustified(width);
+    // Any file can be a student's upload, even a damaged one or one in the wrong format.
+    files.recognizeInputs([areTables](const ExistingFile&) { return !areTables; });
+    for (const GradedExercise& exercise : book.exercises)
+        addScenarioInput(files, exercise.scenario);
+    for (const QString& path : line.words().mid(1) + line.values(u"roster"_s))
+        files.protectInput(path.toStdString());
+    for (const GradedFile& file : book.files) {
+        if (!file.contents)
+            files.protectInput(file.path); // An unreadable file in a folder gets a row.
     }
-    for (const QStringList& cells : table)
-        print(cells.join(QStringLiteral("  ")).trimmed() + QLatin1Char('\n'));
-    const auto solved = std::count_if(rows.begin(), rows.end(), [](const GradedFile& row) {
-        return row.grade.verdict == raft::course::Verdict::Solved;
-    });
-    print(GradeTr::tr("Solved: %1 of %2").arg(solved).arg(rows.size()) + QLatin1Char('\n'));
+    for (const GradeOutput& output : gradeOutputs) {
+        if (line.isSet(QLatin1String(output.option)))
+            files.addOutput(line.value(QLatin1String(output.option)).toStdString());
+    }
+    return files.check(line.isSet(u"json"_s));
 }
 
 } // namespace
 
 Usage gradeUsage()
 {
-    return {QStringLiteral("raftarium-cli grade"),
-            QStringLiteral("EXERCISE FILE..."),
-            GradeTr::tr("Grade the submissions for an exercise."),
-            GradeTr::tr("Replays each submission against the lecturer's copy of the exercise. A folder "
-                        "stands for all files in it and in its subfolders. Each file gets a row: solved, "
-                        "unsolved, forbidden, changed, damaged or over-limit.\n"
-                        "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a "
-                        "missing file, 3 = the "
-                        "table could not be written."),
-            {{GradeTr::tr("Options"),
-              {{QStringLiteral("csv"), QStringLiteral("FILE"),
-                GradeTr::tr("Also write the table to this file as CSV.")},
-               {QStringLiteral("json"), {}, GradeTr::tr("Print the table as JSON.")},
-               forceOption()}}},
-            {QStringLiteral("raftarium-cli grade e01 ada.json"),
-             QStringLiteral("raftarium-cli grade e01 submissions --csv grades.csv"),
-             QStringLiteral("raftarium-cli grade e01 ada.json alan.json --json")}};
+    return {
+        u"raftarium-cli grade"_s,
+        u"EXERCISE FILE..."_s,
+        GradeTr::tr("Grade the submissions for an exercise."),
+        GradeTr::tr(
+            "Replays each submission against the lecturer's copy of the exercise. A course stands for its "
+            "exercises, and a folder or zip file for all files in it. Each file gets a row: solved, "
+            "unsolved, forbidden, changed, damaged or over-limit.\n"
+            "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a "
+            "missing file, 3 = the table could not be written."),
+        {{GradeTr::tr("Options"),
+          {{u"exercise"_s, u"FILE"_s, GradeTr::tr("Grade this exercise too. You can repeat the option.")},
+           {u"points"_s, u"LIST"_s,
+            GradeTr::tr("The points for the goal and for each question, such as 8,1,1. Repeat it for each "
+                        "exercise. The default is 1 each.")},
+           {u"roster"_s, u"FILE"_s,
+            GradeTr::tr(
+                "The class list, as CSV. Adds a table with one row per student, which --csv then writes.")},
+           {u"regrade"_s,
+            {},
+            GradeTr::tr("Accept submissions that were made for another goal, other limits or other allowed "
+                        "commands.")},
+           {u"csv"_s, u"FILE"_s, GradeTr::tr("Also write the table to this file as CSV.")},
+           {u"excel"_s, u"FILE"_s, GradeTr::tr("Write both tables as an .xlsx workbook.")},
+           {u"moodle"_s, u"FILE"_s, GradeTr::tr("Write a CSV file for Moodle's grade import.")},
+           {u"canvas"_s, u"FILE"_s, GradeTr::tr("Write a CSV file for the Canvas gradebook.")},
+           {u"gradescope"_s, u"FILE"_s,
+            GradeTr::tr("Write Gradescope's results.json for one student's files.")},
+           {u"json"_s, {}, GradeTr::tr("Print the table as JSON.")},
+           forceOption()}}},
+        {u"raftarium-cli grade e01 ada.json"_s, u"raftarium-cli grade e01 submissions --csv grades.csv"_s,
+         u"raftarium-cli grade e01 ada.json alan.json --json"_s}};
 }
 
 int runGrade(const QStringList& arguments)
@@ -228,52 +288,30 @@ int runGrade(const QStringList& arguments)
     app::CommandLine line(gradeUsage());
     if (const auto read = line.read(arguments); !read)
         return cannotGrade(read.error().message);
-    const QStringList words = line.words();
-    if (words.size() < 2)
-        return cannotGrade(
-            GradeTr::tr("expected an exercise, followed by submissions or folders").toStdString());
-    const auto exercise = raft::scenario::find(words.first().toStdString());
-    if (const auto assignment = exercise ? raft::course::assign(*exercise) : exercise.error(); !assignment)
-        return cannotGrade(assignment.error().message);
-    if (exercise->exercise->isForStudents)
-        return cannotGrade(GradeTr::tr("“%1” is the students' copy; grading needs the lecturer's copy")
-                               .arg(words.first())
-                               .toStdString());
-
-    for (const QString& word : words.mid(1)) {
-        if (const auto readable = raft::files::checkReadable(word.toStdString()); !readable)
-            return cannotGrade(readable.error().message);
-    }
-
-    const bool writesCsv = line.isSet(QStringLiteral("csv"));
-    const bool printsJson = line.isSet(QStringLiteral("json"));
-    const QString csv = line.value(QStringLiteral("csv"));
-    QStringList ownFiles{QString::fromStdString(exercise->path)};
-    const bool isTable = isGradeTable(csv);
-    if (isTable)
-        ownFiles << csv;
-    std::vector<GradedFile> rows = filesToGrade(words.mid(1), ownFiles);
-    if (rows.empty())
-        return cannotGrade(GradeTr::tr("there are no submissions in “%1”").arg(words[1]).toStdString());
-    CommandFiles files(isForced(line));
-    // Any file can be a student's upload, even a damaged one or one in the wrong format.
-    files.recognizeInputs([isTable](const ExistingFile&) { return !isTable; });
-    addScenarioInput(files, *exercise);
-    for (const GradedFile& row : rows)
-        files.protectInput(row.path); // An unreadable file in a folder gets a row.
-    if (writesCsv)
-        files.addOutput(csv.toStdString());
-    if (const int code = files.check(printsJson); code != 0)
+    raft::Result<Gradebook> book = gradebookFor(line);
+    if (!book)
+        return cannotGrade(book.error().message);
+    if (const int code = checkFiles(line, *book); code != 0)
         return code;
-
-    gradeFiles(*exercise, rows);
-    if (printsJson)
-        app::console::printJson(gradesAsJson(*exercise, rows));
+    gradeFiles(*book,
+               line.isSet(u"regrade"_s) ? raft::course::Grading::AgainstNewGoal
+                                        : raft::course::Grading::AsHandedOut);
+    tally(*book);
+    if (line.isSet(u"json"_s))
+        app::console::printJson(gradesAsJson(*book));
     else
-        printGrades(*exercise, rows);
-    const auto written =
-        writesCsv ? raft::files::writeFile(csv.toStdString(), gradesAsCsv(*exercise, rows)) : raft::Ok{};
-    return written ? 0 : cannotGrade(written.error().message, 3);
+        printGrades(*book);
+    for (const GradeOutput& output : gradeOutputs) {
+        if (!line.isSet(QLatin1String(output.option)))
+            continue;
+        const raft::Result<std::string> bytes = output.write(*book);
+        const auto written = bytes
+            ? raft::files::writeFile(line.value(QLatin1String(output.option)).toStdString(), *bytes)
+            : bytes.error();
+        if (!written)
+            return cannotGrade(written.error().message, 3);
+    }
+    return 0;
 }
 
 } // namespace cli

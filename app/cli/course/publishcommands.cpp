@@ -176,6 +176,9 @@ int runScenarioExport(const QStringList& arguments)
         print(PublishTr::tr("Wrote %1 (%2 kB).")
                   .arg(QString::fromStdString(out), QString::number(page->size() / 1000))
               + QLatin1Char('\n'));
+    if (!app::page::hasEngine())
+        Terminal::problem(PublishTr::tr(
+            "the page only plays; for commands and exercises, build Raftarium with ./run --web"));
     return 0;
 }
 

@@ -25,7 +25,7 @@ struct WindowContext;
 
 // What actions ask of views and controllers that are made after them.
 struct WindowDeeds {
-    std::function<void()> open, anotherRun, append, partition, resetLayout, saveLayout;
+    std::function<void()> open, anotherRun, openLink, copyLink, append, partition, resetLayout, saveLayout;
     std::function<void(const raft::NodeId&)> appendAt, inspect, pinTimeout, whyNode;
 };
 

@@ -4,6 +4,7 @@
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/experiments/experimentsdialog.h"
 #include "app/window/modebar.h"
+#include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/runcontroller.h"
 #include "app/window/tr.h"
 #include "raftcore/narration/text.h"
@@ -91,6 +92,13 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .words(QT_TRANSLATE_NOOP("app::actions", "Open…"), QT_TRANSLATE_NOOP("app::actions", "Opens recordings, other programs' logs, a lesson, an exercise or a submission."))
         .keys({QKeySequence::Open})
         .does(deeds.open);
+    menu.action("cluster.openLink", "external-link")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Open copied link"), QT_TRANSLATE_NOOP("app::actions", "Opens the run whose link is on the clipboard, for example from a web page of Raftarium."))
+        .does(deeds.openLink);
+    menu.action("cluster.copyLink", "copy")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Copy link to this run"), QT_TRANSLATE_NOOP("app::actions", "Copies the seed and the commands up to the playhead, for a web page or another Raftarium."))
+        .unless([&context] { return context.keeper.isLab() ? std::nullopt : std::optional(Tr::tr("Only a run in the Lab can be repeated from a link.")); })
+        .does(deeds.copyLink);
     menu.action("cluster.anotherRun", "list")
         .words(QT_TRANSLATE_NOOP("app::actions", "Choose another run…"), QT_TRANSLATE_NOOP("app::actions", "Reads the imported log again and lists its tests."))
         .unless([&session] { return session.header().sources.empty() ? std::optional(Tr::tr("No imported log is open.")) : std::nullopt; })

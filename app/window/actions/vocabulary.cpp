@@ -64,6 +64,8 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"scenario.end", "quit|stop|leave|close lesson"},
     {"cluster.experiments", "benchmark|sweep|measure, run experiment|benchmark, figure 16"},
     {"cluster.open", "open|load|import, open|load|import|replay file|trace|recording|raftlog"},
+    {"cluster.openLink", "paste|open url|address"},
+    {"cluster.copyLink", "share, share|copy url|address|run"},
     {"cluster.save", "save|backup, save state|session|disk"},
     {"cluster.record", "record|raftlog, save|start|export recording|trace|raftlog, save|record run"},
     {"cluster.exportPicture",

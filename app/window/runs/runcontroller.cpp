@@ -5,13 +5,16 @@
 #include "app/window/savepath.h"
 #include "app/window/startoptions.h"
 #include "app/window/tour/tourbar.h"
+#include "raftcore/page/runlink.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/newclusterdialog.h"
 #include "ui/rules/rulespanel.h"
 
+#include <QClipboard>
 #include <QDir>
 #include <QFileDialog>
+#include <QGuiApplication>
 #include <QMainWindow>
 #include <QMessageBox>
 #include <QPushButton>
@@ -140,6 +143,33 @@ bool RunController::startLab(const raft::cluster::LabOptions& options,
         return complain(&m_context.window, Deed::StartLab, started.error()), false;
     m_ownLab = options;
     return true;
+}
+
+void RunController::openLink(const QString& link)
+{
+    const auto run = raft::page::runOfLink(link.toStdString());
+    if (!run)
+        return complain(&m_context.window, Deed::StartLab, run.error());
+    m_pageAddress = link.section(u'#', 0, 0).trimmed();
+    leaveCluster([this, run = *run] {
+        if (startLab(run.options, {raft::cluster::LabCluster::Pace().rate, true, run.end}))
+            m_ownLab->schedule.clear();
+    });
+}
+
+void RunController::copyLink()
+{
+    raft::page::LinkedRun run{m_keeper.lab()->options(), m_context.session.playhead()};
+    run.options.schedule = m_keeper.lab()->schedule();
+    const bool isFromSeed = !m_keeper.lab()->isRebuilt();
+    const auto link = isFromSeed
+        ? raft::page::linkTo(run)
+        : raft::Error{tr("it was forked from a live cluster or a recording").toStdString()};
+    if (link)
+        QGuiApplication::clipboard()->setText(m_pageAddress + QString::fromStdString(*link));
+    m_context.say(
+        link ? tr("Link copied. Paste it into a web page of Raftarium, or open it in another window.")
+             : tr("There is no link to this run: %1.").arg(QString::fromStdString(link.error().message)));
 }
 
 void RunController::newCluster()

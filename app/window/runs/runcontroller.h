@@ -25,6 +25,8 @@ public:
     bool startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen, Then ifNot = {});
     bool startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace);
     void newCluster();
+    void openLink(const QString& link); // see raftcore/page/runlink.h
+    void copyLink();
     void startUsual();                       // a cluster like the last one that the user started
     void rememberRuleSet(raft::RuleSet set); // for new clusters
     void applyRuleSet(raft::RuleSet set);
@@ -44,6 +46,7 @@ private:
     const WindowContext& m_context;
     ClusterKeeper& m_keeper;
     BackgroundWork m_saving;
+    QString m_pageAddress = QStringLiteral("raft.html"); // from the last link that was opened
     std::optional<raft::cluster::LabOptions> m_ownLab; // if that one was in the Lab; a lesson's never counts
     raft::RuleSet m_ruleSet = raft::RuleSet::Basic;
 };

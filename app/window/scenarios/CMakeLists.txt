@@ -13,4 +13,4 @@ target_sources(app_window PRIVATE
   spotlight.cpp spotlight.h
   storyteller.cpp storyteller.h
   syllabus.cpp syllabus.h)
-target_link_libraries(app_window PUBLIC app_page raftcore_course)
+target_link_libraries(app_window PUBLIC app_page raftcore_course raftcore_page)

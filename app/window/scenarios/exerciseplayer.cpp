@@ -235,10 +235,6 @@ void ExercisePlayer::showStatus()
     const raft::scenario::Scenario& scenario = m_assignment->scenario;
     const raft::scenario::Exercise& exercise = m_assignment->exercise();
     const bool isSolved = m_status.isSolved && m_grade->verdict == raft::course::Verdict::Solved;
-    bool isSpoiled = false;
-    for (std::size_t i = 0; i < m_status.parts.size(); ++i)
-        isSpoiled =
-            isSpoiled || (!m_status.parts[i] && exercise.goal[i].when == raft::scenario::When::Always);
 
     ExercisePanel::Status status{translated(scenario.about), m_status.parts, {}, "fault"};
     const auto& moments = m_assignment->moments;
@@ -261,7 +257,7 @@ void ExercisePlayer::showStatus()
                              .arg(QString::fromStdString(m_grade->reason));
     } else if (m_status.isOverLimit) {
         status.message = tr("The run is too long for this exercise. Undo a move, or start over.");
-    } else if (isSpoiled) {
+    } else if (raft::course::isSpoiled(exercise, m_status)) {
         status.message = tr("A part that must hold the whole time has failed. Undo a move, or start over.");
     } else {
         status.message = m_purpose == Purpose::Solution

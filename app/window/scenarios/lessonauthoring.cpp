@@ -193,7 +193,10 @@ void LessonController::exportPage(bool isCourse)
             const auto written = html ? raft::files::writeFile(path.toStdString(), *html) : html.error();
             return [this, written, title, path] {
                 if (written)
-                    m_context.say(tr("Saved %1.").arg(path));
+                    m_context.say((page::hasEngine() ? tr("Saved %1.")
+                                                     : tr("Saved %1. The page only plays; for commands and "
+                                                          "exercises, build Raftarium with ./run --web."))
+                                      .arg(path));
                 else
                     QMessageBox::warning(&m_context.window, title,
                                          tr("The page was not saved: %1")

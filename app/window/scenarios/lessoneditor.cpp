@@ -7,6 +7,7 @@
 #include "app/window/scenarios/lessonforms.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/course/authoring.h"
+#include "raftcore/course/review.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/scenario/moves.h"
 #include "ui/scenarios/lessonbar.h"
@@ -266,7 +267,7 @@ void LessonEditor::editGoal()
             given.empty() ? RunPlace() : RunPlace(*m_lab->trace(), given.front().events, given.front().at);
     for (const raft::cluster::Planned& planned : edited.solution(given))
         edited.exercise.allow.push_back(raft::scenario::moveKind(planned.command));
-    if (!LessonForms::editGoal(m_context, edited.exercise))
+    if (!LessonForms::editGoal(m_context, edited.exercise, edited.start->eventIn(*m_lab->trace())))
         return;
     m_draft = std::move(edited);
     refresh();

@@ -278,7 +278,8 @@ bool LessonForms::editDetails(const WindowContext& context, raft::scenario::Scen
     return true;
 }
 
-bool LessonForms::editGoal(const WindowContext& context, raft::scenario::Exercise& exercise)
+bool LessonForms::editGoal(const WindowContext& context, raft::scenario::Exercise& exercise,
+                           std::uint64_t start)
 {
     LessonForm form(context, tr("Goal"));
     form.rows().addRow(
@@ -286,9 +287,9 @@ bool LessonForms::editGoal(const WindowContext& context, raft::scenario::Exercis
     auto* parts = new GoalFields;
     for (const raft::scenario::GoalPart& part : exercise.goal)
         parts->offer(part, true);
-    bool isSuggested = exercise.goal.empty();
-    for (const raft::scenario::GoalPart& part : raft::course::goalCandidates(context.session.state()))
-        parts->offer(part, std::exchange(isSuggested, false));
+    for (const raft::scenario::GoalPart& part :
+         raft::course::goalCandidates(context.session.state(), *context.session.trace(), start))
+        parts->offer(part, false);
     form.add(tr("Goal"), new ui::FormArea(parts, nullptr), 7);
 
     QListWidget* allowed = form.add(tr("Allowed commands"), new QListWidget, 5);

@@ -17,7 +17,8 @@ public:
     static bool editNote(const WindowContext& context, raft::scenario::Step& step, bool withQuestion);
     static bool editDetails(const WindowContext& context, raft::scenario::Scenario& lesson);
     // Offers the facts at the playhead as further parts of the goal.
-    static bool editGoal(const WindowContext& context, raft::scenario::Exercise& exercise);
+    static bool editGoal(const WindowContext& context, raft::scenario::Exercise& exercise,
+                         std::uint64_t start);
 };
 
 } // namespace app

@@ -171,6 +171,7 @@ QString wordsOfCondition(const Condition& condition, const Names& names)
             return condition.number.value == 0 ? ScenarioTr::tr("there is no leader") : ScenarioTr::tr("there is exactly one leader");
         return ScenarioTr::tr("the number of leaders is %1").arg(comparison(condition.number));
     case Condition::Kind::Leaderless: return ScenarioTr::tr("%1 without a leader").arg(ui::text::duration(condition.time));
+    case Condition::Kind::TiedTerms: return ScenarioTr::tr("terms with a tied vote: %1").arg(comparison(condition.number));
     case Condition::Kind::SplitVotes: return ScenarioTr::tr("split votes in a row: %1").arg(comparison(condition.number));
     case Condition::Kind::Committed: return ScenarioTr::tr("highest commit index %1").arg(comparison(condition.number));
     case Condition::Kind::Term: return ScenarioTr::tr("highest term %1").arg(comparison(condition.number));

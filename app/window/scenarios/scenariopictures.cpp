@@ -2,6 +2,7 @@
 #include "app/window/scenarios/scenariopictures.h"
 
 #include "app/window/scenarios/scenariocatalog.h"
+#include "raftcore/course/authoring.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
@@ -127,7 +128,7 @@ std::shared_ptr<const Scene> sceneOf(const QString& name, const QString& variant
     const auto scenario = raft::scenario::find(name.toStdString());
     if (!scenario)
         return nullptr;
-    const auto played = raft::scenario::run(*scenario, variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString(), progress);
+    const auto played = raft::scenario::run(raft::course::studentsCopy(*scenario), variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString(), progress);
     if (!played)
         return nullptr;
     const Group group = groupOf(scenario->lesson);
@@ -136,7 +137,7 @@ std::shared_ptr<const Scene> sceneOf(const QString& name, const QString& variant
     raft::trace::History history(played->lab->trace());
     const std::uint64_t size = played->lab->trace()->size();
     double best = -1'000;
-    for (std::uint64_t look = 1; look <= mostLooks; ++look) {
+    for (std::uint64_t look = scenario->exercise ? mostLooks : 1; look <= mostLooks; ++look) { // An exercise shows its start.
         const ClusterState& state = history.stateAfter(size * look / mostLooks);
         const double now = worth(state, state.t, group);
         if (now <= best)

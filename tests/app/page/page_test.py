@@ -3,36 +3,26 @@
 import base64
 import html
 import json
-import os
 import random
 import re
 import shutil
-import subprocess
-import sys
-import tempfile
 import unittest
 import zlib
-from pathlib import Path
 
+from browser import CLI, RESOURCES, BrowserTest
 from selenium import webdriver
-from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.keys import Keys
-from selenium.webdriver.support.wait import WebDriverWait
 
-CLI = Path(sys.argv.pop(1)).resolve()
-RESOURCES = Path(__file__).resolve().parents[3] / "resources"
-FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-         "--disable-component-update", "--disable-sync", "--window-size=1280,800"]
 SHOWN_AT = """
 const [link, done] = arguments;
 const read = () => done(Object.fromEntries([...document.querySelectorAll(".node")].map((node, i) => {
   const cells = [...document.querySelectorAll("#logs tr")[i + 1].querySelectorAll(".entry")];
   return [node.querySelector(".name").textContent, {
-    role: node.querySelector(".role").textContent.replace("-", "").replace(", paused", ""),
+    role: node.classList[1],
     term: Number(node.querySelector(".term").textContent),
     log: cells.map(cell => [Number(cell.dataset.index), Number(cell.textContent)])}];
 })));
-addEventListener("hashchange", read, {once: true});
+addEventListener("hashchange", () => setTimeout(read, 50), {once: true});
 location.hash = link;
 """
 
@@ -62,43 +52,7 @@ def running_nodes(events, time):
     return {name: node for name, node in nodes.items() if node["role"] != "down"}
 
 
-class Page(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        options = webdriver.ChromeOptions()
-        options.binary_location = shutil.which("chromium")
-        for flag in FLAGS + (["--no-sandbox"] if os.geteuid() == 0 else []):
-            options.add_argument(flag)
-        service = Service(shutil.which("chromedriver"))
-        cls.browser = cls.enterClassContext(webdriver.Chrome(service=service, options=options))
-
-    def tearDown(self):
-        self.assertEqual(self.browser.execute_script("return performance.getEntriesByType('resource')"), [])
-        self.browser.switch_to.default_content()
-        # Script errors and requests that the page's policy blocked would be here.
-        self.assertEqual([each for each in self.browser.get_log("browser") if each["level"] == "SEVERE"], [])
-
-    def cli(self, *arguments, fails=False):
-        done = subprocess.run([CLI, *arguments], cwd=self.folder, capture_output=True, encoding="utf-8")
-        self.assertEqual(done.returncode != 0, fails, done.stderr)
-        return done.stderr if fails else done.stdout
-
-    def find(self, selector):
-        return self.browser.find_element("css selector", selector)
-
-    def wait(self, condition):
-        WebDriverWait(self.browser, 120, 0.05).until(lambda _: condition())
-
-    def open(self, page, link="", ready=".node"):
-        (self.folder / "page.html").write_text(page, encoding="utf-8")
-        self.browser.get("about:blank")
-        self.browser.get(f"{(self.folder / 'page.html').as_uri()}#{link}")
-        self.wait(lambda: self.find(ready))
-
-    def press(self, *keys):
-        webdriver.ActionChains(self.browser).send_keys(*keys).perform()
-
+class Page(BrowserTest):
     def compare_with_recording(self, begin=0, end=float("inf")):
         lines = (self.folder / "run.raftlog").read_text(encoding="utf-8").splitlines()
         events = [json.loads(line) for line in lines[1:-1]]
@@ -152,9 +106,9 @@ class Page(unittest.TestCase):
 
     def test_messages_move(self):
         self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")
-        place = self.find("#cluster .ask").get_attribute("transform")
+        place = self.find("#motion .message").get_attribute("transform")
         self.browser.execute_async_script(SHOWN_AT, "t=0.008")
-        self.assertNotEqual(self.find("#cluster .ask").get_attribute("transform"), place)
+        self.assertNotEqual(self.find("#motion .message").get_attribute("transform"), place)
 
     def test_text_stays_text_in_a_narrow_frame(self):
         text = "</script></title><!--<img src=x> %1 %8 $& &amp;"
@@ -180,26 +134,37 @@ class Page(unittest.TestCase):
             self.assertEqual(self.find("html").value_of_css_property("color-scheme"), scheme)
         self.assertEqual(self.browser.title, "Die erste Wahl")
 
+    def test_a_recording_has_an_inspector(self):
+        self.cli("scenario", "run", "figure-8", "--variant", "standard", "--trace", "run.raftlog")
+        self.open(self.cli("trace", "export", "run.raftlog", "--format", "html"), "t=0.06")
+        self.press("1")
+        self.assertRegex(self.find("#inspector").text, r"(?s)currentTerm\s+2.*nextIndex matchIndex\nS2 2 1")
+
     def test_the_course_is_small_and_keeps_its_solutions(self):
         page = self.cli("scenario", "export", "all")
-        data = re.search(r'type="application/json">(.*?)</script>', page).group(1)
-        course = json.loads(data)
-        player = len(page) - len(data) + len(json.dumps(course["labels"]))
-        lessons = {lesson["id"]: lesson for chapter in course["chapters"] for lesson in chapter["lessons"]}
-        for name, lesson in lessons.items():
-            self.assertLess(player + len(json.dumps(lesson)), 500_000, name)
+        self.assertLess(len(page.encode()), 3_000_000)
+        data = json.loads(re.search(r'type="application/json">(.*?)</script>', page).group(1))
+        course = json.loads(zlib.decompress(base64.b64decode(data["course"])))
+        lessons = {lesson["id"]: lesson for chapter in course["chapters"] for lesson in chapter}
         for path in (RESOURCES / "exercises").glob("*.json"):
             original, lesson = json.loads(path.read_text(encoding="utf-8")), lessons[path.stem]
-            film = json.loads(zlib.decompress(base64.b64decode(lesson["variants"][0]["film"])))
-            self.assertEqual(film["end"], film["captions"][-1]["time"])
             for secret in (original["moral"], original["exercise"]["questions"][0]["why"], '"solution"', '"right"'):
-                self.assertNotIn(secret, f"{lesson}{film}")
+                self.assertNotIn(secret, str(lesson))
         self.open(page, ready="nav a")
-        self.find("nav a").click()
+        self.find("nav h2 ~ ol a").click()
         self.wait(lambda: self.find(".node"))
         self.assertEqual(self.browser.find_elements("css selector", ".node .term"), [])  # not introduced yet
         self.press(Keys.END, Keys.ARROW_RIGHT)
-        self.wait(lambda: self.browser.title == course["chapters"][0]["lessons"][1]["title"])
+        self.wait(lambda: self.browser.title == course["chapters"][0][1]["words"]["en"]["title"])
+
+    def test_without_the_engine_a_page_plays_and_says_how_to_get_the_rest(self):
+        (self.folder / "bare/bin").mkdir(parents=True)
+        page = self.cli("scenario", "export", "all", program=shutil.copy(CLI, self.folder / "bare/bin"))
+        self.open(page, "lesson=09-figure-8&variant=e&step=4")
+        self.assertIn("May S1 commit", self.find(".question").text)
+        self.assertFalse(self.find("#commands").is_displayed())
+        self.open(page, "lesson=e03-two-leaders")
+        self.assertIn("./run --web", self.find("#caption").text)
 
 
 if __name__ == "__main__":

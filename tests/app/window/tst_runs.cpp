@@ -22,6 +22,7 @@
 #include "ui/why/whyview.h"
 
 #include <QCheckBox>
+#include <QClipboard>
 #include <QComboBox>
 #include <QDockWidget>
 #include <QLineEdit>
@@ -401,6 +402,19 @@ private Q_SLOTS:
         left().submit(command::StartNode{NodeId("S2")});
         EVENTUALLY(isUp(left(), "S2"));
         QVERIFY(left().isClusterPaused());
+    }
+
+    void aLinkOpensTheSameRun()
+    {
+        QVERIFY(m_window->startLab(staleCandidate(), {1.0, true, 3s}));
+        EVENTUALLY(left().playhead() == 3s);
+        left().submit(command::KillLeader{});
+        EVENTUALLY(left().state().faults.size() == 1);
+        const auto first = left().trace();
+        QVERIFY(run("cluster.copyLink"));
+        m_window->open({QGuiApplication::clipboard()->text()});
+        EVENTUALLY(left().trace() != first && left().trace()->size() == first->size());
+        QCOMPARE(left().trace()->hash(), first->hash());
     }
 };
 

@@ -3,6 +3,7 @@
 
 #include "raftcore/course/authoring.h"
 #include "raftcore/course/course.h"
+#include "raftcore/course/review.h"
 #include "raftcore/course/sha256.h"
 #include "raftcore/course/submission.h"
 #include "raftcore/files/output.h"
@@ -333,7 +334,7 @@ void TestCourse::goalCandidatesHoldInTheirState()
             state.apply(event);
             return true;
         });
-        assignment.scenario.exercise->goal = goalCandidates(state);
+        assignment.scenario.exercise->goal = goalCandidates(state, *run, assignment.startEvent);
         QVERIFY(assignment.exercise().goal.size() > 5);
         QVERIFY(!GoalTracker(assignment).statusAt(*run, assignment.startEvent).isSolved);
         QVERIFY(GoalTracker(assignment).statusAt(*run, run->size()).isSolved);

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: MIT
+// Menus, forms and gestures that give commands. The engine says which ones there are.
+/* global button, byId, go, html, labels, saveFile */
+/* exported askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster */
+"use strict";
+
+/**
+ * @typedef {{label: string, type: string, unit: string, factor: number, value: string | number, least: number,
+ *            most: number, isOptional: boolean, choices?: string[]}} Field
+ * @typedef {{verb: string, title: string, help: string, fields: Field[]}} Form
+ */
+
+/**
+ * Shows a dialog. It stays open if `accept` returns a problem.
+ * @param {string} title
+ * @param {Node[]} parts
+ * @param {string} action
+ * @param {() => string | undefined | void} [accept]
+ */
+function askFor(title, parts, action, accept) {
+  const dialog = /** @type {HTMLDialogElement} */ (byId("dialog"));
+  const problem = html("p", "wrong");
+  problem.setAttribute("role", "alert");
+  const submit = html("button", "primary", action);
+  const form = html("form", "", html("h2", "", title), ...parts, problem,
+    html("div", "answers", accept ? button(labels.cancel, () => dialog.close()) : "", submit));
+  form.onsubmit = event => event.preventDefault();
+  submit.onclick = event => { // A sandboxed frame may not submit forms.
+    event.preventDefault();
+    if (!form.reportValidity()) return;
+    problem.textContent = accept && accept() || "";
+    if (!problem.textContent) dialog.close();
+  };
+  dialog.setAttribute("aria-label", title);
+  dialog.replaceChildren(form);
+  if (!dialog.open) dialog.showModal();
+}
+
+function hideMenu() {
+  byId("menu").hidden = true;
+}
+
+/**
+ * @param {HTMLButtonElement[]} items
+ * @param {Element} opener
+ */
+function showMenu(items, opener) {
+  const menu = byId("menu");
+  const near = (opener.querySelector(".back") || opener).getBoundingClientRect();
+  for (const item of items) item.setAttribute("role", "menuitem");
+  menu.replaceChildren(...items);
+  menu.hidden = false;
+  const isButton = opener.matches("button");
+  menu.style.left = `${Math.max(8, Math.min(isButton ? near.left : near.right, innerWidth - menu.offsetWidth - 8))}px`;
+  menu.style.top = `${Math.max(8, Math.min(isButton ? near.bottom : near.top, innerHeight - menu.offsetHeight - 8))}px`;
+  items[0].focus({preventScroll: true});
+  menu.onclick = hideMenu;
+  menu.onkeydown = event => {
+    const step = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? items.length - 1 : 0;
+    if (step === 0) return;
+    event.preventDefault();
+    items[(items.findIndex(item => item === document.activeElement) + step) % items.length].focus();
+  };
+}
+
+/**
+ * @param {Field} field
+ * @param {string[]} nodes
+ * @returns {{element: HTMLElement, read: () => string}}
+ */
+function inputFor(field, nodes) {
+  const caption = html("span", "why", field.unit ? `${field.label} (${field.unit})` : field.label);
+  if (field.type === "nodes") {
+    const boxes = nodes.map(value => Object.assign(html("input", ""), {type: "checkbox", value}));
+    return {element: html("fieldset", "", html("legend", "", caption),
+      ...boxes.map(box => html("label", "", box, box.value))),
+    read: () => boxes.filter(box => box.checked).map(box => box.value).join(",")};
+  }
+  if (field.type === "node" || field.choices) {
+    const options = field.choices ? field.choices.map((word, i) => new Option(word, `${i}`, false, i === field.value))
+      : [...field.isOptional ? [new Option("–", "")] : [], ...nodes.map(name => new Option(name))];
+    const select = html("select", "", ...options);
+    return {element: html("label", "field", caption, select), read: () => select.value};
+  }
+  const isNumber = typeof field.value === "number";
+  const input = html("input", "");
+  Object.assign(input, {type: field.type, required: true}, isNumber ?
+    {value: Number(field.value) / field.factor, min: field.least / field.factor, max: field.most / field.factor,
+      step: field.factor > 1 ? "any" : 1} : {value: field.value, maxLength: 200});
+  return {element: html("label", "field", caption, input),
+    read: () => isNumber ? String(Math.round(input.valueAsNumber * field.factor)) : input.value};
+}
+
+/**
+ * @param {Player} player
+ * @param {string} [only] the verb; without one, the user chooses
+ */
+function askForCommand(player, only) {
+  player.pause();
+  /** @type {Form[]} */
+  const forms = player.ask("forms").forms.filter((/** @type {Form} */ form) => !only || form.verb === only);
+  const choice = html("select", "", ...forms.map(form => new Option(form.title)));
+  choice.setAttribute("aria-label", labels.command);
+  const fields = html("div", "fields");
+  /** @type {ReturnType<inputFor>[]} */
+  let inputs = [];
+  choice.onchange = () => {
+    const form = forms[choice.selectedIndex];
+    inputs = form.fields.map(field => inputFor(field, player.film.nodes.map(node => node.name)));
+    fields.replaceChildren(html("p", "why", only ? labels.partitionHelp : form.help),
+      ...inputs.map(input => input.element));
+  };
+  choice.dispatchEvent(new Event("change"));
+  askFor(only ? forms[0].title : labels.command, only ? [fields] : [choice, fields], "OK",
+    () => player.change("give", {verb: forms[choice.selectedIndex].verb, values: inputs.map(input => input.read())}));
+}
+
+/** @param {Player} player */
+function askForRules(player) {
+  player.pause();
+  /** @type {{id: string, title: string, help: string, isOn: boolean}[]} */
+  const rules = player.ask("forms").rules;
+  askFor(labels.rules, [html("div", "rules", ...rules.map(rule => {
+    const box = Object.assign(html("input", ""), {type: "checkbox", checked: rule.isOn, value: rule.id});
+    box.onchange = () => box.checked = player.give({do: "rule", rule: rule.id, on: box.checked}) === box.checked;
+    return Object.assign(html("label", "", box, rule.title), {title: rule.help});
+  }))], labels.close);
+}
+
+/** @param {{id: string, title: string}[]} ruleSets */
+function askForCluster(ruleSets) {
+  /** @type {(label: string, value: number, least: number, most: number) => ReturnType<inputFor>} */
+  const number = (label, value, least, most) =>
+    inputFor({label, type: "number", unit: "", factor: 1, value, least, most, isOptional: false}, []);
+  const [nodes, seed] = [number(labels.nodes, 5, 1, 9), number(labels.seed, 1 + Date.now() % 999, 0, 1e15)];
+  const rules = html("select", "", ...ruleSets.map(set => new Option(set.title, set.id)));
+  askFor(labels.free, [nodes.element, html("label", "field", html("span", "why", labels.rules), rules), seed.element],
+    labels.start, () => go(new URLSearchParams({nodes: nodes.read(), rules: rules.value, seed: seed.read()})));
+}
+
+/**
+ * @param {Player} player
+ * @param {Subject} [subject] the node that gets the request
+ */
+function append(player, subject) {
+  const input = /** @type {HTMLInputElement} */ (byId("command"));
+  if (player.give({...subject, do: "append", entries: [input.value]}))
+    input.value = input.value.replace(/^(set \S+ )(\d{1,9})$/, (_, start, value) => start + (Number(value) + 1));
+}
+
+/** @type {Record<string, (player: Player, subject?: Subject) => unknown>} */
+const COMMANDS = {
+  append,
+  killLeader: player => player.give({do: "kill-leader"}),
+  partition: player => askForCommand(player, "partition"),
+  heal: player => player.give({do: "heal-all"}),
+  undo: player => player.report(player.change("undo")),
+  why: player => player.askWhy(),
+  more: player => showMenu([
+    button(`${labels.command}…`, () => askForCommand(player)),
+    ...player.menuItems({}),
+    ...player.allows("rule") ? [button(`${labels.rules}…`, () => askForRules(player))] : [],
+    button(labels.newCluster, () => askForCluster(player.ask("words").ruleSets)),
+    button(labels.open, () => byId("file").click()),
+    button(labels.save, () => saveFile("run.json", player.ask("save").file)),
+  ], byId("more")),
+};
+
+/**
+ * A click selects. A line from one node to another cuts that link, and any other line partitions the cluster.
+ * @param {Player} player
+ * @param {PointerEvent} down
+ */
+function followPointer(player, down) {
+  if (down.button !== 0 && down.button !== 2) return;
+  const [stage, line] = [byId("stage").getBoundingClientRect(), byId("line")];
+  const target = down.target instanceof Element ? down.target.closest("[data-node], [data-packet]") : null;
+  /** @type {(event: PointerEvent) => boolean} */
+  const isDrag = event => Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) > 24;
+  /** @type {(event?: PointerEvent) => void} */
+  const sketch = event => {
+    const end = event && isDrag(event) && player.isChangeable() ? event : down;
+    for (const [name, value] of Object.entries({x1: down.clientX - stage.left, y1: down.clientY - stage.top,
+      x2: end.clientX - stage.left, y2: end.clientY - stage.top})) line.setAttribute(name, String(value));
+  };
+  window.onpointermove = sketch;
+  window.onpointerup = window.onpointercancel = up => {
+    window.onpointermove = window.onpointerup = window.onpointercancel = null;
+    sketch();
+    if (up.type === "pointercancel") return;
+    if (!isDrag(up)) return player.selectElement(target);
+    if (!player.isChangeable()) return;
+    const nodes = [...document.querySelectorAll(".node")].map(node => {
+      const {x, y, width} = (node.querySelector(".back") || node).getBoundingClientRect();
+      return {name: node.getAttribute("data-node") || "", x: x + width / 2, y: y + width / 2, radius: width / 2};
+    });
+    const [from, to] = [down, up].map(({clientX, clientY}) =>
+      nodes.find(({x, y, radius}) => Math.hypot(x - clientX, y - clientY) <= radius));
+    if (from) return to && to !== from && player.give({do: "cut-link", from: from.name, to: to.name});
+    const groups = [true, false].map(side => nodes.filter(({x, y}) =>
+      (up.clientX - down.clientX) * (y - down.clientY) > (up.clientY - down.clientY) * (x - down.clientX) === side)
+      .map(node => node.name));
+    if (groups.every(group => group.length > 0))
+      player.give({do: "inflict", fault: {what: "partition", preset: "free", groups}});
+  };
+}

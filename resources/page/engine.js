@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: MIT
+// Talks to Raftarium's engine, which is the C++ of the desktop program as WebAssembly (raftcore/page/player.h).
+/* global unpack */
+/* exported Engine */
+"use strict";
+
+/**
+ * A request names its question in `ask`. `event` and `time` are the playhead, and a subject is spread into it.
+ * Any reply can be `{error}`.
+ *
+ *     words                                            the page's labels, and the rule sets
+ *     identify {file}                                  a dropped file's scenario, and a submission's student
+ *     lesson {file, texts, variant, student, attempt}  these open a run and return a piece of its film
+ *     cluster {nodes, seed, rules}, run {link}
+ *     advance {time}, give {command | verb, values},   these change it and return a piece
+ *     undo
+ *     menu, forms, why {question}, goal                these ask about it
+ *     link, save, handIn {student, answers}
+ */
+class Engine {
+  /** @param {WebAssembly.Exports} exports */
+  constructor(exports) {
+    /** @type {any} */
+    this.exports = exports;
+    this.exports._initialize();
+  }
+
+  /** @param {string} packed */
+  static async load(packed) {
+    const module = await WebAssembly.compile(await unpack(packed).arrayBuffer());
+    // The engine needs no system, but its C library imports one. It has no environment, and every file is closed.
+    const badFile = 8;
+    const system = new Proxy({}, {get: (_, name) => () => String(name).startsWith("environ") ? 0 : badFile});
+    return new Engine((await WebAssembly.instantiate(module, {wasi_snapshot_preview1: system})).exports);
+  }
+
+  /** @param {number} size */
+  buffer(size) {
+    const address = this.exports.resize(size) >>> 0;
+    return new Uint8Array(this.exports.memory.buffer, address, size);
+  }
+
+  /** @param {string} catalog packed */
+  async speak(catalog) {
+    const bytes = new Uint8Array(await unpack(catalog).arrayBuffer());
+    this.buffer(bytes.length).set(bytes);
+    this.exports.speak();
+  }
+
+  /**
+   * @param {string} ask
+   * @param {object} [details]
+   * @returns {any}
+   */
+  call(ask, details) {
+    const bytes = new TextEncoder().encode(JSON.stringify({...details, ask}));
+    this.buffer(bytes.length).set(bytes);
+    return JSON.parse(new TextDecoder().decode(this.buffer(this.exports.answer())));
+  }
+
+  /**
+   * The same as course::normalizedId(), which needs Unicode tables that the engine lacks.
+   * @param {string} id
+   */
+  static normalized(id) {
+    /** @type {(letter: string) => string} */
+    const fold = letter => {
+      if (/\p{Script=Cherokee}/u.test(letter)) return letter.toUpperCase();
+      const forms = letter === "ı" ? [] : [letter.toUpperCase().toLowerCase(), letter.toLowerCase()];
+      return forms.find(form => [...form].length === 1) || letter;
+    };
+    return [...id.normalize("NFKC").split(/\p{White_Space}+/u).filter(Boolean).join(" ")].map(fold).join("");
+  }
+}

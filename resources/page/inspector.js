@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: MIT
+// The facts of what is selected, and Why.
+/* global button, byId, html, labels, packetsAt, rowAt, seconds */
+/* exported drawInspector, drawAnswer */
+"use strict";
+
+/** @param {[string, string | number][]} facts */
+function factList(facts) {
+  return html("dl", "", ...facts.flatMap(([name, value]) =>
+    [html("dt", "", name), html("dd", "", value === -1 ? "?" : String(value))]));
+}
+
+/**
+ * The names are those of Figure 2.
+ * @param {View} view
+ * @param {FilmNode} node
+ */
+function nodeFacts({film, frame}, node) {
+  const [, role, term] = rowAt(node.state, frame);
+  const [, last, committed] = rowAt(node.log, frame);
+  const [vote, applied, ...peers] = rowAt(node.facts, frame);
+  const table = html("table", "",
+    html("tr", "", html("td", ""), html("th", "", "nextIndex"), html("th", "", "matchIndex")));
+  for (let i = 0; i < peers.length; i += 3) {
+    const cells = [film.nodes[peers[i]].name, String(peers[i + 1]), String(peers[i + 2])];
+    table.append(html("tr", "", ...cells.map(cell => html("td", "", cell))));
+  }
+  return [html("b", "", node.name), factList([[labels.role, film.texts[role]], ["currentTerm", term],
+    ["votedFor", vote < 0 ? -1 : film.texts[vote] || "–"], ["lastLogIndex", film.hasLogs ? last : -1],
+    ["commitIndex", rowAt(film.summary, frame)[2] < 0 ? -1 : committed], ["lastApplied", applied]]),
+  peers.length > 0 ? table : ""];
+}
+
+/**
+ * @param {View} view
+ * @param {boolean} isPlaying
+ * @param {(subject: Subject, opener: Element) => void} select
+ */
+function drawInspector(view, isPlaying, select) {
+  const {film, frame, selected} = view;
+  const flying = packetsAt(film, frame).filter(row => row[1] < 0 || frame < row[0] + row[1]);
+  /** @type {(row: number[]) => string} */
+  const describe = row => `${film.nodes[row[2]].name} → ${film.nodes[row[3]].name} · ${film.texts[row[5]]}`;
+  const packet = flying.find(row => row[9] === selected.packet);
+  const node = film.nodes.find(each => each.name === selected.node && each.state[0][0] <= frame);
+  const [, term, contents] = node && selected.index ? rowAt(node.cells.get(selected.index) || [], frame) : [];
+  /** @type {(Node | string)[]} */
+  const parts = packet ? [html("b", "", describe(packet)), factList([[labels.sent, seconds(packet[8])]])]
+    : node ? nodeFacts(view, node) : [html("p", "why", labels.inspectorHelp)];
+  if (contents) parts.unshift(html("p", "", `${selected.index}: ${film.texts[contents]} · ${labels.term} ${term}`));
+  if (!isPlaying && flying.length > 0) {
+    const list = flying.slice(0, 40).map(row => {
+      const item = button(describe(row), () => select({packet: row[9]}, item), "plain");
+      return item;
+    });
+    const wasOpen = Boolean(byId("inspector").querySelector("details[open]"));
+    parts.push(Object.assign(html("details", "", html("summary", "", `${labels.messages}: ${flying.length}`), ...list),
+      {open: wasOpen}));
+  }
+  byId("inspector").replaceChildren(...parts);
+}
+
+/**
+ * @param {{questions: string[], asked: number, verdict: string, limit: string,
+ *          reasons: {text: string, event: number}[]}} answer
+ * @param {(question: number) => void} ask
+ */
+function drawAnswer({questions, asked, verdict, reasons, limit}, ask) {
+  byId("answer").replaceChildren(...questions.length === 0 ? [] : [html("b", "", questions[asked]),
+    html("p", "", verdict), html("ul", "why", ...reasons.map(reason => html("li", "", reason.text))),
+    html("p", "why", limit), ...questions.map((words, i) => i === asked ? "" : button(words, () => ask(i), "plain"))]);
+}
