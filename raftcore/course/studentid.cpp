@@ -25,7 +25,7 @@ Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submissio
 {
     const std::string id = normalizedId(submission.student);
     for (const scenario::Shipped& each : scenario::shippedExercises()) {
-        const QString earlier = QString::fromStdString(":/course/earlier/" + each.name + ".json");
+        const QString earlier = QString::fromStdString(":/earlier/" + each.name + ".json");
         if (how == Grading::AgainstNewGoal || !QFileInfo::exists(earlier))
             continue;
         const auto current = scenario::find(each.name);

@@ -114,8 +114,8 @@ _raftarium_cli()
     'grade '*)
         options+=' --exercise --points --roster --regrade --csv --excel --moodle --canvas --gradescope --json --force'
         case $previous in
-        --points) ;;
-        --exercise|--roster|--csv|--excel|--moodle|--canvas|--gradescope) paths=default ;;
+        --exercise|--points|--roster) ;;
+        --csv|--excel|--moodle|--canvas|--gradescope) paths=default ;;
         *) paths=default ;;
         esac ;;
     'trace check '*)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // An exercise: its goal, hints and questions, and handing it in.
-/* global Engine, askFor, button, engine, filled, html, kept, labels, saveFile, visit */
+/* global Engine, askFor, button, engine, filled, go, html, kept, labels, saveFile, sequelOf, visit */
 /* exported ExercisePanel, askForStudent */
 "use strict";
 
@@ -45,7 +45,10 @@ class ExercisePanel {
       exercise.varies ? button(`${labels.studentId}: ${attempt.student}`, () =>
         askForStudent(labels.studentHelp, labels.start, () => visit(player.place()))) : "",
     ] : [button(labels.download, () => saveFile(`${lesson.id}.json`, lesson.file))];
+    const sequel = sequelOf(lesson, player.story);
+    this.next = button(sequel.label, () => go(sequel.link));
     this.parts = [
+      html("div", "answers actions", ...actions, this.next),
       html("p", "text", about || labels.exercise),
       html("p", "why", captions.length > 0 ? captions[captions.length - 1].text : ""),
       html("ul", "goal", ...this.goal),
@@ -53,7 +56,6 @@ class ExercisePanel {
       html("p", "why", filled(labels.allowed, exercise.allowed), " · ", this.moves),
       ...exercise.questions.map((question, i) => this.questionPart(question, i)),
       ...exercise.hints.map((hint, i) => html("details", "", html("summary", "why", filled(labels.hint, i + 1)), hint)),
-      html("div", "answers", ...actions),
       html("p", "why", engine ? "" : labels.noEngine),
     ];
     this.moves.textContent = exercise.moves > 0 ? filled(labels.budget, exercise.moves) : "";
@@ -84,6 +86,7 @@ class ExercisePanel {
     const count = this.exercise.moves > 0 ? filled(labels.position, moves, this.exercise.moves) : moves;
     this.moves.textContent = filled(labels.moves, count);
     if (this.message.textContent !== message) this.message.textContent = message;
+    this.next.hidden = !isSolved;
     this.message.className = isSolved ? "right" : "wrong";
     if (isSolved === this.isSolved) return false;
     if (isSolved) this.player.markDone();

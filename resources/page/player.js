@@ -263,10 +263,10 @@ class Player {
   }
 
   next() {
-    if (!this.lesson) return this.stepEvent(1);
-    if (this.isLive && !this.exercise) return this.returnToLesson();
+    if (!this.lesson || this.exercise) return this.stepEvent(1);
+    if (this.isLive) return this.returnToLesson();
     if (this.hidesAnswer()) return this.pick(-1);
-    if (this.isAtLastStep() || this.exercise) return go(sequelOf(this.lesson, this.story).link);
+    if (this.isAtLastStep()) return go(sequelOf(this.lesson, this.story).link);
     this.turn();
   }
 
@@ -344,9 +344,9 @@ class Player {
     byId("position").textContent = caption && !exercise ? filled(labels.position, step + 1, captions.length) : "";
     byId("story").classList.toggle("short", !lesson);
     byId("previous").hidden = this.isLive || Boolean(exercise);
-    byId("next").hidden = !lesson || Boolean(exercise && !exercise.isSolved && engine);
+    byId("next").hidden = !lesson || Boolean(exercise);
     if (lesson) {
-      byId("next").textContent = isOwn ? labels.resume : isOver || exercise ? sequelOf(lesson, story).label
+      byId("next").textContent = isOwn ? labels.resume : isOver ? sequelOf(lesson, story).label
         : this.hidesAnswer() ? labels.reveal : caption && caption.action || labels.next;
     }
   }

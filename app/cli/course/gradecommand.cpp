@@ -260,11 +260,11 @@ Usage gradeUsage()
             "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a "
             "missing file, 3 = the table could not be written."),
         {{GradeTr::tr("Options"),
-          {{u"exercise"_s, u"FILE"_s, GradeTr::tr("Grade this exercise too. You can repeat the option.")},
+          {{u"exercise"_s, u"EXERCISE"_s, GradeTr::tr("Grade this exercise too. You can repeat the option.")},
            {u"points"_s, u"LIST"_s,
             GradeTr::tr("The points for the goal and for each question, such as 8,1,1. Repeat it for each "
                         "exercise. The default is 1 each.")},
-           {u"roster"_s, u"FILE"_s,
+           {u"roster"_s, u"CSV"_s,
             GradeTr::tr(
                 "The class list, as CSV. Adds a table with one row per student, which --csv then writes.")},
            {u"regrade"_s,

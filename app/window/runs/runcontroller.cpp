@@ -152,7 +152,8 @@ void RunController::openLink(const QString& link)
         return complain(&m_context.window, Deed::StartLab, run.error());
     m_pageAddress = link.section(u'#', 0, 0).trimmed();
     leaveCluster([this, run = *run] {
-        if (startLab(run.options, {raft::cluster::LabCluster::Pace().rate, true, run.end}))
+        if (startLab(run.options,
+                     {raft::cluster::LabCluster::Pace().rate, true, run.end + raft::Duration(1)}))
             m_ownLab->schedule.clear();
     });
 }

@@ -13,6 +13,7 @@
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/scenariosdialog.h"
 
+#include <QCheckBox>
 #include <QDockWidget>
 #include <QFileDialog>
 #include <QLabel>
@@ -332,6 +333,10 @@ private Q_SLOTS:
         room.session.submit(move);
         QVERIFY(room.runFor(200ms));
         QVERIFY(room.click("Goal…", {[](QWidget& dialog) {
+                               for (QCheckBox* fact : dialog.findChildren<QCheckBox*>()) {
+                                   QVERIFY(!fact->isChecked());
+                                   fact->setChecked(fact->accessibleName().contains("S4 is the leader"));
+                               }
                                dialog.findChild<QSpinBox*>()->setValue(1);
                                dialog.findChild<QPlainTextEdit*>()->setPlainText("Ask first.");
                                QTest::keyClick(&dialog, Qt::Key_Return);

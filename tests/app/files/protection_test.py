@@ -29,7 +29,7 @@ WRITERS = [
     "scenario handout e01 --out {}",
     "scenario handout e01 --solution --out {}",
     "scenario handout e01 --solution --student alan --out {}",
-    "grade e01 handed/b.json --csv {}",
+    *(f"grade e01 handed/b.json --{table} {{}}" for table in ("csv", "excel", "moodle", "canvas", "gradescope")),
     "trace merge members/S2.raftlog --output {}",
     "trace export --format csv b.raftlog --out {}",
     "trace export --format html b.raftlog --out {}",

@@ -106,13 +106,13 @@ class Grading(unittest.TestCase):
         new = json.loads(self.cli("scenario", "handout", "e04", "--solution"))
         moves = [{"at": new["moves"][0]["at"], "event": new["moves"][0]["event"], "do": "time-out", "node": node}
                  for node in ("S1", "S2", "S1")]
-        old = json.loads(self.cli("scenario", "handout", RESOURCES / "course/earlier/e04-cause-a-split-vote.json"))
+        old = json.loads(self.cli("scenario", "handout", RESOURCES / "earlier/e04-cause-a-split-vote.json"))
         self.write("new.json", {**new, "moves": moves, "events": 500})
         self.write("old.json", {**new, "moves": moves, "events": 500, "exercise": old})
         self.assertEqual([row["result"] for row in self.rows("e04", "new.json", "old.json")], ["unsolved", "solved"])
         self.assertNotIn("solved at the start", self.cli("scenario", "check", "e04", "--shortcuts"))
         self.assertIn("solved at the start", self.cli("scenario", "check", "--shortcuts",
-                                                      RESOURCES / "course/earlier/e04-cause-a-split-vote.json"))
+                                                      RESOURCES / "earlier/e04-cause-a-split-vote.json"))
 
     def test_copies_and_edits_are_pointed_out(self):
         good = json.loads(self.good)

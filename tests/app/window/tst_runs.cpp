@@ -406,14 +406,15 @@ private Q_SLOTS:
 
     void aLinkOpensTheSameRun()
     {
-        QVERIFY(m_window->startLab(staleCandidate(), {1.0, true, 3s}));
-        EVENTUALLY(left().playhead() == 3s);
+        QVERIFY(m_window->startLab(staleCandidate(), {1.0, true, 3001234us}));
+        EVENTUALLY(left().playhead() == 3001234us);
         left().submit(command::KillLeader{});
         EVENTUALLY(left().state().faults.size() == 1);
         const auto first = left().trace();
         QVERIFY(run("cluster.copyLink"));
         m_window->open({QGuiApplication::clipboard()->text()});
-        EVENTUALLY(left().trace() != first && left().trace()->size() == first->size());
+        QTRY_VERIFY(left().trace() != first);
+        QTRY_COMPARE(left().trace()->size(), first->size());
         QCOMPARE(left().trace()->hash(), first->hash());
     }
 };
