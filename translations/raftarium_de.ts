@@ -5580,6 +5580,30 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>the link is damaged or incomplete</source>
         <translation>der Link ist beschädigt oder unvollständig</translation>
     </message>
+    <message>
+        <source>Highest term</source>
+        <translation>Höchster Term</translation>
+    </message>
+    <message>
+        <source>This discards your moves and answers.</source>
+        <translation>Das verwirft Ihre Züge und Antworten.</translation>
+    </message>
+    <message>
+        <source>Not every question has been answered.</source>
+        <translation>Nicht jede Frage ist beantwortet.</translation>
+    </message>
+    <message>
+        <source>Saved %1. Upload this file to your course.</source>
+        <translation>%1 gespeichert. Laden Sie diese Datei in Ihrem Kurs hoch.</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Serial number</source>
+        <translation>Seriennummer</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -7753,6 +7777,14 @@ Exit-Code: 0 = keine Fehler, 2 = ungültige Argumente oder Dateien.</translation
         <source>List the shortest ways to solve an exercise with up to three commands at its start.</source>
         <translation>Listet die kürzesten Wege, eine Übung gleich zu Beginn mit bis zu drei Befehlen zu lösen.</translation>
     </message>
+    <message>
+        <source>  the solution works for 200 student IDs</source>
+        <translation>  die Lösung funktioniert für 200 Kennungen</translation>
+    </message>
+    <message>
+        <source>  the solution works</source>
+        <translation>  die Lösung funktioniert</translation>
+    </message>
 </context>
 <context>
     <name>cli::soak</name>
@@ -9435,10 +9467,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Irgendein Knoten installiert einen Snapshot</translation>
     </message>
     <message>
-        <source>Some node commits an entry</source>
-        <translation>Irgendein Knoten committet einen Eintrag</translation>
-    </message>
-    <message>
         <source>A vote is split</source>
         <translation>Eine Wahl endet im Patt</translation>
     </message>
@@ -9477,6 +9505,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>the solution fails for %1 of %2 student IDs, such as %3</source>
         <translation>die Lösung scheitert für %1 von %2 Kennungen, etwa %3</translation>
+    </message>
+    <message>
+        <source>A request is accepted</source>
+        <translation>Eine Anfrage wird angenommen</translation>
     </message>
 </context>
 <context>

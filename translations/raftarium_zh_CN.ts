@@ -5572,6 +5572,30 @@ The file may have been moved or changed since the import.</source>
         <source>the link is damaged or incomplete</source>
         <translation>链接已损坏或不完整</translation>
     </message>
+    <message>
+        <source>Highest term</source>
+        <translation>最高任期</translation>
+    </message>
+    <message>
+        <source>This discards your moves and answers.</source>
+        <translation>这会丢弃你的操作和答案。</translation>
+    </message>
+    <message>
+        <source>Not every question has been answered.</source>
+        <translation>还有问题没有回答。</translation>
+    </message>
+    <message>
+        <source>Saved %1. Upload this file to your course.</source>
+        <translation>已保存 %1。请把这个文件上传到你的课程。</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>重试次数</translation>
+    </message>
+    <message>
+        <source>Serial number</source>
+        <translation>序列号</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -7738,6 +7762,14 @@ Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
         <source>List the shortest ways to solve an exercise with up to three commands at its start.</source>
         <translation>列出在开局用至多三条命令解出练习的最短方法。</translation>
     </message>
+    <message>
+        <source>  the solution works for 200 student IDs</source>
+        <translation>  解法对 200 个学号都有效</translation>
+    </message>
+    <message>
+        <source>  the solution works</source>
+        <translation>  解法有效</translation>
+    </message>
 </context>
 <context>
     <name>cli::soak</name>
@@ -9415,10 +9447,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>某个节点安装快照</translation>
     </message>
     <message>
-        <source>Some node commits an entry</source>
-        <translation>某个节点提交条目</translation>
-    </message>
-    <message>
         <source>A vote is split</source>
         <translation>选票被瓜分</translation>
     </message>
@@ -9457,6 +9485,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>the solution fails for %1 of %2 student IDs, such as %3</source>
         <translation>解法对 %2 个学号中的 %1 个失败，例如 %3</translation>
+    </message>
+    <message>
+        <source>A request is accepted</source>
+        <translation>有请求被接受</translation>
     </message>
 </context>
 <context>

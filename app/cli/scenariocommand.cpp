@@ -91,6 +91,8 @@ bool checkScenario(const QString& file, const Scenario& scenario, bool findsShor
     const std::vector<std::string> problems = raft::course::problemsOf(scenario);
     for (const std::string& problem : problems)
         Terminal::problem(file + QStringLiteral(": ") + qstring(problem));
+    if (const auto& task = scenario.exercise; task && problems.empty() && (!task->solution.empty() || !task->solutionSchedule.empty()))
+        print((task->seedByStudent ? ScenarioTr::tr("  the solution works for 200 student IDs") : ScenarioTr::tr("  the solution works")) + QLatin1Char('\n'));
     constexpr std::size_t mostShown = 10;
     const auto shortcuts = findsShortcuts ? raft::course::shortcutsOf(scenario) : std::vector<std::vector<raft::cluster::Command>>();
     for (std::size_t i = 0; i < std::min(shortcuts.size(), mostShown); ++i) {

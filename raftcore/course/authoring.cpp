@@ -52,6 +52,7 @@ public:
             if (event.n <= start)
                 return true;
             const auto* role = std::get_if<RoleChanged>(&event.body);
+            const auto* reply = std::get_if<trace::Responded>(&event.body);
             const auto* snapshot = std::get_if<SnapshotNoted>(&event.body);
             if (std::holds_alternative<LogTruncated>(event.body))
                 add("event", R"("truncate")", ErrorText::tr("An entry is overwritten"));
@@ -64,8 +65,8 @@ public:
             else if (snapshot != nullptr && snapshot->what == SnapshotNoted::What::Installed)
                 add("event", R"("snapshot","what":"installed")",
                     ErrorText::tr("Some node installs a snapshot"));
-            else if (std::holds_alternative<CommitAdvanced>(event.body))
-                add("event", R"("commit")", ErrorText::tr("Some node commits an entry"));
+            else if (reply != nullptr && reply->outcome == trace::Outcome::Ok)
+                add("event", R"("response","ok":true)", ErrorText::tr("A request is accepted"));
             return true;
         });
         if (elections.tiedTerms() > 0)

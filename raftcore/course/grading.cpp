@@ -55,11 +55,11 @@ void noteHints(const Assignment& assignment, const Submission& submission, const
         const auto* given = isRead ? std::get_if<trace::CommandGiven>(&event.body) : nullptr;
         const auto recorded = given != nullptr ? cluster::commandFromTrace(given->command) : Error{};
         const std::string command = cluster::toJson(move.command);
-        if (!recorded || event.t != move.at || given->after != move.after
+        if (given == nullptr || !recorded || event.t != move.at || given->after != move.after
             || cluster::toJson(*recorded) != command)
             result.isHandEdited = true;
         run.read(run.firstAtOrAfter(move.at) - 1, before);
-        const bool isAtEvent = run.firstAtOrAfter(move.at) < move.event && isRead && given != nullptr;
+        const bool isAtEvent = run.firstAtOrAfter(move.at) < move.event;
         const auto isRound = [](Duration time) { return time.count() % 1'000 == 0; };
         hasOwnTiming = hasOwnTiming
             || (move.at > assignment.startTime + Duration(1) && !isAtEvent && !isRound(move.at)

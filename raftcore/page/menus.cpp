@@ -80,6 +80,8 @@ Input inputFor(const Verb& verb, const Parameter& parameter)
     const Kind kind = parameter.kind;
     if (verb.isFault() && parameter.label == nullptr && !parameter.isPositional())
         return {};
+    if (kind != Kind::Groups && std::ranges::count(verb.parameters, Kind::Groups, &Parameter::kind) > 0)
+        return {}; // Other ways to name the same nodes.
     if (parameter.namesNodes())
         return {kind == Kind::Node ? "node" : "nodes"};
     if (kind == Kind::Time || kind == Kind::SignedTime)
@@ -105,14 +107,17 @@ Text labelOf(const Parameter& parameter)
         : parameter.kind == Kind::Node           ? PageTr::tr("Node")
         : parameter.namesNodes()                 ? PageTr::tr("Nodes")
         : field == "entries" || field == "query" ? PageTr::tr("Command")
+        : field == "retries"                     ? PageTr::tr("Retries")
+        : field == "serial"                      ? PageTr::tr("Serial number")
         : field == "mode"                        ? PageTr::tr("Read mode")
                                                  : PageTr::tr("Value");
 }
 
 bool hasForm(const Verb& verb)
 {
-    return verb.option.name != nullptr && std::ranges::all_of(verb.parameters, [&](const Parameter& each) {
-               return inputFor(verb, each).type != nullptr || !each.isPositional();
+    return verb.option.name != nullptr && verb.name != "note"
+        && std::ranges::all_of(verb.parameters, [&](const Parameter& each) {
+               return inputFor(verb, each).type != nullptr || !each.isPositional() || each.namesNodes();
            });
 }
 
@@ -127,7 +132,7 @@ Value fieldOf(const Parameter& parameter, const Input& input)
                            field == "client"        ? "you"
                                : field == "entries" ? "set x 1"
                                : field == "query"   ? "get x"
-                                                    : Value(parameter.suggested)},
+                                                    : Value(std::max(parameter.suggested, parameter.least))},
                           {"least", parameter.least},
                           {"most", parameter.most},
                           {"isOptional", parameter.isOptional || !parameter.isPositional()},

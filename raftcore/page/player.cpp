@@ -347,10 +347,13 @@ private:
         for (const ui::why::Question& question : questions)
             words.emplace_back(question.words);
         Values reasons;
-        for (const ui::why::Reason& reason : told.reasons)
-            reasons.push_back(Value::object({{"text", reason.toText()},
-                                             {"event", reason.event},
-                                             {"weight", static_cast<int>(reason.weight)}}));
+        for (const ui::why::Reason& reason : told.reasons) {
+            if (!reason.experiment
+                || reason.event == 0) // The page cannot show a second run, so it offers none.
+                reasons.push_back(Value::object({{"text", reason.toText()},
+                                                 {"event", reason.event},
+                                                 {"weight", static_cast<int>(reason.weight)}}));
+        }
         return Value::object({{"questions", words},
                               {"asked", asked},
                               {"verdict", told.verdict},

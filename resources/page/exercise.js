@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // An exercise: its goal, hints and questions, and handing it in.
-/* global Engine, askFor, button, engine, filled, go, html, kept, labels, saveFile, sequelOf, visit */
+/* global Engine, askFor, button, engine, filled, go, html, kept, labels, notify, saveFile, sequelOf, visit */
 /* exported ExercisePanel, askForStudent */
 "use strict";
 
@@ -41,7 +41,8 @@ class ExercisePanel {
     const {about, captions} = player.story;
     const actions = engine ? [
       Object.assign(button(labels.handIn, () => this.handIn(), "primary"), {id: "hand-in"}),
-      button(labels.again, () => this.startOver()),
+      button(labels.again, () => askFor(labels.again, [html("p", "", labels.discard)], labels.again,
+        () => this.startOver())),
       exercise.varies ? button(`${labels.studentId}: ${attempt.student}`, () =>
         askForStudent(labels.studentHelp, labels.start, () => visit(player.place()))) : "",
     ] : [button(labels.download, () => saveFile(`${lesson.id}.json`, lesson.file))];
@@ -90,6 +91,7 @@ class ExercisePanel {
     this.message.className = isSolved ? "right" : "wrong";
     if (isSolved === this.isSolved) return false;
     if (isSolved) this.player.markDone();
+    if (isSolved && this.player.animation) notify(message, 2500); // On a phone, the goal may be out of view.
     return this.isSolved = isSolved;
   }
 
@@ -114,9 +116,13 @@ class ExercisePanel {
     this.player.seek(Infinity);
     this.player.pause();
     /** @type {(student: string) => void} */
-    const save = student => saveFile(`${this.lesson.id}-${student.replace(/[^\p{L}\p{N}]+/gu, "-")}.json`,
-      this.submission(student));
-    const warning = this.isSolved ? "" : labels.unsolved;
+    const save = student => {
+      const name = `${this.lesson.id}-${student.replace(/[^\p{L}\p{N}]+/gu, "-")}.json`;
+      saveFile(name, this.submission(student));
+      notify(filled(labels.saved, name), 10000);
+    };
+    const isAnswered = this.exercise.questions.every((_, i) => this.attempt.answers[i] >= 0);
+    const warning = [!this.isSolved && labels.unsolved, !isAnswered && labels.unanswered].filter(Boolean).join(" ");
     if (!this.exercise.varies) askForStudent(warning, labels.handIn, save);
     else if (warning) askFor(labels.handIn, [html("p", "", warning)], labels.handIn, () => save(this.attempt.student));
     else save(this.attempt.student);

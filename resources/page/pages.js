@@ -13,8 +13,6 @@ const languageBox = /** @type {HTMLSelectElement} */ (byId("language"));
 /** @type {Course} */
 let course = {chapters: [], headings: {}};
 let language = page.language;
-/** @type {Lesson | undefined} */
-let dropped;
 /** @type {Player | undefined} */
 let player;
 let latestLink = new URLSearchParams();
@@ -155,7 +153,9 @@ async function playerFor(link) {
     return reply.error || new Player(reply, labels.free);
   }
   const lessons = course.chapters.flat();
-  const lesson = [dropped, ...lessons].find(each => each && each.id === link.get("lesson")) ||
+  /** @type {Lesson | null} */
+  const dropped = engine ? JSON.parse(kept.get("dropped") || "null") : null;
+  const lesson = [...lessons, dropped].find(each => each && each.id === link.get("lesson")) ||
     (lessons.length === 1 && !link.has("contents") ? lessons[0] : undefined);
   if (lesson && lesson.varies && engine && !kept.get("student"))
     return void askForStudent(labels.studentHelp, labels.start, () => visit(link));
@@ -184,9 +184,12 @@ async function openFile(file) {
   const found = engine.call("identify", {file: new TextDecoder(encoding).decode(bytes)});
   if (found.error) return notify(found.error, 15000);
   const words = {title: found.title, about: "", texts: ""};
-  const id = found.title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "-").slice(0, 60) || "file";
-  dropped = {id, file: found.file, isExercise: false, varies: found.varies, films: {},
-    words: Object.fromEntries(Object.keys(course.headings).map(code => [code, words]))};
+  const own = course.chapters.flat().find(lesson => lesson.file === found.file);
+  const id = own ? own.id : `file-${found.title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "-").slice(0, 60)}`;
+  if (!own) {
+    kept.set("dropped", JSON.stringify({id, file: found.file, isExercise: false, varies: found.varies, films: {},
+      words: Object.fromEntries(["en", "de", "zh_CN", language].map(code => [code, words]))}));
+  }
   if (found.attempt) {
     if (found.student) kept.set("student", found.student);
     kept.set(`attempt ${id} ${Engine.normalized(found.varies ? found.student : "")}`, found.attempt);
@@ -233,7 +236,7 @@ const KEYS = {
 
 /** @param {KeyboardEvent} event */
 function pressKey(event) {
-  const needsKeyItself = event.key === " " ? "button:focus-visible, summary, input" :
+  const needsKeyItself = event.key === " " ? "button:focus-visible, summary, input:not([type=radio])" :
     /^Arrow/.test(event.key) ? "input, #logs, #menu *" : "#command";
   if (!player || !KEYS[event.key] || event.ctrlKey || event.altKey || event.metaKey) return;
   if (event.target instanceof Element && event.target.matches(`${needsKeyItself}, select, dialog *`)) return;

@@ -82,6 +82,7 @@ let noticeTimer = 0;
 /** @param {string} text */
 function notify(text, duration = 6000) {
   byId("notice").textContent = text;
+  byId("notice").classList.toggle("address", text.includes("#"));
   clearTimeout(noticeTimer);
   noticeTimer = setTimeout(() => byId("notice").replaceChildren(), duration);
 }
@@ -154,7 +155,7 @@ function drawSummary({film, frame, shows}) {
   const color = node && shows("terms") ? termClass(rowAt(node.state, frame)[2]) : "";
   update(byId("summary"),
     shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
-    shows("terms") ? fact(labels.term, term) : "",
+    shows("terms") ? fact(labels.highestTerm, term) : "",
     shows("logs") ? fact(labels.committed, committed) : "",
     violations > 0 ? fact(labels.violations, violations, "alarm") : "");
 }

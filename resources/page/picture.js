@@ -97,9 +97,13 @@ function drawSides(view, points) {
     const corners = nodes.slice().sort((a, b) => places[a] - places[b]).map(node => points[node]);
     regions.append(svg("path", {class: `side ${look}`, d: `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}Z`}));
     const [own, all] = [middleOf(corners), middleOf(points)];
-    const inward = (nodes.length < 3 ? RADIUS + 22 : 0) / (Math.hypot(all.x - own.x, all.y - own.y) || 1);
-    const [x, y] = [own.x + (all.x - own.x) * inward, own.y + (all.y - own.y) * inward];
     const width = 22 + [...label].reduce((sum, letter) => sum + (letter > "\u2e80" ? 14 : 7.4), 0);
+    // The label moves toward the middle of the ring until it covers no node and no crown.
+    let {x, y} = own;
+    const coversNode = () => points.some(point => Math.abs(point.x - x) < width / 2 + RADIUS &&
+      y - point.y < RADIUS + 14 && point.y - y < RADIUS + 38);
+    for (let share = 0.1; share < 0.85 && coversNode(); share += 0.1)
+      [x, y] = [own.x + (all.x - own.x) * share, own.y + (all.y - own.y) * share];
     words.append(svg("g", {class: `standing ${look}`, transform: `translate(${x} ${y})`},
       svg("rect", {x: -width / 2, y: -12, width, height: 24, rx: 12}), svg("text", {}, label)));
   }

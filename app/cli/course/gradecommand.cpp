@@ -46,8 +46,12 @@ bool isGradeTable(const QString& path, const char* suffix)
     if (path.endsWith(QLatin1String(suffix), Qt::CaseInsensitive))
         return true;
     QFile file(path);
-    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly)
-        && file.read(32).contains("file,student,result");
+    const QByteArray start =
+        QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) ? file.read(64) : QByteArray();
+    constexpr std::array marks{
+        "file,student,result",    "student,name,status",      "ID number,Username,Email address",
+        "Student,ID,SIS User ID", "xl/worksheets/sheet2.xml", "{\n    \"tests\": ["};
+    return std::ranges::any_of(marks, [&start](const char* mark) { return start.contains(mark); });
 }
 
 // A course stands for its exercises.

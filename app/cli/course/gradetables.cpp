@@ -270,6 +270,7 @@ raft::Result<std::string> gradesForExcel(const Gradebook& book)
             + R"(+xml"/>)";
     };
     return zipped({
+        {"xl/worksheets/sheet2.xml", sheetOf(fileTable(book))}, // It is first, which marks the file as ours.
         {"[Content_Types].xml",
          R"(<Types xmlns=")" + schemas + R"(package/2006/content-types"><Default Extension="rels" )"
              + R"(ContentType="application/vnd.openxmlformats-package.relationships+xml"/>)"
@@ -284,7 +285,6 @@ raft::Result<std::string> gradesForExcel(const Gradebook& book)
              + R"("><sheets><sheet name="students" sheetId="1" r:id="rId1"/><sheet name="files" sheetId="2" r:id="rId2"/>)"
              + "</sheets></workbook>"},
         {"xl/worksheets/sheet1.xml", sheetOf(studentTable(book))},
-        {"xl/worksheets/sheet2.xml", sheetOf(fileTable(book))},
     });
 }
 

@@ -290,7 +290,7 @@ bool LessonForms::editGoal(const WindowContext& context, raft::scenario::Exercis
     for (const raft::scenario::GoalPart& part :
          raft::course::goalCandidates(context.session.state(), *context.session.trace(), start))
         parts->offer(part, false);
-    form.add(tr("Goal"), new ui::FormArea(parts, nullptr), 7);
+    form.add(tr("Goal"), new ui::FormArea(parts, nullptr), 11);
 
     QListWidget* allowed = form.add(tr("Allowed commands"), new QListWidget, 5);
     for (const raft::cluster::Verb& verb : raft::cluster::verbs()) {

@@ -175,6 +175,7 @@ class Engine(BrowserTest):
 
         self.open(self.course, "lesson=e03-two-leaders")
         self.find("#partition").click()
+        self.assertEqual(self.browser.find_elements("css selector", "dialog select"), [])
         self.find(f"dialog [value={self.with_role('leader')[0]}]").click()
         self.choose("OK", "dialog")
         self.play_until(self.is_solved)
@@ -208,7 +209,9 @@ class Engine(BrowserTest):
         self.command(self.with_role("leader")[0], "Isolate")
         self.play_until(self.is_solved)
         self.find("#hand-in").click()
-        handed_in = self.download("own-ΟΔΥΣΣΕΎΣ-ıẞ-Ｘ.json")
+        self.assertIn("Not every question", self.find("dialog").text)
+        self.choose("Hand in", "dialog")
+        handed_in = self.download("file-own-ΟΔΥΣΣΕΎΣ-ıẞ-Ｘ.json")
         row = json.loads(self.cli("grade", "own.json", handed_in, "--json"))["submissions"][0]
         self.assertEqual((row["result"], row["hand_edited"]), ("solved", False))
 
@@ -216,6 +219,17 @@ class Engine(BrowserTest):
         self.open(self.course, ready="nav a")
         self.find("#file").send_keys(str(handed_in))
         self.wait(self.is_solved)
+        self.browser.refresh()
+        self.wait(self.is_solved)
+
+    def test_a_submission_continues_the_exercise_of_the_course(self):
+        self.cli("scenario", "handout", "e01", "--solution", "--student", "ada", "-o", "ada.json")
+        self.find("#file").send_keys(str(self.folder / "ada.json"))
+        self.wait(self.is_solved)
+        self.assertTrue(self.browser.current_url.endswith("#lesson=e01-choose-the-leader"))
+        self.choose("Start over", "#caption")
+        self.choose("Start over", "dialog")
+        self.wait(lambda: not self.is_solved())
 
     def test_a_question_and_its_logs_fit_a_phone(self):
         metrics = {"width": 390, "height": 780, "deviceScaleFactor": 1, "mobile": True}

@@ -135,7 +135,8 @@ class Grading(unittest.TestCase):
             return data.getvalue()
 
         (self.folder / "all.zip").write_bytes(zipped({
-            "Zoë Ng_17_assignsubmission_file/": "", "Zoë Ng_17_assignsubmission_file/a.json": self.good.encode("utf-16"),
+            "Zoë Ng_17_assignsubmission_file/": "",
+            "Zoë Ng_17_assignsubmission_file/a.json": self.good.encode("utf-16"),
             "Thumbs.db": "x", "__MACOSX/._a.json": "x", "b/.DS_Store": "x", "b/desktop.ini": "x",
             "big.json": " " * 5_000_000, "broken.zip": "x",
             "doejane_LATE_4_99_a.zip": zipped({"../a.json": self.good, "c.zip": zipped({"d.zip": zipped({})})})}))
@@ -155,7 +156,8 @@ class Grading(unittest.TestCase):
         self.write("in/c.json", {**json.loads(self.good), "student": "=guest"})
         titles = [row["exercise"] for row in self.rows("e01", "in", "--exercise", "e02")[:2]]
         (self.folder / "moodle.txt").write_text(
-            'Class of 2026\n# exported\nFirst name;Last name;ID NUMBER;Username\n"Zoë";"Ng; Jr";007;zoe\nBo;Li;008;bo\n',
+            'Class of 2026\n# exported\nFirst name;Last name;ID NUMBER;Username\n'
+            '"Zoë";"Ng; Jr";007;zoe\nBo;Li;008;bo\n',
             encoding="utf-8-sig", newline="\r\n")
         grade = ["grade", "e01", "in", "--exercise", "e02", "--points", "8,2", "--points", "4,0.5"]
         self.cli(*grade, "--roster", "moodle.txt", "--csv", "g.csv", "--moodle", "m.csv", "--excel", "g.xlsx")

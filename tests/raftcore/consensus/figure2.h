@@ -67,7 +67,8 @@ struct Server {
             return {currentTerm, false};
         Number index = rpc.prevLogIndex;
         for (const Number term : rpc.entries) {
-            if (++index <= log.size() && termAt(index) != term)
+            ++index;
+            if (index <= log.size() && termAt(index) != term)
                 log.resize(index - 1);
             if (index > log.size())
                 log.push_back(term);

@@ -123,9 +123,11 @@ private:
         if (kind < 80 && !m_flights.empty()) {
             const auto at = m_flights.begin()
                 + static_cast<std::ptrdiff_t>(m_prng.below(std::min<std::size_t>(m_flights.size(), 12)));
-            const Flight flight = *at;
-            if (m_prng.chance(90)) // or else it arrives twice
+            const Flight flight = std::move(*at);
+            if (m_prng.chance(90))
                 m_flights.erase(at);
+            else // It arrives twice.
+                *at = flight;
             if (m_prng.chance(80))
                 deliver(flight);
             return;
