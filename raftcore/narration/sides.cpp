@@ -144,7 +144,7 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
     std::vector<std::size_t> best(nodes);
     std::iota(best.begin(), best.end(), 0);
     if (nodes == 0
-        || std::ranges::all_of(sides, [&](const Side& side) { return isUnbroken(side, nodes, isRing); }))
+        || std::ranges::all_of(sides, [=](const Side& side) { return isUnbroken(side, nodes, isRing); }))
         return best;
     // The mean number of its sides puts a bridge between them.
     std::map<double, Side> blocks;

@@ -209,7 +209,9 @@ private:
         begin(std::move(*staged), !lesson.exercise);
         Values answers;
         const Result<course::Submission> attempt = course::submissionFromJson(request.text("attempt"));
-        if (attempt && m_run.assignment && course::differenceBetween(attempt->exercise, lesson).isEmpty()) {
+        if (attempt && m_run.assignment
+            && course::differenceBetween(attempt->exercise, lesson, course::Grading::AgainstNewGoal)
+                   .isEmpty()) {
             use(course::replay(*m_run.assignment, *attempt).lab);
             for (const auto& answer : attempt->answers)
                 answers.push_back(answer ? Value(*answer) : Value(-1));

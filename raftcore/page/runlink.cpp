@@ -52,8 +52,8 @@ Result<std::string> linkTo(const LinkedRun& run)
     std::string link(linkMark);
     for (const char digit : regrouped(trace::serialized(json->root()), 8, 6))
         link += linkDigits[static_cast<std::size_t>(digit)];
-    if (const Result<LinkedRun> read = runOfLink(link); !read)
-        return read.error();
+    if (link.size() > longestLink || run.end > longestLinkedRun)
+        return linkTooLarge();
     return link;
 }
 

@@ -34,6 +34,7 @@ class ExercisePanel {
     this.exercise = exercise;
     this.attempt = attempt;
     this.isSolved = false;
+    this.keptUntil = player.film.end;
     this.goal = exercise.goal.map(part => html("li", "", part));
     this.moves = html("span", "");
     this.message = html("p", "");
@@ -102,6 +103,7 @@ class ExercisePanel {
   }
 
   keep() {
+    this.keptUntil = this.player.film.end;
     if (engine) kept.set(this.attempt.key, this.submission(this.attempt.student));
   }
 

@@ -217,7 +217,7 @@ class Player {
   pause() {
     this.leave();
     this.draw(true);
-    if (this.exercise) this.exercise.keep();
+    if (this.exercise && this.exercise.keptUntil !== this.film.end) this.exercise.keep();
     remember(this.exercise ? this.place() : this.link(), false);
   }
 

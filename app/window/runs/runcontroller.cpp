@@ -163,9 +163,12 @@ void RunController::copyLink()
     raft::page::LinkedRun run{m_keeper.lab()->options(), m_context.session.playhead()};
     run.options.schedule = m_keeper.lab()->schedule();
     const bool isFromSeed = !m_keeper.lab()->isRebuilt();
-    const auto link = isFromSeed
+    auto link = isFromSeed
         ? raft::page::linkTo(run)
         : raft::Error{tr("it was forked from a live cluster or a recording").toStdString()};
+    if (const auto read = link ? raft::page::runOfLink(*link) : link.error();
+        !read) // It may have too many events.
+        link = read.error();
     if (link)
         QGuiApplication::clipboard()->setText(m_pageAddress + QString::fromStdString(*link));
     m_context.say(
