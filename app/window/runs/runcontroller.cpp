@@ -10,6 +10,7 @@
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/newclusterdialog.h"
 #include "ui/rules/rulespanel.h"
+#include "ui/session/session.h"
 
 #include <QClipboard>
 #include <QDir>
