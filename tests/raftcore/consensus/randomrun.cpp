@@ -408,7 +408,7 @@ std::string RandomRun::heal()
     m_cluster->run(20 * timeout, [this] { return isSettled(); });
     if (leader() == nullptr)
         return "no leader within twenty election timeouts";
-    if (!m_rules.isOn(Rule::NoOpAtTermStart)) // what is old waits for something new
+    if (!m_rules.isOn(Rule::NoOpAtTermStart) || m_ruleChanges > 0) // A leader may have been elected without a no-op.
         m_cluster->propose(leader()->id, {"go on"});
     m_cluster->run(100 * timeout, [this] { return isSettled(); });
     m_cluster->run(10 * timeout); // a change that waited for its newcomers comes to its end
