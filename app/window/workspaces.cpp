@@ -171,7 +171,8 @@ void Workspaces::applyLayout(const QByteArray& state)
 void Workspaces::updateTimeline()
 {
     const ui::Session& session = m_context.session;
-    m_needsTimeline |= session.isOpen() && (!session.hasCluster() || !session.isFollowing());
+    m_needsTimeline |=
+        session.isOpen() && !m_lessons.isOn() && (!session.hasCluster() || !session.isFollowing());
     const bool isShown = m_workspace != Workspace::Learn || m_needsTimeline || m_context.keeper.hasOutside()
         || m_lessons.wantsTimeline() || m_context.keeper.branches().size() > 1;
     m_timeline.setVisible(isShown);

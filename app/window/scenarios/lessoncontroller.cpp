@@ -195,7 +195,7 @@ bool LessonController::wantsTimeline() const
 {
     constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
     return isPresenting()
-        || (isOn() && (m_editor->isOn() || playing() == nullptr || m_context.window.height() >= tall));
+        || (isOn() && (m_editor->isOn() || m_exercise->isOn() || m_context.window.height() >= tall));
 }
 bool LessonController::dropsPlanOnFork() const
 {
