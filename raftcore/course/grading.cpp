@@ -58,8 +58,9 @@ void noteHints(const Assignment& assignment, const Submission& submission, const
         if (given == nullptr || !recorded || event.t != move.at || given->after != move.after
             || cluster::toJson(*recorded) != command)
             result.isHandEdited = true;
-        run.read(run.firstAtOrAfter(move.at) - 1, before);
-        const bool isAtEvent = run.firstAtOrAfter(move.at) < move.event;
+        const auto firstAtMove = run.firstAtOrAfter(move.at);
+        run.read(firstAtMove - 1, before);
+        const bool isAtEvent = firstAtMove < move.event;
         const auto isRound = [](Duration time) { return time.count() % 1'000 == 0; };
         hasOwnTiming = hasOwnTiming
             || (move.at > assignment.startTime + Duration(1) && !isAtEvent && !isRound(move.at)

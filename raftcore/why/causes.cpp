@@ -109,7 +109,7 @@ Text causeSentence(const TextList& all, bool isEstimate)
     return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(whole);
 }
 
-// A node that is down is told by the fault that stopped it, if there is one.
+// For a node that is down, name the fault that stopped it, if there is one.
 const Suspect& spokesmanOf(const std::vector<Suspect>& causes, const Suspect& cause)
 {
     const auto explains = [&](const Suspect& other) {

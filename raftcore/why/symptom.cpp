@@ -103,7 +103,7 @@ private:
             && (node.durableIndex() < index || (own && wanted && own != wanted));
     }
 
-    // A changed run may have another leader, so this follows whoever leads.
+    // A changed run may have another leader, so this follows the current leader.
     bool isLeaderInTrouble()
     {
         const Raft* leader = raftOf(m_leader);

@@ -23,7 +23,7 @@ struct CommandsTr {
 
 using Instants = std::map<raft::Time, std::array<QStringList, 2>>;
 
-// A command that injects a fault is told by that fault, which names the node that it hit.
+// For a command that injects a fault, describe the fault: it names the node that was hit.
 void collect(const IndexedRun& run, std::size_t side, raft::Time until, Instants& instants)
 {
     const raft::index::EventSet events(
