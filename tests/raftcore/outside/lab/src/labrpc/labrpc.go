@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -27,6 +28,9 @@ type replyMsg struct {
 
 type Network struct {
 	Unreliable            bool
+	LongDelays            bool          // a call over a cut link takes up to 3 s to fail
+	Latency               time.Duration // one way
+	calls                 int32
 	routes, open, servers sync.Map
 }
 
@@ -48,6 +52,8 @@ func (n *Network) Enable(end interface{}, on bool)       { n.open.Store(end, on)
 func (n *Network) AddServer(name interface{}, s *Server) { n.servers.Store(name, s) }
 func (n *Network) DeleteServer(name interface{})         { n.servers.Delete(name) }
 
+func (n *Network) GetTotalCount() int { return int(atomic.LoadInt32(&n.calls)) }
+
 func encode(value interface{}) []byte {
 	var buffer bytes.Buffer
 	if err := gob.NewEncoder(&buffer).Encode(value); err != nil {
@@ -62,6 +68,7 @@ func decode(data []byte, value interface{}) bool {
 
 func (e *ClientEnd) Call(method string, args, reply interface{}) bool {
 	network, answers := e.network, make(chan replyMsg)
+	atomic.AddInt32(&network.calls, 1)
 	go network.processReq(reqMsg{e.name, method, encode(args), answers})
 	answer := <-answers
 	return answer.ok && decode(answer.reply, reply)
@@ -69,6 +76,7 @@ func (e *ClientEnd) Call(method string, args, reply interface{}) bool {
 
 // travel returns the server at the other end, or nil if the message is lost.
 func (n *Network) travel(end interface{}) *Server {
+	time.Sleep(n.Latency)
 	if n.Unreliable {
 		time.Sleep(time.Duration(rand.ExpFloat64() * float64(time.Millisecond)))
 	}
@@ -85,6 +93,8 @@ func (n *Network) processReq(req reqMsg) {
 	if server := n.travel(req.endname); server != nil {
 		answer = server.dispatch(req)
 		answer.ok = answer.ok && n.travel(req.endname) == server
+	} else if open, _ := n.open.Load(req.endname); n.LongDelays && open != true {
+		time.Sleep(time.Duration(rand.Intn(3000)) * time.Millisecond)
 	}
 	req.replyCh <- answer
 }
