@@ -11,6 +11,7 @@
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/why/ending.h"
+#include "raftcore/why/observed/failure.h"
 #include "raftcore/why/questions.h"
 
 #include <QFileInfo>
@@ -127,7 +128,11 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     const raft::index::RunIndex index = ui::indexOf(*run);
     ui::why::Evidence evidence(state, arguments.at.value_or(state.t), *run, index);
     evidence.prover = ui::why::proverFor(*run);
-    const auto answer = ui::why::answerTo(ui::why::questionsFor(*subject, state, *run).front(), evidence);
+    ui::why::Answer answer;
+    if (ui::why::isDiagnosable(run->header()) && std::holds_alternative<std::monostate>(*subject))
+        answer = ui::why::answerTo(ui::why::aboutFailure(state, *run), evidence);
+    if (answer.findings.empty())
+        answer = ui::why::answerTo(ui::why::questionsFor(*subject, state, *run).front(), evidence);
     if (arguments.isJson) {
         app::console::printJson(answerJson(answer, evidence));
         return raft::Ok{};
@@ -148,7 +153,7 @@ Usage whyUsage()
         QStringLiteral("FILE"),
         Tr::tr("Explain what happened in a recording."),
         Tr::tr("Gives the same answer as Why in the window. By default, it is about the cluster at the end "
-               "of the run. "
+               "of the run. For a lab's test or another program, it is the diagnosis. "
                "Each step cites its event. Use - to read standard input.\n"
                "Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read."),
         {{Tr::tr("Options"),

@@ -4,6 +4,9 @@
 #include "app/cli/tr.h"
 #include "app/support/console.h"
 #include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/rules.h"
+#include "raftcore/scenario/library.h"
+#include "raftcore/why/observed/failure.h"
 #include "raftcore/why/questions.h"
 
 #include <QJsonArray>
@@ -25,6 +28,17 @@ QString sourceOf(const Reason& reason, const ui::why::Evidence& evidence)
         return Tr::tr("state after event %1").arg(evidence.state.n);
     return Tr::tr("event %1 at %2")
         .arg(QString::number(reason.event), ui::text::clock(evidence.timeOf(reason.event)));
+}
+
+QString linksOf(const Reason& reason)
+{
+    const QString lesson = Tr::tr("Lesson: raftarium --scenario %1")
+                               .arg(QString::fromStdString(raft::scenario::numberOf(reason.lesson)));
+    QStringList links{ui::text::citation(reason.citation)};
+    if (reason.rule)
+        links << Tr::tr("Rule: %1").arg(QString(ui::rules::title(*reason.rule)));
+    links.removeAll(QString());
+    return (links << lesson).join(u" · ");
 }
 
 QJsonValue textOrNull(const QString& text)
@@ -68,11 +82,16 @@ QStringList answerLines(const ui::why::Answer& answer, const ui::why::Evidence& 
 {
     constexpr std::array marks{u'•', u'✕', u'✓'}; // as in the window
     QStringList lines;
-    lines << answer.question.words << answer.verdict;
-    for (const Reason& reason : answer.reasons)
-        lines << QStringLiteral("  %1 %2 [%3]")
-                     .arg(QChar(marks.at(static_cast<std::size_t>(reason.weight))), QString(reason.toText()),
-                          sourceOf(reason, evidence));
+    lines << answer.question.words << QString(answer.verdict).split(u'\n');
+    for (const Reason& reason : answer.reasons) {
+        const QString words =
+            QStringLiteral("  %1 %2").arg(QChar(marks.at(static_cast<std::size_t>(reason.weight))),
+                                          QString(reason.lesson.empty() ? reason.toText() : reason.sentence));
+        if (reason.lesson.empty())
+            lines << QStringLiteral("%1 [%2]").arg(words, sourceOf(reason, evidence));
+        else
+            lines << words << QStringLiteral("    ") + linksOf(reason);
+    }
     if (!answer.help.isEmpty())
         lines << Tr::tr("What to do in the window: %1").arg(QString(answer.help));
     if (!answer.limit.isEmpty())
@@ -80,6 +99,42 @@ QStringList answerLines(const ui::why::Answer& answer, const ui::why::Evidence& 
     for (QString& line : lines)
         line = app::console::oneLine(line);
     return lines;
+}
+
+QJsonArray findingsJson(const std::vector<ui::why::Finding>& findings)
+{
+    QJsonArray all;
+    for (const ui::why::Finding& finding : findings) {
+        QJsonArray events;
+        for (const std::uint64_t n : finding.events)
+            events.append(static_cast<qint64>(n));
+        all.append(
+            QJsonObject{{QStringLiteral("code"), QString::fromStdString(finding.code)},
+                        {QStringLiteral("proven"), finding.isProven},
+                        {QStringLiteral("node"), textOrNull(ui::text::of(finding.node))},
+                        {QStringLiteral("events"), events},
+                        {QStringLiteral("text"), QString(finding.text)},
+                        {QStringLiteral("evidence"), textOrNull(finding.sign)},
+                        {QStringLiteral("rule"),
+                         finding.rule ? textOrNull(ui::Text(toString(*finding.rule))) : QJsonValue()},
+                        {QStringLiteral("lesson"), textOrNull(QString::fromStdString(finding.lesson))}});
+    }
+    return all;
+}
+
+Diagnosis diagnose(const raft::trace::ClusterState& state, raft::Time now, const raft::trace::TraceStore& run,
+                   const raft::index::RunIndex& index, ui::why::Memory* memory)
+{
+    const ui::why::Evidence evidence(state, now, run, index, memory);
+    const ui::why::Answer answer = ui::why::answerTo(ui::why::aboutFailure(state, run), evidence);
+    return {answer.findings, answerLines(answer, evidence).mid(1)};
+}
+
+void printDiagnosis(Terminal& terminal, const Diagnosis& diagnosis)
+{
+    terminal.line({});
+    for (const QString& line : diagnosis.lines)
+        terminal.line(line);
 }
 
 std::string answerJson(const ui::why::Answer& answer, const ui::why::Evidence& evidence)
@@ -92,6 +147,7 @@ std::string answerJson(const ui::why::Answer& answer, const ui::why::Evidence& e
                           {QStringLiteral("question"), QString(answer.question.words)},
                           {QStringLiteral("verdict"), QString(answer.verdict)},
                           {QStringLiteral("reasons"), reasons},
+                          {QStringLiteral("findings"), findingsJson(answer.findings)},
                           {QStringLiteral("help"), textOrNull(answer.help)},
                           {QStringLiteral("limit"), textOrNull(answer.limit)}};
     return QJsonDocument(all).toJson().toStdString();

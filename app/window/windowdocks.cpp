@@ -170,6 +170,7 @@ void MainWindow::connectPanels()
     connect(inspector, &ui::InspectorView::sourceRequested, this, openSource);
     connect(findChild<ui::EventsView*>(), &ui::EventsView::sourceRequested, this, openSource);
     connect(why, &ui::WhyView::ruleWanted, this, showRule);
+    connect(why, &ui::WhyView::lessonWanted, this, [this](const QString& name) { m_lessons->openScenario(name, {}); });
     connect(why, &ui::WhyView::experimentWanted, m_branches.get(), &BranchController::showExperiment);
     connect(findChild<ui::PageView*>(), &ui::PageView::ruleWanted, this, showRule);
     connect(rules, &ui::RulesPanel::lessonAsked, this, [this](raft::Rule rule, bool without) { m_lessons->openLesson(rule, without); });

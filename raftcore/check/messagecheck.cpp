@@ -22,6 +22,7 @@ MessageCheck::MessageCheck(const trace::Header& header)
     : m_size(header.configuration.voters.size())
     , m_majority(m_size / 2 + 1)
     , m_pairsReplies(header.knows(trace::Known::Replies))
+    , m_hasHints(!m_pairsReplies)
     , m_hasInbox(!header.knows(trace::Known::Handling))
 { }
 
@@ -29,7 +30,8 @@ void MessageCheck::report(Property property, std::string_view code, const NodeId
                           std::vector<std::uint64_t> events,
                           std::vector<std::pair<std::string, std::uint64_t>> numbers)
 {
-    if (!m_seesAll)
+    const bool isOfVoter = property == Property::OneVote || property == Property::VoteCheck;
+    if (!m_seesAll || (isOfVoter && m_nodes[node].hasForgotten))
         return;
     events.push_back(m_n);
     m_found->push_back(
@@ -59,6 +61,8 @@ void MessageCheck::observe(const trace::Event& event, std::vector<Breach>& found
         for (const Packet& request : std::exchange(node.pending, {}))
             absorb(node, request);
         node.floor = {};
+        node.durable = node.promised;
+        node.started = m_n;
         node.answered.clear();
         node.asked.clear();
         node.candidacies.clear();
@@ -82,11 +86,17 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
         flight.previous = {vote->lastLogTerm, vote->lastLogIndex};
         inherit(flight.previous);
         node.candidacies.try_emplace(vote->term, m_n);
+        // A program may count lastLogIndex from another base after a snapshot, so the loss must fit its cause exactly.
+        const bool fits = node.started > node.holds.event || flight.previous == node.shortened.value;
+        if (checkDurableTerm(from, vote->term, node.durable.value.next()) && fits && m_pairsReplies
+            && node.newestLeader < vote->term && flight.previous < node.holds.value)
+            blameLoss(from, flight.previous);
     } else if (flight.kind == MessageKind::VoteAccepted) {
         grants(from, packet.to, flight.term);
     } else if (const auto* request = std::get_if<AppendEntries>(&message)) {
         leads(from, packet.to, flight.term);
         appends(*request, flight);
+        checkCommands(from, *request);
     } else if (const auto* snapshot = std::get_if<InstallSnapshot>(&message)) {
         leads(from, packet.to, flight.term);
         flight.round = snapshot->round;
@@ -96,7 +106,8 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
         answers(packet.to, flight, accepted->matchIndex);
     } else if (const auto* rejected = std::get_if<EntriesRejected>(&message)) {
         flight.round = rejected->round;
-        answers(packet.to, flight, Index());
+        answers(packet.to, flight,
+                rejected->conflictTerm.isZero() && !m_hasHints ? rejected->conflictIndex : Index());
     } else {
         provesTerm = false; // a denial may repeat the candidate's term without adopting it
         m_seesAll = m_seesAll && trace::unrecognizedText(message) == nullptr;
@@ -171,9 +182,59 @@ bool MessageCheck::mayHold(const Node& node, Position entry, bool orLaterTerm) c
            });
 }
 
+void MessageCheck::promise(Node& node, Term term) const
+{
+    if (term > node.promised.value)
+        node.promised = {term, m_n};
+}
+
+// False if the node acts in a term below `least`, which it cannot do if its term survived the restart.
+bool MessageCheck::checkDurableTerm(const NodeId& id, Term term, Term least)
+{
+    Node& node = m_nodes[id];
+    if (node.durable.event == 0 || term >= least)
+        return true;
+    if (!std::exchange(node.hasForgotten, true))
+        report(Property::Terms, "forgot-term", id, {term, Index()}, {node.durable.event, node.started},
+               {{"higherTerm", node.durable.value.value()}});
+    return false;
+}
+
+// The node acts as if its log ended at `most` or before, although it acknowledged more. False if nothing explains that.
+bool MessageCheck::blameLoss(const NodeId& id, Position most)
+{
+    Node& node = m_nodes[id];
+    const bool hasRestarted = node.started > node.holds.event;
+    if (!hasRestarted && (node.shortened.event < node.holds.event || node.shortened.value > most))
+        return false;
+    if (!std::exchange(node.hasForgotten, true))
+        report(Property::LogMatching, hasRestarted ? "forgot-entries" : "truncated-on-stale-request", id,
+               node.holds.value, {node.holds.event, hasRestarted ? node.started : node.shortened.event});
+    return true;
+}
+
+void MessageCheck::checkCommands(const NodeId& leader, const AppendEntries& request)
+{
+    Index index = request.prevLogIndex;
+    auto near = m_commands.lower_bound({request.prevLogTerm, index.next()});
+    for (const EntryPtr& entry : request.entries) {
+        index = index.next();
+        // A map has no fixed order, and an entry whose command was not found may have fields that change.
+        if (entry->type != EntryType::Command || entry->data.starts_with('{') || entry->data.starts_with('['))
+            continue;
+        const Position at{entry->term, index};
+        if (near == m_commands.end() || near->first != at)
+            near = m_commands.try_emplace(at, Proven<std::string>{entry->data, m_n}).first;
+        if (near->second.value != entry->data)
+            return report(Property::LogMatching, "two-commands", leader, at, {near->second.event});
+        ++near;
+    }
+}
+
 void MessageCheck::checkFloor(const NodeId& id, const Packet& request)
 {
-    if (m_pairsReplies && request.term < request.floor.value)
+    if (m_pairsReplies && checkDurableTerm(id, request.term, m_nodes[id].durable.value)
+        && request.term < request.floor.value)
         report(Property::Terms, "accepted-stale-term", id, {request.term, Index()},
                {request.floor.event, request.sent}, {{"higherTerm", request.floor.value.value()}});
 }
@@ -183,8 +244,13 @@ void MessageCheck::grants(const NodeId& voter, const NodeId& candidate, Term ter
     Node& node = m_nodes[voter];
     const bool isRepeated = !m_reigns[{term, candidate}].grants.try_emplace(voter, m_n).second;
     const Proven<NodeId>& first = node.votes.try_emplace(term, Proven<NodeId>{candidate, m_n}).first->second;
-    if (first.value != candidate)
+    if (first.value != candidate && first.event < node.started) {
+        report(Property::OneVote, "forgot-vote", voter, {term, Index()}, {first.event, node.started});
+        node.hasForgotten = true;
+    } else if (first.value != candidate && first.value != voter) {
         report(Property::OneVote, "granted-two-votes", voter, {term, Index()}, {first.event});
+    }
+    promise(node, term);
     const auto asked = node.asked.find({term, candidate});
     if (asked == node.asked.end() || isRepeated)
         return;
@@ -197,7 +263,7 @@ void MessageCheck::grants(const NodeId& voter, const NodeId& candidate, Term ter
     // Programs count lastLogIndex in different ways, so the candidate must also never have received the entry.
     const Position held = node.holds.value;
     if (m_pairsReplies && node.newestLeader < term && request.previous < held
-        && !mayHold(m_nodes[candidate], held, true))
+        && !mayHold(m_nodes[candidate], held, true) && !blameLoss(voter, request.previous))
         report(Property::VoteCheck, "granted-to-stale-log", voter, {term, held.index},
                {node.holds.event, request.sent}, {{"entryTerm", held.term.value()}});
 }
@@ -218,6 +284,8 @@ void MessageCheck::leads(const NodeId& leader, const NodeId& to, Term term)
     if (std::exchange(reign.hasBegun, true))
         return;
     node.mayHold[term] = Index(Index::limit);
+    node.votes.try_emplace(term, Proven<NodeId>{leader, m_n});
+    promise(node, term);
     if (reign.grants.size() + 1 < m_majority) {
         const auto own = node.candidacies.find(term);
         std::vector<std::uint64_t> events{own == node.candidacies.end() ? 0 : own->second};
@@ -263,6 +331,7 @@ void MessageCheck::hears(const NodeId& leader, const Packet& reply)
 void MessageCheck::appends(const AppendEntries& request, Packet& packet)
 {
     packet.round = request.round;
+    packet.commit = request.leaderCommit;
     packet.previous = {request.prevLogTerm, request.prevLogIndex};
     inherit(packet.previous);
     Index index = request.prevLogIndex;
@@ -371,7 +440,7 @@ void MessageCheck::acknowledges(const NodeId& follower, const NodeId& leader, Te
 void MessageCheck::answers(const NodeId& to, Packet& reply, Index match)
 {
     Node& node = m_nodes[reply.from];
-    const bool accepts = reply.kind == MessageKind::EntriesAccepted;
+    const bool accepts = reply.kind == MessageKind::EntriesAccepted, mayAccept = accepts || !match.isZero();
     if (accepts)
         acknowledges(reply.from, to, reply.term, match);
     const auto found = std::ranges::find(node.pending, reply.round, &Packet::round);
@@ -384,23 +453,53 @@ void MessageCheck::answers(const NodeId& to, Packet& reply, Index match)
     }
     const Packet request = std::move(*found);
     node.pending.erase(found);
-    node.answered.try_emplace(request.round, request);
+    const bool isFirstAnswer = node.answered.try_emplace(request.round, request).second;
     if (node.answered.size() > maxAnswered)
         node.answered.erase(node.answered.begin());
     node.handled = std::max(node.handled, request.delivered);
     reply.request = {request.term, request.sent};
     if (accepts) {
+        checkHeartbeat(reply.from, request, match);
         checkAccepted(reply.from, request, match);
-        acknowledges(reply.from, to, reply.term,
-                     request.ends.empty() ? request.previous.index : request.ends.back().index);
-    } else if (!reply.term.isZero() && reply.term != request.term && reply.term < request.floor.value) {
-        report(Property::Terms, "replied-with-lower-term", reply.from, {reply.term, Index()},
-               {request.floor.event}, {{"higherTerm", request.floor.value.value()}});
+    } else if (!reply.term.isZero() && reply.term != request.term) {
+        if (checkDurableTerm(reply.from, reply.term, node.durable.value) && reply.term < request.floor.value)
+            report(Property::Terms, "replied-with-lower-term", reply.from, {reply.term, Index()},
+                   {request.floor.event}, {{"higherTerm", request.floor.value.value()}});
+    } else if (reply.term == request.term && !mayAccept && isFirstAnswer) {
+        checkRejected(reply.from, request);
     }
-    if (accepts || mayHold(node, request.previous))
+    const Position end = request.ends.empty() ? request.previous : request.ends.back();
+    if (mayAccept)
+        acknowledges(reply.from, to, request.term, end.index);
+    if (accepts && request.term == node.newestLeader && !end.index.isZero())
+        node.shortened = end < node.holds.value ? Proven<Position>{end, m_n} : Proven<Position>();
+    if (mayAccept || mayHold(node, request.previous))
         absorb(node, request);
     if (!reply.term.isZero() && request.term > node.floor.value) // an empty reply may mean "not handled"
         node.floor = {request.term, request.sent};
+}
+
+// A program may accept all heartbeats, if their answers and their leaderCommit mean nothing to it.
+void MessageCheck::checkHeartbeat(const NodeId& id, const Packet& request, Index match)
+{
+    const Position& previous = request.previous;
+    if (request.kind == MessageKind::Heartbeat && match >= previous.index
+        && (m_checksHeartbeats || request.commit >= previous.index) && !mayHold(m_nodes[id], previous))
+        report(Property::LogMatching, "accepted-despite-mismatch", id, {request.term, previous.index},
+               {request.sent}, {{"entryTerm", previous.term.value()}});
+}
+
+// A follower may reject what its snapshot covers, so only its very last entry is sure to match.
+void MessageCheck::checkRejected(const NodeId& id, const Packet& request)
+{
+    const Node& node = m_nodes[id];
+    const Position held = node.holds.value;
+    m_checksHeartbeats = m_checksHeartbeats || request.kind == MessageKind::Heartbeat;
+    if (request.kind != MessageKind::InstallSnapshot && !held.index.isZero() && request.previous == held
+        && request.term == node.newestLeader
+        && request.delivered > std::max(node.holds.event, node.shortened.event)
+        && !mayHold(node, {held.term, held.index.next()}, true))
+        blameLoss(id, held);
 }
 
 void MessageCheck::checkAccepted(const NodeId& id, const Packet& request, Index match)
@@ -410,6 +509,7 @@ void MessageCheck::checkAccepted(const NodeId& id, const Packet& request, Index 
         return;
     Node& node = m_nodes[id];
     checkFloor(id, request);
+    promise(node, request.term);
     if (!mayHold(node, request.previous))
         report(Property::LogMatching, "accepted-despite-mismatch", id, {request.term, request.previous.index},
                {request.sent}, {{"entryTerm", request.previous.term.value()}});

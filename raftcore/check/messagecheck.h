@@ -47,6 +47,7 @@ private:
         std::vector<Position> ends{}; // the last entry of each term among its entries
         Proven<Term> floor{};         // the receiver's, at delivery
         Proven<Term> request{};       // the one that it answers
+        Index commit{};
     };
     // Replies that told a leader of a higher term, each to a request that was sent after the reply before.
     struct Warning {
@@ -74,6 +75,11 @@ private:
         std::map<Term, Proven<NodeId>> votes;
         std::map<Term, std::uint64_t> candidacies;
         std::uint64_t handled = 0; // the delivery of the newest request that it has answered
+        Proven<Term> promised;     // the highest term in which it voted, led or acknowledged entries …
+        Proven<Term> durable;      // … before its latest restart
+        std::uint64_t started = 0;
+        Proven<Position> shortened; // where its newest accepted request ended, if that is before `holds`
+        bool hasForgotten = false;  // that was reported, and explains its later mistakes
     };
     struct Reign {
         std::map<NodeId, std::uint64_t> grants;
@@ -97,6 +103,12 @@ private:
     void answers(const NodeId& to, Packet& reply, Index match);
     void checkAccepted(const NodeId& id, const Packet& request, Index match);
     void acknowledges(const NodeId& follower, const NodeId& leader, Term term, Index match);
+    void checkHeartbeat(const NodeId& id, const Packet& request, Index match);
+    void checkRejected(const NodeId& id, const Packet& request);
+    void checkCommands(const NodeId& leader, const AppendEntries& request);
+    bool checkDurableTerm(const NodeId& id, Term term, Term least);
+    bool blameLoss(const NodeId& id, Position most);
+    void promise(Node& node, Term term) const;
     void checkFloor(const NodeId& id, const Packet& request);
     void inherit(Position entry);
     bool mayHold(const Node& node, Position entry, bool orLaterTerm = false) const;
@@ -108,6 +120,7 @@ private:
 
     std::size_t m_size, m_majority;
     bool m_seesAll = true, m_pairsReplies;
+    bool m_hasHints; // a conflictIndex is the program's own, and not our mark of a doubtful reply
     bool m_hasInbox; // delivered messages may wait in a pipe or socket
     std::uint64_t m_n = 0;
     Time m_now{};
@@ -120,6 +133,8 @@ private:
     Index m_inherited;    // … and reach up to here
     Index m_committable;  // some leader had the right to commit up to here
     Proven<Position> m_committed;
+    std::map<Position, Proven<std::string>> m_commands;
+    bool m_checksHeartbeats = false; // some follower has rejected one in its own term
 };
 
 } // namespace raft::check

@@ -17,6 +17,8 @@ ObservedMonitor::ObservedMonitor(const trace::Header& header) : m_knowsVotes(hea
     if (!header.knows(Known::Messages) || !m_knowsVotes || !header.sources.empty())
         return;
     m_messages.emplace(header);
+    if (header.knows(Known::Applies))
+        m_applies.emplace();
     if (header.knows(Known::Clients) && header.knows(Known::Results))
         m_history.emplace();
 }
@@ -32,6 +34,8 @@ std::vector<Property> ObservedMonitor::judged() const
                           {Property::Quorum, Property::CommitRule, Property::LeaderCompleteness});
     if (seesAll && m_messages->pairsReplies())
         properties.insert(properties.end(), {Property::VoteCheck, Property::Terms, Property::LogMatching});
+    if (m_applies)
+        properties.insert(properties.end(), {Property::StateMachineSafety, Property::Apply});
     if (m_history)
         properties.push_back(Property::Linearizable);
     return properties;
@@ -44,6 +48,8 @@ void ObservedMonitor::observe(const trace::Event& event, std::vector<trace::Even
         checkStatement(event);
     if (m_messages)
         m_messages->observe(event, m_found);
+    if (m_applies)
+        m_applies->observe(event, m_found);
     if (m_history) {
         m_history->observe(event);
         // Each search starts over, so searches become rarer as the history grows. Only the last one may take long.

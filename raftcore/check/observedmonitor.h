@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/check/applycheck.h"
 #include "raftcore/check/history.h"
 #include "raftcore/check/messagecheck.h"
 #include "raftcore/check/safetymonitor.h"
@@ -30,6 +31,7 @@ private:
 
     bool m_knowsVotes;
     std::optional<MessageCheck> m_messages;
+    std::optional<ApplyCheck> m_applies;
     std::optional<HistoryGatherer> m_history;
     std::map<Term, Statement> m_leaders;
     std::map<std::pair<NodeId, Term>, Statement> m_votes;

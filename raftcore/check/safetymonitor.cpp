@@ -161,6 +161,7 @@ private:
     void handleOther(const NodeId&, const trace::CommandGiven&) {}
     void handleOther(const NodeId&, const trace::RuleSwitched&) {}
     void handleOther(const NodeId&, const trace::Noted&) {}
+    void handleOther(const NodeId&, const trace::Witnessed&) {}
 };
 
 SafetyMonitor::SafetyMonitor(const trace::Header& header)

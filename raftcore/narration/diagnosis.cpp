@@ -76,7 +76,7 @@ Text diagnosisText(const raft::trace::Violated& violated)
             .arg(term, higher);
     if (code == "accepted-despite-mismatch")
         return DiagnosisText::tr(
-                   "accepted entries despite a mismatch: it never had entry %1 of term %2. Figure 2, "
+                   "accepted a request despite a mismatch: it never had entry %1 of term %2. Figure 2, "
                    "AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm")
             .arg(index, entryTerm);
     if (code == "committed-without-majority")
@@ -94,6 +94,42 @@ Text diagnosisText(const raft::trace::Violated& violated)
                    "leads term %1 without the committed entry %2 (term %3). Figure 2, State and RequestVote "
                    "rule 2: persist the log, and vote only for an up-to-date log")
             .arg(term, index, entryTerm);
+    if (code == "forgot-term")
+        return DiagnosisText::tr("lost its term in a restart: it had reached term %1, and then acted as if "
+                                 "its term were lower. "
+                                 "Figure 2, State: persist currentTerm before replying, and restore it")
+            .arg(higher);
+    if (code == "forgot-vote")
+        return DiagnosisText::tr(
+                   "lost its vote or its term in a restart, and voted again in term %1. Figure 2, "
+                   "State: persist currentTerm and votedFor before replying, and restore them")
+            .arg(term);
+    if (code == "forgot-entries")
+        return DiagnosisText::tr(
+                   "acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. "
+                   "Figure 2, State: persist the log before replying, and restore it")
+            .arg(index, term);
+    if (code == "truncated-on-stale-request")
+        return DiagnosisText::tr(
+                   "acknowledged entry %1 (term %2), accepted a request that ends earlier, and then "
+                   "acted as if it lacked the entry. Figure 2, AppendEntries rule 3: delete entries "
+                   "only if they conflict")
+            .arg(index, term);
+    if (code == "two-commands")
+        return DiagnosisText::tr(
+                   "sent a second command for index %1 and term %2. Log Matching: an index and a "
+                   "term name one entry. Copy the entries while you hold the lock, and check "
+                   "that they begin right after prevLogIndex")
+            .arg(index, term);
+    if (code == "applied-different-commands")
+        return DiagnosisText::tr(
+                   "applied a different command at index %1 than was applied there before. State "
+                   "Machine Safety: all nodes apply the same command at an index")
+            .arg(index);
+    if (code == "applied-out-of-order")
+        return DiagnosisText::tr("applied index %1 right after index %2. Figure 2, All Servers: increment "
+                                 "lastApplied, and apply log[lastApplied]")
+            .arg(index, findingNumber(violated, "lastApplied"));
     return {};
 }
 

@@ -4,6 +4,7 @@
 #include "raftcore/narration/citationtext.h"
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/witness.h"
 
 namespace ui {
 
@@ -179,6 +180,11 @@ Category Narrator::categoryOf(const Event& event) const
             [](const FaultHealed&) { return Category::Faults; },
             [](const RuleSwitched&) { return Category::Faults; },
             [](const Noted&) { return Category::Faults; },
+            [](const Witnessed& e) {
+                const bool isOfDisk = e.what == witness::persist || e.what == witness::restore;
+                const bool isOfSnapshot = e.what == witness::snapshot || e.what == witness::applySnapshot;
+                return isOfDisk ? Category::Disks : isOfSnapshot ? Category::Snapshots : e.what == witness::apply ? Category::Replication : Category::Clients;
+            },
             [](const Violated&) { return Category::Safety; },
             [](const Ended&) { return Category::Faults; },
             [](const SnapshotNoted&) { return Category::Snapshots; },
@@ -226,6 +232,9 @@ Weight Narrator::weightOf(const Event& event) const
             [&](const FaultHealed&) { return lastedAnInstant(event, m_trace ? m_trace() : nullptr) ? Weight::Detail : Weight::Headline; },
             [](const RuleSwitched&) { return Weight::Headline; },
             [](const Noted&) { return Weight::Headline; },
+            [&](const Witnessed& e) {
+                return e.what == witness::persist ? Weight::Detail : headlineIf(event.node.isEmpty() || e.what == witness::start || e.what == witness::holds);
+            },
             [](const Violated&) { return Weight::Headline; },
             [](const TimerFired& e) { return e.timer == Timer::Election ? Weight::Normal : Weight::Detail; },
             [](const EntryAppended&) { return Weight::Normal; },

@@ -54,6 +54,7 @@ public:
     Text operator()(const raft::trace::FaultHealed& e);
     Text operator()(const raft::trace::RuleSwitched& e);
     Text operator()(const raft::trace::Noted& e);
+    Text operator()(const raft::trace::Witnessed& e);
     Text operator()(const raft::trace::Violated& e);
     Text operator()(const raft::trace::Ended&);
     Text operator()(const raft::SnapshotNoted& e);

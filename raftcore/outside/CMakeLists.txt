@@ -5,7 +5,10 @@ raftarium_library(raftcore_outside COLD
     child.cpp
     dialect.cpp
     execadapter.cpp
+    gooutput.cpp
     laboverlay.cpp
+    labsources.cpp
+    messagefields.cpp
     program.cpp program.h
     run.cpp
     supervisor.cpp
@@ -13,5 +16,6 @@ raftarium_library(raftcore_outside COLD
   LINK raftcore_cluster raftcore_observe Qt6::Core Qt6::Network)
 set(tap ${PROJECT_SOURCE_DIR}/resources/tap)
 qt_add_resources(raftcore_outside tap PREFIX /tap BASE ${tap}
-  FILES ${tap}/gob.go ${tap}/play.go ${tap}/race.go ${tap}/server.go ${tap}/tap.go)
+  FILES ${tap}/gob.go ${tap}/locks.go ${tap}/play.go ${tap}/race.go ${tap}/server.go ${tap}/stacks.go ${tap}/tap.go
+    ${tap}/witness.go)
 add_subdirectory(etcd)

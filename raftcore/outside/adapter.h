@@ -16,8 +16,10 @@ public:
     virtual const Options& options() const = 0;
     virtual QString scratch() const = 0; // a private directory that is removed even if we crash
 
-    virtual void begin(std::vector<NodeId> nodes,
-                       const QString& title) = 0;      // a new cluster; its nodes are down
+    // A new cluster; its nodes are down. It reveals what all programs of its kind do, and `more`.
+    virtual void begin(std::vector<NodeId> nodes, const QString& title, trace::KnownFacts more) = 0;
+    // For a program with a clock of its own: what follows happened at this time since begin(), and not now.
+    virtual void setTime(Time time) = 0;
     virtual bool end(OutsideCluster::State state) = 0; // true if a property was violated in it
     virtual void finish(Program::Outcome outcome,
                         const QString& text) = 0; // the adapter is destroyed soon after
@@ -28,6 +30,7 @@ public:
     // The node ended, or failed to start, without Adapter::kill(). A `problem` is shown to the user.
     virtual void down(const NodeId& node, const QString& problem) = 0;
     virtual void setOutput(const NodeId& node, const QString& tail) = 0; // an empty id stands for all nodes
+    virtual void witness(const NodeId& node, trace::Witnessed seen) = 0;
     virtual trace::Deriver& facts() = 0; // for what messages do not reveal; only between begin() and end()
 
     // A message (see raftcore/trace/observe/messages.h) waits for the network. `verdict` is called with true to

@@ -15,34 +15,6 @@ namespace {
 
 constexpr qsizetype longestText = 200;
 
-// Each list begins with the standard name. The others are in lower case, most specific first.
-using Synonyms = std::initializer_list<const char*>;
-const Synonyms termNames{"term",       "currentterm",   "curterm",      "currterm",
-                         "leaderterm", "candidateterm", "followerterm", "voterterm",
-                         "replyterm",  "myterm",        "termid",       "termnumber"};
-const Synonyms lastIndexNames{"lastLogIndex",   "lastindex", "candidatelastlogindex",
-                              "lastentryindex", "logindex",  "loglength",
-                              "loglen"};
-const Synonyms lastTermNames{"lastLogTerm", "lastterm", "candidatelastlogterm", "lastentryterm", "logterm"};
-const Synonyms grantedNames{"voteGranted", "granted", "votegrant", "isvotegranted", "isgranted", "grant",
-                            "grantvote",   "success", "agree",     "accept",        "vote",      "ok"};
-const Synonyms previousIndexNames{"prevLogIndex", "prelogindex",      "previndex",
-                                  "preindex",     "previouslogindex", "prefixlen"};
-const Synonyms previousTermNames{"prevLogTerm", "prelogterm",      "prevterm",
-                                 "preterm",     "previouslogterm", "prefixterm"};
-const Synonyms entriesNames{"entries", "logentries", "logs", "log", "entrys", "entry", "suffix"};
-const Synonyms commitNames{"leaderCommit",   "leadercommitindex", "leadercommitted",
-                           "committedindex", "commitindex",       "commit"};
-const Synonyms successNames{"success",   "succeeded", "succeed", "succ",
-                            "issuccess", "accepted",  "accept",  "ok"};
-const Synonyms matchNames{"matchIndex", "matchedindex", "match", "ack"};
-const Synonyms snapshotIndexNames{"lastIncludedIndex", "lastincludeindex", "snapshotindex",
-                                  "lastsnapshotindex", "lastindex"};
-const Synonyms snapshotTermNames{"lastIncludedTerm", "lastincludeterm", "snapshotterm", "lastsnapshotterm",
-                                 "lastterm"};
-const Synonyms commandNames{"command", "cmd", "op", "operation", "data", "value", "request"};
-const Synonyms preVoteNames{"preVote", "isprevote", "pre", "ispre"};
-
 QString lettersOf(const QString& name)
 {
     return name.toLower()
@@ -50,15 +22,34 @@ QString lettersOf(const QString& name)
         .replace(QLatin1String("idx"), QLatin1String("index"));
 }
 
-bool mentions(const QString& name, Synonyms words)
-{
-    return std::ranges::any_of(words, [&](const char* word) { return name.contains(QLatin1String(word)); });
-}
-
 template <class Number>
 Number atLeastZero(qint64 value)
 {
     return Number(static_cast<std::uint64_t>(std::max<qint64>(value, 0)));
+}
+
+// It suggests --field only where the message has a field that could be meant.
+QString adviceOn(const MessageFields& fields, const QString& message)
+{
+    const QLatin1String standard(fields.unclear());
+    if (!fields.isUnclearMissing())
+        return OutsideText::tr(
+                   "The values of %1 do not fit the other fields, so Raftarium skips some checks. "
+                   "The message: %2")
+            .arg(standard, message);
+    QStringList options;
+    for (const QString& name : fields.candidates())
+        options << QStringLiteral("--field %1=%2").arg(name, standard);
+    if (!options.isEmpty() && standard == QLatin1String(*preVoteNames.begin()))
+        options << QStringLiteral("--field %1=ignore").arg(fields.candidates().first());
+    if (options.isEmpty())
+        return OutsideText::tr("A message has no field that could be %1, so Raftarium skips some checks. "
+                               "The message: %2")
+            .arg(standard, message);
+    return OutsideText::tr(
+               "Raftarium cannot find %1 in a message, so it skips some checks. Add the option that "
+               "fits: %2. The message: %3")
+        .arg(standard, options.join(u", "), message);
 }
 
 } // namespace
@@ -96,67 +87,6 @@ QString Dialect::keyValueCommand(const QJsonValue& value) const
     return type == u"read" ? QStringLiteral("get ") + key : QString();
 }
 
-// The fields of one object under their plain names. It remembers the first field that was needed and unclear.
-class Dialect::Fields {
-public:
-    Fields(Dialect& dialect, const QJsonObject& object)
-    {
-        for (auto each = object.begin(); each != object.end(); ++each)
-            m_values.emplace_back(dialect.plain(each.key()), each.value());
-    }
-
-    QJsonValue find(Synonyms names) const
-    {
-        for (const char* name : names) {
-            const QLatin1String wanted(name);
-            for (const auto& [key, value] : m_values) {
-                if (key.size() == wanted.size() && key.compare(wanted, Qt::CaseInsensitive) == 0)
-                    return value;
-            }
-        }
-        return QJsonValue::Undefined;
-    }
-    bool has(Synonyms names) const { return !find(names).isUndefined(); }
-
-    qint64 number(Synonyms names, qint64 least = -2)
-    {
-        constexpr qint64 most = qint64{1} << 50;
-        const qint64 value = find(names).toInteger(most);
-        const bool isSound = value >= least && value < most;
-        require(isSound, names);
-        return isSound ? value : 0;
-    }
-
-    bool flag(Synonyms names)
-    {
-        require(find(names).isBool(), names);
-        return find(names).toBool();
-    }
-
-    bool any(const std::function<bool(const QString&, const QJsonValue&)>& matches) const
-    {
-        return std::ranges::any_of(m_values,
-                                   [&](const auto& each) { return matches(each.first, each.second); });
-    }
-
-    std::ptrdiff_t numbers() const
-    {
-        return std::ranges::count_if(
-            m_values, [](const auto& each) { return each.second.isDouble() && each.first != u"msgid"; });
-    }
-
-    void require(bool isClear, Synonyms names)
-    {
-        if (!isClear && m_unclear == nullptr)
-            m_unclear = *names.begin();
-    }
-    const char* unclear() const { return m_unclear; }
-
-private:
-    std::vector<std::pair<QString, QJsonValue>> m_values;
-    const char* m_unclear = nullptr;
-};
-
 Dialect::Dialect(const Names& names, Notice notice) : m_notice(std::move(notice))
 {
     for (const auto& [theirs, standard] : names)
@@ -186,6 +116,16 @@ QString Dialect::plain(const QString& name)
     return m_plain[name] = m_names.value(letters, letters);
 }
 
+MessageFields Dialect::fieldsOf(const QJsonObject& object)
+{
+    MessageFields fields;
+    for (auto each = object.begin(); each != object.end(); ++each) {
+        const QString name = plain(each.key());
+        fields.add({each.key(), name, each.value()}, !m_names.isEmpty() && name != lettersOf(each.key()));
+    }
+    return fields;
+}
+
 Dialect::Request Dialect::summary(const Message& request)
 {
     if (const auto* append = std::get_if<AppendEntries>(&request))
@@ -205,10 +145,7 @@ Message Dialect::checked(Message message, const Fields& fields, const QString& t
     if (m_noticed.size() < mostNotices && !m_noticed.contains(type)) {
         m_noticed.insert(type);
         if (*fields.unclear() != 0)
-            m_notice(
-                OutsideText::tr("The field %1 is missing or unclear in a message, so fewer properties are "
-                                "judged. If it has another name, use --field NAME=%1. The message: %2")
-                    .arg(QLatin1String(fields.unclear()), text));
+            m_notice(adviceOn(fields, text));
         else if (type.isEmpty())
             m_notice(
                 OutsideText::tr("Raftarium delivers a message without a “type”, but cannot read it, so it "
@@ -225,16 +162,23 @@ Message Dialect::checked(Message message, const Fields& fields, const QString& t
 
 Message Dialect::read(const NodeId& from, const QString& type, const QJsonObject& body, std::uint64_t round)
 {
-    Fields fields(*this, body);
+    Fields fields = fieldsOf(body);
     const QString name = plain(type);
     const bool isVote = mentions(name, {"vote"});
     const bool isSnapshot = mentions(name, {"snapshot"});
     const bool isReply = fields.find(grantedNames).isBool() || fields.find(successNames).isBool()
         || fields.has({"inreplyto"}) || mentions(name, {"reply", "resp", "result"}) || name.endsWith(u"res")
         || name.endsWith(u"ok") || name.endsWith(u"ack");
-    fields.require(isVote || isSnapshot || mentions(name, {"append", "heartbeat"})
+    fields.require(isVote || isSnapshot || mentions(name, {"append", "heartbeat", "entr", "replicat"})
                        || fields.has(previousIndexNames),
                    {""});
+    if (isReply)
+        inferReply(fields, isVote ? grantedNames : successNames);
+    else
+        fields.inferRequest(isVote           ? Fields::Request::Vote
+                                : isSnapshot ? Fields::Request::Snapshot
+                                             : Fields::Request::Append,
+                            lettersOf(QString::fromLatin1(from.view())).mid(1).toLongLong());
     const Term term = atLeastZero<Term>(fields.number(termNames, 1));
     Message message;
     if (fields.unclear() != nullptr)
@@ -268,7 +212,7 @@ Message Dialect::read(const NodeId& from, const QString& type, const QJsonObject
 
 Term Dialect::ledTerm(const QString& type, const QJsonObject& body)
 {
-    Fields fields(*this, body);
+    Fields fields = fieldsOf(body);
     const bool leads =
         plain(type) == u"appendentries" && !fields.has(successNames) && !fields.has({"inreplyto"});
     return leads ? atLeastZero<Term>(fields.number(termNames)) : Term();
@@ -308,10 +252,9 @@ Entries Dialect::readEntries(const QJsonArray& list, Fields& fields, qint64& pre
     Entries entries;
     const qint64 leaderTerm = fields.number(termNames);
     for (const QJsonValue value : list) {
-        Fields parts(*this, value.toObject());
-        const qint64 term = parts.has(termNames)
-            ? parts.number(termNames)
-            : parts.number({"logterm", "entryterm", "commandterm", "termreceived"});
+        Fields parts = fieldsOf(value.toObject());
+        parts.inferEntry();
+        const qint64 term = parts.number(termNames);
         fields.require(parts.unclear() == nullptr && term <= leaderTerm
                            && std::max<qint64>(term, 0) >= previousTerm,
                        entriesNames);
@@ -361,6 +304,10 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
     if (!isBare || fields.has(previousIndexNames)) {
         qint64 previous = fields.number(previousIndexNames);
         const qint64 previousTerm = fields.number(previousTermNames);
+        // Before an entry that calls itself the first, -1 only means that there is none.
+        if (previous == -1 && fieldsOf(list[0].toObject()).find({"index", "logindex"}) == 1
+            && m_appendBase.value_or(0) == 0)
+            m_voteBase = previous = 0;
         append.entries = readEntries(list.toArray(), fields, previous, previousTerm);
         if (!append.entries.empty() && fields.unclear() == nullptr) {
             if (!m_appendBase)
@@ -391,12 +338,59 @@ Message Dialect::readReply(const Request& request, const QString& type, const QJ
 {
     if (request.kind == MessageKind::Forward) // its request was not recognized
         return trace::unrecognizedMessage((type + u' ' + jsonText(body)).left(longestText).toStdString());
-    Fields fields(*this, body);
+    Fields fields = fieldsOf(body);
+    const bool isVote = request.kind == MessageKind::RequestVote || request.kind == MessageKind::PreVote;
+    if (request.kind != MessageKind::InstallSnapshot)
+        inferReply(fields, isVote ? grantedNames : successNames);
+    if (!isVote && request.kind != MessageKind::InstallSnapshot && !fields.has(successNames))
+        inferStatus(request, fields);
     Message message = readAnswer(request, fields);
     return checked(std::move(message), fields, type, body);
 }
 
-Message Dialect::readAnswer(const Request& request, Fields& fields) const
+// A cluster begins with grants and acceptances. So a flag of unknown meaning says yes if it is true at first.
+void Dialect::inferReply(Fields& fields, Synonyms answer)
+{
+    Fields inferred = fields;
+    if (inferred.inferReply(answer)
+        && !m_beganTrue.try_emplace(*answer.begin(), inferred.find(answer).toBool()).first->second)
+        return;
+    fields = std::move(inferred);
+}
+
+// A reply may have a status such as Err in place of a flag. A request at the start of the log shows the good one.
+void Dialect::inferStatus(const Request& request, Fields& fields)
+{
+    const QJsonValue status =
+        fields.find({"err", "error", "status", "result", "res", "code", "replycode", "outcome", "state"});
+    if (!status.isDouble() && !status.isString())
+        return;
+    if (!m_goodStatus && request.previous.isZero()
+        && fields.find(termNames).toInteger() <= static_cast<qint64>(request.term.value()))
+        m_goodStatus = status;
+    // Another status might mean success too, so it is only a doubtful rejection.
+    fields.add({{}, QStringLiteral("success"), m_goodStatus.has_value()}, true);
+    fields.add({{}, QStringLiteral("mismatch"), status != m_goodStatus}, true);
+}
+
+// In some programs "success" only means that the term is current, and another flag reports a mismatch.
+bool Dialect::reportsMismatch(const Request& request, const Fields& fields)
+{
+    return fields.any([&](const QString& key, const QJsonValue& value) {
+        const bool isNegative =
+            mentions(key, {"conflict", "mismatch", "inconsist", "fail", "reject", "retry"});
+        if (!value.isBool()
+            || (isNegative ? !value.toBool()
+                           : value.toBool() || !mentions(key, {"match", "consistent", "append"})))
+            return false;
+        // Nothing can mismatch at the start of a log, so a flag that objects there means something else.
+        if (request.previous.isZero() && request.round != 0 && !m_goodStatus)
+            m_harmlessFlags.insert(key);
+        return !m_harmlessFlags.contains(key);
+    });
+}
+
+Message Dialect::readAnswer(const Request& request, Fields& fields)
 {
     const Term stated = atLeastZero<Term>(fields.has(termNames) ? fields.number(termNames) : 0);
     if (request.kind == MessageKind::RequestVote || request.kind == MessageKind::PreVote) {
@@ -408,15 +402,8 @@ Message Dialect::readAnswer(const Request& request, Fields& fields) const
         || (request.kind == MessageKind::Heartbeat && request.last.isZero() && !fields.has(successNames));
     if (isTermOnly ? stated > request.term : !fields.flag(successNames))
         return EntriesRejected{stated, request.previous, Index(), Term(), request.round};
-    // In some programs "success" only means that the term is current, and another field reports a mismatch.
-    fields.require(isTermOnly || !fields.any([](const QString& key, const QJsonValue& value) {
-        const bool isNegative =
-            mentions(key, {"conflict", "mismatch", "inconsist", "fail", "reject", "retry"});
-        return value.isBool()
-            && (isNegative ? value.toBool()
-                           : !value.toBool() && mentions(key, {"match", "consistent", "append"}));
-    }),
-                   successNames);
+    if (!isTermOnly && reportsMismatch(request, fields))
+        return EntriesRejected{stated, request.previous, request.last, Term(), request.round};
     // A follower may report that it took fewer entries, or has more.
     Index match = request.last;
     if (const qint64 own = fields.find(matchNames).toInt(); own > 0 && !isTermOnly)

@@ -6,6 +6,7 @@
 #include <QSet>
 
 #include "raftcore/consensus/message.h"
+#include "raftcore/outside/messagefields.h"
 
 #include <map>
 
@@ -43,13 +44,17 @@ public:
     QString keyValueCommand(const QJsonValue& value) const;
 
 private:
-    class Fields;
+    using Fields = MessageFields;
 
     QString plain(const QString& name);
     Message readVote(const NodeId& from, const QString& name, Fields& fields);
     Message readAppend(const NodeId& from, const QString& name, Fields& fields, std::uint64_t round);
     Entries readEntries(const QJsonArray& list, Fields& fields, qint64& previous, qint64 previousTerm);
-    Message readAnswer(const Request& request, Fields& fields) const;
+    Message readAnswer(const Request& request, Fields& fields);
+    Fields fieldsOf(const QJsonObject& object);
+    void inferReply(Fields& fields, Synonyms answer);
+    void inferStatus(const Request& request, Fields& fields);
+    bool reportsMismatch(const Request& request, const Fields& fields);
     Message checked(Message message, const Fields& fields, const QString& type, const QJsonObject& body);
     qint64 base() const { return m_appendBase.value_or(m_voteBase.value_or(0)); }
 
@@ -57,7 +62,9 @@ private:
     QHash<QString, int> m_keyNumbers;
     QHash<int, QString> m_keyNames;
     Notice m_notice;
-    QSet<QString> m_noticed;
+    QSet<QString> m_noticed, m_harmlessFlags;
+    std::optional<QJsonValue> m_goodStatus;
+    std::map<std::string_view, bool> m_beganTrue;                 // by the standard name of an answer
     std::optional<qint64> m_voteBase, m_appendBase, m_commitBase; // what these indexes are for an empty log
     std::optional<qint64> m_entryOffset;                          // of an entry's own index from its position
     bool m_beganEmpty = true, m_flagsPreVotes = false;

@@ -127,7 +127,7 @@ public:
             if (Result<Ok> started = spawn(node); !started)
                 return started;
         }
-        m_host.begin(std::move(ids), QFileInfo(m_options.command.first()).fileName());
+        m_host.begin(std::move(ids), QFileInfo(m_options.command.first()).fileName(), {});
         m_timer.start(execTick);
         return Ok{};
     }

@@ -2,29 +2,18 @@
 #include "raftcore/outside/laboverlay.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/outside/labsources.h"
 #include "raftcore/outside/tr.h"
 
 #include <QDir>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QRegularExpression>
+
+#include <set>
 
 namespace raft::outside {
 
 namespace {
-
-using Sources = std::map<QString, QString>; // by path
-
-Sources sourcesIn(const QString& directory)
-{
-    constexpr qint64 largest = 4 << 20;
-    Sources sources;
-    for (const QFileInfo& info : QDir(directory).entryInfoList({QStringLiteral("*.go")}, QDir::Files)) {
-        if (QFile file(info.filePath()); info.size() < largest && file.open(QIODevice::ReadOnly))
-            sources[info.filePath()] = QString::fromUtf8(file.readAll());
-    }
-    return sources;
-}
 
 QString findAbove(QDir directory, const QStringList& names)
 {
@@ -37,12 +26,7 @@ QString findAbove(QDir directory, const QStringList& names)
     return {};
 }
 
-QRegularExpression linePattern(const QString& pattern)
-{
-    return QRegularExpression(pattern, QRegularExpression::MultilineOption);
-}
-
-// The shim wraps these methods. No edit adds a line, so Go's messages keep their line numbers.
+// The shim wraps these methods.
 Result<Ok> hookNetwork(const QString& path, QString& source)
 {
     const auto hook = [&](const QString& pattern, const QString& replacement) {
@@ -81,28 +65,18 @@ void hookTests(const QString& directory, Sources& overlay)
     }
 }
 
-// The path of labrpc with its quotation marks, or nothing if this file does not import it.
-QString labrpcImportIn(const QString& source)
-{
-    return linePattern(QStringLiteral(R"(^(?:import)?\s*("[^"\n]*labrpc"))")).match(source).captured(1);
-}
-
 // Since 2026, the tester starts each server from a program that make has built, which may be older than the code.
 // The shim rebuilds it (resources/tap/server.go).
 void hookServers(const QString& directory, Sources& overlay)
 {
     const Sources sources = sourcesIn(directory);
     const QString start = QStringLiteral("exec.Command(");
-    QString labrpc;
-    for (const auto& [path, source] : sources)
-        labrpc = labrpc.isEmpty() ? labrpcImportIn(source) : labrpc;
+    const QString labrpc = labrpcImportIn(sources);
     for (const auto& [path, source] : sources) {
         if (labrpc.isEmpty() || !source.contains(start))
             continue;
-        overlay.try_emplace(path, source)
-            .first->second.replace(start, QStringLiteral("raftariumTap.TapServer(exec.Command)("))
-            .replace(linePattern(QStringLiteral(R"(^\x{FEFF}?package \w+\K)")),
-                     QStringLiteral("; import raftariumTap ") + labrpc);
+        QString& edited = overlay.try_emplace(path, source).first->second;
+        importShim(edited.replace(start, QStringLiteral("raftariumTap.TapServer(exec.Command)(")), labrpc);
     }
 }
 
@@ -128,7 +102,7 @@ Result<Ok> addPlayTest(const QDir& directory, std::size_t nodes, Sources& overla
         overlay[directory.filePath(QStringLiteral("raftarium_play_test.go"))] =
             QStringLiteral("%1\nimport %2\nimport \"testing\"\nfunc TestRaftariumPlay(*testing.T) { "
                            "labrpc.TapPlay(%3, Make) }\n")
-                .arg(package, labrpcImportIn(source), QString::number(nodes));
+                .arg(package, labrpcImportIn(sourcesIn(directory.path())), QString::number(nodes));
         return Ok{};
     }
     return Error{
@@ -199,7 +173,7 @@ void useOldLayout(const QDir& source, QProcessEnvironment& environment)
 
 } // namespace
 
-Result<Child::Setup> overlayLab(const Options& options, const QString& scratch)
+Result<TappedLab> overlayLab(const Options& options, const QString& scratch, bool hooksTester)
 {
     const QDir directory(QDir(options.directory).canonicalPath());
     const QString network =
@@ -215,18 +189,25 @@ Result<Child::Setup> overlayLab(const Options& options, const QString& scratch)
         return hooked.error();
     for (const auto& [path, text] : sourcesIn(QStringLiteral(":/tap")))
         overlay[labrpc.filePath(QStringLiteral("raftarium_") + QFileInfo(path).fileName())] = text;
-    hookTests(directory.path(), overlay);
-    for (const QFileInfo& sibling : source.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        if (sibling.filePath() != labrpc.path())
-            hookTests(sibling.filePath(), overlay);
-        if (!sibling.fileName().startsWith(u"tester"))
+    std::set<QString> packages{directory.path()};
+    for (const QFileInfo& sibling : source.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
+        packages.insert(sibling.filePath());
+    packages.erase(labrpc.path());
+    TappedLab lab;
+    for (const QString& package : packages) {
+        hookTests(package, overlay);
+        if (hooksTester) {
+            hookTester(package, overlay);
+            lab.seesPersister = hookPersister(package, overlay) || lab.seesPersister;
+        }
+        if (!QFileInfo(package).fileName().startsWith(u"tester"))
             continue;
-        hookServers(sibling.filePath(), overlay);
+        hookServers(package, overlay);
         if (options.play)
-            muteAnnotations(sibling.filePath(), overlay);
+            muteAnnotations(package, overlay);
     }
 
-    Child::Setup setup;
+    Child::Setup& setup = lab.setup;
     setup.directory = directory.path();
     setup.command = options.command.isEmpty() ? QStringList{QStringLiteral("go"), QStringLiteral("test")}
                                               : options.command;
@@ -248,7 +229,7 @@ Result<Child::Setup> overlayLab(const Options& options, const QString& scratch)
     if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()
         && !directory.exists(QStringLiteral("go.mod")))
         useOldLayout(source, setup.environment);
-    return setup;
+    return lab;
 }
 
 } // namespace raft::outside

@@ -6,8 +6,13 @@
 
 namespace raft::outside {
 
+struct TappedLab {
+    Child::Setup setup; // the command, and an environment in which Go builds with the overlay
+    bool seesPersister = false;
+};
+
 // Finds the lab around the working directory, and writes the shim (resources/tap) and hooked copies of the lab's
-// files to `scratch`. Returns the command and an environment in which Go builds with them. The lab is only read.
-Result<Child::Setup> overlayLab(const Options& options, const QString& scratch);
+// files to `scratch`. The lab is only read. Without `hooksTester`, only its network is tapped.
+Result<TappedLab> overlayLab(const Options& options, const QString& scratch, bool hooksTester);
 
 } // namespace raft::outside

@@ -124,7 +124,7 @@ public:
     QString scratch() const override { return m_scratch.directory().path(); }
     trace::Deriver& facts() override { return m_run ? current()->facts() : m_noFacts; }
 
-    void begin(std::vector<NodeId> nodes, const QString& title) override
+    void begin(std::vector<NodeId> nodes, const QString& title, trace::KnownFacts more) override
     {
         end(OutsideCluster::State::Ended);
         if (m_isFinished)
@@ -132,7 +132,8 @@ public:
         m_published = std::make_shared<Published>();
         m_published->options = m_options;
         m_published->title = title;
-        m_published->store = std::make_shared<trace::TraceStore>(headerFor(std::move(nodes), title));
+        m_published->store = std::make_shared<trace::TraceStore>(headerFor(std::move(nodes), title, more));
+        m_reportedTime.reset();
         m_published->submit = [this, run = ++m_runs](cluster::Command command) {
             QMetaObject::invokeMethod(
                 &m_driver,
@@ -202,6 +203,14 @@ public:
         m_driver.wakeSoon();
     }
 
+    void setTime(Time time) override { m_reportedTime = time; }
+
+    void witness(const NodeId& node, trace::Witnessed seen) override
+    {
+        if (Run* run = current())
+            run->witness(node, std::move(seen));
+    }
+
     void up(const NodeId& node) override
     {
         if (Run* run = current())
@@ -269,10 +278,11 @@ public:
     }
 
 private:
-    trace::Header headerFor(std::vector<NodeId> nodes, const QString& title) const
+    trace::Header headerFor(std::vector<NodeId> nodes, const QString& title, trace::KnownFacts known) const
     {
         using enum trace::Known;
-        trace::KnownFacts known{Terms, Roles, Votes, Messages, Logs, Commits, Faults};
+        for (const trace::Known fact : {Terms, Roles, Votes, Messages, Logs, Commits, Faults})
+            known.add(fact);
         if (m_options.kind != Kind::Tap || m_options.play)
             known.add(Clients);
         known.add(m_options.kind == Kind::Tap ? Handling : Results); // A lab's Raft has no state machine.
@@ -294,7 +304,7 @@ private:
     Run* current()
     {
         if (m_run) {
-            m_run->advance(m_published->now());
+            m_run->advance(std::min(m_published->now(), m_reportedTime.value_or(Time::max())));
             m_driver.wakeSoon();
         }
         return m_run.get();
@@ -302,6 +312,7 @@ private:
 
     void execute(const cluster::Command& command)
     {
+        m_reportedTime.reset();
         if (const Result<Ok> done = current() != nullptr ? m_run->execute(command) : Ok{}; !done)
             tellCluster([reason = QString::fromStdString(done.error().message)](OutsideCluster& view) {
                 Q_EMIT view.commandRefused(reason);
@@ -316,7 +327,9 @@ private:
             m_announcer.start();
         if (!m_run)
             return;
-        m_run->advance(m_published->now());
+        // Time stands until something is due, because a program may yet report what happened earlier.
+        if (const Time now = m_published->now(); m_run->nextTime().value_or(Time::max()) <= now)
+            m_run->advance(now);
         const std::optional<Time> next = m_run->nextTime();
         m_driver.wakeAt(next ? std::optional(m_published->origin + *next) : std::nullopt);
         if (const bool isDisturbed = m_run->isDisturbed();
@@ -368,6 +381,7 @@ private:
     std::uint64_t m_runs = 0;
     std::vector<std::function<void(Adapter&)>> m_calls;
     std::optional<bool> m_isDisturbed;
+    std::optional<Time> m_reportedTime;
     QStringList m_lines;
     qsizetype m_linesSize = 0;
     std::shared_ptr<std::atomic<qsizetype>> m_backlog = std::make_shared<std::atomic<qsizetype>>(0);

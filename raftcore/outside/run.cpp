@@ -55,6 +55,7 @@ std::optional<Time> Run::nextTime() const
 
 void Run::advance(Time now)
 {
+    now = std::max(now, m_core.now());
     while (m_core.nextTime().value_or(Time::max()) <= now)
         m_core.handleNext();
     m_core.moveTo(now);

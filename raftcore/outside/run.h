@@ -24,6 +24,7 @@ public:
 
     void up(const NodeId& id);
     void down(const NodeId& id, Why why);
+    void witness(const NodeId& id, trace::Witnessed seen) { m_core.record(id, std::move(seen)); }
     trace::Deriver& facts() { return m_deriver; }
     PacketId send(const NodeId& from, const NodeId& to, Message message, Host::Verdict verdict, bool settles);
     void settle(PacketId id, std::optional<LossCause> loss);

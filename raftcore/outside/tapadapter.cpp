@@ -3,12 +3,15 @@
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/outside/adapter.h"
 #include "raftcore/outside/dialect.h"
+#include "raftcore/outside/gooutput.h"
 #include "raftcore/outside/laboverlay.h"
 #include "raftcore/outside/tr.h"
 #include "raftcore/trace/observe/messages.h"
+#include "raftcore/trace/observe/witness.h"
 
 #include <QJsonDocument>
 #include <QPointer>
+#include <QRegularExpression>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTimer>
@@ -22,17 +25,24 @@ class TapAdapter final : public Adapter {
 public:
     explicit TapAdapter(Host& host) : m_host(host), m_options(host.options())
     {
-        constexpr int settleMs = 2; // a test changes many links in a row
+        constexpr int outputDelayMs = 300; // Go relays a failed test's last lines through another process
         m_linkTimer.setSingleShot(true);
-        m_linkTimer.setInterval(settleMs);
-        m_linkTimer.callOnTimeout([this] { m_host.showCuts(cuts()); });
+        m_linkTimer.setInterval(settleTime);
+        m_linkTimer.callOnTimeout([this] { showLinks(); });
+        m_lastWords.setSingleShot(true);
+        m_lastWords.setInterval(outputDelayMs);
+        m_lastWords.callOnTimeout([this] {
+            endCluster(State::Failed);
+            if (m_isStopping)
+                reportFailure();
+        });
         m_silence.setSingleShot(true);
         m_silence.setInterval(
             std::chrono::duration_cast<std::chrono::milliseconds>(3 * m_options.startTimeout));
         m_silence.callOnTimeout([this] {
             m_host.notice(m_child->withTail(
                 OutsideText::tr("The lab has sent no message for %1 s. It may be compiling, or "
-                                "deadlocked. To find a deadlock, use go test -timeout 30s.")
+                                "deadlocked. Stop it to see the diagnosis.")
                     .arg(m_silence.interval() / 1000)));
         });
         QObject::connect(&m_server, &QTcpServer::newConnection, &m_context, [this] { accept(); });
@@ -40,19 +50,26 @@ public:
 
     Result<Ok> launch() override
     {
-        Result<Child::Setup> setup = overlayLab(m_options, m_host.scratch());
-        if (!setup)
-            return setup.error();
         if (!m_server.listen(QHostAddress::LocalHost))
             return Error{OutsideText::tr("Cannot listen on the loopback address: %1")
                              .arg(m_server.errorString())
                              .toStdString()};
-        m_setup = std::move(*setup);
+        return prepare(true);
+    }
+
+    Result<Ok> prepare(bool hooksTester)
+    {
+        Result<TappedLab> lab = overlayLab(m_options, m_host.scratch(), hooksTester);
+        if (!lab)
+            return lab.error();
+        m_setup = std::move(lab->setup);
+        m_seesPersister = lab->seesPersister;
+        m_hooksTester = hooksTester;
         m_setup.environment.insert(QStringLiteral("RAFTARIUM"),
                                    QStringLiteral("127.0.0.1:%1").arg(m_server.serverPort()));
         m_setup.environment.insert(QStringLiteral("RAFTARIUM_TOKEN"), m_token);
         m_setup.mergesOutput = true;
-        m_setup.onLine = [this](const QByteArray& line) { m_host.print(QString::fromUtf8(line)); };
+        m_setup.onLine = [this](const QByteArray& line) { readOutput(QString::fromUtf8(line)); };
         m_setup.onTail = [this](const QString& tail) { m_host.setOutput(NodeId(), tail); };
         m_setup.onEnd = [this](int code, const QString& text) {
             QTimer::singleShot(0, &m_context, [this, code, text] { commandEnded(code, text); });
@@ -71,6 +88,7 @@ public:
 
 private:
     using State = OutsideCluster::State;
+    static constexpr std::chrono::milliseconds settleTime{2}; // a test changes many links in a row
     struct Call {
         NodeId from, to;
         QString method;
@@ -84,17 +102,44 @@ private:
         if (!child)
             return child.error();
         m_child = std::move(*child);
+        m_output = {};
         ++m_attempts;
         m_silence.start();
         return Ok{};
     }
 
-    void commandEnded(int code, const QString& text)
+    void readOutput(const QString& line)
+    {
+        // The compiler's complaint about a hook, as in "./config.go:12:3: cannot use raftariumTap.TapRaft(…".
+        static const QRegularExpression misfit(QStringLiteral(R"(\.go:\d+:\d+: .*(?i:raftarium))"));
+        m_hasMisfit = m_hasMisfit || (!m_dialect && line.contains(misfit));
+        m_host.print(line);
+        if (std::optional<trace::Witnessed> fact = m_output.read(line).fact) {
+            drain();
+            m_host.setTime(Time::max());
+            m_host.witness(NodeId(), std::move(*fact));
+        }
+    }
+
+    void drain()
     {
         while (m_socket && m_socket->state() == QAbstractSocket::ConnectedState
                && m_socket->waitForReadyRead(0)) { }
-        endCluster(code == 0 ? State::Passed : State::Failed);
+    }
+
+    void commandEnded(int code, const QString& text)
+    {
+        drain();
+        m_host.setTime(Time::max());
+        endCluster(code == 0 && !m_lastWords.isActive() ? State::Passed : State::Failed);
         using Outcome = Program::Outcome;
+        if (!m_dialect && m_hasMisfit && m_hooksTester) {
+            m_host.notice(
+                OutsideText::tr("Raftarium's hooks do not fit this tester. It tries again without them."));
+            --m_attempts;
+            if (prepare(false))
+                return;
+        }
         if (!m_dialect)
             return m_host.finish(
                 Outcome::CouldNotRun,
@@ -151,22 +196,38 @@ private:
                                        "Use go test -p 1 -parallel 1."));
             return socket->close();
         }
-        endCluster(State::Ended);
-        if (m_isStopping) {
-            constexpr int outputDelayMs =
-                200; // Go relays the failed test's last lines through another process
-            return QTimer::singleShot(outputDelayMs, &m_context, [this] { reportFailure(); });
-        }
+        if (m_lastWords.isActive() && m_options.untilFailure)
+            return; // the test waits for our answer, until the timer ends the program
+        endCluster(m_lastWords.isActive() ? State::Failed : State::Ended);
+        if (m_isStopping)
+            return m_lastWords.start();
         m_socket = socket;
         m_nodes.clear();
         for (std::size_t k = 0; k < size; ++k)
             m_nodes.push_back(NodeId::numbered(k));
         m_dialect.emplace(m_options.fields, [this](const QString& text) { noticeOnce(text); });
-        m_host.begin(m_nodes, line[u"text"].toString(m_setup.command.first()));
+        trace::KnownFacts more;
+        if (line[u"what"].toString() == u"made") {
+            more.add(trace::Known::Applies);
+            if (m_seesPersister)
+                more.add(trace::Known::Persister);
+        }
+        m_host.begin(m_nodes, line[u"text"].toString(m_setup.command.first()), more);
+    }
+
+    void tellResult(State state)
+    {
+        const std::string_view result =
+            state == State::Passed ? trace::witness::passed : trace::witness::failed;
+        if (state != State::Ended && !m_options.play && !std::exchange(m_hasResult, true))
+            m_host.witness(NodeId(), {std::string(result)});
     }
 
     void endCluster(State state)
     {
+        tellResult(state);
+        m_lastWords.stop();
+        m_hasResult = false;
         const bool hasViolation = m_host.end(state);
         m_isStopping = m_isStopping || (m_options.untilFailure && (hasViolation || state == State::Failed));
         m_linkTimer.stop();
@@ -194,7 +255,13 @@ private:
         const NodeId from = nodeAt(line[u"from"]), to = nodeAt(line[u"to"]);
         const qint64 id = line[u"id"].toInteger();
         const auto number = static_cast<std::uint64_t>(id);
-        if (type == u"call") {
+        const Time at(line[u"at"].toInteger());
+        if (m_linkTimer.isActive() && at > m_linksChanged + settleTime)
+            showLinks();
+        m_host.setTime(m_latest = at);
+        if (type == u"saw") {
+            readWitness(line);
+        } else if (type == u"call") {
             readCall(id, Call{from, to, text.section(u'.', -1), {}, {}}, line);
         } else if (type == u"reply") {
             Call& call = m_calls[id];
@@ -207,8 +274,8 @@ private:
                 m_calls.erase(id);
         } else if (type == u"open" || type == u"cut") {
             m_open[{from, to}] = type == u"open";
-            if (m_hasTraffic && !m_options.play)
-                m_linkTimer.start();
+            if (m_hasTraffic)
+                changeLinks();
         } else if (type == u"up") {
             m_host.up(from);
         } else if (type == u"down" && !m_options.play) {
@@ -221,14 +288,44 @@ private:
             if (text == u"unclear")
                 noticeOnce(OutsideText::tr(
                     "This test connects its nodes in an unfamiliar way, so the rest of it is not recorded."));
-            endCluster(text == u"passed" ? State::Passed : text == u"failed" ? State::Failed : State::Ended);
+            if (text != u"failed")
+                return endCluster(text == u"passed" ? State::Passed : State::Ended);
+            // The output may yet name a panic or a race.
+            tellResult(State::Failed);
+            std::exchange(m_socket, nullptr)->close();
+            m_lastWords.start();
         }
+    }
+
+    void readWitness(const QJsonObject& line)
+    {
+        const auto number = [&](QStringView name) {
+            return static_cast<std::uint64_t>(std::clamp<qint64>(line[name].toInteger(), 0, qint64{1} << 50));
+        };
+        const auto words = [&](QStringView name) { return line[name].toString().toStdString(); };
+        trace::Witnessed seen{words(u"what"),   Index(number(u"index")), Term(number(u"term")),
+                              number(u"count"), words(u"text"),          words(u"detail")};
+        m_hasResult = m_hasResult || seen.what == trace::witness::failed;
+        m_host.witness(line[u"from"].toInt() < 0 ? NodeId() : nodeAt(line[u"from"]), std::move(seen));
+    }
+
+    void changeLinks()
+    {
+        m_linksChanged = m_latest;
+        if (!m_options.play)
+            m_linkTimer.start();
+    }
+
+    void showLinks()
+    {
+        m_linkTimer.stop();
+        m_host.showCuts(cuts());
     }
 
     void readCall(qint64 id, Call call, const QJsonObject& line)
     {
-        if (!std::exchange(m_hasTraffic, true) && !m_options.play)
-            m_linkTimer.start();
+        if (!std::exchange(m_hasTraffic, true))
+            changeLinks();
         m_silence.start();
         const QJsonObject body = line[u"body"].toObject();
         Message message = m_dialect->read(call.from, call.method, body, static_cast<std::uint64_t>(id));
@@ -294,8 +391,11 @@ private:
     std::map<std::pair<NodeId, NodeId>, bool> m_open;
     std::set<QString> m_noticed;
     std::uint64_t m_attempts = 0;
-    bool m_hasTraffic = false, m_isStopping = false;
-    QTimer m_linkTimer, m_silence;
+    GoOutput m_output;
+    Time m_latest{}, m_linksChanged{}; // by the shim's clock
+    bool m_hooksTester = false, m_hasMisfit = false, m_seesPersister = false;
+    bool m_hasTraffic = false, m_hasResult = false, m_isStopping = false;
+    QTimer m_linkTimer, m_silence, m_lastWords;
     QObject m_context;
 };
 

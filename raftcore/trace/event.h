@@ -382,6 +382,22 @@ struct Noted {
     static constexpr auto fields() { return std::tuple{Field{"text", &T::text}}; }
     friend bool operator==(const Noted&, const Noted&) = default;
 };
+// What another program's tester saw outside the network (raftcore/trace/observe/witness.h).
+struct Witnessed {
+    static constexpr std::string_view kind = "witnessed";
+    std::string what;
+    Index index{};
+    Term term{};
+    std::uint64_t count = 0;
+    std::string text{}, detail{};
+    template <class T = Witnessed>
+    static constexpr auto fields()
+    {
+        return std::tuple{Field{"what", &T::what},   Field{"index", &T::index}, Field{"term", &T::term},
+                          Field{"count", &T::count}, Field{"text", &T::text},   Field{"detail", &T::detail}};
+    }
+    friend bool operator==(const Witnessed&, const Witnessed&) = default;
+};
 // The properties of Raft and of the program that the safety monitor watches.
 enum class Property : std::uint8_t {
     ElectionSafety, OneVote, VoteCheck, Quorum, Terms, AppendOnly, LogMatching, StateMachineSafety, LeaderCompleteness,
@@ -418,7 +434,8 @@ struct EventBody : std::variant<
     PacketSent, PacketDue, PacketDelivered, PacketLost, PacketDuplicated, EntryAppended, LogTruncated, WriteStarted,
     WriteDurable, DiskError, ProgressChanged, CommitAdvanced, Applied, ConfigurationTaken, MessageIgnored, Requested,
     Responded, AdminGiven, FaultBegan, FaultHealed, RuleSwitched, Noted, Violated, Ended, SnapshotNoted, LogCompacted,
-    LeaseChanged, TransferChanged, MembersChanging, DiskChanged, CommandGiven, StateLoaded, WriteReported> {
+    LeaseChanged, TransferChanged, MembersChanging, DiskChanged, CommandGiven, StateLoaded, WriteReported,
+    Witnessed> {
     RAFT_SEALED_VARIANT(EventBody)
     RAFT_SEALED_EQUALITY(EventBody)
 };

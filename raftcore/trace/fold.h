@@ -42,6 +42,7 @@ public:
     void on(NodeState& me, const DiskChanged& event);
     void on(NodeState& me, const CommitAdvanced& event);
     void on(NodeState& me, const Applied& event);
+    void on(NodeState& me, const Witnessed& event);
     // … its snapshots (foldsnapshot.cpp) …
     void on(NodeState& me, const SnapshotNoted& event);
     void on(NodeState& me, const LogCompacted& event);

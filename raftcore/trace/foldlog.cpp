@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/fold.h"
 #include "raftcore/trace/foldlogs.h"
+#include "raftcore/trace/observe/witness.h"
 
 #include <algorithm>
 
@@ -237,6 +238,12 @@ void Fold::on(NodeState& me, const CommitAdvanced& event)
     me.commitIndex = event.to;
     dropLeavers(me);
     m_state.highestCommit = std::max(m_state.highestCommit, event.to);
+}
+
+void Fold::on(NodeState& me, const Witnessed& event)
+{
+    if (event.what == witness::apply || event.what == witness::applySnapshot)
+        me.lastApplied = event.index;
 }
 
 void Fold::on(NodeState& me, const Applied& event)

@@ -11,8 +11,9 @@ namespace raft::trace {
 inline constexpr std::string_view done = "done";
 
 // In the order of Known.
-inline constexpr std::array<std::string_view, 18> knownWords{"terms", "roles", "votes", "messages", "logs", "commits", "progress",
-    "stateMachine", "clients", "faults", "timers", "disks", "rules", "reasons", "inputs", "replies", "handling", "results"};
+inline constexpr std::array<std::string_view, 20> knownWords{"terms", "roles", "votes", "messages", "logs", "commits", "progress",
+    "stateMachine", "clients", "faults", "timers", "disks", "rules", "reasons", "inputs", "replies", "handling", "results",
+    "applies", "persister"};
 
 // Whether a word that is not in the list is a mistake, or one of a later version of the format.
 enum class Words { Closed, Open };

@@ -106,7 +106,7 @@ std::string toJsonLine(const Header& header)
     if (header.noAbstentions)
         out.member("noAbstentions", true);
     if (header.known) {
-        static_assert(knownWords.size() == static_cast<std::size_t>(Known::Results) + 1);
+        static_assert(knownWords.size() == static_cast<std::size_t>(Known::Persister) + 1);
         out.key("known");
         writer.StartArray();
         for (std::size_t i = 0; i < knownWords.size(); ++i) {

@@ -26,6 +26,8 @@ enum class Known : std::uint8_t {
     Replies,      // which request each reply between nodes answers
     Handling,     // that a delivered message is handled at once, and does not wait in a pipe or socket
     Results,      // what a state machine answered to clients
+    Applies,      // what each node of a lab sends on applyCh, and its calls of Start() and Snapshot()
+    Persister,    // what each node of a lab persists and reads back
 };
 
 class KnownFacts {

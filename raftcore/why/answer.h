@@ -37,7 +37,8 @@ enum class Ask : std::uint8_t {
     Span,             // what happened in this time?
     Fault,            // what does it do to the cluster?
     Warning,          // why does this node have a warning sign?
-    TwoLeaders        // why does this node still lead, though a newer one does?
+    TwoLeaders,       // why does this node still lead, though a newer one does?
+    Failure           // why did another program's test fail, or its cluster stand still?
 };
 
 // A range of time, both ends included: a chart's spike.
@@ -75,8 +76,23 @@ struct Reason {
     std::optional<raft::Rule> rule;
     Weight weight = Weight::Plain;
     std::optional<Experiment> experiment{};
+    std::string lesson{}; // the name of a shipped one
     friend bool operator==(const Reason&, const Reason&) = default;
     Text toText() const; // with its citation
+};
+
+// A mistake of another program. docs/your-raft.md lists the codes.
+struct Finding {
+    std::string code;
+    bool isProven = false; // otherwise it is a likely cause
+    raft::NodeId node;     // may be empty
+    std::vector<std::uint64_t> events;
+    Text sign{}; // the evidence for a likely cause
+    Text text{};
+    raft::Citation citation{};
+    std::optional<raft::Rule> rule{};
+    std::string lesson{};
+    friend bool operator==(const Finding&, const Finding&) = default;
 };
 
 struct Answer {
@@ -85,6 +101,7 @@ struct Answer {
     std::vector<Reason> reasons;
     Text help;    // what a person can do about it; may be empty
     Text limit;   // what the run does not record, and why a cause is only an estimate
+    std::vector<Finding> findings{}; // of Ask::Failure: what is proven, then the likely causes in order
     friend bool operator==(const Answer&, const Answer&) = default;
     Text toText() const;
 };

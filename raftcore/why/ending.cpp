@@ -105,6 +105,25 @@ bool isStuck(const ClusterState& state, raft::Time now, const std::shared_ptr<co
         : isUncommittedSince(since, state, *leader, *store) || isCutOffSince(since, state, *leader, *store);
 }
 
+// A tester may shut all its servers down after the test. Recordings without its verdict include that.
+std::uint64_t lastEventOfTest(const TraceStore& store)
+{
+    constexpr raft::Duration closingTime{3'000'000}, betweenServers{500'000};
+    std::vector<std::pair<std::uint64_t, raft::Time>> stops;
+    store.forEach(store.firstAtOrAfter(store.lastTime() - closingTime), store.size(),
+                  [&](const Event& event) {
+                      if (std::holds_alternative<raft::trace::Stopped>(event.body))
+                          stops.emplace_back(event.n, event.t);
+                      else if (std::holds_alternative<raft::trace::Started>(event.body)
+                               || std::holds_alternative<raft::trace::Witnessed>(event.body))
+                          stops.clear();
+                      return true;
+                  });
+    while (stops.size() > 1 && stops[1].second - stops[0].second > betweenServers)
+        stops.erase(stops.begin());
+    return stops.size() > store.header().nodes.size() / 2 ? stops.front().first - 1 : store.size();
+}
+
 } // namespace
 
 std::uint64_t lastEventOfRun(const TraceStore& store)
@@ -125,7 +144,7 @@ std::uint64_t lastEventOfRun(const TraceStore& store)
                           last = store.size();
                       return true;
                   });
-    return last;
+    return store.header().importedFrom == "tap" ? lastEventOfTest(store) : last;
 }
 
 std::optional<Question> questionIfStuck(const ClusterState& state, raft::Time now,

@@ -7,6 +7,7 @@
 #include "raftcore/why/events.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/noleader.h"
+#include "raftcore/why/observed/failure.h"
 
 #include <algorithm>
 #include <set>
@@ -236,6 +237,10 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
                subject);
     std::vector<Question> general;
     askOfCluster(state, store, general);
+    if (isDiagnosable(store.header()) && state.n > 0) {
+        const bool isPressing = state.violationCount > 0 || hasFailedBy(state, store);
+        general.insert(isPressing ? general.begin() : general.end(), aboutFailure(state, store));
+    }
     for (Question& question : general) {
         if (!isListed(list, question))
             list.push_back(std::move(question));
@@ -335,6 +340,14 @@ Answer answerTo(const Question& question, const Evidence& evidence)
         answer.verdict = Tr::tr("This node does not exist at the playhead.");
         return answer;
     }
+    // Where another program stands still, its diagnosis is the answer.
+    constexpr std::array stalls{Ask::Failure, Ask::NoLeader, Ask::NoLeaderHere, Ask::CommitsNothing, Ask::Behind};
+    if (isDiagnosable(evidence.store.header()) && std::ranges::count(stalls, question.ask) > 0) {
+        Answer diagnosis = answer;
+        answerFailure(evidence, diagnosis);
+        if (question.ask == Ask::Failure || std::ranges::count(diagnosis.findings, false, &Finding::isProven) > 0)
+            return diagnosis;
+    }
     if (tellLimit(evidence, state, answer))
         return answer;
     switch (question.ask) {
@@ -361,6 +374,7 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     case Ask::Warning: if (node) answerWarning(evidence, node->node, answer); break;
     case Ask::TwoLeaders: if (node) answerTwoLeaders(evidence, node->node, answer); break;
     case Ask::Span: answerSpan(evidence, question.span, answer); break;
+    case Ask::Failure: break;
     }
     return answer;
 }

@@ -8,6 +8,7 @@ import (
 	"math"
 	"math/bits"
 	"strconv"
+	"strings"
 )
 
 // The tap reads the bytes that were really sent. Package encoding/gob cannot decode them without their Go types, which
@@ -51,6 +52,49 @@ func tapGobToJSON(data []byte) (text []byte) {
 	g.unsigned() // the length
 	g.topValue(g.typeID())
 	return g.out
+}
+
+// tapGobOutline lists the numbers and the lengths of the lists in a persisted state: "3, -1, [12]".
+func tapGobOutline(data []byte) (outline string) {
+	var parts []string
+	defer func() {
+		_ = recover()
+		outline = tapShort(strings.Join(parts, ", "))
+	}()
+	g := tapGob{in: data, types: map[int64]tapGobType{}}
+	var add func(id int64)
+	add = func(id int64) {
+		t := g.types[id]
+		if t.kind == tapStruct {
+			next := int(g.unsigned()) - 1
+			for field, id := range t.fields {
+				if field == next {
+					add(id)
+					next += int(g.unsigned())
+				} else if id == tapInt || id == tapUint {
+					parts = append(parts, "0")
+				}
+			}
+			return
+		}
+		if t.kind == tapSlice || t.kind == tapMap {
+			peek := g
+			parts = append(parts, fmt.Sprintf("[%d]", peek.unsigned()))
+		}
+		g.out = g.out[:0]
+		if g.value(id); id == tapInt || id == tapUint {
+			parts = append(parts, string(g.out))
+		}
+	}
+	for len(g.in) > 0 {
+		g.unsigned() // the length
+		id := g.typeID()
+		if g.types[id].kind != tapStruct {
+			g.unsigned()
+		}
+		add(id)
+	}
+	return outline
 }
 
 func (g *tapGob) take(size uint64) []byte {
@@ -132,11 +176,15 @@ func (g *tapGob) write(text string) {
 	g.out = append(g.out, text...)
 }
 
-func (g *tapGob) quote(text string) {
+func tapShort(text string) string {
 	if len(text) > 200 {
-		text = text[:200]
+		return text[:200]
 	}
-	quoted, _ := json.Marshal(text)
+	return text
+}
+
+func (g *tapGob) quote(text string) {
+	quoted, _ := json.Marshal(tapShort(text))
 	g.out = append(g.out, quoted...)
 }
 

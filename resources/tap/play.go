@@ -13,14 +13,14 @@ import (
 type tapPlayer struct {
 	network    *Network
 	makeRaft   reflect.Value
-	rafts      []tapRaft // nil while a node is down
+	rafts      []tapStarter // nil while a node is down
 	persisters []reflect.Value
 	ends       int
 	mutex      sync.Mutex
 	waiting    map[int]tapLine // appends, by index
 }
 
-type tapRaft interface {
+type tapStarter interface {
 	Start(command interface{}) (index int, term int, isLeader bool)
 }
 
@@ -29,7 +29,7 @@ func TapPlay(size int, makeRaft interface{}) {
 	p := &tapPlayer{
 		network:  MakeNetwork(),
 		makeRaft: reflect.ValueOf(makeRaft),
-		rafts:    make([]tapRaft, size),
+		rafts:    make([]tapStarter, size),
 		waiting:  map[int]tapLine{},
 	}
 	c := tapLock(p.network)
@@ -72,7 +72,7 @@ func (p *tapPlayer) start(node int) {
 	applied := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, p.makeRaft.Type().In(3).Elem()), 0)
 	go p.apply(applied)
 	arguments := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(node), p.persisters[node], applied}
-	p.rafts[node] = p.makeRaft.Call(arguments)[0].Interface().(tapRaft)
+	p.rafts[node] = p.makeRaft.Call(arguments)[0].Interface().(tapStarter)
 	server := MakeServer()
 	server.AddService(MakeService(p.rafts[node]))
 	p.network.AddServer(node, server)

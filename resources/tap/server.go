@@ -3,12 +3,15 @@
 package labrpc
 
 import (
+	"bufio"
+	"encoding/json"
 	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"sync"
+	"time"
 )
 
 type tapCommand = func(program string, arguments ...string) *exec.Cmd
@@ -28,8 +31,87 @@ func TapServer(command tapCommand) tapCommand {
 		if tapServers[program] == "" {
 			tapServers[program] = tapBuild(program)
 		}
-		return command(tapServers[program], arguments...)
+		server := command(tapServers[program], arguments...)
+		if tapServers[program] != program {
+			tapAttach(server)
+		}
+		return server
 	}
+}
+
+// A tapProcess is a server's process, as the tester's shim sees it. Its reports pass through the tester, so that
+// they cannot overtake the messages that caused them.
+type tapProcess struct {
+	orders  *os.File
+	waiting []chan struct{} // for dumps
+}
+
+// In a server's process, these are its link to the tester and its only node.
+var (
+	tapParent *json.Encoder
+	tapSelf   *tapNode
+)
+
+const tapPipes = "RAFTARIUM_PIPES"
+
+func init() {
+	if os.Getenv(tapPipes) == "" {
+		return
+	}
+	os.Unsetenv(tapPipes)
+	tapParent, tapSelf = json.NewEncoder(os.NewFile(3, "reports")), tapAdopt()
+	tapParent.Encode(tapLine{Type: "hello"})
+	go tapWatch(func() map[int]*tapNode { return map[int]*tapNode{0: tapSelf} }, func(time.Duration) {})
+	go func() {
+		for orders := bufio.NewScanner(os.NewFile(4, "orders")); orders.Scan(); {
+			tapMutex.Lock()
+			tapSelf.dump()
+			tapParent.Encode(tapLine{Type: "dumped"})
+			tapMutex.Unlock()
+		}
+	}()
+}
+
+// tapAttach gives a server two pipes before it starts. Without them, only its messages are seen.
+func tapAttach(server *exec.Cmd) {
+	reports, theirReports, err := os.Pipe()
+	theirOrders, orders, otherErr := os.Pipe()
+	if err != nil || otherErr != nil {
+		return
+	}
+	server.ExtraFiles = []*os.File{theirReports, theirOrders}
+	server.Env = append(os.Environ(), tapPipes+"=1")
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	node, process := tapNewborn(), &tapProcess{orders: orders}
+	node.process = process
+	go func() {
+		defer reports.Close()
+		defer orders.Close()
+		in := json.NewDecoder(reports)
+		for line := (tapLine{}); in.Decode(&line) == nil; line = (tapLine{}) {
+			tapMutex.Lock()
+			if line.Type == "hello" {
+				theirReports.Close()
+				theirOrders.Close()
+			} else if line.Type == "made" {
+				node.isMade = true
+			} else if line.Type == "saw" {
+				node.saw(line)
+			} else if len(process.waiting) > 0 {
+				close(process.waiting[0])
+				process.waiting = process.waiting[1:]
+			}
+			tapMutex.Unlock()
+		}
+	}()
+}
+
+func (process *tapProcess) askForDump() chan struct{} {
+	answer := make(chan struct{})
+	process.waiting = append(process.waiting, answer)
+	process.orders.Write([]byte{'\n'})
+	return answer
 }
 
 func tapBuild(program string) string {

@@ -11,6 +11,7 @@
 //	call, reply   the two messages of RPC ID
 //	handling      the request has reached its handler
 //	done          the RPC is over; Text says why its latest message was lost, if it was
+//	saw           what the tester saw of node From, or of no node if it is -1 (witness.go)
 //
 // Raftarium sends "wait" while it injects faults, and then answers each message with "deliver" or "drop". After
 // "pass", messages do not wait, and are decoded and reported in the background.
@@ -32,21 +33,21 @@ import (
 )
 
 type tapLine struct {
-	Type  string          `json:"type"`
-	ID    int             `json:"id,omitempty"`
-	From  int             `json:"from,omitempty"`
-	To    int             `json:"to,omitempty"`
-	Text  string          `json:"text,omitempty"`
-	Token string          `json:"token,omitempty"`
-	Waits bool            `json:"waits,omitempty"`
-	Body  json.RawMessage `json:"body,omitempty"`
-	gob   []byte
-}
-
-// A tapNode is one life of a node. A killed Raft keeps running, but nothing that it does may count.
-type tapNode struct {
-	number int
-	server *Server
+	Type   string          `json:"type"`
+	ID     int             `json:"id,omitempty"`
+	From   int             `json:"from,omitempty"`
+	To     int             `json:"to,omitempty"`
+	Text   string          `json:"text,omitempty"`
+	Token  string          `json:"token,omitempty"`
+	Waits  bool            `json:"waits,omitempty"`
+	Body   json.RawMessage `json:"body,omitempty"`
+	At     int64           `json:"at,omitempty"` // microseconds since "new", because Raftarium may read the line much later
+	What   string          `json:"what,omitempty"`
+	Index  int             `json:"index,omitempty"`
+	Term   int             `json:"term,omitempty"`
+	Count  int             `json:"count,omitempty"`
+	Detail string          `json:"detail,omitempty"`
+	gob    []byte
 }
 
 type tapEnd struct {
@@ -68,7 +69,9 @@ type tapCluster struct {
 	lines        chan tapLine // nil unless it is being recorded
 	orders       chan tapLine // in play mode
 	closed       chan struct{}
+	began        time.Time
 	waits        bool
+	isOver       bool // the tester is shutting the servers down
 	calls        int
 	nodes        map[int]*tapNode
 	ends         map[interface{}]tapEnd
@@ -141,7 +144,7 @@ func tapSplit(server interface{}) (string, int) {
 	return group, number
 }
 
-func (c *tapCluster) begin() {
+func (c *tapCluster) begin(first *tapNode) {
 	if tapUnnamed != nil {
 		tapUnnamed.end("")
 	}
@@ -155,11 +158,24 @@ func (c *tapCluster) begin() {
 	// The queue holds a whole test, so that a busy Raftarium does not change its timing.
 	c.lines, c.closed = make(chan tapLine, 1<<15), make(chan struct{})
 	go tapWrite(conn, c.lines)
-	c.tell(tapLine{Type: "new", ID: c.size, Text: c.title, Token: os.Getenv("RAFTARIUM_TOKEN")})
+	hello := tapLine{Type: "new", ID: c.size, Text: c.title, Token: os.Getenv("RAFTARIUM_TOKEN")}
+	if first.isMade {
+		hello.What = "made"
+	}
+	c.lines <- hello
 	in := json.NewDecoder(conn)
-	var first tapLine
-	c.waits = in.Decode(&first) == nil && first.Type == "wait"
+	var order tapLine
+	c.waits = in.Decode(&order) == nil && order.Type == "wait"
+	c.began = time.Now()
 	go c.read(in, conn)
+	go tapWatch(func() map[int]*tapNode {
+		if c.lines == nil || c.isOver {
+			return nil
+		}
+		return c.nodes
+	}, func(late time.Duration) {
+		c.tell(tapLine{Type: "saw", From: -1, What: "stall", Count: int(late / time.Microsecond)})
+	})
 }
 
 // end returns when Raftarium has read everything. It releases tapMutex meanwhile.
@@ -167,9 +183,13 @@ func (c *tapCluster) end(result string) {
 	if c.lines == nil {
 		return
 	}
+	c.isOver = false
 	c.tell(tapLine{Type: "end", Text: result})
 	close(c.lines)
 	c.lines = nil
+	for _, node := range c.nodes {
+		node.forget()
+	}
 	tapMutex.Unlock()
 	<-c.closed
 	tapMutex.Lock()
@@ -212,7 +232,8 @@ func (c *tapCluster) read(in *json.Decoder, conn net.Conn) {
 }
 
 func (c *tapCluster) tell(line tapLine) {
-	if c.lines != nil {
+	if c.lines != nil && !c.isOver {
+		line.At = int64(time.Since(c.began) / time.Microsecond)
 		c.lines <- line
 	}
 }
@@ -244,6 +265,7 @@ func (c *tapCluster) isFresh(name interface{}) bool {
 
 func (c *tapCluster) stop(number int) {
 	if c.nodes[number] != nil {
+		c.nodes[number].forget()
 		delete(c.nodes, number)
 		c.tell(tapLine{Type: "down", From: number})
 	}
@@ -252,6 +274,7 @@ func (c *tapCluster) stop(number int) {
 func (rn *Network) Connect(end interface{}, server interface{}) {
 	c := tapLock(rn)
 	defer tapMutex.Unlock()
+	tapNewborn()
 	caller := tapGoroutine()
 	if c.fresh[caller] == nil {
 		c.fresh[caller] = map[string]interface{}{}
@@ -279,7 +302,8 @@ func (rn *Network) AddServer(name interface{}, server *Server) {
 	defer tapMutex.Unlock()
 	rn.untappedAddServer(name, server)
 	group, number := tapSplit(name)
-	node := &tapNode{number, server}
+	node := tapAdopt()
+	node.number, node.server, node.cluster = number, server, c
 	peers, highest := map[interface{}]int{}, number
 	for destination, end := range c.fresh[tapGoroutine()] {
 		if other, to := tapSplit(destination); other == group && to != number {
@@ -292,7 +316,7 @@ func (rn *Network) AddServer(name interface{}, server *Server) {
 	delete(c.fresh, tapGoroutine())
 	if c.size == 0 {
 		c.group, c.size = group, len(peers)+1
-		c.begin()
+		c.begin(node)
 	}
 	if group != c.group {
 		return
@@ -303,6 +327,10 @@ func (rn *Network) AddServer(name interface{}, server *Server) {
 	c.stop(number)
 	c.nodes[number] = node
 	c.tell(tapLine{Type: "up", From: number})
+	for _, line := range node.early {
+		node.saw(line)
+	}
+	node.early = nil
 	for end, to := range peers {
 		c.ends[end] = tapEnd{node, to}
 		c.tellLink(end)
@@ -320,8 +348,8 @@ func (rn *Network) DeleteServer(name interface{}) {
 
 func (call *tapCall) send(line tapLine) {
 	c := call.cluster
-	line.ID, line.Waits, call.verdict = call.id, c.waits, nil
-	if c.waits {
+	line.ID, line.Waits, call.verdict = call.id, c.waits && !c.isOver, nil
+	if line.Waits {
 		call.verdict = make(chan bool, 1)
 		c.verdicts[call.id] = call.verdict
 	}
@@ -421,7 +449,10 @@ func tapDispatch(server *Server, req reqMsg, handle func() replyMsg) replyMsg {
 		return replyMsg{}
 	}
 	call.cluster.tell(tapLine{Type: "handling", ID: call.id})
-	reply := tapUnlocked(handle)
+	var reply replyMsg
+	leave := node.enter()
+	tapUnlocked(func() { reply = handle() })
+	leave()
 	if !reply.ok || call.over || !call.cluster.isUp(node) {
 		return replyMsg{}
 	}
@@ -429,7 +460,7 @@ func tapDispatch(server *Server, req reqMsg, handle func() replyMsg) replyMsg {
 	return reply
 }
 
-func tapUnlocked(handle func() replyMsg) replyMsg {
+func tapUnlocked(call func()) {
 	tapMutex.Unlock()
 	returned := false
 	defer func() {
@@ -438,7 +469,6 @@ func tapUnlocked(handle func() replyMsg) replyMsg {
 		}
 		tapMutex.Lock()
 	}()
-	reply := handle()
+	call()
 	returned = true
-	return reply
 }

@@ -110,7 +110,8 @@ void WhyView::lay()
         linkTo([this] { goBack(); });
     }
     lines.push_back({m_answer.question.words, FontRole::Heading, ColorRole::Text, 6});
-    lines.push_back({m_answer.verdict, FontRole::Body, ColorRole::Text, 5});
+    for (const QString& sentence : QString(m_answer.verdict).split(u'\n'))
+        lines.push_back({sentence, FontRole::Body, ColorRole::Text, 5});
     std::vector<why::Reason> reasons = m_answer.reasons; // The proof of the verdict's cause stands next to it.
     std::ranges::stable_partition(reasons, [](const why::Reason& reason) { return reason.experiment.has_value(); });
     for (const why::Reason& reason : reasons) {
@@ -122,6 +123,10 @@ void WhyView::lay()
         if (reason.experiment) {
             lines.push_back({tr("Show me"), FontRole::SmallStrong, ColorRole::Hyperlink, 3, {}, QStringLiteral(" ")});
             linkTo([this, wanted = *reason.experiment] { Q_EMIT experimentWanted(wanted); });
+        }
+        if (!reason.lesson.empty()) {
+            lines.push_back({tr("Play the lesson"), FontRole::Caption, ColorRole::Hyperlink, 3, {}, QStringLiteral(" ")});
+            linkTo([this, wanted = QString::fromStdString(reason.lesson)] { Q_EMIT lessonWanted(wanted); });
         }
         if (!reason.rule)
             continue;

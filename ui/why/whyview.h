@@ -32,6 +32,7 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void ruleWanted(raft::Rule rule);
+    void lessonWanted(const QString& name);
     void experimentWanted(const ui::why::Experiment& experiment);
 
 protected:

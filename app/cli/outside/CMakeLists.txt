@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: MIT
-target_sources(app_cli PRIVATE outsidecommand.cpp outsiderun.cpp)
+target_sources(app_cli PRIVATE followedcluster.cpp outsidecommand.cpp outsiderun.cpp repeatedruns.cpp)

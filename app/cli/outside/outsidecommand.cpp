@@ -8,6 +8,8 @@
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/outside/program.h"
 
+#include <thread>
+
 namespace cli {
 
 using app::Usage;
@@ -43,6 +45,11 @@ std::vector<app::OptionGroup> outsideGroups(OutsideKind kind)
                                                    : Tr::tr("The number of nodes."),
                           QStringLiteral("3")});
     own.common.push_back({QStringLiteral("for"), QStringLiteral("TIME"), Tr::tr("Stop after this time.")});
+    if (kind == OutsideKind::Tap) {
+        own.common.push_back({QStringLiteral("runs"), QStringLiteral("N"),
+                              Tr::tr("Run the tests this often, and group the failures by diagnosis.")});
+        own.common.push_back(jobsOption());
+    }
     own.more.push_back({QStringLiteral("chaos"), QStringLiteral("SEED"),
                         Tr::tr("Inject random faults, drawn from this seed.")});
     own.more.push_back(
@@ -63,6 +70,25 @@ QString withOutsideCodes(const QString& details)
     return details + u'\n'
         + Tr::tr("Exit code: 0 = nothing failed, 1 = a property was violated or a test failed, 2 = invalid "
                  "arguments, 3 = the program could not run, or one of its nodes failed.");
+}
+
+raft::Result<raft::Ok> readRepeats(const app::CommandLine& line, OutsideArguments& parsed)
+{
+    OptionReader reader(line);
+    parsed.jobs = std::max(1U, std::thread::hardware_concurrency());
+    reader.read(QStringLiteral("runs"), parsed.runs,
+                [](const QString& text) { return parseNumber(text, 1, 1'000'000); });
+    reader.read(QStringLiteral("jobs"), parsed.jobs,
+                [](const QString& text) { return parseNumber(text, 1, 256); });
+    if (reader.problem())
+        return *reader.problem();
+    if (parsed.runs == 0 && line.isSet(QStringLiteral("jobs")))
+        return error(Tr::tr("--jobs needs --runs"));
+    if (parsed.runs > 0
+        && (parsed.program.play || parsed.program.untilFailure || parsed.show.trace || parsed.runFor
+            || parsed.chaosSeed || !parsed.schedule.empty()))
+        return error(Tr::tr("--runs cannot be used with --play, --until-failure, --trace, --for or faults"));
+    return raft::Ok{};
 }
 
 raft::Result<OutsideArguments> parseOutside(OutsideKind kind, const app::Usage& usage,
@@ -103,6 +129,8 @@ raft::Result<OutsideArguments> parseOutside(OutsideKind kind, const app::Usage& 
     if (reader.problem())
         return *reader.problem();
     readShow(line, parsed.show);
+    if (const auto repeats = kind == OutsideKind::Tap ? readRepeats(line, parsed) : raft::Ok{}; !repeats)
+        return repeats.error();
     const raft::trace::ClusterState blank{raft::trace::Header()};
     for (const Timed& timed : parsed.schedule) {
         if (const QString reason = raft::outside::Program::unsupported(options, timed.make(blank));
@@ -124,7 +152,7 @@ int runOutside(OutsideKind kind, const app::Usage& usage, const QStringList& arg
     files.addOutput(parsed->show.trace);
     if (const int code = files.check(parsed->show.style == Style::Json); code != 0)
         return code;
-    return followOutside(*parsed);
+    return parsed->runs > 0 ? repeatOutside(*parsed) : followOutside(*parsed);
 }
 
 } // namespace
@@ -134,13 +162,13 @@ Usage tapUsage()
     return {
         QStringLiteral("raftarium-cli tap"),
         QStringLiteral("[-- COMMAND...]"),
-        Tr::tr("Check your MIT 6.5840 (6.824) lab while its tests run."),
+        Tr::tr("Run the tests of your MIT 6.5840 (6.824) lab, and explain their failures."),
         withOutsideCodes(Tr::tr("Run it in your lab's raft directory. The default command is “go test”. Your "
                                 "files are not changed.\nEach test is a run of its own, with nodes S0, S1 "
                                 "and so on. --trace keeps the first run that fails, or else the last one.")),
         outsideGroups(OutsideKind::Tap),
         {QStringLiteral("raftarium-cli tap -- go test -run 3A"),
-         QStringLiteral("raftarium-cli tap --until-failure --max-runs 50 -- go test -run Figure8"),
+         QStringLiteral("raftarium-cli tap --runs 200 --jobs 8 -- go test -run Figure8"),
          QStringLiteral("raftarium-cli tap --play --append 2/s --kill-leader-at 3s --for 6s")}};
 }
 

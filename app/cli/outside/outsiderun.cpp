@@ -2,6 +2,7 @@
 #include "app/cli/outside/outsiderun.h"
 
 #include "app/cli/interrupt.h"
+#include "app/cli/outside/followedcluster.h"
 #include "app/cli/schedulecheck.h"
 #include "app/cli/summary.h"
 #include "app/cli/tr.h"
@@ -11,11 +12,10 @@
 #include "raftcore/check/verdict.h"
 #include "raftcore/narration/diagnosis.h"
 #include "raftcore/narration/text.h"
-#include "raftcore/outside/program.h"
-#include "raftcore/scenario/monitorobserver.h"
+#include "raftcore/outside/gooutput.h"
+#include "raftcore/trace/observe/witness.h"
 
 #include <QEventLoop>
-#include <QFileInfo>
 #include <QTimer>
 
 namespace cli {
@@ -26,12 +26,10 @@ using raft::outside::OutsideCluster;
 using raft::outside::Program;
 
 // Narrates one cluster, and gives it the scheduled commands.
-struct FollowedCluster {
-    FollowedCluster(std::unique_ptr<OutsideCluster> taken, const OutsideArguments& given)
-        : arguments(given)
-        , cluster(std::move(taken))
-        , store(cluster->trace())
-        , state(store->header())
+struct NarratedCluster : FollowedCluster {
+    NarratedCluster(std::unique_ptr<OutsideCluster> taken, const OutsideArguments& given)
+        : FollowedCluster(std::move(taken))
+        , arguments(given)
         , checker(store->header())
         , terminal(given.show.style, given.show.verbose, store.get())
     {
@@ -39,25 +37,23 @@ struct FollowedCluster {
             chaos.emplace(*given.chaosSeed);
     }
 
-    void read()
+    void narrate()
     {
-        constexpr std::uint64_t mostExplained = 5; // later violations usually follow from the first
         const Show& show = arguments.show;
         const bool narrates = !show.quiet && (!arguments.runsTests() || show.verbose || terminal.isJson());
-        store->forEach(state.n + 1, store->size(), [&](const raft::trace::Event& event) {
-            state.apply(event);
+        read([&](const raft::trace::Event& event) {
             checker.observe(event);
-            const auto* violated = state.violationCount <= mostExplained
-                ? std::get_if<raft::trace::Violated>(&event.body)
-                : nullptr;
-            if (narrates || violated != nullptr)
+            if (narrates || (terminal.isJson() && std::holds_alternative<raft::trace::Violated>(event.body)))
                 terminal.tell(event);
-            for (const std::uint64_t n :
-                 violated != nullptr ? violated->events : std::vector<std::uint64_t>()) {
-                if (raft::trace::Event proof; store->read(n, proof))
-                    terminal.line(QStringLiteral("    ") + ui::proofText(store->header(), proof));
+            // A deadlocked test says nothing until Go's time-out, which is ten minutes by default.
+            const auto* holder = raft::trace::witness::of(event, raft::trace::witness::holds);
+            const bool isLasting = holder != nullptr
+                && event.t - blocked.try_emplace(holder->text, event.t).first->second
+                    > std::chrono::seconds(8);
+            if (isLasting && !narrates && !show.quiet && !std::exchange(hasWarned, true)) {
+                terminal.tell(event);
+                terminal.line(Tr::tr("If the test hangs, press Ctrl+C to see the diagnosis."));
             }
-            return true;
         });
     }
 
@@ -71,30 +67,13 @@ struct FollowedCluster {
     }
 
     const OutsideArguments& arguments;
-    std::unique_ptr<OutsideCluster> cluster;
-    std::shared_ptr<const raft::trace::TraceStore> store;
-    raft::trace::ClusterState state;
     raft::check::TraceChecker checker;
     Terminal terminal;
     std::optional<app::Chaos> chaos;
     std::size_t due = 0;
+    std::map<std::string, raft::Time> blocked; // when each place was first seen
+    bool hasWarned = false;
 };
-
-std::vector<std::unique_ptr<raft::cluster::EventObserver>> outsideMonitors()
-{
-    std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;
-    observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
-    return observers;
-}
-
-std::string unusedRecordingName(QString title)
-{
-    title.removeIf([](QChar c) { return !c.isLetterOrNumber(); });
-    QString name = title + QStringLiteral(".raftlog");
-    for (int k = 2; QFileInfo::exists(name); ++k)
-        name = QStringLiteral("%1-%2.raftlog").arg(title).arg(k);
-    return name.toStdString();
-}
 
 class OutsideRun : public QEventLoop {
 public:
@@ -106,7 +85,9 @@ public:
         connect(&m_program, &Program::clusterBegan, this, &OutsideRun::begin);
         connect(&m_program, &Program::noticed, this, &Terminal::problem);
         connect(&m_program, &Program::printed, this, [this](const QString& line) {
-            if (echoes())
+            const bool isNoise = m_output.read(line).isNoise && !m_arguments.show.verbose;
+            m_skipped += isNoise ? 1 : 0;
+            if (echoes() && !isNoise)
                 app::console::print(line + u'\n');
         });
         connect(&m_program, &Program::finished, this, [this](Program::Outcome outcome, const QString& text) {
@@ -116,6 +97,10 @@ public:
         });
         connect(&m_tick, &QTimer::timeout, this, &OutsideRun::look);
         m_tick.start(10);
+        // If the command ends within this time, its last lines come before the diagnosis.
+        m_explain.setSingleShot(true);
+        m_explain.setInterval(700);
+        connect(&m_explain, &QTimer::timeout, this, &OutsideRun::explain);
     }
 
     int run()
@@ -125,6 +110,8 @@ public:
         if (code != 0)
             return code;
         conclude();
+        if (m_skipped > 0 && echoes())
+            m_terminal.line(Tr::tr("Lines of stacks left out: %1. --verbose shows them.").arg(m_skipped));
         if (!m_judged.empty())
             tellVerdict();
         if (!m_recorded.isEmpty())
@@ -133,6 +120,10 @@ public:
             Terminal::problem(m_ending);
         else if (!m_ending.isEmpty())
             m_terminal.line(m_ending);
+        // Other output has followed these.
+        if (!m_explained.empty())
+            printDiagnosis(m_terminal, {{}, m_explained});
+        explain();
         if (m_hasFailure || m_outcome == Program::Outcome::TestFailed)
             return 1;
         return m_hasProblem || m_outcome == Program::Outcome::CouldNotRun ? 3 : 0;
@@ -151,10 +142,23 @@ private:
         m_hasProblem = true;
     }
 
+    void explain()
+    {
+        const std::optional<Diagnosis> diagnosis = std::exchange(m_unexplained, std::nullopt);
+        if (!diagnosis)
+            return;
+        printDiagnosis(m_terminal, *diagnosis);
+        m_explained << diagnosis->lines.first();
+        if (!diagnosis->findings.empty())
+            m_explained << QStringLiteral("  ")
+                    + app::console::oneLine(diagnosis->findings.front().text.capitalized());
+    }
+
     void begin()
     {
         conclude();
-        FollowedCluster& followed = m_followed.emplace(m_program.takeCluster(), m_arguments);
+        explain();
+        NarratedCluster& followed = m_followed.emplace(m_program.takeCluster(), m_arguments);
         if (const auto possible = checkCommands(m_arguments.schedule, followed.store->header().nodes);
             !possible) {
             problem(QString::fromStdString(possible.error().message));
@@ -186,7 +190,7 @@ private:
             conclude();
         if (!m_followed)
             return;
-        m_followed->read();
+        m_followed->narrate();
         if (m_followed->cluster->state() == OutsideCluster::State::Running)
             m_followed->command();
         if (m_arguments.runFor && m_elapsed + m_followed->cluster->clock().now >= *m_arguments.runFor)
@@ -198,13 +202,17 @@ private:
         m_hasEnded = false;
         if (!m_followed)
             return;
-        m_followed->read();
+        m_followed->narrate();
         const OutsideCluster& cluster = *m_followed->cluster;
         const raft::Time end = cluster.clock().now;
         m_elapsed += end;
-        const bool hasFailed = hasBug(m_followed->state) || cluster.state() == OutsideCluster::State::Failed;
+        const bool hasFailed = m_followed->hasFailed();
+        if (Diagnosis diagnosis = m_followed->diagnosis(); hasFailed || !diagnosis.findings.empty()) {
+            m_unexplained = std::move(diagnosis);
+            m_explain.start();
+        }
         if (hasFailed && !m_hasFailure && !m_recorder && m_arguments.program.untilFailure)
-            record(unusedRecordingName(cluster.title()));
+            record(unusedRecordingName(cluster.title()).toStdString());
         m_hasFailure = m_hasFailure || hasFailed;
         if (const std::unique_ptr<app::Recorder> recorder = std::move(m_recorder)) {
             const QString path = QString::fromStdString(recorder->path());
@@ -223,7 +231,7 @@ private:
         m_followed.reset();
     }
 
-    void tellTotals(FollowedCluster& followed)
+    void tellTotals(NarratedCluster& followed)
     {
         using ui::text::of;
         const raft::trace::ClusterState& state = followed.state;
@@ -233,11 +241,16 @@ private:
         m_messages += state.packets.sent;
         if (m_judged.empty() || verdict.judged.size() < m_judged.size())
             m_judged = verdict.judged;
+        const bool isRead = std::ranges::count(verdict.judged, raft::trace::Property::CommitRule) > 0;
+        const auto ifKnown = [isRead](const auto& number) {
+            return number.isZero() && !isRead ? Tr::tr("unknown") : QString(of(number));
+        };
         followed.terminal.line(
             Tr::tr("%1: time %2, term %3, leader %4, commit index %5, messages %6, violations %7")
                 .arg(followed.cluster->title(), ui::text::clock(followed.cluster->clock().now),
-                     of(state.highestTerm), leaderText(state), of(state.highestCommit),
-                     of(state.packets.sent), of(state.violationCount)));
+                     ifKnown(state.highestTerm),
+                     state.leader() == nullptr && !isRead ? Tr::tr("unknown") : leaderText(state),
+                     ifKnown(state.highestCommit), of(state.packets.sent), of(state.violationCount)));
         const raft::check::LinearizabilitySummary& history = verdict.linearizability;
         if (std::ranges::count(verdict.judged, raft::trace::Property::Linearizable) == 0)
             return;
@@ -257,10 +270,13 @@ private:
 
     void tellVerdict()
     {
-        m_terminal.line(
-            m_messages == 0
-                ? Tr::tr("The nodes sent each other no messages, so Raft's rules were not judged.")
-                : ui::judgedText(m_judged));
+        if (m_messages == 0)
+            m_terminal.line(
+                Tr::tr("The nodes sent each other no messages, so Raft's rules were not judged."));
+        else if (m_arguments.show.verbose)
+            m_terminal.line(ui::judgedText(m_judged));
+        else if (std::ranges::count(m_judged, raft::trace::Property::CommitRule) == 0)
+            m_terminal.line(Tr::tr("Some messages could not be read, so most checks were skipped."));
         m_terminal.line(m_violations > 0
                             ? Tr::tr("Safety: %n violations!", nullptr, static_cast<int>(m_violations))
                             : Tr::tr("Safety: no violation was found."));
@@ -269,9 +285,13 @@ private:
     const OutsideArguments& m_arguments;
     Terminal m_terminal;
     Program m_program;
-    std::optional<FollowedCluster> m_followed;
+    std::optional<NarratedCluster> m_followed;
     std::unique_ptr<app::Recorder> m_recorder;
-    QTimer m_tick;
+    QTimer m_tick, m_explain;
+    raft::outside::GoOutput m_output;
+    std::uint64_t m_skipped = 0;
+    std::optional<Diagnosis> m_unexplained;
+    QStringList m_explained; // in short
     raft::Duration m_elapsed{};
     std::vector<raft::trace::Property> m_judged; // in every cluster
     std::uint64_t m_violations = 0, m_messages = 0;

@@ -103,7 +103,7 @@ public:
             if (const auto spawned = spawn(id); !spawned)
                 return spawned.error();
         }
-        m_host.begin(nodes, QStringLiteral("etcd"));
+        m_host.begin(nodes, QStringLiteral("etcd"), {});
         for (const NodeId& id : nodes) {
             m_host.up(id);
             addBootstrapEntries(id, nodes);

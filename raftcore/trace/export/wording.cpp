@@ -146,6 +146,7 @@ std::string wordsOf(const EventBody& body)
             [](const FaultHealed& e) { return "fault " + std::to_string(e.id) + " is healed"; },
             [](const RuleSwitched& e) { return "rule " + quotedExcerpt(e.name) + (e.on ? " on" : " off"); },
             [](const Noted& e) { return "note: " + quotedExcerpt(e.text); },
+            [](const Witnessed& e) { return "tester: " + onOneLine(e.what) + " " + text(e.index) + " " + quotedExcerpt(e.text); },
             [](const Violated& e) { return "VIOLATION of " + std::string(toString(e.property)) + ": " + onOneLine(e.why.code); },
             [](const PacketSent& e) { return "sends " + e.to.toString() + " " + wordsOf(e.msg); },
             [](const auto&) { return std::string(); },

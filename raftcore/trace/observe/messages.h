@@ -9,6 +9,7 @@
 // * A reply that accepts has the term of its request. A reply that rejects has the term that it states, or 0.
 // * Where the protocol pairs replies with requests, both have the same `round`. Otherwise it is 0. Two requests have
 //   the same round only if the second repeats the first, and its receiver can tell.
+// * A rejection with a conflictIndex had contradictory flags. It may also have accepted the entries up to that index.
 // * EntriesAccepted acknowledges a snapshot. SnapshotReceived is a reply that does not say whether it was installed.
 // * Client traffic is a Forward with a `request` other than 0, or a ForwardResult.
 namespace raft::trace {

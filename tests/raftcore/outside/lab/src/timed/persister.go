@@ -30,7 +30,9 @@ func (ps *Persister) Copy() *Persister {
 }
 
 func (ps *Persister) ReadRaftState() []byte {
-	return clone(ps.Copy().raftstate)
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	return clone(ps.raftstate)
 }
 
 func (ps *Persister) ReadSnapshot() []byte {

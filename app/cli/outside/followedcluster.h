@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/cli/whytext.h"
+#include "raftcore/outside/program.h"
+
+namespace cli {
+
+// One cluster of another program, read as it grows.
+class FollowedCluster {
+public:
+    explicit FollowedCluster(std::unique_ptr<raft::outside::OutsideCluster> taken);
+
+    void read(const std::function<void(const raft::trace::Event&)>& visit = {}); // `state` includes the event
+    bool hasFailed() const;                                                      // its test, or a property
+    Diagnosis diagnosis();
+
+    std::unique_ptr<raft::outside::OutsideCluster> cluster;
+    std::shared_ptr<const raft::trace::TraceStore> store;
+    raft::trace::ClusterState state;
+
+private:
+    ui::why::Memory m_memory;
+};
+
+std::vector<std::unique_ptr<raft::cluster::EventObserver>> outsideMonitors();
+// A file in the current directory. It is compressed, because leaders repeat the same entries thousands of times.
+QString unusedRecordingName(QString title);
+
+} // namespace cli

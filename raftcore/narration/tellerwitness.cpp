@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: MIT
+// Sentences about what another program's tester saw.
+#include "raftcore/narration/teller.h"
+#include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/witness.h"
+
+namespace ui {
+
+Text Teller::operator()(const raft::trace::Witnessed& e)
+{
+    namespace witness = raft::trace::witness;
+    const Text words = text::plain(e.text), detail = text::plain(e.detail), command = text::data(e.text);
+    const Text index = text::of(e.index), term = text::of(e.term);
+    if (e.what == witness::start)
+        return tr("accepts %1 in Start(): index %2, term %3").arg(command, index, term);
+    if (e.what == witness::refusal)
+        return tr("refuses %1 in Start()").arg(command);
+    if (e.what == witness::leads)
+        return tr("reports in GetState() that it leads term %1").arg(term);
+    if (e.what == witness::follows)
+        return tr("reports in GetState() that it is in term %1 and does not lead").arg(term);
+    if (e.what == witness::apply)
+        return tr("applies %1 at index %2").arg(command, index);
+    if (e.what == witness::applySnapshot)
+        return tr("applies a snapshot up to index %1").arg(index);
+    if (e.what == witness::snapshot)
+        return tr("is given a snapshot up to index %1").arg(index);
+    if (e.what == witness::persist)
+        return tr("persists %1: %2").arg(text::bytes(e.count), words);
+    if (e.what == witness::restore)
+        return tr("reads back %1: %2").arg(text::bytes(e.count), words);
+    if (e.what == witness::holds)
+        return tr("holds a lock and is blocked at %1 (%2)").arg(words, detail);
+    if (e.what == witness::waits)
+        return tr("waits at %1 (%2)").arg(words, detail);
+    if (e.what == witness::leaks)
+        return tr("can leave %1 without unlocking").arg(words);
+    if (e.what == witness::passed)
+        return tr("the test passes");
+    if (e.what == witness::failed)
+        return words.isEmpty() ? tr("the test fails") : tr("the test fails: %1").arg(words);
+    if (e.what == witness::panic)
+        return tr("the program panics at %1: %2").arg(words, detail);
+    if (e.what == witness::race)
+        return tr("Go reports a data race between %1 and %2").arg(words, detail);
+    if (e.what == witness::stall)
+        return tr("the machine did not run the test for %1")
+            .arg(text::duration(raft::Duration(static_cast<std::int64_t>(e.count))));
+    return tr("note: %1").arg(text::plain(e.what + ' ' + e.text));
+}
+
+} // namespace ui

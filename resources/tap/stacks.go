@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: MIT
+
+// When a node stops answering, its goroutine stacks are reduced to the lines of the student's code at which it blocks.
+
+package labrpc
+
+import (
+	"bytes"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"runtime/pprof"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const (
+	tapLabel    = "raftarium"
+	tapPatience = 400 * time.Millisecond
+)
+
+var (
+	// One group of the goroutine profile: "3 @ 0x43a0d6 0x44a3cc", and then `# labels: {"raftarium":"5"}`.
+	tapGroup = regexp.MustCompile(`(?m)^(\d+) @(.*)\n(?:# labels: .*"` + tapLabel + `":"(\d+)")?`)
+	// The course's own files, as in "src/raft/config.go" and "src/tester1/srv.go".
+	tapCourseFile = regexp.MustCompile(
+		`/(labrpc|labgob|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
+	// The first function that a stack contains, from its top, tells how the goroutine waits.
+	tapWaits = [][2]string{
+		{"Mutex).Lock", "lock"}, {"Mutex).RLock", "lock"}, {"Cond).Wait", "cond"}, {"WaitGroup).Wait", "receive"},
+		{"runtime.chansend", "send"}, {"runtime.chanrecv", "receive"}, {"runtime.selectgo", "select"},
+		{"time.Sleep", "sleep"},
+	}
+)
+
+// tapWatch runs until nodes returns nil. It also notices when the machine does not let this process run.
+func tapWatch(nodes func() map[int]*tapNode, stalled func(time.Duration)) {
+	const period, longStall = 50 * time.Millisecond, 100 * time.Millisecond
+	for isOpen := true; isOpen; {
+		before := time.Now()
+		time.Sleep(period)
+		late := time.Since(before) - period
+		tapMutex.Lock()
+		if late > longStall {
+			stalled(late)
+		}
+		isOpen = nodes() != nil
+		for _, node := range nodes() {
+			if late <= longStall && node.isStuck() {
+				node.dumps, node.dumped = node.dumps+1, time.Now()
+				node.dump()
+			}
+		}
+		tapMutex.Unlock()
+	}
+}
+
+// The pause between two dumps of a node doubles, so that a long deadlock does not fill the recording.
+func (node *tapNode) isStuck() bool {
+	for since := range node.busy {
+		if time.Since(*since) > tapPatience {
+			return time.Since(node.dumped) > tapPatience<<node.dumps
+		}
+	}
+	return false
+}
+
+// dumpAll releases tapMutex while it waits for other processes.
+func (c *tapCluster) dumpAll() {
+	var answers []chan struct{}
+	for _, node := range c.nodes {
+		if answer := node.dump(); answer != nil {
+			answers = append(answers, answer)
+		}
+	}
+	tapUnlocked(func() {
+		deadline := time.Now().Add(tapPatience)
+		for _, answer := range answers {
+			select {
+			case <-answer:
+			case <-time.After(time.Until(deadline)):
+			}
+		}
+	})
+}
+
+// dump reports where the node is blocked. If another process must do that, the channel is closed when it has.
+func (node *tapNode) dump() chan struct{} {
+	if node.process != nil {
+		return node.process.askForDump()
+	}
+	var profile bytes.Buffer
+	pprof.Lookup("goroutine").WriteTo(&profile, 1)
+	var lines []tapLine
+	places, folder, isLocked := map[string]int{}, "", false
+	for _, group := range tapGroup.FindAllStringSubmatch(profile.String(), -1) {
+		if group[3] != node.label && tapParent == nil {
+			continue
+		}
+		line, file := tapBlocked(group[2])
+		if file == "" {
+			continue
+		}
+		place := line.What + line.Text + line.Detail
+		if places[place] == 0 {
+			lines = append(lines, line)
+			places[place] = len(lines)
+		}
+		count, _ := strconv.Atoi(group[1])
+		lines[places[place]-1].Count += count
+		isLocked = isLocked || line.What == "holds"
+		if line.Detail == "lock" {
+			folder = filepath.Dir(file)
+		}
+	}
+	if folder != "" && !isLocked {
+		lines = append(lines, tapLeaks(folder)...)
+	}
+	for _, line := range lines {
+		node.saw(line)
+	}
+	return nil
+}
+
+// tapBlocked describes one stack, and returns the student's file at its top, or "" if it tells nothing.
+func tapBlocked(addresses string) (line tapLine, file string) {
+	var counters []uintptr
+	for _, word := range strings.Fields(addresses) {
+		counter, _ := strconv.ParseUint(word, 0, 64)
+		counters = append(counters, uintptr(counter))
+	}
+	_, shim, _, _ := runtime.Caller(0)
+	lab := filepath.Dir(filepath.Dir(shim)) + "/"
+	var own []runtime.Frame
+	frames := runtime.CallersFrames(counters)
+	for hasMore := len(counters) > 0; hasMore; {
+		var frame runtime.Frame
+		frame, hasMore = frames.Next()
+		if strings.HasPrefix(frame.File, lab) && !tapCourseFile.MatchString(frame.File[len(lab)-1:]) {
+			own = append(own, frame)
+		} else if len(own) == 0 && strings.HasSuffix(frame.Function, "(*ClientEnd).Call") {
+			line.Detail = "rpc"
+		}
+		for _, wait := range tapWaits {
+			if len(own) == 0 && line.Detail == "" && strings.Contains(frame.Function, wait[0]) {
+				line.Detail = wait[1]
+			}
+		}
+	}
+	if len(own) == 0 {
+		return line, ""
+	}
+	holds, wantsSame := tapLocksAt(own)
+	line.What, line.Text = "waits", tapPlace(own[0].Function, own[0].File, own[0].Line)
+	if holds && line.Detail != "cond" {
+		line.What = "holds"
+	}
+	switch {
+	case line.Detail == "lock" && wantsSame:
+		line.Detail = "relock"
+	case line.Detail == "send" && strings.Contains(strings.ToLower(tapSourceLine(own[0])), "apply"):
+		line.Detail = "applyCh"
+	case line.Detail == "":
+		line.Detail = "running"
+	case line.What == "waits" && (line.Detail == "sleep" || line.Detail == "select"): // a timer
+		return line, ""
+	}
+	return line, own[0].File
+}
+
+// tapPlace turns "lab/raft.(*Raft).applier.func1" and its position into "raft.go:212, applier".
+func tapPlace(function, file string, line int) string {
+	function = filepath.Base(function)
+	function = function[strings.Index(function, ".")+1:]
+	if end := strings.Index(function, ")."); end >= 0 {
+		function = function[end+2:]
+	}
+	return filepath.Base(file) + ":" + strconv.Itoa(line) + ", " + strings.Split(function, ".")[0]
+}

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: MIT
+
+// The overlay makes the course's files call the exported functions here, so that Raftarium sees what the tester sees.
+// They only watch: a relay between a Raft and its applyCh would add a buffer, and hide the deadlocks we look for.
+
+package labrpc
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+	"runtime/pprof"
+	"strconv"
+	"time"
+)
+
+// A tapNode is one life of a node. A killed Raft keeps running, but nothing that it does may count.
+type tapNode struct {
+	number  int
+	server  *Server
+	cluster *tapCluster // nil until its server is added
+	early   []tapLine   // what it did until then
+	label   string      // of its goroutines
+	labeled context.Context
+	process *tapProcess // nil unless it runs in a process of its own
+	isMade  bool        // TapMake has seen it
+	latest  map[string]string
+	busy    map[*time.Time]bool // since when each open call into it has run
+	dumps   uint
+	dumped  time.Time
+}
+
+var (
+	tapLives  int
+	tapBorn   = map[string]*tapNode{}      // nodes without a server, by the goroutine that starts them
+	tapOwners = map[interface{}]*tapNode{} // by Raft, persister and applyCh
+)
+
+// tapNewborn returns the node that this goroutine is starting. Goroutines that it starts inherit the node's label.
+func tapNewborn() *tapNode {
+	caller := tapGoroutine()
+	if tapBorn[caller] == nil {
+		tapLives++
+		node := &tapNode{label: strconv.Itoa(tapLives), latest: map[string]string{}, busy: map[*time.Time]bool{}}
+		node.labeled = pprof.WithLabels(context.Background(), pprof.Labels(tapLabel, node.label))
+		pprof.SetGoroutineLabels(node.labeled)
+		tapBorn[caller] = node
+	}
+	return tapBorn[caller]
+}
+
+// tapAdopt ends the start of this goroutine's node.
+func tapAdopt() *tapNode {
+	node := tapNewborn()
+	delete(tapBorn, tapGoroutine())
+	pprof.SetGoroutineLabels(context.Background())
+	return node
+}
+
+func (node *tapNode) forget() {
+	for key, owner := range tapOwners {
+		if owner == node {
+			delete(tapOwners, key)
+		}
+	}
+}
+
+func (node *tapNode) saw(line tapLine) {
+	const maxEarly = 10000
+	line.Type, line.From = "saw", node.number
+	switch {
+	case tapParent != nil:
+		tapParent.Encode(line)
+	case node.cluster == nil && len(node.early) < maxEarly:
+		node.early = append(node.early, line)
+	case node.cluster != nil && node.cluster.isUp(node):
+		node.cluster.tell(line)
+	}
+}
+
+// tapSaw reports for the owner of key. A line with a topic is left out if it repeats that topic's last line.
+func tapSaw(key interface{}, topic string, line tapLine) {
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	node := tapOwners[key]
+	if node == nil {
+		return
+	}
+	if topic != "" {
+		content := fmt.Sprint(line.What, line.Index, line.Term, line.Count, line.Text)
+		if node.latest[topic] == content {
+			return
+		}
+		node.latest[topic] = content
+	}
+	node.saw(line)
+}
+
+// enter notes that a call into the node begins, and returns what ends it. Both need tapMutex.
+func (node *tapNode) enter() (leave func()) {
+	since := time.Now()
+	node.busy[&since] = true
+	pprof.SetGoroutineLabels(node.labeled)
+	return func() {
+		delete(node.busy, &since)
+		pprof.SetGoroutineLabels(context.Background())
+	}
+}
+
+func tapInside(raft interface{}, call func()) {
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	if node := tapOwners[raft]; node != nil {
+		defer node.enter()()
+	}
+	tapUnlocked(call)
+}
+
+// TapMake wraps the function that its argument points to, which has the parameters of the lab's Make.
+func TapMake(pointer interface{}) {
+	variable := reflect.ValueOf(pointer).Elem()
+	original := reflect.ValueOf(variable.Interface())
+	variable.Set(reflect.MakeFunc(original.Type(), func(arguments []reflect.Value) []reflect.Value {
+		tapMutex.Lock()
+		node := tapSelf
+		if node == nil {
+			node = tapNewborn()
+		} else {
+			tapParent.Encode(tapLine{Type: "made"})
+		}
+		node.isMade = true
+		for _, argument := range arguments {
+			if kind := argument.Kind(); kind == reflect.Ptr || kind == reflect.Chan {
+				tapOwners[argument.Pointer()] = node
+			}
+		}
+		tapMutex.Unlock()
+		results := original.Call(arguments)
+		tapMutex.Lock()
+		defer tapMutex.Unlock()
+		tapOwners[results[0].Interface()] = node
+		return results
+	}))
+}
+
+func tapCommandText(command interface{}) string {
+	if text, ok := command.(string); ok {
+		return tapShort(text)
+	}
+	return tapShort(fmt.Sprint(command))
+}
+
+// tapField returns the first of these fields that a struct has. Their names differ from year to year.
+func tapField(value reflect.Value, names ...string) interface{} {
+	for _, name := range names {
+		if field := value.FieldByName(name); field.IsValid() && field.CanInterface() {
+			return field.Interface()
+		}
+	}
+	return nil
+}
+
+// TapApply reports a message that the tester has received from applyCh.
+func TapApply(channel, message interface{}) {
+	value := reflect.Indirect(reflect.ValueOf(message))
+	if value.Kind() != reflect.Struct {
+		return
+	}
+	line := tapLine{What: "apply"}
+	if tapField(value, "SnapshotValid", "UseSnapshot") == true {
+		snapshot, _ := tapField(value, "Snapshot").([]byte)
+		line.What, line.Count = "apply-snapshot", len(snapshot)
+		line.Index, _ = tapField(value, "SnapshotIndex", "Index").(int)
+	} else {
+		line.Text = tapCommandText(tapField(value, "Command"))
+		line.Index, _ = tapField(value, "CommandIndex", "Index").(int)
+		if tapField(value, "CommandValid") == false {
+			line.Detail = "invalid"
+		}
+	}
+	tapSaw(reflect.ValueOf(channel).Pointer(), "", line)
+}
+
+// TapPersister reports that a persister has been written ("persist") or read ("restore").
+func TapPersister(what string, persister interface{}, state, snapshot []byte) {
+	line := tapLine{What: what, Count: len(state), Text: tapGobOutline(state), Detail: strconv.Itoa(len(snapshot))}
+	tapSaw(reflect.ValueOf(persister).Pointer(), what, line)
+}
+
+// A TapCaller calls a Raft in the tester's place.
+type TapCaller struct{ raft interface{} }
+
+// TapRaft is put around the receiver of each call of Start, GetState and Snapshot.
+func TapRaft(raft interface{}) TapCaller { return TapCaller{raft} }
+
+func (c TapCaller) Start(command interface{}) (index int, term int, isLeader bool) {
+	text := tapCommandText(command)
+	tapInside(c.raft, func() { index, term, isLeader = c.raft.(tapStarter).Start(command) })
+	if isLeader {
+		tapSaw(c.raft, "", tapLine{What: "start", Index: index, Term: term, Text: text})
+	} else {
+		tapSaw(c.raft, "refusal", tapLine{What: "refusal", Text: text})
+	}
+	return index, term, isLeader
+}
+
+func (c TapCaller) GetState() (term int, isLeader bool) {
+	tapInside(c.raft, func() { term, isLeader = c.raft.(interface{ GetState() (int, bool) }).GetState() })
+	line := tapLine{What: "follows", Term: term}
+	if isLeader {
+		line.What = "leads"
+	}
+	tapSaw(c.raft, "", line)
+	return term, isLeader
+}
+
+type tapSnapshotter interface{ Snapshot(index int, data []byte) }
+
+func (c TapCaller) Snapshot(index int, data []byte) {
+	tapSaw(c.raft, "", tapLine{What: "snapshot", Index: index, Count: len(data)})
+	tapInside(c.raft, func() { c.raft.(tapSnapshotter).Snapshot(index, data) })
+}
+
+// TapFail ends the recording before the tester reports a failure, which may end the process. It returns the message.
+func TapFail(arguments ...interface{}) string {
+	text := fmt.Sprintln(arguments...)
+	return TapFailf("%s", text[:len(text)-1])
+}
+
+// TapFailf is TapFail with a format.
+func TapFailf(format string, arguments ...interface{}) string {
+	text := fmt.Sprintf(format, arguments...)
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	if c := tapOnlyCluster(); c != nil {
+		if !c.isOver {
+			c.dumpAll()
+		}
+		c.isOver = false
+		c.tell(tapLine{Type: "saw", From: -1, What: "failed", Text: tapShort(text)})
+		c.end("failed")
+	}
+	return text
+}
+
+// TapTeardown is called when the tester begins to shut its servers down, which is not a part of the test.
+func TapTeardown() {
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	if c := tapOnlyCluster(); c != nil {
+		c.isOver = true
+	}
+}
+
+// tapOnlyCluster returns nil if tests run in parallel, because the caller could belong to any of them.
+func tapOnlyCluster() (only *tapCluster) {
+	for _, c := range tapClusters {
+		if c.lines != nil && only != nil {
+			return nil
+		} else if c.lines != nil {
+			only = c
+		}
+	}
+	return only
+}
