@@ -284,7 +284,7 @@ Text Teller::withoutReason() const
     if (const auto* e = std::get_if<LogTruncated>(&m_event.body))
         return tr("truncates its log from index %1").arg(text::of(e->from));
     if (const auto* e = std::get_if<CommitAdvanced>(&m_event.body))
-        return tr("commits up to index %1").arg(text::of(e->to));
+        return (run() && run()->header().knows(Known::Messages) ? tr("knows of the commit up to index %1") : tr("commits up to index %1")).arg(text::of(e->to));
     if (const auto* e = std::get_if<SnapshotNoted>(&m_event.body); e && e->what == SnapshotNoted::What::Installed)
         return tr("installs a snapshot from %1, up to index %2").arg(text::of(e->peer), text::of(e->index));
     if (const auto* e = std::get_if<VoteDecided>(&m_event.body); e && e->candidate != m_event.node) {

@@ -303,11 +303,11 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
     const bool isBare = list.toArray().isEmpty() && (mentions(name, {"heartbeat"}) || fields.numbers() <= 3);
     if (!isBare || fields.has(previousIndexNames)) {
         qint64 previous = fields.number(previousIndexNames);
-        const qint64 previousTerm = fields.number(previousTermNames);
-        // Before an entry that calls itself the first, -1 only means that there is none.
-        if (previous == -1 && fieldsOf(list[0].toObject()).find({"index", "logindex"}) == 1
-            && m_appendBase.value_or(0) == 0)
-            m_voteBase = previous = 0;
+        qint64 previousTerm = fields.number(previousTermNames);
+        // There is nothing before an entry that calls itself the first, whatever the program writes for that.
+        if (previous <= 0 && m_appendBase.value_or(0) == 0
+            && fieldsOf(list[0].toObject()).find({"index", "logindex"}) == 1)
+            m_voteBase = previous = previousTerm = 0;
         append.entries = readEntries(list.toArray(), fields, previous, previousTerm);
         if (!append.entries.empty() && fields.unclear() == nullptr) {
             if (!m_appendBase)

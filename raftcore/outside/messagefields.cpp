@@ -200,7 +200,10 @@ void MessageFields::inferRequest(Request kind, qint64 sender)
         takeOnly(commitNames, numberNamed({"commit", "comit"}, false));
     takeOnly(term, numberNamed({"pre", "last", "log", "latest", "includ", "snap", "tail"}, true));
     takeOnly(index, numberNamed({"pre", "last", "log", "latest", "includ", "snap", "tail"}, false));
-    takeOnly(termNames, numberNamed({""}, true));
+    if (takeOnly(termNames, numberNamed({""}, true)))
+        takeOnly(term, numberNamed({""}, true));
+    if (kind != Request::Append || has(commitNames))
+        takeOnly(index, numberNamed({"index"}, false));
     // The sender's id is the number that equals the sender's, and has a name for it.
     takeOnly({"sender"}, [sender](const QString& name, const QJsonValue& value) {
         return value.toInteger(-1) == sender && !isTermName(name)

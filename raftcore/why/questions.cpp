@@ -238,7 +238,7 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
     std::vector<Question> general;
     askOfCluster(state, store, general);
     if (isDiagnosable(store.header()) && state.n > 0) {
-        const bool isPressing = state.violationCount > 0 || hasFailedBy(state, store);
+        const bool isPressing = state.violationCount > 0 || hasFailedBy(state.n, store);
         general.insert(isPressing ? general.begin() : general.end(), aboutFailure(state, store));
     }
     for (Question& question : general) {

@@ -65,7 +65,7 @@ private:
         std::tuple<bool, bool, bool, bool, bool, bool, bool, bool, bool> is; // the flags of the node and picture that its words depend on
         std::size_t votes = 0, needed = 0;
         std::uint64_t hidden = 0;
-        std::vector<std::tuple<raft::Index, raft::Term, bool, bool>> cells;
+        std::vector<std::tuple<raft::Index, raft::Term, bool, bool, bool>> cells;
         friend bool operator==(const Words&, const Words&) = default;
     };
 

@@ -6,6 +6,7 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/motion.h"
 #include "ui/session/session.h"
+#include "ui/session/standing.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -319,6 +320,7 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.show = source.m_show;
     look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
     look.votes = m_session.header().knows(raft::trace::Known::Votes);
+    look.infersCommits = infersCommits(m_session.header());
     look.faults = m_session.header().knows(raft::trace::Known::Faults);
     look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.state().clients.empty());
     look.isSlow = !source.m_session.isRunning() || source.m_session.rate() <= 0.05;

@@ -8,6 +8,7 @@
 #include "ui/cluster/smalllog.h"
 #include "ui/cluster/traffic.h"
 #include "ui/rules/rulesets.h"
+#include "ui/session/standing.h"
 
 #include <QCoreApplication>
 
@@ -271,6 +272,10 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
             addVotes(picture.nodes[i], state.nodes[i], picture);
         if (placement.labelled && picture.isInView(picture.nodes[i].center, placement.radius + placement.labelWidth * 1.5))
             addLog(picture.nodes[i], state.nodes[i], placement, look.scale);
+        for (Cell& cell : picture.nodes[i].log) {
+            cell.inferred = look.infersCommits && isCommitInferred(state.nodes[i], cell.index);
+            cell.committed = cell.committed && !cell.inferred;
+        }
     }
 }
 

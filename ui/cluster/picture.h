@@ -34,6 +34,7 @@ struct Cell { // one entry of the small log under a node
     bool durable = false;
     QRectF rect;
     std::shared_ptr<const raft::Entry> entry; // null where there is no room for its contents
+    bool inferred = false; // not seen to be committed, but Figure 2 says that it should be
     friend bool operator==(const Cell&, const Cell&) = default;
 };
 
@@ -213,6 +214,7 @@ struct Look {
     double way = 1;
     bool votes = true; // the trace knows every vote, so a candidate has a tally
     bool faults = true; // the trace knows its faults, so a leader without a majority is marked
+    bool infersCommits = false;
     bool client = false;
     bool isSlow = false; // messages carry labels
 };

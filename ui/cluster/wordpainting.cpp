@@ -29,7 +29,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, node.hasOwnSettings, node.isImpaired, node.voter, node.isDiskKnown, picture.roles, node.lacksMajority}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
     words.cells.reserve(node.log.size());
     for (const Cell& cell : node.log)
-        words.cells.emplace_back(cell.index, cell.term, cell.committed, cell.durable);
+        words.cells.emplace_back(cell.index, cell.term, cell.committed, cell.durable, cell.inferred);
     auto& [drawnFrom, pixmap] = m_words[node.id];
     if (pixmap.isNull() || drawnFrom != words) {
         drawnFrom = std::move(words);
@@ -116,7 +116,7 @@ void ClusterPainter::drawCell(QPainter& painter, const Cell& cell) const
     } else {
         QPen dashes(color, 1.2, Qt::CustomDashLine);
         dashes.setDashPattern({1.6, 1.4});
-        painter.setPen(dashes);
+        painter.setPen(cell.inferred ? QPen(color, 1.2) : dashes);
         painter.setBrush(cell.durable ? QBrush(m_theme.termFill(cell.term.value())) : QBrush(color, Qt::BDiagPattern));
         painter.drawRoundedRect(cell.rect.adjusted(0.6, 0.6, -0.6, -0.6), corner, corner);
     }

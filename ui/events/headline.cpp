@@ -263,6 +263,9 @@ QString Headline::aboutRead(raft::ReadMode mode)
 
 QString Headline::background(const Event& event) const
 {
+    // These sentences describe our nodes. Another program may have other rules, no no-ops and no disks.
+    if (!m_session.header().knows(Known::Rules))
+        return {};
     const ClusterState& state = m_session.state();
     const RuleBook book = state.rulesOf(event.node);
     const QString ofReason = reasons::of(event.body).background;

@@ -28,7 +28,7 @@ void CellSprites::draw(QPainter& painter, const CellShape& cell, const std::func
 {
     if (m_pixmaps.size() > mostSprites)
         m_pixmaps.clear();
-    QPixmap& sprite = m_pixmaps[{cell.term, cell.committed, cell.durable, cell.configures, cell.entry != nullptr}];
+    QPixmap& sprite = m_pixmaps[{cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.entry != nullptr}];
     if (sprite.isNull()) {
         const QSizeF size = cell.rect.size() + QSizeF(2 * margin, 2 * margin);
         sprite = QPixmap((size * m_ratio).toSize());

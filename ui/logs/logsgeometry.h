@@ -36,6 +36,7 @@ struct CellShape {
     raft::Term term;
     QRectF rect;
     bool committed = false;
+    bool inferred = false; // not seen to be committed, but Figure 2 says that it should be
     bool durable = false;
     bool configures = false; // the members change with it
     bool differs = false; // from what the leader (or the longest committed log) holds at this index

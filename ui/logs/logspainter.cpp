@@ -286,7 +286,7 @@ void LogsPainter::drawBody(const CellShape& cell) const
         }
         QPen dashes(color, 1.5, Qt::CustomDashLine);
         dashes.setDashPattern({2.2, 1.8});
-        m_painter.setPen(dashes);
+        m_painter.setPen(cell.inferred ? QPen(color, 1.5) : dashes);
         m_painter.setBrush(Qt::NoBrush);
         m_painter.drawRoundedRect(inner, corner, corner);
     }

@@ -172,8 +172,12 @@ logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, doubl
         if (m_session.header().knows(Known::Disks))
             continue;
         row.durableTo = row.durableFrom; // neither the disk's line nor hatching
-        for (logs::CellShape& cell : row.cells)
+        const raft::trace::NodeState* node = infersCommits(m_session.header()) ? m_session.state().node(row.node) : nullptr;
+        for (logs::CellShape& cell : row.cells) {
             cell.durable = true;
+            cell.inferred = node != nullptr && isCommitInferred(*node, cell.index);
+            cell.committed = cell.committed && !cell.inferred;
+        }
     }
     return layout;
 }

@@ -16,6 +16,7 @@
 #include "raftcore/trace/observe/witness.h"
 
 #include <QEventLoop>
+#include <QFileInfo>
 #include <QTimer>
 
 namespace cli {
@@ -218,6 +219,10 @@ private:
             const QString path = QString::fromStdString(recorder->path());
             if (const auto finished = recorder->finish(end); !finished)
                 problem(QString::fromStdString(finished.error().message));
+            else if (!path.endsWith(u".gz") && QFileInfo(path).size() > 10'000'000)
+                m_recorded =
+                    Tr::tr("Recorded %1 to %2. A name that ends with .gz makes it about 20 times smaller.")
+                        .arg(cluster.title(), path);
             else
                 m_recorded = m_arguments.runsTests() ? Tr::tr("Recorded %1 to %2").arg(cluster.title(), path)
                                                      : Tr::tr("Recorded to %1").arg(path);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/fileopener.h"
 
+#include "app/window/actions/actions.h"
 #include "app/window/complaint.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/files/linereader.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/trace/merge.h"
+#include "raftcore/why/observed/failure.h"
 #include "ui/session/session.h"
 
 #include <QDropEvent>
@@ -52,6 +54,20 @@ FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, 
 {
     context.window.setAcceptDrops(true);
     context.window.installEventFilter(this);
+    connect(&context.session, &ui::Session::readingFinished, this, &FileOpener::showFailure);
+}
+
+// The recording of a failed test opens at its failure, unless the user has moved on while it was read.
+void FileOpener::showFailure()
+{
+    ui::Session& session = m_context.session;
+    if (session.isReading() || session.playhead() > raft::Time() || !ui::why::isDiagnosable(session.header()))
+        return;
+    const std::uint64_t last = session.trace()->size();
+    if (!ui::why::hasFailedBy(last, *session.trace()))
+        return;
+    session.seekEvent(last);
+    askWhy(m_context);
 }
 
 bool FileOpener::eventFilter(QObject* /*watched*/, QEvent* event)
@@ -182,6 +198,8 @@ void FileOpener::openRecording(const QString& path, const QString& beside)
             m_context.keeper.show(std::move(*read), QFileInfo(path).fileName());
             if (!beside.isEmpty())
                 m_branches.compareWithFile(beside);
+            else
+                showFailure();
         };
         m_context.leaveCluster(show, isAgreed);
     });

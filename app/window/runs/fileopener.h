@@ -33,6 +33,7 @@ protected:
 private:
     void openRecordings(const QStringList& paths);
     void openLogs(const QStringList& paths);
+    void showFailure();
     void refuse(const QString& reason);
 
     const WindowContext& m_context;

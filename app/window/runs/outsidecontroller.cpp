@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/outsidecontroller.h"
 
+#include "app/window/actions/actions.h"
 #include "app/window/panels.h"
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/statusline.h"
@@ -225,8 +226,10 @@ void OutsideController::review()
         && std::all_of(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isJudged));
     if (isOver && !std::exchange(m_isReviewed, true)) {
         const auto bad = std::find_if(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isBad));
-        if (bad != m_runs.end() && m_shown == m_runs.back() && m_context.session.isFollowing())
+        if (bad != m_runs.end() && m_shown == m_runs.back() && m_context.session.isFollowing()) {
             show(*bad);
+            askWhy(m_context);
+        }
         if (bad != m_runs.end() || m_hasFailed)
             keep(bad != m_runs.end() ? *bad : m_runs.back());
     }
@@ -241,7 +244,7 @@ void OutsideController::keep(const Run& run)
     const QDir folder(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation));
     if (const auto made = raft::files::makeFolder(folder.path().toStdString()); !made)
         return print(QString::fromStdString(made.error().message));
-    const QString path = folder.filePath(QStringLiteral("last-failure.raftlog"));
+    const QString path = folder.filePath(QStringLiteral("last-failure.raftlog.gz"));
     const auto save = [this, path, trace = run->cluster->trace()](const BackgroundWork::Progress& progress) {
         return [this, path, saved = raft::trace::saveFile(path.toStdString(), *trace, progress)] {
             print(saved ? tr("Recorded to %1.").arg(path) : QString::fromStdString(saved.error().message));

@@ -124,8 +124,9 @@ bool inquireCommit(Inquiry& inquiry, LogPosition awaited, const Sighting* start)
                      .arg(index, leader));
     const Sighting* applied = start == nullptr
         ? nullptr
-        : inquiry.latest(raft::trace::witness::apply, reign.from,
-                         [&](const Sighting& seen) { return seen.text == start->text; });
+        : inquiry.latest(raft::trace::witness::apply, reign.from, [&](const Sighting& seen) {
+              return seen.text == start->text && seen.index == start->index;
+          });
     const bool needsAll =
         holders.size() < inquiry.evidence.state.nodes.size() && !inquiry.evidence.state.highestCommit.isZero()
         && std::ranges::all_of(
@@ -157,6 +158,8 @@ void inquireAgreement(Inquiry& inquiry)
         start != nullptr && (reign == nullptr || start->node != reign->from || start->term != reign->term);
     if (reign == nullptr)
         inquireNoLeader(inquiry);
+    for (const raft::NodeId& follower : isSettled ? std::vector<raft::NodeId>() : inquiry.group)
+        inquireLagOfAllTerms(inquiry, follower);
     if ((!isSettled || isOrphan)
         && inquireLostLeaders(inquiry, start != nullptr ? std::min(start->at, inquiry.calm) : inquiry.calm))
         inquiry.miss(Tr::tr("The leader kept changing, although nothing had cut it off."));

@@ -185,6 +185,11 @@ void inquireWrongApply(Inquiry& inquiry, const Sighting& applied)
                                Tr::tr("%1 applied %2 at index %3, but the leader sent it for index %4.")
                                    .arg(who, text::data(applied.text), index, text::of(other->first.index)));
     }
+    if (applied.text == "<nil>")
+        return inquiry.suspect("entries-misplaced", applied.node, {applied.at.n},
+                               Tr::tr("%1 applied an empty command at index %2.").arg(who, index));
+    if (inquiry.ledger.hasUnreadable)
+        return;
     const Rpcs before = inquiry.rpcsWhere([&](const Rpc& rpc) {
         return rpc.kind == Rpc::Kind::Append && rpc.to == applied.node && rpc.delivered
             && rpc.delivered < applied.at && rpc.delivered > inquiry.startOf(applied.node);
@@ -208,9 +213,11 @@ void inquireWrongApply(Inquiry& inquiry, const Sighting& applied)
                 && rpc->last.index >= applied.index && !isAmong(holders, rpc->to))
                 holders.push_back(rpc->to);
         }
+        const bool isAtOnce = holders.size() == 1
+            && (start == nullptr || applied.at.t - start->at.t < std::chrono::milliseconds(15));
         if (holders.size() < inquiry.majority)
             inquiry.suspect(
-                "applies-without-majority", applied.node, {applied.at.n},
+                isAtOnce ? "applies-before-commit" : "applies-without-majority", applied.node, {applied.at.n},
                 Tr::tr("%1 applied entry %2 when only %3 had it.").arg(who, index, text::nodes(holders)));
         return;
     }
@@ -295,6 +302,34 @@ void inquireRestart(Inquiry& inquiry, const raft::trace::Violated& violated, std
                     {read->at.n}, sign);
 }
 
+// A node may lose entries that nobody has relied on, but not those that it has applied.
+void inquireLostLogs(Inquiry& inquiry)
+{
+    namespace witness = raft::trace::witness;
+    struct Known {
+        raft::Index applied, snapshot;
+    };
+    std::map<raft::NodeId, Known> nodes;
+    const auto first = std::ranges::find(inquiry.ledger.sightings, witness::persist, &Sighting::what);
+    const std::uint64_t placeholders =
+        first == inquiry.ledger.sightings.end() ? 0 : std::min<std::uint64_t>(longestListIn(first->text), 1);
+    for (const Sighting& seen : inquiry.ledger.sightings) {
+        Known& node = nodes[seen.node];
+        if (seen.what == witness::apply)
+            node.applied = seen.index;
+        if (seen.what == witness::snapshot || seen.what == witness::applySnapshot)
+            node.snapshot = seen.index;
+        const bool isRead =
+            seen.what == witness::restore && (seen.count == 0 || seen.text.find('[') != std::string::npos);
+        if (isRead && node.snapshot.isZero() && !node.applied.isZero()
+            && longestListIn(seen.text) < node.applied.value() + placeholders)
+            return inquiry.suspect(
+                "state-not-persisted", seen.node, {seen.at.n},
+                Tr::tr("%1 had applied entry %2, which its persisted log lacked at the restart.")
+                    .arg(text::of(seen.node), text::of(node.applied)));
+    }
+}
+
 // Go names the line of a panic. The run shows what was special about that moment.
 void inquirePanic(Inquiry& inquiry, const Sighting& panic)
 {
@@ -335,6 +370,24 @@ void inquirePanic(Inquiry& inquiry, const Sighting& panic)
                             Tr::tr("%1 was handling prevLogIndex %2, and its snapshot reaches index %3.")
                                 .arg(text::of(rpc->to), text::of(rpc->previous.index), text::of(base)));
     }
+    for (const Rpc* rpc : inquiry.rpcsWhere(
+             [&](const Rpc& each) { return each.isBallot() && each.delivered && !each.answered; })) {
+        const raft::Index last = inquiry.evidence.state.node(rpc->to)->log.lastIndex();
+        if (rpc->last.index > last && !isNegative && panic.text.find("ote") != std::string::npos)
+            inquiry.suspect("lastlogindex-beyond-log", rpc->to, {rpc->delivered.n},
+                            Tr::tr("%1 was handling lastLogIndex %2, and its log ends at index %3.")
+                                .arg(text::of(rpc->to), text::of(rpc->last.index), text::of(last)));
+    }
+    if (taken == nullptr && isApplier && !isNegative)
+        inquiry.suspect("commit-beyond-log", {}, {panic.at.n}, {});
+    const Rpcs led = inquiry.rpcsWhere([](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Append && rpc.previous.index.isZero() && !rpc.isAccepted;
+    });
+    if (taken == nullptr && isNegative && !isApplier && !led.empty()
+        && inquiry.since(led.back()->sent) < std::chrono::seconds(8))
+        inquiry.suspect("nextindex-below-one", led.back()->from, {led.back()->sent.n},
+                        Tr::tr("%1 had sent %2 prevLogIndex 0, which was not accepted.")
+                            .arg(text::of(led.back()->from), text::of(led.back()->to)));
     if (taken != nullptr)
         inquiry.suspect(isNegative ? "index-inside-snapshot" : "snapshot-off-by-one", {}, {taken->at.n},
                         Tr::tr("Before that, %1 was given a snapshot up to index %2.")

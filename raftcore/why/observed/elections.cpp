@@ -115,7 +115,8 @@ Rpcs groundlessDenials(const Inquiry& inquiry, Mark from)
         return std::ranges::none_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
             const bool hasReached = rpc.to == denial.to && rpc.delivered && rpc.delivered < denial.answered;
             return rpc.kind != Rpc::Kind::PreVote && rpc.term >= denial.term
-                && ((rpc.from == denial.to && (rpc.term == denial.term || rpc.sent < denial.answered))
+                && ((rpc.from == denial.to
+                     && rpc.sent.t < denial.answered.t + milliseconds(rpc.term == denial.term ? 50 : 0))
                     || (hasReached && (rpc.term > denial.term || rpc.isAccepted)));
         });
     });
@@ -158,6 +159,17 @@ bool suspectVoters(Inquiry& inquiry, Mark from)
         !last.last.index.isZero() && (changedVotes > 0 || std::ranges::all_of(denials, [&](const Rpc* rpc) {
                                           return rpc->last.index < logEndOf(inquiry, rpc->to).index;
                                       }));
+    // A node that has never voted has no vote to clear.
+    const auto untouched = std::ranges::find_if(denials, [&](const Rpc* denial) {
+        return std::ranges::none_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
+            return rpc.sent < denial->answered
+                && (rpc.from == denial->to || (rpc.to == denial->to && rpc.isAccepted));
+        });
+    });
+    if (untouched != denials.end())
+        inquiry.suspect("denies-every-vote", (*untouched)->to, {(*untouched)->answered.n},
+                        Tr::tr("%1 denied %2 its vote, although it had never voted and its log was empty.")
+                            .arg(text::of((*untouched)->to), text::of((*untouched)->from)));
     if (blamesLogs)
         inquiry.suspect("denies-up-to-date-log", last.to, events,
                         Tr::tr("%1 denied %2 its vote in term %3, although its own log ends at %4 and the "
@@ -208,7 +220,7 @@ bool suspectLowTerms(Inquiry& inquiry, const std::vector<Rpcs>& candidacies)
             const bool isRequest = rpc.to == own.from && rpc.kind != Rpc::Kind::PreVote;
             const Mark told = isRequest ? rpc.answered : rpc.from == own.from ? rpc.returned : Mark();
             const raft::Term term = isRequest ? rpc.term : rpc.replyTerm;
-            if (own.kind != Rpc::Kind::Vote || told < inquiry.calm || term <= own.term
+            if (own.kind != Rpc::Kind::Vote || told < inquiry.calm || term < own.term
                 || own.sent.t - told.t < milliseconds(50))
                 continue;
             inquiry.suspect("term-not-adopted", own.from, {told.n, own.sent.n},
@@ -337,6 +349,16 @@ bool inquireLostLeaders(Inquiry& inquiry, Mark from, std::size_t least)
             && rpc.sent < typical.ballot->sent && rpc.sent.t > typical.heard->sent.t - milliseconds(200);
     });
     const bool isUnusual = typical.usual > raft::Duration() && typical.silence > 2 * typical.usual;
+    const bool wereRivals = std::ranges::all_of(found, [&](const Needless& election) {
+        return std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
+            return rpc.isBallot() && rpc.from == election.ballot->from && rpc.term == election.heard->term;
+        });
+    });
+    if (wereRivals && typical.silence < milliseconds(160))
+        inquiry.suspect(
+            "candidate-ignores-leader", follower, events,
+            Tr::tr("%1 was a candidate in term %2, heard from the leader %3, and started another election.")
+                .arg(text::of(follower), text::of(typical.heard->term), text::of(leader)));
     if (typical.silence < milliseconds(100)
         || (typical.silence <= typical.usual && typical.usual < milliseconds(160))) {
         inquiry.suspect("heartbeat-does-not-reset-timer", follower, events,
@@ -377,6 +399,30 @@ void inquireNoLeader(Inquiry& inquiry)
     suspectIdleFavorites(inquiry, candidacies, from);
     suspectLowTerms(inquiry, candidacies);
     suspectCandidates(inquiry, candidacies);
+}
+
+// A node has acted as the leader of a term that it did not win.
+void inquireUsurper(Inquiry& inquiry, const raft::NodeId& node, raft::Term term)
+{
+    const Rpcs earlier =
+        inquiry.rpcsWhere([&](const Rpc& rpc) { return rpc.from == node && rpc.term < term; });
+    const bool hasAsked = std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
+        return rpc.isBallot() && rpc.from == node && rpc.term == term;
+    });
+    const auto grant = std::find_if(earlier.rbegin(), earlier.rend(),
+                                    [](const Rpc* rpc) { return rpc->isBallot() && rpc->isAccepted; });
+    if (grant == earlier.rend())
+        return;
+    const bool hasLed = std::ranges::any_of(
+        earlier, [&](const Rpc* rpc) { return !rpc->isBallot() && rpc->term == (*grant)->term; });
+    if (hasLed && !hasAsked)
+        inquiry.suspect("former-leader-sends", node, {earlier.back()->sent.n},
+                        Tr::tr("%1 had led term %2, and never asked for votes in term %3.")
+                            .arg(text::of(node), text::of((*grant)->term), text::of(term)));
+    else if (!hasLed)
+        inquiry.suspect("stale-votes", node, {(*grant)->answered.n},
+                        Tr::tr("%1 had got a vote in term %2, which it never led.")
+                            .arg(text::of(node), text::of((*grant)->term)));
 }
 
 // What GetState() and Start() told the tester, against what the node's messages show.

@@ -37,6 +37,11 @@ bool addViolation(Inquiry& inquiry, std::vector<Finding>& findings)
                         Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence)});
     if (code.starts_with("forgot-"))
         inquireRestart(inquiry, *violated, n);
+    if (code == "led-without-majority")
+        inquireUsurper(inquiry, node, violated->term);
+    if (code.starts_with("applied-") || code == "led-without-committed-entry"
+        || code == "granted-to-stale-log")
+        inquireLostLogs(inquiry);
     if (code.starts_with("applied-"))
         inquireSnapshots(inquiry);
     if (code == "applied-out-of-order" || inquiry.says("out of order"))
@@ -65,8 +70,10 @@ Text placeOrUnknown(const std::string& place)
 void inquireStandstill(Inquiry& inquiry)
 {
     namespace witness = raft::trace::witness;
-    if (inquiry.hasFailed)
+    if (inquiry.hasFailed) {
+        inquireLostLogs(inquiry);
         inquireSnapshots(inquiry);
+    }
     if (inquiry.says("out of order"))
         inquireOrder(inquiry);
     if (inquiry.says("out of order") || (inquiry.says("snapshot") && !inquiry.suspects.empty()))
@@ -233,11 +240,11 @@ bool isDiagnosable(const raft::trace::Header& header)
     return header.mode == raft::trace::Mode::Imported && !header.knows(Known::Timers);
 }
 
-bool hasFailedBy(const raft::trace::ClusterState& state, const raft::trace::TraceStore& store)
+bool hasFailedBy(std::uint64_t last, const raft::trace::TraceStore& store)
 {
     // Only what the program printed at its end follows the tester's verdict.
     raft::trace::Event event;
-    for (std::uint64_t n = state.n; n > 0 && store.read(n, event) && event.node.isEmpty(); --n) {
+    for (std::uint64_t n = last; n > 0 && store.read(n, event) && event.node.isEmpty(); --n) {
         if (raft::trace::witness::of(event, raft::trace::witness::failed) != nullptr)
             return true;
     }
@@ -249,7 +256,7 @@ Question aboutFailure(const raft::trace::ClusterState& state, const raft::trace:
     return {Ask::Failure,
             {},
             {},
-            hasFailedBy(state, store)
+            hasFailedBy(state.n, store)
                 ? Tr::tr("Why did %1 fail?", "a test").arg(text::plain(store.header().cluster))
                 : Tr::tr("Is something wrong?")};
 }

@@ -7,7 +7,7 @@ namespace ui::why {
 
 // The run of another program.
 bool isDiagnosable(const raft::trace::Header& header);
-bool hasFailedBy(const raft::trace::ClusterState& state,
+bool hasFailedBy(std::uint64_t last,
                  const raft::trace::TraceStore& store); // says its tester
 // The question about such a run as a whole: "Why did TestRejoin3B fail?"
 Question aboutFailure(const raft::trace::ClusterState& state, const raft::trace::TraceStore& store);

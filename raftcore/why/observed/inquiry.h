@@ -51,13 +51,16 @@ public:
 bool inquireBlocking(Inquiry& inquiry);
 void inquireNoLeader(Inquiry& inquiry);
 bool inquireLostLeaders(Inquiry& inquiry, Mark from, std::size_t least = 1); // needless elections
+void inquireUsurper(Inquiry& inquiry, const raft::NodeId& node, raft::Term term);
 void inquireClaims(Inquiry& inquiry);
 void inquireAgreement(Inquiry& inquiry);
 bool inquireLag(Inquiry& inquiry, const raft::NodeId& follower, LogPosition awaited, Mark from);
+void inquireLagOfAllTerms(Inquiry& inquiry, const raft::NodeId& follower);
 void inquireApplying(Inquiry& inquiry, const Sighting& start, raft::Index index);
 void inquireOrder(Inquiry& inquiry);
 void inquireWrongApply(Inquiry& inquiry, const Sighting& applied);
 void inquireRestart(Inquiry& inquiry, const raft::trace::Violated& violated, std::uint64_t n);
+void inquireLostLogs(Inquiry& inquiry);
 void inquirePanic(Inquiry& inquiry, const Sighting& panic);
 void inquireSnapshots(Inquiry& inquiry);
 void inquireTraffic(Inquiry& inquiry);

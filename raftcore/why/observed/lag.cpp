@@ -138,6 +138,33 @@ bool suspectAcceptances(Inquiry& inquiry, const Rpcs& answered, LogPosition awai
 
 } // namespace
 
+// A follower that is never repaired may also be the one that keeps deposing the leaders.
+void inquireLagOfAllTerms(Inquiry& inquiry, const raft::NodeId& follower)
+{
+    const Rpcs answered = inquiry.rpcsWhere([&](const Rpc& rpc) {
+        return !rpc.isBallot() && rpc.to == follower && rpc.sent > inquiry.calm && rpc.returned
+            && rpc.replyTerm <= rpc.term;
+    });
+    Rpcs repeated;
+    for (std::size_t k = 1; k < answered.size(); ++k) {
+        const Rpc &before = *answered[k - 1], &rpc = *answered[k];
+        if (rpc.isAccepted && rpc.hasEntries())
+            repeated.clear();
+        else if (before.isRejected() && before.term == rpc.term && before.returned < rpc.sent
+                 && rpc.previous.index >= before.previous.index)
+            repeated.push_back(&rpc);
+    }
+    if (repeated.size() < 10)
+        return;
+    inquiry.miss(Tr::tr("%1 never caught up.").arg(text::of(follower)));
+    if (!suspectMisnamed(inquiry, repeated))
+        inquiry.suspect(
+            "nextindex-not-lowered", repeated.back()->from,
+            {repeated.front()->sent.n, repeated.back()->sent.n},
+            Tr::tr("%1 times, a leader answered a rejection by %2 with a prevLogIndex that was no lower.")
+                .arg(text::of(repeated.size()), text::of(follower)));
+}
+
 bool inquireLag(Inquiry& inquiry, const raft::NodeId& follower, LogPosition awaited, Mark from)
 {
     const Rpc& reign = *inquiry.reign;

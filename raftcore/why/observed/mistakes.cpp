@@ -130,6 +130,14 @@ const std::vector<Mistake>& mistakes()
          RAFT_TRANSLATE_NOOP("ui::why",
                              "logs are compared wrongly. The last term decides first, and an equal log is up "
                              "to date (Figure 2, RequestVote).")},
+        {"denies-every-vote", paper("5.4.1"), Rule::ElectionRestriction, "01-clean-election",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a candidate with an equal log is refused, votedFor does not begin as “nobody”, "
+                             "or the grant is not set in the reply (Figure 2, RequestVote).")},
+        {"lastlogindex-beyond-log", paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the voter reads its log at the candidate's index. It must compare the two last "
+                             "entries (Figure 2, RequestVote).")},
         {"wrong-last-log", paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction",
          RAFT_TRANSLATE_NOOP("ui::why",
                              "lastLogIndex or lastLogTerm is not that of the candidate's last entry (Figure "
@@ -176,6 +184,14 @@ const std::vector<Mistake>& mistakes()
          RAFT_TRANSLATE_NOOP(
              "ui::why",
              "the leader does not step down when a reply has a higher term (Figure 2, All Servers).")},
+        {"stale-votes", paper("5.2"), Rule::IgnoreStaleReplies, "15-late-vote",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "votes of an earlier term are counted. Check the term and the role again after "
+                             "each reply (Figure 2, Candidates).")},
+        {"former-leader-sends", paper("5.2"), Rule::StepDownOnHigherTerm, "05-stale-leader",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a former leader builds a request from its new term. Check the role and read "
+                             "the term under the same lock.")},
         {"claims-unwon-term", paper("5.2"), Rule::IgnoreStaleReplies, "15-late-vote",
          RAFT_TRANSLATE_NOOP("ui::why",
                              "a node adopts a term and stays leader, or miscounts its votes (Figure 2, All "
@@ -195,6 +211,13 @@ const std::vector<Mistake>& mistakes()
          RAFT_TRANSLATE_NOOP(
              "ui::why",
              "AppendEntries from the leader does not reset the election timer (Figure 2, Followers).")},
+        {"candidate-ignores-leader",
+         paper("5.2"),
+         {},
+         "02-split-vote",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a candidate does not become a follower when the leader of its term sends "
+                             "AppendEntries (Figure 2, Candidates).")},
         {"slow-heartbeats",
          paper("5.6"),
          {},
@@ -227,6 +250,13 @@ const std::vector<Mistake>& mistakes()
         {"nextindex-not-lowered", paper("5.3"), Rule::LogMatchingCheck, "07-figure-7",
          RAFT_TRANSLATE_NOOP("ui::why",
                              "nextIndex is not decremented after a rejection (Figure 2, Leaders).")},
+        {"nextindex-below-one",
+         paper("5.3"),
+         {},
+         "07-figure-7",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "nextIndex falls below 1. Lower it only for a rejection that answers the "
+                             "current request, and not for a failed call.")},
         {"nextindex-stuck", paper("5.3"), Rule::FastBacktracking, "08-faster-backtracking",
          RAFT_TRANSLATE_NOOP(
              "ui::why",
@@ -323,6 +353,17 @@ const std::vector<Mistake>& mistakes()
          RAFT_TRANSLATE_NOOP("ui::why",
                              "several goroutines send on applyCh, or lastApplied is updated wrongly (Figure "
                              "2, All Servers).")},
+        {"applies-before-commit",
+         paper("5.3"),
+         {},
+         "03-replicate-commit-apply",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "Start() applies or commits the entry at once. It must wait for a majority "
+                             "(Figure 2, Leaders).")},
+        {"commit-beyond-log", paper("5.3"), Rule::CommitWithinMatch, "16-commit-within-match",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "commitIndex passes the end of the log: it is not limited to the last new "
+                             "entry, or accepted entries were not stored (Figure 2, AppendEntries).")},
         {"applies-without-majority", paper("5.3"), Rule::AnswerWhatWasAsked, "15-what-was-asked",
          RAFT_TRANSLATE_NOOP("ui::why",
                              "the leader miscounts replicas, or sets matchIndex beyond what a reply "
