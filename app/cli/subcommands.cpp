@@ -8,6 +8,7 @@
 #include "app/cli/labcommand.h"
 #include "app/cli/livecommand.h"
 #include "app/cli/mergecommand.h"
+#include "app/cli/outside/examcommand.h"
 #include "app/cli/outside/outsidecommand.h"
 #include "app/cli/scenariocommand.h"
 #include "app/cli/soakcommand.h"
@@ -35,6 +36,7 @@ constexpr Subcommand subcommands[] = {
     {u"soak", soakUsage, runSoak},
     {u"search", searchUsage, runSearch},
     {u"experiment", experimentUsage, runExperiment},
+    {u"exam", examUsage, runExam},
     {u"tap", tapUsage, runTap},
     {u"exec", execUsage, runExec},
     {u"etcd", etcdUsage, runEtcd},

@@ -99,6 +99,29 @@ OptionGroup outsideOptions(std::optional<raft::outside::Kind> only)
     return group;
 }
 
+OptionGroup examOptions()
+{
+    return {
+        Tr::tr("Items"),
+        {{QStringLiteral("only"), QStringLiteral("NAMES"),
+          Tr::tr("Stage only the exam's items with these names or numbers, separated by commas.")}},
+        {{QStringLiteral("items"), QStringLiteral("PATH"),
+          Tr::tr(
+              "Stage this scenario, or all in this folder, in place of the exam's own. May be repeated.")}}};
+}
+
+raft::Result<std::vector<raft::exam::Item>> readExamItems(const QCommandLineParser& parser)
+{
+    auto items = raft::exam::loadItems(parser.values(QStringLiteral("items")));
+    if (!items)
+        return items;
+    QStringList names =
+        parser.values(QStringLiteral("only")).join(u',').remove(u' ').split(u',', Qt::SkipEmptyParts);
+    if (names.isEmpty() && parser.isSet(QStringLiteral("only")))
+        names << QString();
+    return raft::exam::onlyItems(std::move(*items), names);
+}
+
 raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft::outside::Options& options)
 {
     constexpr std::uint64_t usualRuns = 100;

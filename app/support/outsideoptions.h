@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/support/usage.h"
-#include "raftcore/outside/options.h"
+#include "raftcore/exam/items.h"
 
 class QCommandLineParser;
 
@@ -12,5 +12,9 @@ namespace app {
 OptionGroup outsideOptions(std::optional<raft::outside::Kind> only = {});
 // `options.kind` must be set. An option of another kind is an error.
 raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft::outside::Options& options);
+
+// The options that choose an exam's items.
+OptionGroup examOptions();
+raft::Result<std::vector<raft::exam::Item>> readExamItems(const QCommandLineParser& parser);
 
 } // namespace app

@@ -55,6 +55,8 @@ void MessageCheck::observe(const trace::Event& event, std::vector<Breach>& found
     } else if (const auto* copy = std::get_if<trace::PacketDuplicated>(&event.body)) {
         if (const auto original = m_flights.find(copy->id); original != m_flights.end())
             m_flights.emplace(copy->copy, original->second);
+        else if (const auto ended = m_recent.find(copy->id.number); ended != m_recent.end())
+            m_flights.emplace(copy->copy, ended->second);
     } else if (std::holds_alternative<trace::Started>(event.body)) {
         // Only votes for others and acknowledged entries must have been durable.
         Node& node = m_nodes[event.node];
@@ -115,6 +117,9 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
     if (provesTerm && flight.term > node.floor.value)
         node.floor = {flight.term, m_n};
     node.stated = std::max(node.stated, flight.term);
+    m_recent.insert_or_assign(m_recent.end(), packet.id.number, flight);
+    if (m_recent.size() > maxAnswered)
+        m_recent.erase(m_recent.begin());
     m_flights.insert_or_assign(packet.id, std::move(flight));
 }
 

@@ -127,6 +127,7 @@ private:
     std::vector<Breach>* m_found = nullptr;
     std::map<NodeId, Node> m_nodes;
     std::unordered_map<PacketId, Packet> m_flights;
+    std::map<std::uint64_t, Packet> m_recent; // for copies that are made after a packet has ended
     std::map<std::pair<Term, NodeId>, Reign> m_reigns;
     std::map<Term, Proven<NodeId>> m_leaders;
     Term m_firstElection; // entries of earlier terms predate the run …

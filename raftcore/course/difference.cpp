@@ -31,8 +31,9 @@ std::string preparationOf(const Scenario& exercise)
         if (!step.until && step.as.empty() && step.commands.empty())
             continue;
         scenario::Step& own = kept.steps.emplace_back();
-        std::tie(own.in, own.until, own.within, own.as, own.commands, own.mayBeRefused) =
-            std::tie(step.in, step.until, step.within, step.as, step.commands, step.mayBeRefused);
+        std::tie(own.in, own.until, own.within, own.as, own.commands, own.mayBeRefused, own.keep, own.every) =
+            std::tie(step.in, step.until, step.within, step.as, step.commands, step.mayBeRefused, step.keep,
+                     step.every);
     }
     return scenario::toJson(kept);
 }

@@ -35,6 +35,10 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
         return tr("waits at %1 (%2)").arg(words, detail);
     if (e.what == witness::leaks)
         return tr("can leave %1 without unlocking").arg(words);
+    if (e.what == witness::item)
+        return tr("the exam stages %1").arg(words);
+    if (e.what == witness::step)
+        return words;
     if (e.what == witness::passed)
         return tr("the test passes");
     if (e.what == witness::failed)

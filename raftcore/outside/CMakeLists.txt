@@ -17,5 +17,5 @@ raftarium_library(raftcore_outside COLD
 set(tap ${PROJECT_SOURCE_DIR}/resources/tap)
 qt_add_resources(raftcore_outside tap PREFIX /tap BASE ${tap}
   FILES ${tap}/gob.go ${tap}/locks.go ${tap}/play.go ${tap}/race.go ${tap}/server.go ${tap}/stacks.go ${tap}/tap.go
-    ${tap}/witness.go)
+    ${tap}/service.go ${tap}/witness.go)
 add_subdirectory(etcd)

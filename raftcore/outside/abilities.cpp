@@ -33,7 +33,7 @@ QString whyNot(const Options& options, trace::PacketDeed deed)
 {
     if (deed == trace::PacketDeed::Corrupt)
         return OutsideText::tr("Another program's messages cannot be corrupted. Drop them instead.");
-    if (deed == trace::PacketDeed::Duplicate && options.kind != Kind::Exec)
+    if (deed == trace::PacketDeed::Duplicate && options.kind != Kind::Exec && !options.play)
         return OutsideText::tr("This program's transport cannot duplicate messages.");
     if (deed == trace::PacketDeed::Reorder && options.kind == Kind::Etcd)
         return OutsideText::tr("This program's transport cannot reorder messages.");
@@ -71,6 +71,8 @@ QString Program::unsupported(const Options& options, const cluster::Command& com
         return whyNoPause(options);
     if (holdsAny<Heal, HealSame, HealAll, CutLink, HoldLink, Note, GiveUp>(command))
         return {};
+    if (holdsAny<ReplayPacket>(command))
+        return whyNot(options, trace::PacketDeed::Duplicate);
     if (const auto* hand = std::get_if<HandlePacket>(&command)) {
         if (hand->what == HandlePacket::What::Duplicate)
             return whyNot(options, trace::PacketDeed::Duplicate);

@@ -93,7 +93,7 @@ void muteAnnotations(const QString& directory, Sources& overlay)
     }
 }
 
-Result<Ok> addPlayTest(const QDir& directory, std::size_t nodes, Sources& overlay)
+Result<Ok> addPlayTest(const QDir& directory, Sources& overlay)
 {
     for (const auto& [path, source] : sourcesIn(directory.path())) {
         if (!source.contains(u"\nfunc Make("))
@@ -101,13 +101,13 @@ Result<Ok> addPlayTest(const QDir& directory, std::size_t nodes, Sources& overla
         const QString package = linePattern(QStringLiteral(R"(^package \w+)")).match(source).captured();
         overlay[directory.filePath(QStringLiteral("raftarium_play_test.go"))] =
             QStringLiteral("%1\nimport %2\nimport \"testing\"\nfunc TestRaftariumPlay(*testing.T) { "
-                           "labrpc.TapPlay(%3, Make) }\n")
-                .arg(package, labrpcImportIn(sourcesIn(directory.path())), QString::number(nodes));
+                           "labrpc.TapPlay(Make) }\n")
+                .arg(package, labrpcImportIn(sourcesIn(directory.path())));
         return Ok{};
     }
     return Error{
         OutsideText::tr(
-            "--play must run in the directory with your Raft's Make function, such as src/raft or src/raft1.")
+            "Run this in the directory with your Raft's Make function, such as src/raft or src/raft1.")
             .toStdString()};
 }
 
@@ -212,9 +212,15 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     setup.command = options.command.isEmpty() ? QStringList{QStringLiteral("go"), QStringLiteral("test")}
                                               : options.command;
     if (options.play) {
-        if (const Result<Ok> added = addPlayTest(directory, options.nodes, overlay); !added)
+        if (const Result<Ok> added = addPlayTest(directory, overlay); !added)
             return added.error();
-        setup.command << QStringLiteral("-run=^TestRaftariumPlay$") << QStringLiteral("-timeout=0");
+        if (!options.onlyBuilds)
+            setup.command << QStringLiteral("-test.run=^TestRaftariumPlay$")
+                          << QStringLiteral("-test.timeout=0");
+        setup.environment.insert(QStringLiteral("RAFTARIUM_NODES"), QString::number(options.nodes));
+        setup.environment.insert(QStringLiteral("RAFTARIUM_EXAM"), QString::number(options.isExam ? 1 : 0));
+        setup.environment.insert(QStringLiteral("RAFTARIUM_SNAPSHOTS"),
+                                 QString::number(options.snapshotEntries));
     }
     const QString file = scratch + QStringLiteral("/overlay");
     if (const Result<Ok> written = writeOverlay(overlay, file); !written)

@@ -24,6 +24,11 @@ struct Options {
     bool play = false;          // Tap: keep one cluster running instead of running tests
     std::uint64_t attempts = 1; // Tap: repeat the command until it fails, at most this often
     bool untilFailure = false;  // Tap: stop after the first test that fails or violates a property
+    bool onlyBuilds = false;    // Tap: the command compiles the tests, and runs none
+
+    bool isExam = false;               // a Pilot gives the commands
+    QString title;                     // of its cluster, if not the program's name
+    std::uint64_t snapshotEntries = 0; // Tap: the service takes a snapshot at each multiple of this index
 
     bool hasDisks = false;               // Exec: the nodes persist their state, so they can be killed
     std::uint64_t requestsPerSecond = 5; // Exec: random reads, writes and compare-and-sets

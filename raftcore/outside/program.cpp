@@ -6,6 +6,7 @@
 #include "raftcore/outside/supervisor.h"
 #include "raftcore/outside/tr.h"
 #include "raftcore/trace/observe/messages.h"
+#include "raftcore/trace/observe/witness.h"
 
 #include <QDateTime>
 #include <QPointer>
@@ -94,13 +95,15 @@ private:
 using Clusters = std::deque<std::unique_ptr<OutsideCluster>>;
 
 // Lives on the Program's own thread, with the adapter and its processes.
-class Engine final : public Host {
+class Engine final : public Host, private Pilot::Controls {
 public:
-    Engine(Program& program, Clusters& clusters, Options options, Program::Observers observers)
+    Engine(Program& program, Clusters& clusters, Options options, Program::Observers observers,
+           std::shared_ptr<Pilot> pilot)
         : m_program(program)
         , m_clusters(clusters)
         , m_options(std::move(options))
         , m_observers(std::move(observers))
+        , m_pilot(std::move(pilot))
     {
         constexpr int framePeriodMs = 8;
         m_announcer.setSingleShot(true);
@@ -122,7 +125,7 @@ public:
 
     const Options& options() const override { return m_options; }
     QString scratch() const override { return m_scratch.directory().path(); }
-    trace::Deriver& facts() override { return m_run ? current()->facts() : m_noFacts; }
+    trace::Deriver& facts() override { return current() != nullptr ? m_run->facts() : m_noFacts; }
 
     void begin(std::vector<NodeId> nodes, const QString& title, trace::KnownFacts more) override
     {
@@ -131,8 +134,9 @@ public:
             return;
         m_published = std::make_shared<Published>();
         m_published->options = m_options;
-        m_published->title = title;
-        m_published->store = std::make_shared<trace::TraceStore>(headerFor(std::move(nodes), title, more));
+        m_published->title = m_options.title.isEmpty() ? title : m_options.title;
+        m_published->store =
+            std::make_shared<trace::TraceStore>(headerFor(std::move(nodes), m_published->title, more));
         m_reportedTime.reset();
         m_published->submit = [this, run = ++m_runs](cluster::Command command) {
             QMetaObject::invokeMethod(
@@ -147,6 +151,8 @@ public:
         m_run = std::make_unique<Run>(
             m_published->store, m_observers(), mayRestart,
             [this](std::function<void(Adapter&)> call) { m_calls.push_back(std::move(call)); });
+        if (m_pilot)
+            m_run->setPilot([this](Time now) { return m_pilot->steer(now, *m_published->store, *this); });
         m_isDisturbed.reset();
         m_driver.wakeSoon();
         tell([clusters = &m_clusters, run = m_published](Program& program) {
@@ -157,8 +163,10 @@ public:
 
     bool end(OutsideCluster::State state) override
     {
-        if (current() == nullptr)
+        if (!m_run)
             return false;
+        if (current() == nullptr)
+            state = m_pilot->result();
         m_published->end = m_published->now();
         const bool hasViolation = m_run->conclude();
         m_run.reset();
@@ -224,6 +232,12 @@ public:
         m_run->down(node, problem.isEmpty() ? Why(why::Killed{}) : Why(why::Unknown{}));
         if (problem.isEmpty())
             return;
+        if (m_pilot) {
+            witness(
+                {.what = std::string(trace::witness::failed), .text = problem.simplified().toStdString()});
+            end(OutsideCluster::State::Failed);
+            return finish(Program::Outcome::TestFailed, problem);
+        }
         tellCluster([problem, run = m_published](OutsideCluster& view) {
             {
                 const std::lock_guard lock(run->mutex);
@@ -278,6 +292,13 @@ public:
     }
 
 private:
+    Result<Ok> give(const cluster::Command& command) override
+    {
+        const QString reason = Program::unsupported(m_options, command);
+        return reason.isEmpty() ? m_run->execute(command) : Error{reason.toStdString()};
+    }
+    void witness(trace::Witnessed seen) override { m_run->witness(NodeId(), std::move(seen)); }
+
     trace::Header headerFor(std::vector<NodeId> nodes, const QString& title, trace::KnownFacts known) const
     {
         using enum trace::Known;
@@ -300,14 +321,14 @@ private:
         return header;
     }
 
-    // The run, brought up to the present; null between clusters.
+    // The run, brought up to the present; null between clusters, and once its pilot has ended it.
     Run* current()
     {
         if (m_run) {
             m_run->advance(std::min(m_published->now(), m_reportedTime.value_or(Time::max())));
             m_driver.wakeSoon();
         }
-        return m_run.get();
+        return m_run && !m_run->isOver() ? m_run.get() : nullptr;
     }
 
     void execute(const cluster::Command& command)
@@ -328,8 +349,10 @@ private:
         if (!m_run)
             return;
         // Time stands until something is due, because a program may yet report what happened earlier.
-        if (const Time now = m_published->now(); m_run->nextTime().value_or(Time::max()) <= now)
+        if (const Time now = m_published->now(); m_pilot || m_run->nextTime().value_or(Time::max()) <= now)
             m_run->advance(now);
+        if (m_run->isOver())
+            return finish(Program::Outcome::Done, {});
         const std::optional<Time> next = m_run->nextTime();
         m_driver.wakeAt(next ? std::optional(m_published->origin + *next) : std::nullopt);
         if (const bool isDisturbed = m_run->isDisturbed();
@@ -372,6 +395,7 @@ private:
     Clusters& m_clusters;
     Options m_options;
     Program::Observers m_observers;
+    std::shared_ptr<Pilot> m_pilot;
     Scratch m_scratch;
     cluster::WallDriver m_driver{[this] { wake(); }};
     QTimer m_announcer;
@@ -403,12 +427,13 @@ public:
     }
 };
 
-Program::Program(Options options, Observers observers, QObject* parent)
+Program::Program(Options options, Observers observers, std::shared_ptr<Pilot> pilot, QObject* parent)
     : QObject(parent)
     , m_impl(std::make_unique<Impl>())
 {
-    m_impl->makeEngine = [this, wanted = std::move(options), make = std::move(observers)] {
-        return std::make_unique<Engine>(*this, m_impl->clusters, wanted, make);
+    m_impl->makeEngine = [this, wanted = std::move(options), make = std::move(observers),
+                          steering = std::move(pilot)] {
+        return std::make_unique<Engine>(*this, m_impl->clusters, wanted, make, steering);
     };
     m_impl->setObjectName(QStringLiteral("outside"));
     m_impl->start();

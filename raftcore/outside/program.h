@@ -25,6 +25,22 @@ public:
     virtual State state() const = 0;
 };
 
+// Gives commands on the program's own thread, between any two deliveries, so that no message can slip past it.
+class Pilot {
+public:
+    class Controls {
+    public:
+        virtual ~Controls() = default;
+        virtual Result<Ok> give(const cluster::Command& command) = 0;
+        virtual void witness(trace::Witnessed seen) = 0;
+    };
+    virtual ~Pilot() = default;
+
+    // Returns when it must be called again at the latest, or nothing to end the program.
+    virtual std::optional<Time> steer(Time now, const trace::TraceStore& run, Controls& controls) = 0;
+    virtual OutsideCluster::State result() const = 0;
+};
+
 // Runs somebody else's Raft, and watches it from a thread of its own. A lab has one cluster for each test, one after
 // the other; other programs have one. Signals are emitted on the thread that owns this object.
 class Program : public QObject {
@@ -42,7 +58,8 @@ public:
     Q_ENUM(Outcome)
 
     // Returns at once. No signal is emitted before the caller returns to its event loop.
-    Program(Options options, Observers observers, QObject* parent = nullptr);
+    Program(Options options, Observers observers, std::shared_ptr<Pilot> pilot = {},
+            QObject* parent = nullptr);
     ~Program() override;
 
     void stop(); // completes the trace, ends all processes and removes their data; the destructor does so too

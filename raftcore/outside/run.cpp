@@ -10,6 +10,13 @@ namespace raft::outside {
 namespace {
 
 constexpr Duration clientTimeout{5'000'000};
+constexpr std::size_t maxRecent = 2'048;
+
+bool isRequest(const Message& message)
+{
+    return std::holds_alternative<RequestVote>(message) || std::holds_alternative<AppendEntries>(message)
+        || std::holds_alternative<InstallSnapshot>(message);
+}
 
 cluster::CoreOptions networkOf(const trace::Header& header)
 {
@@ -48,17 +55,26 @@ void Run::follow(const trace::Event& event)
 
 std::optional<Time> Run::nextTime() const
 {
-    if (m_requests.empty())
-        return m_core.nextTime();
-    return std::min(m_requests.begin()->second.deadline, m_core.nextTime().value_or(Time::max()));
+    const Time next = std::min({m_requests.empty() ? Time::max() : m_requests.begin()->second.deadline,
+                                m_core.nextTime().value_or(Time::max()), m_steerAt.value_or(Time::max())});
+    return next == Time::max() ? std::nullopt : std::optional(next);
+}
+
+void Run::steer()
+{
+    if (m_steer && m_steerAt)
+        m_steerAt = m_steer(m_core.now());
 }
 
 void Run::advance(Time now)
 {
     now = std::max(now, m_core.now());
-    while (m_core.nextTime().value_or(Time::max()) <= now)
+    for (steer(); !isOver() && m_core.nextTime().value_or(Time::max()) <= now; steer())
         m_core.handleNext();
+    if (isOver())
+        return;
     m_core.moveTo(now);
+    steer();
     while (!m_requests.empty() && m_requests.begin()->second.deadline <= now)
         answer(m_requests.begin()->first,
                RequestRejected{why::TimedOut{clientTimeout}, RequestRejected::Class::OutcomeUnknown});
@@ -139,15 +155,31 @@ PacketId Run::send(const NodeId& from, const NodeId& to, Message message, Host::
     const bool waits = verdict != nullptr;
     m_deriver.sending(from, to, message);
     m_core.record(from, trace::PacketSent{id, to, message});
-    m_packets.emplace(id, Packet{from, to, std::move(message), std::move(verdict), settles});
-    if (waits)
-        m_core.handle(cluster::Item(cluster::item::PacketAtNetwork{id, from, to, kind}));
+    const Packet& packet =
+        m_packets.emplace(id, Packet{from, to, std::move(message), std::move(verdict), settles})
+            .first->second;
+    if (!waits)
+        return id;
+    m_recent.emplace(id.number, Recent{packet});
+    if (m_recent.size() > maxRecent)
+        m_recent.erase(m_recent.begin());
+    m_core.handle(cluster::Item(cluster::item::PacketAtNetwork{id, from, to, kind}));
     return id;
 }
 
 void Run::copyPacket(PacketId id, PacketId copy)
 {
-    m_packets.emplace(copy, m_packets.at(id));
+    const auto recent = m_recent.find(id.number);
+    m_packets.emplace(copy, recent != m_recent.end() ? recent->second.packet : m_packets.at(id));
+}
+
+std::optional<cluster::World::Recalled> Run::recall(PacketId id)
+{
+    const auto recent = m_recent.find(id.number);
+    if (recent == m_recent.end())
+        return std::nullopt;
+    const Packet& packet = recent->second.packet;
+    return Recalled{packet.from, packet.to, packet.message};
 }
 
 void Run::carryToNode(const NodeId& to, PacketId id)
@@ -161,19 +193,39 @@ void Run::deliverOutside(PacketId id)
     Packet& packet = m_packets.at(id);
     // Maelstrom never duplicates a message, so nodes need not recognize a client's request that arrives twice.
     if (id.copies > 0 && std::holds_alternative<Forward>(packet.message))
-        return settle(id, LossCause::Rule);
+        return end(id, LossCause::Rule);
+    const auto recent = packet.settles ? m_recent.find(id.number) : m_recent.end();
+    const bool isRepeat = recent != m_recent.end() ? std::exchange(recent->second.isDecided, true)
+                                                   : packet.settles && id.copies > 0;
+    // One call has one reply.
+    if (isRepeat && (recent == m_recent.end() || !isRequest(packet.message)))
+        return end(id, LossCause::Rule);
+    if (recent != m_recent.end() && !isRepeat)
+        recent->second.bearer = id;
     decide(std::exchange(packet.verdict, nullptr), true);
-    if (!packet.settles)
-        settle(id, std::nullopt);
+    if (!packet.settles || isRepeat)
+        end(id, std::nullopt);
 }
 
 void Run::packetEnded(PacketId id)
 {
-    if (auto ended = m_packets.extract(id))
+    auto ended = m_packets.extract(id);
+    if (!ended)
+        return;
+    const auto recent = ended.mapped().settles ? m_recent.find(id.number) : m_recent.end();
+    const bool isOpen = !ended.mapped().settles
+        || (id.copies == 0 && (recent == m_recent.end() || !std::exchange(recent->second.isDecided, true)));
+    if (isOpen)
         decide(std::move(ended.mapped().verdict), false);
 }
 
 void Run::settle(PacketId id, std::optional<LossCause> loss)
+{
+    const auto recent = m_recent.find(id.number);
+    end(recent != m_recent.end() ? recent->second.bearer.value_or(id) : id, loss);
+}
+
+void Run::end(PacketId id, std::optional<LossCause> loss)
 {
     if (m_core.network().inFlight().contains(id))
         return m_core.losePacket(id, loss.value_or(LossCause::Loss));

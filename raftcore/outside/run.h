@@ -16,6 +16,10 @@ public:
     Run(std::shared_ptr<trace::TraceStore> store,
         std::vector<std::unique_ptr<cluster::EventObserver>> observers, bool mayRestart, Later later);
 
+    using Steer = std::function<std::optional<Time>(Time now)>; // as Pilot::steer
+    void setPilot(Steer steer) { m_steer = std::move(steer); }
+    bool isOver() const { return !m_steerAt; } // says its pilot
+
     void advance(Time now); // does what is due until then
     std::optional<Time> nextTime() const;
     Result<Ok> execute(const cluster::Command& command) { return m_core.carryOut(command); }
@@ -38,6 +42,12 @@ private:
         Host::Verdict verdict;
         bool settles = false;
     };
+    // A packet that may yet be copied. In a program with a network of its own, all copies share one call.
+    struct Recent {
+        Packet packet;
+        bool isDecided = false;
+        std::optional<PacketId> bearer{}; // the copy that was delivered first, and that the program settles
+    };
     struct Request {
         NodeId node;
         std::string client;
@@ -45,10 +55,13 @@ private:
         Time deadline{};
     };
 
+    void steer();
+    void end(PacketId id, std::optional<LossCause> loss);
     void follow(const trace::Event& event);
     void decide(Host::Verdict verdict, bool deliver);
 
     void copyPacket(PacketId id, PacketId copy) override;
+    std::optional<Recalled> recall(PacketId id) override;
     void carryToNode(const NodeId& to, PacketId id) override;
     void deliverOutside(PacketId id) override;
     void packetEnded(PacketId id) override;
@@ -62,7 +75,7 @@ private:
         return Error{};
     }
     void carryDamaged(const NodeId&, PacketId, std::uint64_t) override { }
-    std::optional<Recalled> recall(PacketId) override { return {}; }
+
     Result<Ok> addServer(const NodeId&) override { return Error{}; }
     void write(const NodeId&, Persist) override { }
     void nodeFailed(const NodeId&, const std::string&) override { }
@@ -85,7 +98,10 @@ private:
     bool m_mayRestart;
     bool m_endsByItself = false; // the node that is being stopped
     bool m_hasViolation = false;
+    Steer m_steer;
+    std::optional<Time> m_steerAt = Time::max();
     std::map<PacketId, Packet> m_packets;
+    std::map<std::uint64_t, Recent> m_recent;
     std::map<std::uint64_t, Request> m_requests;
     std::map<trace::FaultId, trace::Fault> m_cuts;
     std::uint64_t m_packetCount = 0, m_requestCount = 0, m_cutCount = 0;

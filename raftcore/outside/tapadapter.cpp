@@ -140,6 +140,8 @@ private:
             if (prepare(false))
                 return;
         }
+        if (m_options.onlyBuilds)
+            return m_host.finish(code == 0 ? Outcome::Done : Outcome::CouldNotRun, m_child->withTail(text));
         if (!m_dialect)
             return m_host.finish(
                 Outcome::CouldNotRun,
@@ -219,7 +221,8 @@ private:
     {
         const std::string_view result =
             state == State::Passed ? trace::witness::passed : trace::witness::failed;
-        if (state != State::Ended && !m_options.play && !std::exchange(m_hasResult, true))
+        if (state != State::Ended && (!m_options.play || m_options.isExam)
+            && !std::exchange(m_hasResult, true))
             m_host.witness(NodeId(), {std::string(result)});
     }
 
@@ -267,7 +270,7 @@ private:
             Call& call = m_calls[id];
             call.packet = m_host.watch(
                 call.to, call.from, m_dialect->readReply(call.request, call.method, line[u"body"].toObject()),
-                verdictFor(line));
+                verdictFor(line, {}));
         } else if (type == u"handling" || type == u"done") {
             m_host.settle(m_calls[id].packet, lossCauseFromString(text.toStdString()));
             if (type == u"done")
@@ -331,18 +334,24 @@ private:
         Message message = m_dialect->read(call.from, call.method, body, static_cast<std::uint64_t>(id));
         const Term led = trace::unrecognizedText(message) ? m_dialect->ledTerm(call.method, body) : Term();
         call.request = Dialect::summary(message);
-        call.packet = m_host.watch(call.from, call.to, std::move(message), verdictFor(line));
+        call.packet = m_host.watch(call.from, call.to, std::move(message), verdictFor(line, call));
         if (!led.isZero())
             m_host.facts().role(call.from, Role::Leader, led);
         m_calls[id] = std::move(call);
     }
 
-    Host::Verdict verdictFor(const QJsonObject& line)
+    // Only a request can be delivered a second time.
+    Host::Verdict verdictFor(const QJsonObject& line, const Call& request)
     {
         if (!line[u"waits"].toBool())
             return nullptr;
-        return
-            [this, id = line[u"id"].toInteger()](bool deliver) { order(deliver ? "deliver" : "drop", id); };
+        return [this, request, id = line[u"id"].toInteger(),
+                isDecided = std::make_shared<bool>()](bool deliver) {
+            if (!std::exchange(*isDecided, true))
+                return order(deliver ? "deliver" : "drop", id);
+            m_calls[--m_copies] = request;
+            order("again", id);
+        };
     }
 
     // The test's links as one partition if they form one, and otherwise as cuts.
@@ -371,6 +380,7 @@ private:
         const QJsonObject line{
             {QStringLiteral("type"), QLatin1String(type)},
             {QStringLiteral("id"), id},
+            {QStringLiteral("count"), m_copies},
             {QStringLiteral("to"), static_cast<int>(std::ranges::find(m_nodes, node) - m_nodes.begin())},
             {QStringLiteral("text"), text}};
         m_socket->write(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n');
@@ -391,6 +401,7 @@ private:
     std::map<std::pair<NodeId, NodeId>, bool> m_open;
     std::set<QString> m_noticed;
     std::uint64_t m_attempts = 0;
+    qint64 m_copies = 0; // the id of the newest copy of a request; they count down
     GoOutput m_output;
     Time m_latest{}, m_linksChanged{}; // by the shim's clock
     bool m_hooksTester = false, m_hasMisfit = false, m_seesPersister = false;

@@ -12,5 +12,6 @@ endif()
 # English, and beside it a folder for each other language.
 set(resources ${PROJECT_SOURCE_DIR}/resources)
 file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS
-  ${resources}/scenarios/*.json ${resources}/exercises/*.json ${resources}/course/*.json ${resources}/earlier/*.json)
+  ${resources}/scenarios/*.json ${resources}/exercises/*.json ${resources}/course/*.json ${resources}/earlier/*.json
+  ${resources}/exam/*.json)
 qt_add_resources(raftcore_scenario scenarios PREFIX / BASE ${resources} FILES ${scenario_files})

@@ -55,8 +55,15 @@ void Director::observe(const trace::Event& event)
     m_state.apply(event);
     for (Counter& counter : m_counters) {
         const Condition& wanted = *counter.condition;
-        if (text.is(wanted, m_state, m_names) && (wanted.distinct.empty() || counter.seen.insert(text.member(wanted.distinct)).second))
-            ++counter.count;
+        if (!text.is(wanted, m_state, m_names) || (!wanted.distinct.empty() && !counter.seen.insert(text.member(wanted.distinct)).second))
+            continue;
+        ++counter.count;
+        if (m_isDone || !m_scenario.steps[m_step].keep || m_awaitedPacket != 0)
+            continue;
+        visitConditions(*m_scenario.steps[m_step].until, [&](const Condition& part) {
+            if (&part == &wanted)
+                m_awaitedPacket = packetOf(event.body).value_or(PacketId()).number;
+        });
     }
 }
 
@@ -104,7 +111,12 @@ bool Director::advance(raft::Time now)
         if (now >= m_stepBegan + step.within) {
             fail(step.line, ErrorText::tr("%1 did not happen within %2; found: %3")
                                 .arg(step.until->json, trace::toText(step.within), whatIs(*step.until, circumstances)));
+            m_failures.back().say = step.caption.empty() ? "" : ErrorText::tr("This did not come about within %1: %2").arg(trace::toText(step.within), filled(step.caption, namesIn(step.caption))).toStdString();
             m_isDone = true;
+        } else if (m_repeated != nullptr && now >= m_repeatAt) {
+            m_repeatAt = now + m_repeated->every;
+            prepareCommands(*m_repeated);
+            return true;
         }
         return false;
     }
@@ -165,19 +177,33 @@ void Director::reach(const Step& step, raft::Time now)
         checkAnswers(CheckAt::Question, now);
     }
     judge(step.expect, now);
-    m_commands.clear();
-    for (const cluster::Command& command : step.commands) {
-        Result<cluster::Command> given = withNodesOf(command);
-        if (given)
-            m_commands.push_back(std::move(*given));
-        else
-            fail(step.line, given.error().message);
-    }
+    if (step.keep)
+        m_keptPacket = std::exchange(m_awaitedPacket, 0);
+    m_repeated = step.every > Duration::zero() ? &step : nullptr;
+    m_repeatAt = now + step.every;
+    prepareCommands(step);
     if (isTold(step, m_variant))
         m_moments.back().commands = m_commands;
     ++m_step;
     m_stepBegan = now;
     enterStep();
+}
+
+void Director::prepareCommands(const Step& step)
+{
+    m_commands.clear();
+    for (const cluster::Command& command : step.commands) {
+        Result<cluster::Command> given = withNodesOf(command);
+        if (!given) {
+            fail(step.line, given.error().message);
+            continue;
+        }
+        if (auto* replay = std::get_if<cluster::command::ReplayPacket>(&*given); replay != nullptr && replay->packet == 0)
+            replay->packet = m_keptPacket;
+        if (auto* hand = std::get_if<cluster::command::HandlePacket>(&*given); hand != nullptr && hand->packet == 0)
+            hand->packet = m_keptPacket;
+        m_commands.push_back(std::move(*given));
+    }
 }
 
 // A fault is healed as it was inflicted: somebody else may lead since.
@@ -208,7 +234,7 @@ raft::Time Director::wakeAt(raft::Time now) const
     if (m_isDone)
         return raft::Time::max();
     const Step& step = m_scenario.steps[m_step];
-    const raft::Time deadline = m_stepBegan + step.within;
+    const raft::Time deadline = std::min(m_stepBegan + step.within, m_repeated != nullptr ? m_repeatAt : raft::Time::max());
     const auto wake = step.until ? wakeTime(*step.until, m_stepBegan) : std::optional(m_stepBegan);
     return wake && *wake > now ? std::min(*wake, deadline) : deadline;
 }
@@ -224,6 +250,8 @@ void Director::judge(const std::vector<Expectation>& expectations, raft::Time at
         const std::string actual = whatIs(each.that, now);
         fail(each.that.line, ErrorText::tr("expected %1; found: %2").arg(expected, actual));
         m_failures.back().actual = actual;
+        m_failures.back().say = each.say.empty() ? "" : ErrorText::tr("expected that %1").arg(filled(each.say, namesIn(each.say))).toStdString();
+        m_failures.back().isOfStaging = false;
     }
 }
 

@@ -26,6 +26,8 @@ struct Failure {
     std::size_t line = 0; // of the file; 0 = not known
     std::string message;
     std::string actual{}; // for an unmet expectation: what was found instead
+    std::string say{};    // the same in the scenario's own words, if it has some
+    bool isOfStaging = true; // a step could not be taken, as opposed to an expectation that was not met
 };
 
 // Knows where in a scenario a cluster is. It is shown every event, and says which commands are to be given; how they
@@ -63,6 +65,7 @@ private:
     };
 
     void enterStep();
+    void prepareCommands(const Step& step);
     void reach(const Step& step, raft::Time now);
     Result<cluster::Command> withNodesOf(const cluster::Command& command);
     void judge(const std::vector<Expectation>& expectations, raft::Time at);
@@ -82,6 +85,9 @@ private:
     std::optional<std::vector<std::string>> m_show;
     std::size_t m_step = 0;
     raft::Time m_stepBegan{};
+    const Step* m_repeated = nullptr; // the previous step, if it has `every`
+    raft::Time m_repeatAt{};
+    std::uint64_t m_awaitedPacket = 0, m_keptPacket = 0;
     bool m_isDone = false, m_hasFinished = false;
     std::vector<cluster::Command> m_commands;
     std::vector<std::pair<trace::Fault, trace::Fault>> m_inflicted; // as it was asked for, and with the nodes that were meant

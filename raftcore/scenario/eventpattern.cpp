@@ -10,10 +10,10 @@ namespace raft::scenario {
 
 using trace::Json;
 
-namespace {
-
 std::optional<PacketId> packetOf(const trace::EventBody& body)
 {
+    if (const auto* sent = std::get_if<trace::PacketSent>(&body))
+        return sent->id;
     if (const auto* delivered = std::get_if<trace::PacketDelivered>(&body))
         return delivered->id;
     if (const auto* lost = std::get_if<trace::PacketLost>(&body))
@@ -24,6 +24,8 @@ std::optional<PacketId> packetOf(const trace::EventBody& body)
         return duplicated->id;
     return std::nullopt;
 }
+
+namespace {
 
 // Members that name nodes: there "leader" and remembered names are meant, not spelled.
 bool namesNodes(std::string_view member)

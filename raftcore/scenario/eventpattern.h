@@ -22,4 +22,6 @@ private:
     std::unique_ptr<rapidjson::Document> m_document;
 };
 
+std::optional<PacketId> packetOf(const trace::EventBody& body);
+
 } // namespace raft::scenario

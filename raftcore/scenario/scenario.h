@@ -66,6 +66,8 @@ struct Step {
     std::optional<std::vector<std::string>> show{};
     std::vector<NodeId> highlight{}; // during this caption
     std::string tryIt{};             // asks the learner to give the step's commands by hand
+    bool keep = false;               // from here on, packet 0 in a command is the one that `until` waited for
+    Duration every{};                // its commands are given again at this interval, until the next step
 };
 
 // When a part of a goal must hold: together with the other parts, at any time before that, or all the time until then.

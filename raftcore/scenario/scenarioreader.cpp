@@ -313,7 +313,7 @@ private:
     void readStep(const Json& json, std::vector<Step>& out)
     {
         Step step;
-        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try"});
+        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try", "keep", "every"});
         if (m_error)
             return;
         step.line = m_lines.lineOf(json);
@@ -344,6 +344,14 @@ private:
             step.commands.push_back(std::move(*command));
         });
         flag(json, "mayBeRefused", step.mayBeRefused);
+        flag(json, "keep", step.keep);
+        if (step.keep && !step.until)
+            fail(json, "keep", ErrorText::tr("needs an “until” that waits for a packet"));
+        if (const Json* every = trace::find(json, "every")) {
+            step.every = trace::durationFromJson(*every).value_or(Duration());
+            if (step.every < std::chrono::milliseconds(1))
+                fail(json, "every", ErrorText::tr("should be a time of 1 ms or more"));
+        }
         text(json, "try", step.tryIt);
         if (!step.tryIt.empty() && (step.commands.empty() || step.caption.empty()))
             fail(json, "try", ErrorText::tr("needs a caption and a command in the same step"));

@@ -154,6 +154,10 @@ std::string written(const Step& step)
     json.list("do", commands);
     if (step.mayBeRefused)
         json.raw("mayBeRefused", "true");
+    if (step.keep)
+        json.raw("keep", "true");
+    if (step.every > Duration::zero())
+        json.raw("every", std::to_string(step.every.count()));
     return json.json();
 }
 

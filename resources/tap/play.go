@@ -4,7 +4,9 @@ package labrpc
 
 import (
 	"fmt"
+	"os"
 	"reflect"
+	"strconv"
 	"sync"
 )
 
@@ -13,7 +15,7 @@ import (
 type tapPlayer struct {
 	network    *Network
 	makeRaft   reflect.Value
-	rafts      []tapStarter // nil while a node is down
+	rafts      []interface{} // nil while a node is down
 	persisters []reflect.Value
 	ends       int
 	mutex      sync.Mutex
@@ -24,16 +26,24 @@ type tapStarter interface {
 	Start(command interface{}) (index int, term int, isLeader bool)
 }
 
+func tapSetting(name string) int {
+	number, _ := strconv.Atoi(os.Getenv("RAFTARIUM_" + name))
+	return number
+}
+
 // TapPlay runs a cluster and follows Raftarium's orders ("start", "kill" and "append") until Raftarium ends.
-func TapPlay(size int, makeRaft interface{}) {
+func TapPlay(makeRaft interface{}) {
+	wrapped := reflect.New(reflect.TypeOf(makeRaft))
+	wrapped.Elem().Set(reflect.ValueOf(makeRaft))
+	TapMake(wrapped.Interface())
 	p := &tapPlayer{
 		network:  MakeNetwork(),
-		makeRaft: reflect.ValueOf(makeRaft),
-		rafts:    make([]tapStarter, size),
+		makeRaft: wrapped.Elem(),
+		rafts:    make([]interface{}, tapSetting("NODES")),
 		waiting:  map[int]tapLine{},
 	}
 	c := tapLock(p.network)
-	c.title, c.orders = "Play", make(chan tapLine, 1<<12)
+	c.title, c.orders, c.requests = "Play", make(chan tapLine, 1<<12), map[int]reqMsg{}
 	tapMutex.Unlock()
 	for node := range p.rafts {
 		p.persisters = append(p.persisters, reflect.New(p.makeRaft.Type().In(2).Elem()))
@@ -70,9 +80,15 @@ func (p *tapPlayer) start(node int) {
 		p.ends++
 	}
 	applied := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, p.makeRaft.Type().In(3).Elem()), 0)
-	go p.apply(applied)
+	service := &tapService{number: node, channel: applied, made: make(chan struct{})}
+	if read := p.persisters[node].MethodByName("ReadSnapshot"); read.IsValid() {
+		service.last, _ = strconv.Atoi(string(read.Call(nil)[0].Bytes()))
+	}
+	go p.apply(service)
 	arguments := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(node), p.persisters[node], applied}
-	p.rafts[node] = p.makeRaft.Call(arguments)[0].Interface().(tapStarter)
+	p.rafts[node] = p.makeRaft.Call(arguments)[0].Interface()
+	service.raft = p.rafts[node]
+	close(service.made)
 	server := MakeServer()
 	server.AddService(MakeService(p.rafts[node]))
 	p.network.AddServer(node, server)
@@ -101,7 +117,7 @@ func (p *tapPlayer) offer(order tapLine) {
 	defer p.mutex.Unlock()
 	for k := range p.rafts {
 		if raft := p.rafts[(order.To+k)%len(p.rafts)]; raft != nil {
-			if index, _, isLeader := raft.Start(order.Text); isLeader {
+			if index, _, isLeader := TapRaft(raft).Start(order.Text); isLeader {
 				p.waiting[index] = order
 				return
 			}
@@ -110,21 +126,21 @@ func (p *tapPlayer) offer(order tapLine) {
 	p.tell(tapLine{Type: "refused", ID: order.ID})
 }
 
-func (p *tapPlayer) apply(applied reflect.Value) {
-	for message, ok := applied.Recv(); ok; message, ok = applied.Recv() {
-		index := message.FieldByName("CommandIndex")
-		if !index.IsValid() {
-			index = message.FieldByName("Index")
+func (p *tapPlayer) apply(service *tapService) {
+	for message, ok := service.channel.Recv(); ok; message, ok = service.channel.Recv() {
+		TapApply(service.channel.Interface(), message.Interface())
+		line := tapApplied(message)
+		go p.confirm(line.Index, line.Text) // the Raft may hold the lock that offer is waiting for
+		if tapSetting("EXAM") != 0 {
+			service.take(line, message)
 		}
-		command, _ := message.FieldByName("Command").Interface().(string)
-		go p.confirm(int(index.Int()), command) // the Raft may hold the lock that offer is waiting for
 	}
 }
 
 func (p *tapPlayer) confirm(index int, command string) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	if order, ok := p.waiting[index]; ok && order.Text == command {
+	if order, ok := p.waiting[index]; ok && tapShort(order.Text) == command {
 		p.tell(tapLine{Type: "applied", ID: order.ID, Text: fmt.Sprint(index)})
 		delete(p.waiting, index)
 	}

@@ -14,7 +14,8 @@
 //	saw           what the tester saw of node From, or of no node if it is -1 (witness.go)
 //
 // Raftarium sends "wait" while it injects faults, and then answers each message with "deliver" or "drop". After
-// "pass", messages do not wait, and are decoded and reported in the background.
+// "pass", messages do not wait, and are decoded and reported in the background. In play mode, "again" hands request ID
+// to its receiver once more, as RPC Count. Nobody waits for that reply.
 
 package labrpc
 
@@ -61,13 +62,16 @@ type tapCall struct {
 	id      int
 	verdict chan bool // for its latest message; nil if that does not wait
 	over    bool
+	isCopy  bool
 }
 
 type tapCluster struct {
 	title, group string
 	size         int
-	lines        chan tapLine // nil unless it is being recorded
-	orders       chan tapLine // in play mode
+	lines        chan tapLine   // nil unless it is being recorded
+	orders       chan tapLine   // in play mode
+	requests     map[int]reqMsg // in play mode: the newest ones, by id
+	network      *Network
 	closed       chan struct{}
 	began        time.Time
 	waits        bool
@@ -83,6 +87,8 @@ type tapCluster struct {
 // The capacity of its reply channel marks a tapped RPC, even after the caller has given up on it.
 const tapMark = 3
 
+const tapRemembered = 2048 // requests
+
 var (
 	tapMutex    sync.Mutex // guards all of the above, and so orders the lines
 	tapClusters = map[*Network]*tapCluster{}
@@ -95,6 +101,7 @@ func tapLock(rn *Network) *tapCluster {
 	tapMutex.Lock()
 	if tapClusters[rn] == nil {
 		tapClusters[rn] = &tapCluster{
+			network:  rn,
 			nodes:    map[int]*tapNode{},
 			ends:     map[interface{}]tapEnd{},
 			enabled:  map[interface{}]bool{},
@@ -223,6 +230,8 @@ func (c *tapCluster) read(in *json.Decoder, conn net.Conn) {
 				delete(c.verdicts, line.ID)
 			}
 			tapMutex.Unlock()
+		case "again":
+			go c.repeat(line.ID, line.Count)
 		default:
 			c.orders <- line
 		}
@@ -348,7 +357,7 @@ func (rn *Network) DeleteServer(name interface{}) {
 
 func (call *tapCall) send(line tapLine) {
 	c := call.cluster
-	line.ID, line.Waits, call.verdict = call.id, c.waits && !c.isOver, nil
+	line.ID, line.Waits, call.verdict = call.id, c.waits && !c.isOver && !call.isCopy, nil
 	if line.Waits {
 		call.verdict = make(chan bool, 1)
 		c.verdicts[call.id] = call.verdict
@@ -399,7 +408,10 @@ func (rn *Network) tapRequest(req reqMsg) {
 		}
 		return
 	}
-	c.calls++
+	if c.calls++; c.requests != nil {
+		c.requests[c.calls] = req
+		delete(c.requests, c.calls-tapRemembered)
+	}
 	call := &tapCall{tapEnd: c.ends[req.endname], cluster: c, id: c.calls}
 	if call.over = !c.isUp(call.from); !call.over {
 		call.send(tapLine{Type: "call", From: call.from.number, To: call.to, Text: req.svcMeth, gob: req.args})
@@ -431,6 +443,24 @@ func (rn *Network) tapRequest(req reqMsg) {
 	call.finish("")
 	tapMutex.Unlock()
 	caller <- reply
+}
+
+// repeat delivers a copy of an earlier request.
+func (c *tapCluster) repeat(original, id int) {
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	req, isKnown := c.requests[original]
+	call := &tapCall{tapEnd: c.ends[req.endname], cluster: c, id: id, isCopy: true}
+	if isKnown {
+		req.replyCh = make(chan replyMsg, tapMark)
+		tapCalls[req.replyCh] = call
+		tapUnlocked(func() {
+			c.network.untappedProcessReq(req)
+			<-req.replyCh
+		})
+		delete(tapCalls, req.replyCh)
+	}
+	call.finish("rule")
 }
 
 // tapDispatch surrounds the RPC's handler.

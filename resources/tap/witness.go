@@ -163,9 +163,12 @@ func tapField(value reflect.Value, names ...string) interface{} {
 // TapApply reports a message that the tester has received from applyCh.
 func TapApply(channel, message interface{}) {
 	value := reflect.Indirect(reflect.ValueOf(message))
-	if value.Kind() != reflect.Struct {
-		return
+	if value.Kind() == reflect.Struct {
+		tapSaw(reflect.ValueOf(channel).Pointer(), "", tapApplied(value))
 	}
+}
+
+func tapApplied(value reflect.Value) tapLine {
 	line := tapLine{What: "apply"}
 	if tapField(value, "SnapshotValid", "UseSnapshot") == true {
 		snapshot, _ := tapField(value, "Snapshot").([]byte)
@@ -178,7 +181,7 @@ func TapApply(channel, message interface{}) {
 			line.Detail = "invalid"
 		}
 	}
-	tapSaw(reflect.ValueOf(channel).Pointer(), "", line)
+	return line
 }
 
 // TapPersister reports that a persister has been written ("persist") or read ("restore").

@@ -1,2 +1,3 @@
 # SPDX-License-Identifier: MIT
-target_sources(app_cli PRIVATE followedcluster.cpp outsidecommand.cpp outsiderun.cpp repeatedruns.cpp)
+target_sources(app_cli PRIVATE
+  examcommand.cpp examreport.cpp followedcluster.cpp outsidecommand.cpp outsiderun.cpp repeatedruns.cpp)

@@ -16,6 +16,8 @@ constexpr std::string_view holds = "holds", waits = "waits", leaks = "leaks";
 // How the test went.
 constexpr std::string_view passed = "passed", failed = "failed", panic = "panic", race = "race";
 constexpr std::string_view stall = "stall";
+// The scenario of an exam's item, and each of its captions.
+constexpr std::string_view item = "item", step = "step";
 
 // The event's body if it is of this sort.
 inline const Witnessed* of(const Event& event, std::string_view what)

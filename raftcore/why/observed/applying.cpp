@@ -417,7 +417,8 @@ void inquireSnapshots(Inquiry& inquiry)
     if (const Sighting* applied = inquiry.latest(witness::applySnapshot);
         applied != nullptr && inquiry.says("snapshot"))
         inquiry.suspect(
-            "wrong-snapshot", applied->node, {applied->at.n},
+            inquiry.says("backward") ? "old-snapshot-applied" : "wrong-snapshot", applied->node,
+            {applied->at.n},
             Tr::tr("%1 sent a snapshot of %2 with index %3 on applyCh.")
                 .arg(text::of(applied->node), text::bytes(applied->count), text::of(applied->index)));
     const auto largest =

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QElapsedTimer>
+#include <QTemporaryDir>
+
+#include "raftcore/exam/items.h"
+#include "raftcore/outside/program.h"
+
+#include <deque>
+#include <list>
+
+namespace raft::exam {
+
+class Examiner;
+
+// Stages items on another program, several at a time. Each attempt has processes of its own.
+class Exam : public QObject {
+    Q_OBJECT
+
+public:
+    // Returns at once. No signal is emitted before the caller returns to its event loop.
+    Exam(outside::Options program, std::vector<Item> items, std::size_t jobs, QObject* parent = nullptr);
+    ~Exam() override;
+
+    const std::vector<Item>& items() const { return m_items; }
+    const std::vector<ItemResult>& results() const { return m_results; }
+
+Q_SIGNALS:
+    void attemptBegan(const std::shared_ptr<raft::outside::OutsideCluster>& cluster);
+    void judged(std::size_t item);
+    void noticed(const QString& text);
+    void finished(const QString& problem); // why the program could not run, or nothing
+
+private:
+    struct Attempt {
+        std::size_t item = 0;
+        std::shared_ptr<Examiner> examiner;
+        std::unique_ptr<outside::Program> program;
+        std::shared_ptr<outside::OutsideCluster> cluster;
+    };
+
+    void build();
+    void launchMore();
+    void launch(std::size_t item);
+    void look(const outside::Program* program, const QString& ending);
+    void judge(const Attempt& attempt);
+    void abort(const QString& problem);
+
+    outside::Options m_program;
+    std::vector<Item> m_items;
+    std::vector<ItemResult> m_results;
+    std::size_t m_jobs;
+    QTemporaryDir m_folder; // for a lab's test program
+    std::unique_ptr<outside::Program> m_builder;
+    std::deque<std::size_t> m_waiting;
+    std::list<Attempt> m_attempts;
+    QSet<QString> m_noticed;
+    QElapsedTimer m_clock;
+};
+
+} // namespace raft::exam

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/exam/examiner.h"
+
+#include "raftcore/trace/observe/messages.h"
+#include "raftcore/trace/observe/witness.h"
+
+#include <algorithm>
+
+namespace raft::exam {
+
+std::uint64_t snapshotIntervalOf(const scenario::Scenario& scenario)
+{
+    const std::uint64_t entries = scenario.cluster.snapshotEntries;
+    return entries == RaftTuning().snapshotEntries ? 0 : entries;
+}
+
+std::string reasonFor(const scenario::Failure& failure)
+{
+    return failure.say.empty() ? failure.message : failure.say;
+}
+
+void Examiner::begin(const trace::Header& header, Controls& controls)
+{
+    m_director.emplace(m_item.scenario, std::string(scenario::standard), header);
+    // A scenario's nodes are S1, S2 and so on, whatever the program calls them.
+    scenario::Names names;
+    for (std::size_t k = 0; k < header.nodes.size(); ++k)
+        names[NodeId::numbered(k + 1)] = header.nodes[k];
+    m_director->takeOver(std::move(names), Time());
+    controls.witness(
+        {.what = std::string(trace::witness::item), .text = m_item.name, .detail = toJson(m_item.scenario)});
+}
+
+void Examiner::read(const trace::TraceStore& run)
+{
+    run.forEach(m_director->state().n + 1, run.size(), [this](const trace::Event& event) {
+        const auto* packet = std::get_if<trace::PacketSent>(&event.body);
+        m_hasUnreadable =
+            m_hasUnreadable || (packet != nullptr && trace::unrecognizedText(packet->msg) != nullptr);
+        for (const std::string_view what : {trace::witness::failed, trace::witness::panic})
+            m_hasBrokenDown = m_hasBrokenDown || trace::witness::of(event, what) != nullptr;
+        m_director->observe(event);
+        return true;
+    });
+}
+
+void Examiner::tellMoments(Controls& controls)
+{
+    for (; m_told < m_director->moments().size(); ++m_told) {
+        const scenario::Moment& moment = m_director->moments()[m_told];
+        std::string names;
+        for (const auto& [name, node] : moment.names)
+            names.append(names.empty() ? "" : " ").append(name).append("=").append(node);
+        controls.witness({.what = std::string(trace::witness::step),
+                          .count = moment.step,
+                          .text = scenario::filled(moment.caption, moment.names),
+                          .detail = names});
+    }
+}
+
+// Returns true if the attempt is over.
+bool Examiner::judge(Controls& controls)
+{
+    using State = outside::OutsideCluster::State;
+    m_isProven = m_director->state().violationCount > 0 || m_hasBrokenDown;
+    if (m_director->isDone() && m_director->failures().empty())
+        m_director->finish();
+    const std::vector<scenario::Failure>& failures = m_director->failures();
+    if (!m_isProven && !m_hasUnreadable && !m_director->isDone() && failures.empty())
+        return false;
+    if (!m_isProven && !m_hasUnreadable && !failures.empty())
+        m_reason = reasonFor(failures.front());
+    if (!m_isProven && (m_hasUnreadable || (!failures.empty() && failures.front().isOfStaging)))
+        return true;
+    m_result = m_isProven || !failures.empty() ? State::Failed : State::Passed;
+    controls.witness(
+        {.what = std::string(m_result == State::Passed ? trace::witness::passed : trace::witness::failed),
+         .text = m_reason});
+    return true;
+}
+
+std::optional<Time> Examiner::steer(Time now, const trace::TraceStore& run, Controls& controls)
+{
+    if (!m_director)
+        begin(run.header(), controls);
+    read(run);
+    while (!judge(controls)) {
+        if (!m_director->advance(now) && !m_director->isDone())
+            return m_director->wakeAt(now);
+        if (!m_director->failures().empty())
+            continue;
+        tellMoments(controls);
+        for (const cluster::Command& command : std::vector(m_director->commands())) {
+            if (const Result<Ok> done = controls.give(command); !done)
+                m_director->refused(done.error().message);
+            read(run);
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace raft::exam

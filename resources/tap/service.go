@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: MIT
+
+package labrpc
+
+import (
+	"reflect"
+	"strconv"
+)
+
+// A tapService is the state machine of one life of a node in an exam. It asks of a Raft what the course's tester
+// asks. Its whole state is the last index that it has applied, and that number is its snapshot.
+type tapService struct {
+	number, last int
+	channel      reflect.Value
+	raft         interface{}
+	made         chan struct{} // closed when raft is set
+}
+
+// The lab of 2021 lets the Raft refuse its own snapshot, and its service skips what a snapshot has covered.
+type tapInstaller interface {
+	CondInstallSnapshot(term, index int, data []byte) bool
+}
+
+// fail ends the attempt, unless the node has been killed.
+func (s *tapService) fail(format string, arguments ...interface{}) {
+	tapMutex.Lock()
+	isAlive := tapOwners[s.channel.Pointer()] != nil
+	tapMutex.Unlock()
+	if isAlive {
+		TapFailf("apply error: server %d "+format, append([]interface{}{s.number}, arguments...)...)
+	}
+}
+
+func (s *tapService) take(line tapLine, message reflect.Value) {
+	if line.What == "apply-snapshot" {
+		s.install(line.Index, message)
+		return
+	}
+	interval := tapSetting("SNAPSHOTS")
+	if line.Detail == "invalid" || line.Index == 0 {
+		return
+	}
+	if line.Index != s.last+1 {
+		<-s.made
+		if _, skips := s.raft.(tapInstaller); !skips || line.Index > s.last {
+			s.fail("apply out of order, expected index %d, got %d", s.last+1, line.Index)
+		}
+		return
+	}
+	if s.last++; interval > 0 && s.last%interval == 0 {
+		<-s.made
+		if _, can := s.raft.(tapSnapshotter); can {
+			TapRaft(s.raft).Snapshot(s.last, []byte(strconv.Itoa(s.last)))
+		}
+	}
+}
+
+func (s *tapService) install(index int, message reflect.Value) {
+	data, _ := tapField(message, "Snapshot").([]byte)
+	term, _ := tapField(message, "SnapshotTerm").(int)
+	if index == s.last { // some Rafts repeat the saved snapshot while they are made
+		return
+	}
+	<-s.made
+	installer, asks := s.raft.(tapInstaller)
+	isTaken := true
+	if asks {
+		tapInside(s.raft, func() { isTaken = installer.CondInstallSnapshot(term, index, data) })
+	}
+	switch {
+	case !isTaken:
+	case string(data) != strconv.Itoa(index):
+		s.fail("got a snapshot whose bytes do not belong to index %d", index)
+	case index < s.last:
+		s.fail("went backward from index %d to a snapshot of index %d", s.last, index)
+	default:
+		s.last = index
+	}
+}
