@@ -93,6 +93,8 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
         if (checkDurableTerm(from, vote->term, node.durable.value.next()) && fits && m_pairsReplies
             && node.newestLeader < vote->term && flight.previous < node.holds.value)
             blameLoss(from, flight.previous);
+        else if (flight.previous >= node.holds.value && node.holds.event != 0)
+            node.holds.event = m_n; // the entry has survived whatever came before
     } else if (flight.kind == MessageKind::VoteAccepted) {
         grants(from, packet.to, flight.term);
     } else if (const auto* request = std::get_if<AppendEntries>(&message)) {

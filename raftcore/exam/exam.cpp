@@ -63,15 +63,18 @@ void Exam::build()
 
 void Exam::launchMore()
 {
+    constexpr qint64 patienceMs = 640'000; // for repeated stagings, of all jobs together
     while (!m_waiting.empty() && m_attempts.size() < m_jobs) {
         const std::size_t item = m_waiting.front();
         m_waiting.pop_front();
-        if (QString reason = whyNotFor(m_items[item], m_program); reason.isEmpty()) {
+        ItemResult& result = m_results[item];
+        if (result.attempts == 0)
+            result.reason = whyNotFor(m_items[item], m_program);
+        const bool hasTime = m_clock.elapsed() * static_cast<qint64>(m_jobs) < patienceMs;
+        if (result.attempts == 0 ? result.reason.isEmpty() : hasTime || result.grade == Grade::Failed)
             launch(item);
-        } else {
-            m_results[item].reason = std::move(reason);
+        else
             Q_EMIT judged(item);
-        }
     }
     if (m_attempts.empty())
         Q_EMIT finished({});
@@ -126,13 +129,12 @@ void Exam::look(const Program* program, const QString& ending)
 void Exam::judge(const Attempt& attempt)
 {
     constexpr std::uint64_t maxAttempts = 4;
-    constexpr qint64 patienceMs = 800'000; // of all jobs together
     const Examiner& examiner = *attempt.examiner;
     const OutsideCluster::State state = attempt.cluster->state();
     ItemResult& result = m_results[attempt.item];
     const bool hasMissedDeadline = examiner.result() == OutsideCluster::State::Failed && !examiner.isProven();
     const bool isUnreadable = state == OutsideCluster::State::Ended && examiner.reason().empty();
-    bool isFinal = isUnreadable
+    const bool isFinal = isUnreadable
         || (state != OutsideCluster::State::Ended && (!hasMissedDeadline || result.grade == Grade::Failed));
     if (state != OutsideCluster::State::Ended || result.grade != Grade::Failed) {
         result.grade = state == OutsideCluster::State::Passed ? Grade::Passed
@@ -143,15 +145,12 @@ void Exam::judge(const Attempt& attempt)
         result.trace = attempt.cluster->trace();
     }
     ++result.attempts;
-    const bool isOwed = hasMissedDeadline && !isFinal;
-    isFinal = isFinal
-        || (!isOwed
-            && (result.attempts >= maxAttempts
-                || m_clock.elapsed() * static_cast<qint64>(m_jobs) > patienceMs));
-    if (isFinal)
+    if (isFinal || (!hasMissedDeadline && result.attempts >= maxAttempts))
         Q_EMIT judged(attempt.item);
-    else
+    else if (hasMissedDeadline)
         m_waiting.push_front(attempt.item);
+    else
+        m_waiting.push_back(attempt.item);
 }
 
 void Exam::abort(const QString& problem)

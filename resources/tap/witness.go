@@ -170,7 +170,7 @@ func TapApply(channel, message interface{}) {
 
 func tapApplied(value reflect.Value) tapLine {
 	line := tapLine{What: "apply"}
-	if tapField(value, "SnapshotValid", "UseSnapshot") == true {
+	if tapField(value, "SnapshotValid", "UseSnapshot") == true && tapField(value, "CommandValid") != true {
 		snapshot, _ := tapField(value, "Snapshot").([]byte)
 		line.What, line.Count = "apply-snapshot", len(snapshot)
 		line.Index, _ = tapField(value, "SnapshotIndex", "Index").(int)

@@ -84,8 +84,10 @@ public:
         , m_terminal(arguments.isJson ? Style::Json : Style::Plain, false)
     {
         for (const raft::exam::Item& item : arguments.items) {
-            m_rows.push_back(
-                {QString::fromStdString(item.name), QString::fromStdString(item.scenario.title), {}});
+            m_rows.push_back({QString::fromStdString(item.name),
+                              QString::fromStdString(item.scenario.title),
+                              QString::fromStdString(item.scenario.moral),
+                              {}});
             m_width = std::max(m_width, m_rows.back().name.size());
         }
     }
@@ -155,6 +157,8 @@ private:
         raft::trace::History history(row.result.trace);
         const raft::index::Indexer empty(run.header());
         row.diagnosis = diagnose(history.stateAfter(run.size()), run.lastTime(), run, empty.index(), nullptr);
+        if (row.diagnosis.findings.empty() && !row.moral.isEmpty())
+            row.diagnosis.lines << app::console::oneLine(Tr::tr("The rule: %1").arg(row.moral));
         const QString path = QDir(m_arguments.folder).filePath(row.name + QStringLiteral(".raftlog.gz"));
         auto saved = raft::files::makeFolder(m_arguments.folder.toStdString());
         saved = saved ? raft::trace::saveFile(path.toStdString(), run) : saved;

@@ -7,7 +7,7 @@
 namespace cli {
 
 struct ExamRow {
-    QString name, title;
+    QString name, title, moral;
     raft::exam::ItemResult result;
     Diagnosis diagnosis{}; // of a failure
     QString recording{};   // likewise; empty if it could not be saved

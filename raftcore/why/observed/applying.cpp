@@ -78,7 +78,10 @@ std::string_view disorderOf(const Inquiry& inquiry, const Sighting* before, cons
         return "snapshot-off-by-one";
     if (before == nullptr)
         return highest.isZero() ? "apply-index-off" : "lastapplied-not-restored";
-    return hasInstalled ? "old-snapshot-applied" : "several-appliers";
+    const bool isOnlyMislabeled = std::ranges::any_of(inquiry.ledger.entries, [&](const auto& entry) {
+        return entry.first.index == before->index.next() && entry.second->data == applied.text;
+    });
+    return isOnlyMislabeled ? "apply-index-off" : hasInstalled ? "old-snapshot-applied" : "several-appliers";
 }
 
 // The parts of an outline such as "3, -1, [12]". A list counts as a negative number.
@@ -145,7 +148,9 @@ void inquireOrder(Inquiry& inquiry)
         const raft::Index expected = (life.before != nullptr ? life.before->index : life.highest).next();
         // A node may be killed before it has saved its newest snapshot, and a tester may ignore an entry at index 0.
         const bool isNamed = inquiry.message.ends_with(' ' + std::to_string(seen.index.value()));
-        const bool isExcused = life.before == nullptr && !isNamed && seen.index < expected;
+        const Sighting* read = life.before == nullptr ? inquiry.latest(witness::restore, seen.node) : nullptr;
+        const bool startsOver = read != nullptr && read->detail != "0" && seen.index == raft::Index(1);
+        const bool isExcused = life.before == nullptr && !isNamed && !startsOver && seen.index < expected;
         if (!isSnapshot && seen.index != expected && !isExcused) {
             inquiry.miss(Tr::tr("%1 did not apply its entries in order.").arg(text::of(seen.node)));
             return inquiry.suspect(
@@ -161,6 +166,14 @@ void inquireOrder(Inquiry& inquiry)
         life.before = &seen;
         life.highest = isSnapshot ? life.highest : std::max(life.highest, seen.index);
     }
+    // The order looks right, so the service must have refused a snapshot.
+    const Sighting* applied = inquiry.latest(witness::apply);
+    const Sighting* offered =
+        applied == nullptr ? nullptr : inquiry.latest(witness::applySnapshot, applied->node);
+    if (inquiry.says("out of order") && offered != nullptr && offered->index.next() == applied->index)
+        inquiry.suspect("snapshot-overtakes-entries", applied->node, {offered->at.n, applied->at.n},
+                        Tr::tr("%1 applied index %2 before the tester had installed the snapshot before it.")
+                            .arg(text::of(applied->node), text::of(applied->index)));
 }
 
 // What made this node believe that this entry was committed?
@@ -176,7 +189,8 @@ void inquireWrongApply(Inquiry& inquiry, const Sighting& applied)
         const bool hasSnapshot = inquiry.latest(raft::trace::witness::snapshot, applied.node) != nullptr
             || inquiry.latest(raft::trace::witness::applySnapshot, applied.node) != nullptr;
         const bool isFollower = std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-            return rpc.to == applied.node && rpc.isAccepted && rpc.carries(other->first.index);
+            return rpc.to == applied.node && rpc.delivered && !rpc.isRejected()
+                && rpc.carries(other->first.index);
         });
         return inquiry.suspect(hasSnapshot      ? "snapshot-off-by-one"
                                    : isFollower ? "entries-misplaced"
@@ -188,7 +202,7 @@ void inquireWrongApply(Inquiry& inquiry, const Sighting& applied)
     if (applied.text == "<nil>")
         return inquiry.suspect("entries-misplaced", applied.node, {applied.at.n},
                                Tr::tr("%1 applied an empty command at index %2.").arg(who, index));
-    if (inquiry.ledger.hasUnreadable)
+    if (inquiry.ledger.firstUnreadable != 0)
         return;
     const Rpcs before = inquiry.rpcsWhere([&](const Rpc& rpc) {
         return rpc.kind == Rpc::Kind::Append && rpc.to == applied.node && rpc.delivered
@@ -300,6 +314,8 @@ void inquireRestart(Inquiry& inquiry, const raft::trace::Violated& violated, std
     const bool isVoteMissing = violated.why.code == "forgot-vote";
     inquiry.suspect(wasSaved && !isVoteMissing ? "state-not-restored" : "state-not-persisted", node,
                     {read->at.n}, sign);
+    if (wasSaved && isVoteMissing)
+        inquiry.suspect("state-not-restored", node, {read->at.n}, {});
 }
 
 // A node may lose entries that nobody has relied on, but not those that it has applied.
@@ -404,7 +420,7 @@ void inquireSnapshots(Inquiry& inquiry)
             seen.what == witness::persist ? std::exchange(saved[seen.node], &seen) : nullptr;
         hasSnapshot = hasSnapshot || seen.what == witness::snapshot;
         const bool isTrimmed = before != nullptr && hasSnapshot
-            && longestListIn(seen.text) + 5 < longestListIn(before->text)
+            && longestListIn(seen.text) + 2 < longestListIn(before->text)
             && std::ranges::none_of(inquiry.ledger.sightings, [](const Sighting& any) {
                                    return any.what == witness::persist && any.detail != "0";
                                });

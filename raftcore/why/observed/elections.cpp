@@ -468,11 +468,12 @@ void inquireClaims(Inquiry& inquiry)
     }
     for (const raft::NodeId& node : inquiry.group) {
         for (const std::string_view what : {witness::follows, witness::leads}) {
-            const Sighting* state = inquiry.latest(what, node, isLate);
+            const Sighting* state =
+                inquiry.latest(what, node, [&](const Sighting& seen) { return seen.at > inquiry.calm; });
             const bool wasTold =
                 state != nullptr && std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
                     return rpc.to == node && !rpc.isBallot() && rpc.term == reign->term && rpc.answered
-                        && rpc.answered.t < state->at.t - milliseconds(50);
+                        && rpc.answered.t < state->at.t - milliseconds(10);
                 });
             if (wasTold && state->term < reign->term)
                 inquiry.suspect("term-not-adopted", node, {state->at.n},

@@ -3,6 +3,7 @@
 #include "raftcore/why/observed/failure.h"
 
 #include "raftcore/narration/diagnosis.h"
+#include "raftcore/trace/observe/messages.h"
 #include "raftcore/why/observed/inquiry.h"
 
 #include <algorithm>
@@ -44,9 +45,10 @@ bool addViolation(Inquiry& inquiry, std::vector<Finding>& findings)
         inquireLostLogs(inquiry);
     if (code.starts_with("applied-"))
         inquireSnapshots(inquiry);
-    if (code == "applied-out-of-order" || inquiry.says("out of order"))
+    const std::size_t before = inquiry.suspects.size();
+    if (code.starts_with("applied-") || inquiry.says("out of order"))
         inquireOrder(inquiry);
-    const bool isOfCommands = code == "applied-different-commands" && !inquiry.says("out of order");
+    const bool isOfCommands = code == "applied-different-commands" && inquiry.suspects.size() == before;
     for (auto cause = violated->events.rbegin(); cause != violated->events.rend() && isOfCommands; ++cause) {
         if (const Sighting* applied = sightingAt(inquiry, *cause))
             inquireWrongApply(inquiry, *applied);
@@ -57,14 +59,32 @@ bool addViolation(Inquiry& inquiry, std::vector<Finding>& findings)
         inquiry.suspect("snapshot-off-by-one", node, {snapshot->at.n},
                         Tr::tr("Before that, %1 was given a snapshot up to index %2.")
                             .arg(text::of(node), text::of(snapshot->index)));
-    // A test that waited in vain may have met a second bug, unless a node has lost what it needs to go on.
-    const bool hasWaited = inquiry.says("agreement") || inquiry.says("got none") || inquiry.says("timed out");
-    return !hasWaited || code.starts_with("forgot-") || code.starts_with("truncated-");
+    // A test that complains of something else may have met a second bug, unless a node has lost what it needs.
+    constexpr std::array safety{"apply error", "no majority", "(>1) leaders", "do not match",
+                                "claims to be leader"};
+    const bool isOfSafety = inquiry.message.empty()
+        || std::ranges::any_of(safety, [&](const char* words) { return inquiry.says(words); });
+    return isOfSafety || code.starts_with("forgot-")
+        || (code.starts_with("truncated-") && inquiry.says("agreement"));
 }
 
 Text placeOrUnknown(const std::string& place)
 {
     return place.empty() ? Tr::tr("a place outside your code") : text::plain(place);
+}
+
+// If earlier requests with entries could be read, it is not the names of the fields that are strange, but their values.
+void suspectMisfit(Inquiry& inquiry)
+{
+    const auto event = inquiry.evidence.event(inquiry.ledger.firstUnreadable);
+    const auto* packet = event ? std::get_if<raft::trace::PacketSent>(&event->body) : nullptr;
+    const std::string* words = packet != nullptr ? raft::trace::unrecognizedText(packet->msg) : nullptr;
+    const bool hasReadEntries = std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
+        return rpc.hasEntries() && rpc.isAccepted && rpc.sent.n < inquiry.ledger.firstUnreadable;
+    });
+    if (inquiry.hasFailed && hasReadEntries && words != nullptr && words->starts_with("Append"))
+        inquiry.suspect("entries-do-not-fit", event->node, {event->n},
+                        Tr::tr("%1 sent %2").arg(text::of(event->node), text::plain(*words)));
 }
 
 void inquireStandstill(Inquiry& inquiry)
@@ -91,8 +111,10 @@ void inquireStandstill(Inquiry& inquiry)
     if ((inquiry.says("timed out") || inquiry.says("took longer")) && inquirePace(inquiry))
         return;
     // A blocked node explains every later step that is missing.
-    if (inquireBlocking(inquiry) || inquiry.ledger.hasUnreadable)
+    if (inquireBlocking(inquiry))
         return;
+    if (inquiry.ledger.firstUnreadable != 0)
+        return suspectMisfit(inquiry);
     if (inquiry.hasFailed)
         inquireClaims(inquiry);
     if (!inquiry.suspects.empty() && inquiry.suspects.front().code == "wrong-term-reported")
@@ -222,7 +244,7 @@ Text limitOf(const Inquiry& inquiry)
 {
     using raft::trace::Known;
     const raft::index::RunIndex& run = inquiry.evidence.run;
-    if (inquiry.ledger.hasUnreadable)
+    if (inquiry.ledger.firstUnreadable != 0)
         return Tr::tr("Some messages could not be read, so elections and replication were not examined.");
     if (!run.knows(Known::Replies))
         return Tr::tr(
@@ -299,7 +321,7 @@ void answerFailure(const Evidence& evidence, Answer& answer)
         answer.verdict += (answer.verdict.isEmpty() ? "" : "\n") + inquiry.missing;
     for (const Finding& finding : answer.findings)
         tellFinding(evidence, finding, answer);
-    if (answer.findings.empty() && !inquiry.hasPassed && !ledger.hasUnreadable)
+    if (answer.findings.empty() && !inquiry.hasPassed && ledger.firstUnreadable == 0)
         tellState(inquiry, answer);
     if (answer.findings.empty() && inquiry.hasFailed)
         answer.verdict += "\n" + Tr::tr("No known cause fits. This is what did happen:");

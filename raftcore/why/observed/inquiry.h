@@ -20,7 +20,11 @@ public:
     // The newest sighting of a sort, of any node if none is given; null if there is none.
     const Sighting* latest(std::string_view what, const raft::NodeId& node = {},
                            const std::function<bool(const Sighting&)>& fits = {}) const;
-    bool says(std::string_view words) const { return message.find(words) != std::string::npos; }
+    // An exam's own sentences are not a tester's, whatever words they have.
+    bool says(std::string_view words) const
+    {
+        return !message.starts_with("expected that ") && message.find(words) != std::string::npos;
+    }
     bool isInGroup(const raft::NodeId& node) const { return isAmong(group, node); }
     bool isUnchanged(Mark from, Mark to) const; // no link or node went up or down between them
     bool wasStalled(raft::Time from, raft::Time to) const;

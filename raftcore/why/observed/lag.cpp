@@ -193,6 +193,21 @@ bool inquireLag(Inquiry& inquiry, const raft::NodeId& follower, LogPosition awai
     if ((*furthest)->isAccepted && circling.size() > rejected.size())
         rejected = circling;
     std::erase_if(rejected, [](const Rpc* rpc) { return rpc->isAccepted; });
+    const bool lacksSnapshot =
+        rejected.size() >= 5
+        && inquiry.evidence.state.node(follower)->log.lastIndex() < snapshotOf(inquiry, reign.from)
+        && inquiry
+               .rpcsWhere([&](const Rpc& rpc) {
+                   return rpc.kind == Rpc::Kind::Snapshot && rpc.to == follower && rpc.sent >= from;
+               })
+               .empty()
+        && std::ranges::any_of(
+            rejected, [&](const Rpc* rpc) { return rpc->previous.index <= snapshotOf(inquiry, reign.from); });
+    if (lacksSnapshot && inquiry.since(rejected.front()->sent) > std::chrono::seconds(1))
+        inquiry.suspect(
+            "snapshot-not-sent", reign.from, {rejected.back()->answered.n},
+            Tr::tr("The leader %1 has a snapshot up to index %2, and never sent it to %3.")
+                .arg(text::of(reign.from), text::of(snapshotOf(inquiry, reign.from)), text::of(follower)));
     const bool isFound = suspectMisnamed(inquiry, answered) || suspectSnapshots(inquiry, answered)
         || (!rejected.empty() && suspectRejections(inquiry, rejected))
         || (answered.back()->isAccepted && suspectAcceptances(inquiry, answered, awaited));

@@ -32,7 +32,8 @@ void Ledger::read(const raft::trace::Event& event)
     const Mark now{event.n, event.t};
     if (const auto* packet = std::get_if<trace::PacketSent>(&event.body)) {
         lastWords[event.node] = now;
-        hasUnreadable = hasUnreadable || trace::unrecognizedText(packet->msg) != nullptr;
+        if (firstUnreadable == 0 && trace::unrecognizedText(packet->msg) != nullptr)
+            firstUnreadable = event.n;
         request(event.node, *packet, now);
         reply(event.node, *packet, now);
     } else if (const auto* arrival = std::get_if<trace::PacketDelivered>(&event.body)) {
@@ -46,6 +47,9 @@ void Ledger::read(const raft::trace::Event& event)
             open.push_front(number);
             open.resize(std::min(open.size(), maxOpen));
         }
+    } else if (const auto* copy = std::get_if<trace::PacketDuplicated>(&event.body);
+               copy != nullptr && copy->from && copy->msg) {
+        request(*copy->from, {copy->copy, event.node, *copy->msg}, now);
     } else if (const auto* loss = std::get_if<trace::PacketLost>(&event.body)) {
         if (const auto flight = m_flights.extract(loss->id))
             rpcs[flight.mapped().first].isLost = true;

@@ -60,8 +60,8 @@ public:
     std::map<raft::NodeId, Mark> starts, lastWords; // each node's latest start, and its latest message
     // The first violation, at the event that proves it. It is judged anew, because older recordings lack newer checks.
     std::optional<raft::trace::Event> violation;
-    bool hasUnreadable = false; // messages
-    std::uint64_t size = 0;     // the events read so far
+    std::uint64_t firstUnreadable = 0; // the event of a message; 0 = none
+    std::uint64_t size = 0;            // the events read so far
 
 private:
     void read(const raft::trace::Event& event);

@@ -265,6 +265,10 @@ const std::vector<Mistake>& mistakes()
          RAFT_TRANSLATE_NOOP(
              "ui::why",
              "nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.")},
+        {"entries-do-not-fit", paper("5.3"), Rule::LogMatchingCheck, "07-figure-7",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the entries of a request do not begin right after prevLogIndex. Take both from "
+                             "nextIndex (Figure 2, AppendEntries).")},
         {"wrong-prevlogterm", paper("5.3"), Rule::LogMatchingCheck, "07-figure-7",
          RAFT_TRANSLATE_NOOP(
              "ui::why",
