@@ -56,7 +56,10 @@ Usage windowUsage()
                                 WindowTr::tr("The variant of the scenario, such as one with a rule off.")}}};
     OptionGroup outside{
         WindowTr::tr("Your own Raft"),
-        {{QStringLiteral("tap"),
+        {{QStringLiteral("exam"),
+          {},
+          WindowTr::tr("Watch the exam of the lab in this directory, or of the program after --.")},
+         {QStringLiteral("tap"),
           {},
           WindowTr::tr("Watch the tests of an MIT 6.5840 lab. The command follows --.")},
          {QStringLiteral("exec"), QStringLiteral("FILE"),
@@ -70,6 +73,8 @@ Usage windowUsage()
             (option.name == u"play" || option.name == u"until-failure" ? outside.common : outside.more)
                 .push_back(option);
     }
+    for (const Option& option : optionsOf({{}, {}, {}, {}, {examOptions()}}))
+        outside.more.push_back(option);
     const OptionGroup window{
         WindowTr::tr("Window"),
         {{QStringLiteral("theme"),

@@ -86,7 +86,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     makePanels();
     m_lessons = std::make_unique<LessonController>(m_context);
     m_branches->setLessons(m_lessons.get());
-    m_outside = std::make_unique<OutsideController>(m_context);
+    m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     declareQuitAction(m_context);
     declareHelpActions(m_context, deeds);
@@ -146,7 +146,7 @@ void MainWindow::start(const StartOptions& options)
     else if (!options.recording.isEmpty())
         open(QStringList(options.recording) + options.moreFiles);
     else if (options.outside)
-        m_outside->start(*options.outside);
+        m_outside->start(*options.outside, options.exam);
     else
         m_runs->start(options, m_tour->bar());
 }

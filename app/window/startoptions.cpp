@@ -44,11 +44,17 @@ Result<raft::Ok> readOutside(const CommandLine& line, StartOptions& start)
     using raft::outside::Kind;
     QString chosen;
     raft::outside::Options options;
-    for (const auto& [name, kind] : {std::pair("tap", Kind::Tap), {"exec", Kind::Exec}, {"etcd", Kind::Etcd}}) {
+    const Kind examined = line.positionalArguments().isEmpty() ? Kind::Tap : Kind::Exec;
+    for (const auto& [name, kind] : {std::pair("tap", Kind::Tap), {"exec", Kind::Exec}, {"etcd", Kind::Etcd}, {"exam", examined}}) {
         if (line.isSet(QString::fromLatin1(name))) {
             chosen = QString::fromLatin1(name);
             options.kind = kind;
         }
+    }
+    const bool isExam = chosen == u"exam";
+    for (const Option& option : optionsOf({{}, {}, {}, {}, {examOptions()}})) {
+        if (!isExam && line.isSet(option.name))
+            return error(StartTr::tr("--%1: needs --exam").arg(option.name));
     }
     if (chosen.isEmpty()) {
         for (const Option& option : optionsOf({{}, {}, {}, {}, {outsideOptions()}})) {
@@ -57,19 +63,27 @@ Result<raft::Ok> readOutside(const CommandLine& line, StartOptions& start)
         }
         return raft::Ok{};
     }
-    for (const QString& name : QStringLiteral("tap exec lab rules rate paused data listen key-file scenario variant").split(u' ')) {
+    QStringList others = QStringLiteral("tap exec lab rules rate paused data listen key-file scenario variant").split(u' ');
+    if (isExam)
+        others << QStringLiteral("etcd nodes play until-failure max-runs requests").split(u' ');
+    for (const QString& name : std::as_const(others)) {
         if (name != chosen && line.isSet(name))
             return error(StartTr::tr("--%1: cannot be used with --%2").arg(name, chosen));
     }
     options.command = line.positionalArguments();
-    if (options.kind == Kind::Exec)
+    if (chosen == u"exec")
         options.command.prepend(line.value(chosen));
     options.seed = start.cluster.seed;
     if (start.choosesNodes)
         options.nodes = start.cluster.nodes;
     if (const auto read = readOutsideOptions(line, options); !read)
         return read.error();
-    if (options.kind != Kind::Tap || options.play)
+    if (isExam) {
+        auto items = readExamItems(line);
+        if (!items)
+            return items.error();
+        start.exam = std::move(*items);
+    } else if (options.kind != Kind::Tap || options.play)
         options.delay = std::chrono::milliseconds(5); // This makes packets visible, but would change a test's timing.
     else if (start.choosesNodes)
         return error(StartTr::tr("--nodes: a lab's tests choose their own number of nodes; add --play"));

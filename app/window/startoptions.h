@@ -5,8 +5,8 @@
 #include "raftcore/cluster/live/livecluster.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/ruleset.h"
+#include "raftcore/exam/items.h"
 #include "raftcore/files/reservation.h"
-#include "raftcore/outside/options.h"
 #include "ui/theme/thememanager.h"
 
 #include <QSize>
@@ -29,6 +29,7 @@ struct StartOptions {
     QString recording; // a file to open instead
     QStringList moreFiles; // to open with it
     std::optional<raft::outside::Options> outside; // another program to run instead
+    std::vector<raft::exam::Item> exam;            // for it to take
     QString scenario;  // a name, a number or a file
     QString variant;   // of it; empty = the standard one
     QString language;

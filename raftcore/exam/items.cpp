@@ -142,7 +142,8 @@ std::optional<Performance> performanceIn(const trace::TraceStore& recording)
     Result<scenario::Scenario> read = item != nullptr ? scenario::fromJson(item->detail) : Error{};
     if (!read)
         return std::nullopt;
-    Performance performance{std::move(*read), {}, false, {}};
+    Performance performance{std::move(*read), {}};
+    scenario::Report& report = performance.report;
     if (const std::string shipped = ":/exam/" + item->text + ".json";
         QFile::exists(QString::fromStdString(shipped)))
         performance.scenario.path = shipped; // its translations lie beside it
@@ -151,16 +152,17 @@ std::optional<Performance> performanceIn(const trace::TraceStore& recording)
         if (const trace::Witnessed* step = witness::of(event, witness::step);
             step != nullptr && step->count < performance.scenario.steps.size()) {
             const scenario::Step& told = performance.scenario.steps[step->count];
-            scenario::Moment& moment = performance.moments.emplace_back(
+            scenario::Moment& moment = report.moments.emplace_back(
                 scenario::Moment{step->count, event.n, event.t, told.caption, told.why, {}});
             for (const QString& pair : QString::fromStdString(step->detail).split(u' '))
                 moment.names[pair.section(u'=', 0, 0).toStdString()] = pair.section(u'=', 1).toStdString();
         } else if (const trace::Witnessed* failed = witness::of(event, witness::failed)) {
-            performance.hasFailed = true;
-            performance.failure += failed->text;
+            report.failures.push_back({0, failed->text});
         }
-        hasEnded = hasEnded || performance.hasFailed || witness::of(event, witness::passed) != nullptr;
-        return true;
+        report.events = event.n;
+        report.end = event.t;
+        hasEnded = !report.passed() || witness::of(event, witness::passed) != nullptr;
+        return !hasEnded;
     });
     return hasEnded ? std::optional(std::move(performance)) : std::nullopt;
 }

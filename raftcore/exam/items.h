@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/outside/options.h"
-#include "raftcore/scenario/director.h"
+#include "raftcore/scenario/runner.h"
 #include "raftcore/trace/store.h"
 
 // An exam stages scenarios on another program's nodes. docs/exam.md describes it.
@@ -35,11 +35,9 @@ ItemResult takeInLab(Item item, const std::vector<Rule>& off);
 // What the recording of an attempt says about its item.
 struct Performance {
     scenario::Scenario scenario;
-    std::vector<scenario::Moment> moments;
-    bool hasFailed = false;
-    std::string failure; // may be empty
+    scenario::Report report;
 };
-std::optional<Performance> performanceIn(
-    const trace::TraceStore& recording); // none unless it is a whole attempt
+// Nothing unless the attempt has passed or failed.
+std::optional<Performance> performanceIn(const trace::TraceStore& recording);
 
 } // namespace raft::exam

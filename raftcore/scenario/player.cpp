@@ -47,6 +47,15 @@ Result<std::unique_ptr<ScenarioPlayer>> ScenarioPlayer::forLive(Scenario scenari
     return player;
 }
 
+std::unique_ptr<ScenarioPlayer> ScenarioPlayer::forFinishedRun(Scenario scenario, Report report)
+{
+    auto player = std::unique_ptr<ScenarioPlayer>(new ScenarioPlayer(std::move(scenario), std::string(standard)));
+    player->m_isOfFinishedRun = true;
+    player->m_report = std::move(report);
+    player->m_moments = player->m_report.moments;
+    return player;
+}
+
 int ScenarioPlayer::momentAt(std::uint64_t n) const
 {
     const auto behind = std::upper_bound(m_moments.begin(), m_moments.end(), n,

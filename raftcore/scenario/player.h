@@ -28,10 +28,13 @@ public:
     static Result<std::unique_ptr<ScenarioPlayer>> prepare(Scenario scenario, std::string variant, const Progress& progress = {});
     // For a live cluster: nothing is run before. An error when the scenario needs the Lab.
     static Result<std::unique_ptr<ScenarioPlayer>> forLive(Scenario scenario, std::string variant);
+    // For a run that is over, such as a recording. The report says what happened in it.
+    static std::unique_ptr<ScenarioPlayer> forFinishedRun(Scenario scenario, Report report);
     ~ScenarioPlayer() override;
 
     const Scenario& scenario() const { return m_scenario; }
     const std::string& variant() const { return m_variant; }
+    bool isOfFinishedRun() const { return m_isOfFinishedRun; }
     const cluster::LabOptions& options() const { return m_options; }
     // All of them in the Lab, those so far when live; in the order of their events.
     const std::vector<Moment>& moments() const { return m_moments; }
@@ -76,7 +79,7 @@ private:
     cluster::Cluster* m_cluster = nullptr;
     std::uint64_t m_read = 0;
     int m_reached = -1;
-    bool m_hasLeft = false, m_hasFinished = false;
+    bool m_hasLeft = false, m_hasFinished = false, m_isOfFinishedRun = false;
 };
 
 } // namespace raft::scenario

@@ -61,7 +61,8 @@ FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, 
 void FileOpener::showFailure()
 {
     ui::Session& session = m_context.session;
-    if (session.isReading() || session.playhead() > raft::Time() || !ui::why::isDiagnosable(session.header()))
+    if (session.isReading() || session.playhead() > raft::Time() || !ui::why::isDiagnosable(session.header())
+        || m_lessons.tellAttempt())
         return;
     const std::uint64_t last = session.trace()->size();
     if (!ui::why::hasFailedBy(last, *session.trace()))

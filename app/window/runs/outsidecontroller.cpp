@@ -4,6 +4,7 @@
 #include "app/window/actions/actions.h"
 #include "app/window/panels.h"
 #include "app/window/runs/clusterkeeper.h"
+#include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/statusline.h"
 #include "raftcore/files/output.h"
 #include "raftcore/narration/text.h"
@@ -62,8 +63,9 @@ struct OutsideController::JudgedRun {
     }
 };
 
-OutsideController::OutsideController(const WindowContext& context)
+OutsideController::OutsideController(const WindowContext& context, LessonController& lessons)
     : m_context(context)
+    , m_lessons(lessons)
     , m_saving(&context.window)
     , m_bar(new QWidget)
     , m_choice(new QComboBox)
@@ -92,6 +94,7 @@ OutsideController::OutsideController(const WindowContext& context)
     connect(m_showOutput, &QPushButton::toggled, m_output, &QWidget::setVisible);
     connect(m_choice, &QComboBox::activated, this, [this](int row) {
         show(m_runs[static_cast<std::size_t>(row)]);
+        m_lessons.tellAttempt();
         review();
     });
     connect(m_stop, &QPushButton::clicked, this, [this] {
@@ -110,6 +113,7 @@ OutsideController::OutsideController(const WindowContext& context)
         if (m_context.keeper.hasOutside())
             return;
         m_program.reset();
+        m_exam.reset();
         m_runs.clear();
         m_shown.reset();
         m_bar->hide();
@@ -117,26 +121,20 @@ OutsideController::OutsideController(const WindowContext& context)
     refresh();
 }
 
-void OutsideController::start(const raft::outside::Options& options)
+void OutsideController::start(const raft::outside::Options& options, std::vector<raft::exam::Item> items)
 {
     m_options = options;
+    m_items = std::move(items);
     launch();
 }
 
 void OutsideController::launch()
 {
-    m_program = std::make_unique<Program>(m_options, &monitors);
     m_isRunning = true;
     m_isReviewed = false;
     m_runs.clear();
     m_shown.reset();
-    connect(m_program.get(), &Program::clusterBegan, this, &OutsideController::takeRuns);
-    connect(m_program.get(), &Program::printed, this, &OutsideController::print);
-    connect(m_program.get(), &Program::noticed, this, [this](const QString& hint) {
-        print(hint);
-        m_news->setWords(hint.simplified());
-    });
-    connect(m_program.get(), &Program::finished, this, &OutsideController::finish);
+    m_items.empty() ? launchProgram() : launchExam();
     m_output->clear();
     ui::setKind(m_news, "muted");
     m_news->setWords(tr("The program runs in real time. Pausing and slowing down affect only the picture."));
@@ -144,34 +142,89 @@ void OutsideController::launch()
     refresh();
 }
 
+void OutsideController::launchProgram()
+{
+    m_program = std::make_unique<Program>(m_options, &monitors);
+    connect(m_program.get(), &Program::clusterBegan, this, &OutsideController::takeRuns);
+    connect(m_program.get(), &Program::printed, this, &OutsideController::print);
+    connect(m_program.get(), &Program::noticed, this, &OutsideController::notice);
+    connect(m_program.get(), &Program::finished, this, &OutsideController::finish);
+}
+
+// One item at a time, so that each can be watched. A new attempt at an item replaces the earlier one.
+void OutsideController::launchExam()
+{
+    using raft::exam::Exam;
+    using raft::exam::Grade;
+    m_exam = std::make_unique<Exam>(m_options, m_items, 1);
+    connect(m_exam.get(), &Exam::attemptBegan, this, [this](const auto& cluster) {
+        addRun(cluster);
+        std::erase_if(m_runs, [&](const Run& run) {
+            return run != m_shown && run->cluster != cluster && run->cluster->title() == cluster->title();
+        });
+        review();
+    });
+    connect(m_exam.get(), &Exam::noticed, this, &OutsideController::notice);
+    connect(m_exam.get(), &Exam::judged, this, [this](std::size_t item) {
+        if (const raft::exam::ItemResult& result = m_exam->results()[item]; result.grade == Grade::NotStaged)
+            print(tr("%1 could not be staged: %2")
+                      .arg(QString::fromStdString(m_items[item].name), result.reason));
+    });
+    const auto conclude = [this](const QString& problem) {
+        if (!m_exam)
+            return;
+        const auto count = [this](Grade grade) {
+            return std::ranges::count(m_exam->results(), grade, &raft::exam::ItemResult::grade);
+        };
+        if (!problem.isEmpty())
+            return finish(Program::Outcome::CouldNotRun, problem);
+        finish(Program::Outcome::Done,
+               tr("Passed: %1. Failed: %2. Not staged: %3. Passing proves nothing beyond these items.")
+                   .arg(count(Grade::Passed))
+                   .arg(count(Grade::Failed))
+                   .arg(count(Grade::NotStaged)));
+    };
+    connect(m_exam.get(), &Exam::finished, this, conclude, Qt::QueuedConnection);
+}
+
+void OutsideController::notice(const QString& hint)
+{
+    print(hint);
+    m_news->setWords(hint.simplified());
+}
+
 void OutsideController::takeRuns()
 {
-    const std::size_t mostRuns = m_options.untilFailure ? 10 : 100;
-    while (auto cluster = m_program->takeCluster()) {
-        const Run run = std::make_shared<JudgedRun>();
-        run->cluster = std::move(cluster);
-        const auto fail = [this, weak = std::weak_ptr(run)](const QString& problem) {
-            report(problem);
-            if (const Run failed = weak.lock())
-                keep(failed);
-        };
-        connect(run->cluster.get(), &raft::cluster::Cluster::clockChanged, this, &OutsideController::review);
-        connect(&run->judge, &RecordingJudge::judged, this, &OutsideController::review);
-        connect(run->cluster.get(), &raft::cluster::Cluster::failed, this, fail);
-        for (const QString& problem : run->cluster->failures())
-            fail(problem);
-        // The window moves on unless the user is studying an earlier run or time.
-        const bool movesOn = !m_shown || (m_shown == m_runs.back() && m_context.session.isFollowing());
-        const auto dull = std::find_if(m_runs.begin(), m_runs.end(), [this](const Run& each) {
-            return each != m_shown && each->isJudged() && !each->isBad();
-        });
-        if (m_runs.size() >= mostRuns && dull != m_runs.end())
-            m_runs.erase(dull);
-        m_runs.push_back(run);
-        if (movesOn)
-            show(run);
-    }
+    while (auto cluster = m_program ? m_program->takeCluster() : nullptr)
+        addRun(std::move(cluster));
     review();
+}
+
+void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cluster)
+{
+    const std::size_t mostRuns = m_options.untilFailure ? 10 : 100;
+    const Run run = std::make_shared<JudgedRun>();
+    run->cluster = std::move(cluster);
+    const auto fail = [this, weak = std::weak_ptr(run)](const QString& problem) {
+        report(problem);
+        if (const Run failed = weak.lock())
+            keep(failed);
+    };
+    connect(run->cluster.get(), &raft::cluster::Cluster::clockChanged, this, &OutsideController::review);
+    connect(&run->judge, &RecordingJudge::judged, this, &OutsideController::review);
+    connect(run->cluster.get(), &raft::cluster::Cluster::failed, this, fail);
+    for (const QString& problem : run->cluster->failures())
+        fail(problem);
+    // The window moves on unless the user is studying an earlier run or time.
+    const bool movesOn = !m_shown || (m_shown == m_runs.back() && m_context.session.isFollowing());
+    const auto dull = std::find_if(m_runs.begin(), m_runs.end(), [this](const Run& each) {
+        return each != m_shown && each->isJudged() && !each->isBad();
+    });
+    if (m_runs.size() >= mostRuns && dull != m_runs.end())
+        m_runs.erase(dull);
+    m_runs.push_back(run);
+    if (movesOn)
+        show(run);
 }
 
 void OutsideController::show(const Run& run)
@@ -204,7 +257,9 @@ void OutsideController::report(const QString& problem)
 void OutsideController::finish(Program::Outcome outcome, const QString& text)
 {
     m_isRunning = false;
-    m_program->stop();
+    if (m_program)
+        m_program->stop();
+    m_exam.reset();
     m_hasFailed = outcome != Program::Outcome::Done;
     if (m_hasFailed) {
         report(text);
@@ -228,7 +283,8 @@ void OutsideController::review()
         const auto bad = std::find_if(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isBad));
         if (bad != m_runs.end() && m_shown == m_runs.back() && m_context.session.isFollowing()) {
             show(*bad);
-            askWhy(m_context);
+            if (!m_lessons.tellAttempt())
+                askWhy(m_context);
         }
         if (bad != m_runs.end() || m_hasFailed)
             keep(bad != m_runs.end() ? *bad : m_runs.back());

@@ -3,7 +3,7 @@
 
 #include "app/window/runs/backgroundwork.h"
 #include "app/window/windowcontext.h"
-#include "raftcore/outside/program.h"
+#include "raftcore/exam/exam.h"
 
 class QComboBox;
 class QPlainTextEdit;
@@ -12,6 +12,7 @@ class QPushButton;
 namespace app {
 
 class ElidedLabel;
+class LessonController;
 
 // Runs another program's Raft. A bar under the picture lists its runs and shows its output. The program ends when the
 // window shows something else.
@@ -19,9 +20,10 @@ class OutsideController : public QObject {
     Q_OBJECT
 
 public:
-    explicit OutsideController(const WindowContext& context);
+    OutsideController(const WindowContext& context, LessonController& lessons);
 
-    void start(const raft::outside::Options& options);
+    // With items, the program takes that exam.
+    void start(const raft::outside::Options& options, std::vector<raft::exam::Item> items = {});
     void refresh();
 
 private:
@@ -29,7 +31,11 @@ private:
     using Run = std::shared_ptr<JudgedRun>;
 
     void launch();
+    void launchProgram();
+    void launchExam();
+    void notice(const QString& hint);
     void takeRuns();
+    void addRun(std::shared_ptr<raft::outside::OutsideCluster> cluster);
     void show(const Run& run);
     void print(const QString& text);
     void report(const QString& problem);
@@ -38,7 +44,10 @@ private:
     void keep(const Run& run);
 
     const WindowContext& m_context;
+    LessonController& m_lessons;
     raft::outside::Options m_options;
+    std::vector<raft::exam::Item> m_items;
+    std::unique_ptr<raft::exam::Exam> m_exam;
     std::vector<Run> m_runs;
     Run m_shown;
     std::unique_ptr<raft::outside::Program> m_program;

@@ -34,7 +34,9 @@ LessonController::LessonController(const WindowContext& context)
     , m_exporting(&context.window)
 {
     const auto complete = [this] {
-        if (!m_editor->isOn())
+        if (isTellingAttempt() && !m_lesson->teller().story().passed)
+            m_context.panels.show(QStringLiteral("why"));
+        else if (!isTellingAttempt() && !m_editor->isOn())
             m_syllabus->completeCurrent();
     };
     connect(m_lesson, &LessonPlayer::completed, this, complete);
@@ -179,6 +181,11 @@ const raft::scenario::Scenario* LessonController::playing() const
     return m_lesson->teller().isOn() ? &m_lesson->teller().player()->scenario() : nullptr;
 }
 
+bool LessonController::isTellingAttempt() const
+{
+    return m_lesson->teller().isOn() && m_lesson->teller().lab() == nullptr;
+}
+
 bool LessonController::isOn() const
 {
     return playing() != nullptr || m_editor->isOn();
@@ -240,6 +247,8 @@ void LessonController::labelNeighbors()
 {
     if (m_editor->isOn())
         m_lesson->panel().setNeighbors(false, tr("Back to the editor"));
+    else if (isTellingAttempt())
+        m_lesson->panel().setNeighbors(false, tr("See it on our nodes"));
     else if (m_lesson->teller().isOn())
         m_lesson->panel().setNeighbors(!m_syllabus->neighbor(-1).isEmpty(),
                                        !neighborVariant(1).isEmpty()           ? tr("Next variant")

@@ -38,6 +38,8 @@ public:
     void open(const QStringList& paths); // one of those, or a submission with its exercise
     void openScenario(const QString& nameOrPath, const QString& variant);
     void openLesson(raft::Rule rule, bool without); // the lesson that shows what the rule is for
+    // Tells the run in the window as a lesson. Returns false unless it is a finished attempt at an exam's item.
+    bool tellAttempt();
 
     bool isOn() const;
     bool isPresenting() const;
@@ -68,6 +70,7 @@ private:
     void declareAuthoringActions();
     void makePresenter();
     const Scenario* playing() const;
+    bool isTellingAttempt() const;
     void arrange();
     void arrangePanels();
     void sizePanels();

@@ -10,10 +10,12 @@
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
+#include "raftcore/exam/items.h"
 #include "raftcore/scenario/library.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/scenariosdialog.h"
 #include "ui/scenarios/exercisepanel.h"
+#include "ui/session/session.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -86,6 +88,19 @@ void LessonController::openLesson(raft::Rule rule, bool without)
     if (const auto lesson = raft::scenario::lessonAbout(rule))
         openScenario(QString::fromStdString(lesson->name),
                      without ? QString::fromStdString(lesson->variant) : QString());
+}
+
+bool LessonController::tellAttempt()
+{
+    auto attempt = raft::exam::performanceIn(*m_context.session.trace());
+    if (!attempt || m_editor->isOn())
+        return false;
+    m_context.session.setRate(paceFor(attempt->report.end));
+    m_lesson->teller().begin(raft::scenario::ScenarioPlayer::forFinishedRun(std::move(attempt->scenario),
+                                                                            std::move(attempt->report)),
+                             nullptr);
+    arrange();
+    return true;
 }
 
 void LessonController::prepare(const std::string& title, bool keepsEditor,
@@ -242,6 +257,11 @@ QString LessonController::neighborVariant(int step) const
 // A presentation remote has only two keys, so it goes through every variant and leaves out the exercises.
 void LessonController::goToNeighbor(int step)
 {
+    if (isTellingAttempt()) {
+        if (step > 0)
+            play(Scenario(*playing()), {}, Entry::AtStart);
+        return;
+    }
     if (const QString variant = neighborVariant(step); !variant.isEmpty()) {
         play(Scenario(*playing()), variant, step > 0 ? Entry::AtParting : Entry::AtEnd);
         return;

@@ -59,7 +59,7 @@ void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player)
 
 void LessonPlayer::followBranches()
 {
-    if (m_teller.isOn() && m_context.keeper.labOf(m_branch).get() != m_teller.lab())
+    if (m_teller.lab() != nullptr && m_context.keeper.labOf(m_branch).get() != m_teller.lab())
         m_teller.end();
     if (std::exchange(m_playsFork, false) && m_teller.isOn()) {
         m_context.session.setRate(raft::cluster::LabCluster::Pace().rate);
@@ -97,7 +97,7 @@ void LessonPlayer::resume(int step)
 bool LessonPlayer::returnTo(ui::branches::BranchId branch)
 {
     const bool returns =
-        m_teller.isOn() && branch == m_branch && branch != m_context.keeper.branches().current();
+        m_teller.lab() != nullptr && branch == m_branch && branch != m_context.keeper.branches().current();
     if (returns)
         resume(0);
     return returns;

@@ -198,7 +198,7 @@ QString wordsOfCondition(const Condition& condition, const Names& names)
 void tellExpectations(const std::vector<Expectation>& expectations, const ScenarioPlayer& player, const Texts& texts, const Names& names, std::vector<told::Expected>& out)
 {
     for (const Expectation& each : expectations) {
-        if (!isIn(each.in, player.variant()))
+        if (!isIn(each.in, player.variant()) || player.isOfFinishedRun()) // Its report does not say which were met.
             continue;
         const std::vector<Failure>& failures = player.report().failures;
         const auto failed = std::find_if(failures.begin(), failures.end(), [&each](const Failure& failure) {
@@ -333,6 +333,10 @@ told::Story storyOf(const ScenarioPlayer& player)
     story.passed = report.passed();
     for (const Failure& failure : report.failures)
         story.failures << words(failure.message);
+    if (player.isOfFinishedRun() && !story.passed) {
+        story.failures.removeAll(QString());
+        story.failures << story.moral;
+    }
     return story;
 }
 

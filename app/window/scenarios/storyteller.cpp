@@ -28,6 +28,8 @@ StoryTeller::StoryTeller(ui::Session& session, QObject* parent) : QObject(parent
 {
     connect(&m_session, &ui::Session::frameChanged, this, &StoryTeller::look);
     connect(&m_session, &ui::Session::opened, this, [this] {
+        if (!m_lab && !isShown())
+            end();
         keepPlan();
         look();
     });
@@ -46,7 +48,7 @@ StoryTeller::~StoryTeller() = default;
 std::optional<QString> StoryTeller::noViolation() const
 {
     const std::uint64_t now = m_session.state().n;
-    const bool isKnown = m_player && isShown() && !m_hasLeft && now < m_player->report().events;
+    const bool isKnown = m_lab && isShown() && !m_hasLeft && now < m_player->report().events;
     return isKnown && now >= m_lastViolation ? std::optional(tr("The rest of this scenario has no violation.")) : std::nullopt;
 }
 
@@ -58,6 +60,7 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
         m_file = raft::files::Reservation::forInput(player->scenario().path);
     m_player = std::move(player);
     m_lab = std::move(lab);
+    m_run = m_lab ? m_lab->trace() : m_session.trace();
     m_reached = m_wanted = m_pinned = -1;
     m_hasLeft = m_willStand = m_wantsToPlay = m_arrives = false;
     m_lastViolation = m_player->lastViolation();
@@ -68,13 +71,15 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
         Q_EMIT retold();
         tell();
     });
-    connect(m_lab.get(), &raft::cluster::Cluster::grown, this, &StoryTeller::arrive);
-    m_player->follow(*m_lab);
+    if (m_lab) {
+        connect(m_lab.get(), &raft::cluster::Cluster::grown, this, &StoryTeller::arrive);
+        m_player->follow(*m_lab);
+    }
     keepPlan();
     Q_EMIT begun();
     m_told = {};
     look();
-    if (isOfOneInstant(m_player->scenario()) || m_story.isGuided)
+    if (isOfOneInstant(m_player->scenario()) || m_story.isGuided || !m_lab)
         skipTo(0);
 }
 
@@ -82,8 +87,11 @@ void StoryTeller::end()
 {
     if (!m_player)
         return;
-    m_lab->disconnect(this);
-    m_lab->dropPlan(); // the cluster stays, and is the person's from now on
+    if (m_lab) {
+        m_lab->disconnect(this);
+        m_lab->dropPlan(); // the cluster stays, and is the person's from now on
+    }
+    m_run.reset();
     m_player.reset();
     m_lab.reset();
     m_file = {};
@@ -110,12 +118,12 @@ void StoryTeller::dropWhatNeverComes()
 
 bool StoryTeller::isShown() const
 {
-    return m_lab && m_session.trace() == m_lab->trace();
+    return m_run && m_session.trace() == m_run;
 }
 
 void StoryTeller::keepPlan()
 {
-    m_session.setPlanned(isShown());
+    m_session.setPlanned(m_lab && isShown());
 }
 
 bool StoryTeller::isAtPinned() const
@@ -178,7 +186,7 @@ void StoryTeller::stand()
     if (!m_player || !isShown() || (!m_stops && !m_story.isGuided) || captionNow() <= m_reached)
         return;
     goTo(m_reached + 1);
-    if (!m_session.isWaiting())
+    if (m_lab && !m_session.isWaiting())
         m_session.submit(command::Pause{}); // it was just going on when the caption came
 }
 
@@ -189,7 +197,7 @@ void StoryTeller::goTo(int caption)
     m_isSeeking = true;
     const ui::scenarios::Caption* wanted = caption < 0 ? nullptr : &m_story.captions[static_cast<std::size_t>(caption)];
     m_session.seekEvent(wanted ? wanted->n : beginning());
-    if (wanted && wanted->at > m_session.playhead()) { // between two events, with messages on their way
+    if (m_lab && wanted && wanted->at > m_session.playhead()) { // between two events, with messages on their way
         m_lab->submit(command::Pause{});
         m_lab->runTo(wanted->at);
         (void)m_lab->schedule(); // waits for the Lab
@@ -204,7 +212,7 @@ void StoryTeller::goTo(int caption)
 // They start at one instant, and before the first caption.
 std::uint64_t StoryTeller::beginning() const
 {
-    const raft::trace::TraceStore& run = *m_lab->trace();
+    const raft::trace::TraceStore& run = *m_run;
     std::uint64_t last = run.firstAtOrAfter(raft::Time(1)) - 1;
     if (!m_story.captions.empty())
         last = std::min(last, std::max<std::uint64_t>(m_story.captions.front().n, 1) - 1);
@@ -242,7 +250,7 @@ void StoryTeller::skipTo(int wanted)
     if (wanted < 0)
         return goTo(-1);
     const ui::scenarios::Caption& caption = m_story.captions[static_cast<std::size_t>(wanted)];
-    if (m_lab->trace()->size() >= caption.n) {
+    if (!m_lab || m_run->size() >= caption.n) {
         goTo(wanted);
         return;
     }

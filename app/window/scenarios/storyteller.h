@@ -27,7 +27,8 @@ public:
     explicit StoryTeller(ui::Session& session, QObject* parent = nullptr);
     ~StoryTeller() override;
 
-    // The Lab was made of the player's options, and is what the session shows, or will.
+    // The Lab was made of the player's options, and is what the session shows, or will. Without a Lab, the player
+    // tells of the finished run that the session shows.
     void begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, std::shared_ptr<raft::cluster::LabCluster> lab);
     void end();
     void retell(); // in another language
@@ -69,6 +70,7 @@ private:
     ui::Session& m_session;
     std::unique_ptr<raft::scenario::ScenarioPlayer> m_player;
     std::shared_ptr<raft::cluster::LabCluster> m_lab;
+    std::shared_ptr<const raft::trace::TraceStore> m_run;
     raft::files::Reservation m_file; // keeps exports from overwriting the scenario's file
     ui::scenarios::Story m_story;
     bool m_stops = true;

@@ -323,7 +323,7 @@ private Q_SLOTS:
         EVENTUALLY(output->isVisible() && output->toPlainText().contains(u"out of cheese"));
         EVENTUALLY(output->toPlainText().contains(u"Recorded to"));
         m_window->open({QStandardPaths::locate(QStandardPaths::AppDataLocation,
-                                               QStringLiteral("last-failure.raftlog"))});
+                                               QStringLiteral("last-failure.raftlog.gz"))});
         EVENTUALLY(left().isOpen() && !left().hasCluster());
         QVERIFY(!output->isVisible());
     }

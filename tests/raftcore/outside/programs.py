@@ -78,7 +78,7 @@ class Tap(Case):
         def files():
             return {path: path.read_bytes() for path in self.root.rglob("*") if path.is_file()}
         before = files()
-        output = self.tap(0, "Bug|Churn").stdout
+        output = self.tap(0, "Bug|Churn", "--verbose").stdout
         self.assertEqual(output.count("violations 0"), 10)
         self.assertIn("judge 8 of", output)
         self.assertEqual(files(), before)
@@ -150,7 +150,7 @@ class Tap(Case):
     def test_until_failure(self):
         self.assertIn("Runs: 2", self.tap(0, "Commands", "--until-failure", "--max-runs", "2").stdout)
         self.assertIn("Run 2 of 100 failed", self.tap(1, "Commands|Flaky", "--until-failure").stderr)
-        self.assertEqual([path.name for path in self.cwd.glob("*.raftlog")], ["TestFlaky.raftlog"])
+        self.assertEqual([path.name for path in self.cwd.glob("*.raftlog*")], ["TestFlaky.raftlog.gz"])
 
     def test_shim_is_clean_under_vet(self):
         copy = ("import json, os, shutil\n"
@@ -165,7 +165,7 @@ class Tap(Case):
 
     def test_broken_labs(self):
         self.assertIn("panic: planted", self.tap(1, "Panic", "--until-failure").stdout)
-        self.cli(0, "trace", "check", "TestPanic.raftlog")
+        self.cli(0, "trace", "check", "TestPanic.raftlog.gz")
         (self.cwd / "bad.go").write_text("package raft\nvar x = nothing\n")
         self.assertIn("undefined: nothing", self.tap(3, ".", "--quiet").stderr)
         shutil.rmtree(self.root / "src/labrpc")
