@@ -2054,6 +2054,10 @@
         <source>Saved %1. The page only plays; for commands and exercises, build Raftarium with ./run --web.</source>
         <translation>已保存 %1。该网页只能播放；如需命令和练习，请用 ./run --web 构建 Raftarium。</translation>
     </message>
+    <message>
+        <source>See it on our nodes</source>
+        <translation>用内置节点演示</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -2707,6 +2711,14 @@ Save it anyway?</source>
     <message>
         <source>Run again</source>
         <translation>重新运行</translation>
+    </message>
+    <message>
+        <source>%1 could not be staged: %2</source>
+        <translation>未能构造 %1 的场景：%2</translation>
+    </message>
+    <message>
+        <source>Passed: %1. Failed: %2. Not staged: %3. Passing proves nothing beyond these items.</source>
+        <translation>通过：%1。失败：%2。未能构造：%3。即使通过，也不能证明这些考题之外的行为正确。</translation>
     </message>
 </context>
 <context>
@@ -5972,6 +5984,14 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
         <source>--rules: expected basic, figure-2 or production</source>
         <translation>--rules：应为 basic、figure-2 或 production</translation>
     </message>
+    <message>
+        <source>Watch the exam of the lab in this directory, or of the program after --.</source>
+        <translation>观察考试过程，对象是当前目录中的课程实验，或 -- 之后的程序。</translation>
+    </message>
+    <message>
+        <source>--%1: needs --exam</source>
+        <translation>--%1：需要 --exam</translation>
+    </message>
 </context>
 <context>
     <name>app::support</name>
@@ -6167,6 +6187,18 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     <message>
         <source>Name the nodes from n1, or with 0 from n0, as Maelstrom does.</source>
         <translation>节点从 n1 开始命名；设为 0 则与 Maelstrom 一样从 n0 开始。</translation>
+    </message>
+    <message>
+        <source>Items</source>
+        <translation>考题</translation>
+    </message>
+    <message>
+        <source>Stage only the exam&apos;s items with these names or numbers, separated by commas.</source>
+        <translation>只运行指定名称或编号的考题，以逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Stage this scenario, or all in this folder, in place of the exam&apos;s own. May be repeated.</source>
+        <translation>用此场景或此文件夹中的所有场景代替内置考题。可多次使用。</translation>
     </message>
 </context>
 <context>
@@ -7331,10 +7363,6 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a mis
         <translation>事件按时间和节点间的消息排序。节点的记录方法见 docs/embedding.md。</translation>
     </message>
     <message>
-        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
-        <translation>在测试运行时检查你的 MIT 6.5840（6.824）实验。</translation>
-    </message>
-    <message>
         <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
 Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
         <translation>请在实验的 raft 目录中运行。默认命令为“go test”。不会改动你的文件。
@@ -7508,12 +7536,6 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <translation>解释运行记录中发生的事。</translation>
     </message>
     <message>
-        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. Each step cites its event. Use - to read standard input.
-Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
-        <translation>给出与窗口中“为什么”相同的回答。默认解释运行结束时的集群。每一步都注明对应的事件。用 - 读取标准输入。
-退出码：0 = 已回答，2 = 参数无效，3 = 无法读取运行记录。</translation>
-    </message>
-    <message>
         <source>Ask at this cluster time.</source>
         <translation>在此集群时间提问。</translation>
     </message>
@@ -7569,6 +7591,156 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
     <message>
         <source>a run that differs after event %1</source>
         <translation>在事件 %1 之后不同的运行</translation>
+    </message>
+    <message>
+        <source>--off needs --ours</source>
+        <translation>--off 需要 --ours</translation>
+    </message>
+    <message>
+        <source>--ours cannot be used with a program</source>
+        <translation>指定了程序时不能使用 --ours</translation>
+    </message>
+    <message>
+        <source>Passed: %1, failed: %2, not staged: %3.</source>
+        <translation>通过：%1，失败：%2，未能构造：%3。</translation>
+    </message>
+    <message>
+        <source>Passing proves nothing beyond these items.</source>
+        <translation>即使通过，也不能证明这些考题之外的行为正确。</translation>
+    </message>
+    <message>
+        <source>No item could be staged.</source>
+        <translation>所有考题的场景都未能构造。</translation>
+    </message>
+    <message>
+        <source>The rule: %1</source>
+        <translation>相关规则：%1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>FAILED</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>not staged</source>
+        <translation>未能构造</translation>
+    </message>
+    <message>
+        <source>%1 failed for the same reason as %2.</source>
+        <translation>%1 的失败原因与 %2 相同。</translation>
+    </message>
+    <message>
+        <source>To watch it, open %1 in raftarium.</source>
+        <translation>要查看过程，请在 raftarium 中打开 %1。</translation>
+    </message>
+    <message>
+        <source>Items</source>
+        <translation>考题</translation>
+    </message>
+    <message>
+        <source>The exam was interrupted.</source>
+        <translation>考试已中断。</translation>
+    </message>
+    <message>
+        <source>Run the tests this often, and group the failures by diagnosis.</source>
+        <translation>按此次数运行测试，并按诊断结果将失败归类。</translation>
+    </message>
+    <message>
+        <source>--jobs needs --runs</source>
+        <translation>--jobs 需要 --runs</translation>
+    </message>
+    <message>
+        <source>--runs cannot be used with --play, --until-failure, --trace, --for or faults</source>
+        <translation>--runs 不能与 --play、--until-failure、--trace、--for 或故障同用</translation>
+    </message>
+    <message>
+        <source>Run the tests of your MIT 6.5840 (6.824) lab, and explain their failures.</source>
+        <translation>运行你的 MIT 6.5840（6.824）实验的测试，并解释失败原因。</translation>
+    </message>
+    <message>
+        <source>If the test hangs, press Ctrl+C to see the diagnosis.</source>
+        <translation>如果测试卡住，请按 Ctrl+C 查看诊断。</translation>
+    </message>
+    <message>
+        <source>Lines of stacks left out: %1. --verbose shows them.</source>
+        <translation>已省略 %1 行调用栈。可用 --verbose 显示。</translation>
+    </message>
+    <message>
+        <source>Recorded %1 to %2. A name that ends with .gz makes it about 20 times smaller.</source>
+        <translation>已将 %1 记录到 %2。文件名以 .gz 结尾时，大小约为原来的二十分之一。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Some messages could not be read, so most checks were skipped.</source>
+        <translation>部分消息无法解析，因此跳过了大多数检查。</translation>
+    </message>
+    <message>
+        <source>Runs: %1, failed: %2.</source>
+        <translation>运行次数：%1，失败：%2。</translation>
+    </message>
+    <message>
+        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
+Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
+        <translation>给出与窗口中“为什么”相同的回答。默认解释运行结束时的集群；对于课程实验的测试或其他程序，则给出诊断。每一步都注明对应的事件。用 - 表示读取标准输入。
+退出码：0 = 已回答，2 = 参数无效，3 = 无法读取运行记录。</translation>
+    </message>
+    <message>
+        <source>Lesson: raftarium --scenario %1</source>
+        <translation>课程：raftarium --scenario %1</translation>
+    </message>
+    <message>
+        <source>Rule: %1</source>
+        <translation>规则：%1</translation>
+    </message>
+    <message>
+        <source>List the items, and run nothing.</source>
+        <translation>只列出考题，不运行。</translation>
+    </message>
+    <message>
+        <source>The number of items that run at once.</source>
+        <translation>同时运行的考题数。</translation>
+    </message>
+    <message>
+        <source>Examine Raftarium&apos;s own nodes in the Lab.</source>
+        <translation>在实验室中考查 Raftarium 的内置节点。</translation>
+    </message>
+    <message>
+        <source>With --ours: turn off this rule. May be repeated.</source>
+        <translation>与 --ours 同用：关闭此规则。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Write the results to this file as JUnit XML.</source>
+        <translation>将结果以 JUnit XML 格式写入此文件。</translation>
+    </message>
+    <message>
+        <source>Write the results to this file as Gradescope&apos;s results.json.</source>
+        <translation>将结果以 Gradescope 的 results.json 格式写入此文件。</translation>
+    </message>
+    <message>
+        <source>Save the recordings of failures here.</source>
+        <translation>将失败的运行记录保存到此处。</translation>
+    </message>
+    <message>
+        <source>Stage Raft&apos;s dangerous corners on your own nodes.</source>
+        <translation>用 Raft 中容易出错的边界情况考查你自己的节点。</translation>
+    </message>
+    <message>
+        <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
+The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
+Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, or the program could not run.</source>
+        <translation>未指定程序时，考查当前目录中的 MIT 6.5840（6.824）实验。指定的程序必须使用 Maelstrom 协议。
+代码以你的权限运行，没有沙箱隔离。即使通过，也不能证明这些考题之外的行为正确。
+退出码：0 = 没有失败，1 = 有考题失败，2 = 参数无效，3 = 所有场景都未能构造，或程序无法运行。</translation>
+    </message>
+    <message>
+        <source>Not staged: %1</source>
+        <translation>未能构造：%1</translation>
     </message>
 </context>
 <context>
@@ -8207,6 +8379,41 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>, </source>
         <comment>between the items of a list</comment>
         <translation>、</translation>
+    </message>
+</context>
+<context>
+    <name>raft::exam::ExamText</name>
+    <message>
+        <source>Some of its messages could not be read.</source>
+        <translation>它的部分消息无法解析。</translation>
+    </message>
+    <message>
+        <source>%1 has no scenario files</source>
+        <translation>%1 中没有场景文件</translation>
+    </message>
+    <message>
+        <source>an exam has at most %1 items</source>
+        <translation>一场考试最多有 %1 道考题</translation>
+    </message>
+    <message>
+        <source>two items are named “%1”</source>
+        <translation>有两道考题都名为“%1”</translation>
+    </message>
+    <message>
+        <source>there is no item “%1”; --list shows them</source>
+        <translation>没有考题“%1”；可用 --list 列出考题</translation>
+    </message>
+    <message>
+        <source>It uses “disks”, “schedule” or “exercise”, which need Raftarium&apos;s own nodes.</source>
+        <translation>它使用了“disks”、“schedule”或“exercise”，这些功能需要 Raftarium 的内置节点。</translation>
+    </message>
+    <message>
+        <source>Maelstrom&apos;s protocol cannot ask a node to take a snapshot.</source>
+        <translation>Maelstrom 协议无法要求节点创建快照。</translation>
+    </message>
+    <message>
+        <source>Maelstrom&apos;s protocol does not show what a follower applies.</source>
+        <translation>通过 Maelstrom 协议看不到跟随者应用了什么。</translation>
     </message>
 </context>
 <context>
@@ -9490,6 +9697,22 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>A request is accepted</source>
         <translation>有请求被接受</translation>
     </message>
+    <message>
+        <source>This did not come about within %1: %2</source>
+        <translation>以下情形未在 %1 内出现：%2</translation>
+    </message>
+    <message>
+        <source>expected that %1</source>
+        <translation>未满足预期：%1</translation>
+    </message>
+    <message>
+        <source>needs an “until” that waits for a packet</source>
+        <translation>需要一个等待数据包的“until”</translation>
+    </message>
+    <message>
+        <source>should be a time of 1 ms or more</source>
+        <translation>应为不小于 1 ms 的时间</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -9582,10 +9805,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>有消息无法识别，可判定的性质因此减少。可用 --field 指定其名称，如 --field Sync=AppendEntries。该消息：%1</translation>
     </message>
     <message>
-        <source>The field %1 is missing or unclear in a message, so fewer properties are judged. If it has another name, use --field NAME=%1. The message: %2</source>
-        <translation>消息中的字段 %1 缺失或不明确，可判定的性质因此减少。若它另有名称，请使用 --field NAME=%1。该消息：%2</translation>
-    </message>
-    <message>
         <source>%1 stopped: %2</source>
         <translation>%1 已停止：%2</translation>
     </message>
@@ -9622,10 +9841,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>无法接入 %1，因为其中没有“%2”。请将此文件还原为课程提供的版本。</translation>
     </message>
     <message>
-        <source>--play must run in the directory with your Raft&apos;s Make function, such as src/raft or src/raft1.</source>
-        <translation>--play 必须在你的 Raft 的 Make 函数所在目录中运行，如 src/raft 或 src/raft1。</translation>
-    </message>
-    <message>
         <source>There is no labrpc/labrpc.go in or above %1. Run this in your lab&apos;s src/raft or src/raft1 directory.</source>
         <translation>%1 及其上级目录中没有 labrpc/labrpc.go。请在实验的 src/raft 或 src/raft1 目录中运行。</translation>
     </message>
@@ -9644,10 +9859,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The program prints faster than its output can be shown. Some lines are left out.</source>
         <translation>程序输出过快，来不及显示。已省略部分行。</translation>
-    </message>
-    <message>
-        <source>The lab has sent no message for %1 s. It may be compiling, or deadlocked. To find a deadlock, use go test -timeout 30s.</source>
-        <translation>实验程序已有 %1 秒未发送消息，可能正在编译或已死锁。可用 go test -timeout 30s 排查死锁。</translation>
     </message>
     <message>
         <source>Cannot listen on the loopback address: %1</source>
@@ -9680,6 +9891,30 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 answered init with “%2”.</source>
         <translation>%1 对 init 的回复是“%2”。</translation>
+    </message>
+    <message>
+        <source>The values of %1 do not fit the other fields, so Raftarium skips some checks. The message: %2</source>
+        <translation>%1 的值与其他字段不符，因此 Raftarium 跳过部分检查。该消息：%2</translation>
+    </message>
+    <message>
+        <source>A message has no field that could be %1, so Raftarium skips some checks. The message: %2</source>
+        <translation>有一条消息中没有可能是 %1 的字段，因此 Raftarium 跳过部分检查。该消息：%2</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot find %1 in a message, so it skips some checks. Add the option that fits: %2. The message: %3</source>
+        <translation>Raftarium 在一条消息中找不到 %1，因此跳过部分检查。请加上合适的选项：%2。该消息：%3</translation>
+    </message>
+    <message>
+        <source>Run this in the directory with your Raft&apos;s Make function, such as src/raft or src/raft1.</source>
+        <translation>请在你的 Raft 的 Make 函数所在的目录中运行，例如 src/raft 或 src/raft1。</translation>
+    </message>
+    <message>
+        <source>The lab has sent no message for %1 s. It may be compiling, or deadlocked. Stop it to see the diagnosis.</source>
+        <translation>课程实验已有 %1 秒没有发送消息，可能正在编译，也可能已死锁。停止它即可查看诊断。</translation>
+    </message>
+    <message>
+        <source>Raftarium&apos;s hooks do not fit this tester. It tries again without them.</source>
+        <translation>Raftarium 的钩子不适用于此测试程序，将去掉钩子重试。</translation>
     </message>
 </context>
 <context>
@@ -11117,10 +11352,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>忽略了更高的任期：响应一再报告任期 %2 或更高，却仍担任任期 %1 的领导者。图 2，所有服务器：采用更高的任期并成为跟随者</translation>
     </message>
     <message>
-        <source>accepted entries despite a mismatch: it never had entry %1 of term %2. Figure 2, AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm</source>
-        <translation>在不匹配时仍接受了条目：它从未有过任期 %2 的条目 %1。图 2，AppendEntries 规则 2：prevLogIndex 处条目的任期不是 prevLogTerm 就拒绝</translation>
-    </message>
-    <message>
         <source>committed entry %1 in term %2 without a majority (confirmed replicas: %3, needed: %4). Figure 2, Leaders: commit N only if a majority has matchIndex ≥ N</source>
         <translation>未获多数派确认就在任期 %2 提交了条目 %1（已确认副本：%3，需要：%4）。图 2，领导者：仅当多数派的 matchIndex ≥ N 时才提交 N</translation>
     </message>
@@ -11135,6 +11366,38 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>event %1 at %2</source>
         <translation>%2 时的事件 %1</translation>
+    </message>
+    <message>
+        <source>accepted a request despite a mismatch: it never had entry %1 of term %2. Figure 2, AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm</source>
+        <translation>在日志不匹配时接受了请求：它从未有过任期 %2 的条目 %1。图 2，AppendEntries 规则 2：若 prevLogIndex 处条目的任期不是 prevLogTerm，则拒绝</translation>
+    </message>
+    <message>
+        <source>lost its term in a restart: it had reached term %1, and then acted as if its term were lower. Figure 2, State: persist currentTerm before replying, and restore it</source>
+        <translation>重启时丢失了任期：它已到达任期 %1，之后却表现得像处于更低的任期。图 2，状态：响应前持久化 currentTerm，并在重启后恢复</translation>
+    </message>
+    <message>
+        <source>lost its vote or its term in a restart, and voted again in term %1. Figure 2, State: persist currentTerm and votedFor before replying, and restore them</source>
+        <translation>重启时丢失了投票或任期，在任期 %1 再次投票。图 2，状态：响应前持久化 currentTerm 和 votedFor，并在重启后恢复</translation>
+    </message>
+    <message>
+        <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: persist the log before replying, and restore it</source>
+        <translation>确认了条目 %1（任期 %2），重启后却表现得像没有该条目。图 2，状态：响应前持久化日志，并在重启后恢复</translation>
+    </message>
+    <message>
+        <source>acknowledged entry %1 (term %2), accepted a request that ends earlier, and then acted as if it lacked the entry. Figure 2, AppendEntries rule 3: delete entries only if they conflict</source>
+        <translation>确认了条目 %1（任期 %2），又接受了一个在该条目之前就结束的请求，随后表现得像没有该条目。图 2，AppendEntries 规则 3：仅在冲突时删除条目</translation>
+    </message>
+    <message>
+        <source>sent a second command for index %1 and term %2. Log Matching: an index and a term name one entry. Copy the entries while you hold the lock, and check that they begin right after prevLogIndex</source>
+        <translation>为索引 %1、任期 %2 发送了另一条不同的命令。日志匹配：索引和任期唯一确定一个条目。请在持锁期间复制条目，并检查它们是否紧接在 prevLogIndex 之后</translation>
+    </message>
+    <message>
+        <source>applied a different command at index %1 than was applied there before. State Machine Safety: all nodes apply the same command at an index</source>
+        <translation>在索引 %1 应用的命令与此前在该索引应用的不同。状态机安全性：所有节点在同一索引应用相同的命令</translation>
+    </message>
+    <message>
+        <source>applied index %1 right after index %2. Figure 2, All Servers: increment lastApplied, and apply log[lastApplied]</source>
+        <translation>在索引 %2 之后紧接着应用了索引 %1。图 2，所有服务器：将 lastApplied 加一，再应用 log[lastApplied]</translation>
     </message>
 </context>
 <context>
@@ -13986,6 +14249,86 @@ Click to restart it.</source>
         <source>steps happen in the required order, such as persisting before sending</source>
         <translation>各步骤按要求的顺序进行，例如先持久化再发送</translation>
     </message>
+    <message>
+        <source>knows of the commit up to index %1</source>
+        <translation>得知已提交到索引 %1</translation>
+    </message>
+    <message>
+        <source>accepts %1 in Start(): index %2, term %3</source>
+        <translation>在 Start() 中接受 %1：索引 %2，任期 %3</translation>
+    </message>
+    <message>
+        <source>refuses %1 in Start()</source>
+        <translation>在 Start() 中拒绝 %1</translation>
+    </message>
+    <message>
+        <source>reports in GetState() that it leads term %1</source>
+        <translation>在 GetState() 中报告自己是任期 %1 的领导者</translation>
+    </message>
+    <message>
+        <source>reports in GetState() that it is in term %1 and does not lead</source>
+        <translation>在 GetState() 中报告自己处于任期 %1，不是领导者</translation>
+    </message>
+    <message>
+        <source>applies %1 at index %2</source>
+        <translation>在索引 %2 应用 %1</translation>
+    </message>
+    <message>
+        <source>applies a snapshot up to index %1</source>
+        <translation>应用截至索引 %1 的快照</translation>
+    </message>
+    <message>
+        <source>is given a snapshot up to index %1</source>
+        <translation>得到截至索引 %1 的快照</translation>
+    </message>
+    <message>
+        <source>persists %1: %2</source>
+        <translation>持久化 %1：%2</translation>
+    </message>
+    <message>
+        <source>reads back %1: %2</source>
+        <translation>读回 %1：%2</translation>
+    </message>
+    <message>
+        <source>holds a lock and is blocked at %1 (%2)</source>
+        <translation>持有锁并阻塞在 %1（%2）</translation>
+    </message>
+    <message>
+        <source>waits at %1 (%2)</source>
+        <translation>在 %1 处等待（%2）</translation>
+    </message>
+    <message>
+        <source>can leave %1 without unlocking</source>
+        <translation>可能未解锁就离开 %1</translation>
+    </message>
+    <message>
+        <source>the exam stages %1</source>
+        <translation>考试开始构造 %1 的场景</translation>
+    </message>
+    <message>
+        <source>the test passes</source>
+        <translation>测试通过</translation>
+    </message>
+    <message>
+        <source>the test fails</source>
+        <translation>测试失败</translation>
+    </message>
+    <message>
+        <source>the test fails: %1</source>
+        <translation>测试失败：%1</translation>
+    </message>
+    <message>
+        <source>the program panics at %1: %2</source>
+        <translation>程序在 %1 处 panic：%2</translation>
+    </message>
+    <message>
+        <source>Go reports a data race between %1 and %2</source>
+        <translation>Go 报告 %1 与 %2 之间存在数据竞争</translation>
+    </message>
+    <message>
+        <source>the machine did not run the test for %1</source>
+        <translation>机器有 %1 没有运行测试</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -15419,6 +15762,10 @@ Sent at %4</source>
         <source>not known to be committed; durability unknown</source>
         <translation>是否提交未知；是否持久化未知</translation>
     </message>
+    <message>
+        <source>told of its commit, but not seen to apply it</source>
+        <translation>已被告知提交，但未观察到应用</translation>
+    </message>
 </context>
 <context>
     <name>ui::StateModel</name>
@@ -16150,6 +16497,10 @@ since %2</source>
     <message>
         <source>Show me</source>
         <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>Play the lesson</source>
+        <translation>播放课程</translation>
     </message>
 </context>
 <context>
@@ -20644,6 +20995,819 @@ since %2</source>
     <message>
         <source>Why is %1 still the leader?</source>
         <translation>为什么 %1 仍是领导者？</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2, and still acted as leader of term %3 %4 later.</source>
+        <translation>%1 已得知任期 %2，但 %4 后仍在充当任期 %3 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 heard nothing from the leader %2.</source>
+        <translation>%1 没有收到领导者 %2 的任何消息。</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 nothing for %3.</source>
+        <translation>领导者 %1 有 %3 没有向 %2 发送任何消息。</translation>
+    </message>
+    <message>
+        <source>Another of its requests had got no reply.</source>
+        <translation>它的另一个请求一直没有得到响应。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is from an earlier term, so the leader %2 may commit it only with a new entry.</source>
+        <translation>条目 %1 来自更早的任期，因此领导者 %2 只能随新条目一起提交它。</translation>
+    </message>
+    <message>
+        <source>Entry %1 reached a majority, but the leader %2 never announced its commit.</source>
+        <translation>条目 %1 已复制到多数派，但领导者 %2 始终没有宣布提交。</translation>
+    </message>
+    <message>
+        <source>%1 had entry %2 of the current term, and leaderCommit was still %3 after %4.</source>
+        <translation>%1 已有当前任期的条目 %2，但 %4 后 leaderCommit 仍为 %3。</translation>
+    </message>
+    <message>
+        <source>A former leader did not step down.</source>
+        <translation>前任领导者没有退位。</translation>
+    </message>
+    <message>
+        <source>The leader kept changing, although nothing had cut it off.</source>
+        <translation>领导者并未被切断，却不断更换。</translation>
+    </message>
+    <message>
+        <source>%1 took the command in term %2, but lost its leadership before the entry was committed.</source>
+        <translation>%1 在任期 %2 接受了命令，但在条目提交前失去了领导权。</translation>
+    </message>
+    <message>
+        <source>The test was still making progress.</source>
+        <translation>测试当时仍有进展。</translation>
+    </message>
+    <message>
+        <source>A command waited about %1 before it was sent.</source>
+        <translation>有一条命令等待了约 %1 才发出。</translation>
+    </message>
+    <message>
+        <source>This test had run for %1.</source>
+        <translation>此测试已运行 %1。</translation>
+    </message>
+    <message>
+        <source>%1 requests repeated entries that their receiver had acknowledged.</source>
+        <translation>有 %1 个请求重复发送了接收方已确认的条目。</translation>
+    </message>
+    <message>
+        <source>In the last second, each node got about %1 requests.</source>
+        <translation>在最后一秒内，每个节点收到约 %1 个请求。</translation>
+    </message>
+    <message>
+        <source>Entry %1 was committed, but the tester never got it from %2.</source>
+        <translation>条目 %1 已提交，但测试程序始终没有从 %2 收到它。</translation>
+    </message>
+    <message>
+        <source>%1 sent entry %2 on applyCh with CommandValid false.</source>
+        <translation>%1 向 applyCh 发送条目 %2 时，CommandValid 为 false。</translation>
+    </message>
+    <message>
+        <source>Start() returned index %1 for %2, and %3 applied it at index %4.</source>
+        <translation>Start() 为 %2 返回了索引 %1，而 %3 在索引 %4 应用了它。</translation>
+    </message>
+    <message>
+        <source>%1 applied %2 at index %3, and never the command %4.</source>
+        <translation>%1 在索引 %3 应用了 %2，却始终没有应用命令 %4。</translation>
+    </message>
+    <message>
+        <source>%1 knew for %2 that entry %3 was committed, and applied only up to index %4.</source>
+        <translation>%1 得知条目 %3 已提交已有 %2，却只应用到索引 %4。</translation>
+    </message>
+    <message>
+        <source>A goroutine waits at %1.</source>
+        <translation>有一个 goroutine 在 %1 处等待。</translation>
+    </message>
+    <message>
+        <source>%1 did not apply its entries in order.</source>
+        <translation>%1 没有按顺序应用条目。</translation>
+    </message>
+    <message>
+        <source>After its start, %1 first applied index %2, and index %3 was due.</source>
+        <translation>%1 启动后首先应用了索引 %2，而本应是索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 applied index %2 when index %3 was due.</source>
+        <translation>%1 应用了索引 %2，而本应是索引 %3。</translation>
+    </message>
+    <message>
+        <source>After a snapshot, %1 applied index %2, and index %3 was due.</source>
+        <translation>%1 在快照之后应用了索引 %2，而本应是索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 applied index %2 before the tester had installed the snapshot before it.</source>
+        <translation>%1 应用索引 %2 时，测试程序尚未安装它之前的快照。</translation>
+    </message>
+    <message>
+        <source>%1 applied %2 at index %3, but the leader sent it for index %4.</source>
+        <translation>%1 在索引 %3 应用了 %2，但领导者发送它时的索引是 %4。</translation>
+    </message>
+    <message>
+        <source>%1 applied an empty command at index %2.</source>
+        <translation>%1 在索引 %2 应用了空命令。</translation>
+    </message>
+    <message>
+        <source>%1 applied entry %2 when only %3 had it.</source>
+        <translation>%1 应用条目 %2 时，只有 %3 拥有该条目。</translation>
+    </message>
+    <message>
+        <source>%1 accepted a new entry for index %2, and then applied its old one.</source>
+        <translation>%1 接受了索引 %2 的新条目，随后却应用了自己的旧条目。</translation>
+    </message>
+    <message>
+        <source>%1 applied its own entry %2 after a request with leaderCommit %3 that it had not accepted.</source>
+        <translation>%1 没有接受 leaderCommit 为 %3 的请求，却在此后应用了自己的条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 applied its own entry %2 after a request that confirmed its log only up to index %3.</source>
+        <translation>请求只确认了 %1 截至索引 %3 的日志，它却在此后应用了自己的条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 accepted prevLogIndex %2, although its entry %3 is not the leader&apos;s.</source>
+        <translation>%1 的条目 %3 与领导者的不同，却接受了 prevLogIndex %2。</translation>
+    </message>
+    <message>
+        <source>%1 did not read its persister after the restart.</source>
+        <translation>%1 重启后没有读取 persister。</translation>
+    </message>
+    <message>
+        <source>The persister of %1 was empty at the restart.</source>
+        <translation>%1 重启时，它的 persister 是空的。</translation>
+    </message>
+    <message>
+        <source>%1 read back these numbers and [lengths of lists]: %2.</source>
+        <translation>%1 读回了以下数字和[列表长度]：%2。</translation>
+    </message>
+    <message>
+        <source>%1 had applied entry %2, which its persisted log lacked at the restart.</source>
+        <translation>%1 曾应用条目 %2，但重启时持久化的日志中没有该条目。</translation>
+    </message>
+    <message>
+        <source>%1 had restarted from a snapshot, and had applied nothing since.</source>
+        <translation>%1 从快照重启，此后没有应用任何条目。</translation>
+    </message>
+    <message>
+        <source>%1 was handling prevLogIndex %2, and its log ends at index %3.</source>
+        <translation>%1 当时正在处理 prevLogIndex %2，而它的日志止于索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 was handling prevLogIndex %2, and its snapshot reaches index %3.</source>
+        <translation>%1 当时正在处理 prevLogIndex %2，而它的快照覆盖到索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 was handling lastLogIndex %2, and its log ends at index %3.</source>
+        <translation>%1 当时正在处理 lastLogIndex %2，而它的日志止于索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 had sent %2 prevLogIndex 0, which was not accepted.</source>
+        <translation>%1 曾向 %2 发送 prevLogIndex 为 0 的请求，但未被接受。</translation>
+    </message>
+    <message>
+        <source>Before that, %1 was given a snapshot up to index %2.</source>
+        <translation>在此之前，%1 得到了截至索引 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 had discarded entries for a snapshot, and then saved its state without one.</source>
+        <translation>%1 因快照丢弃了条目，随后保存状态时却没有带上快照。</translation>
+    </message>
+    <message>
+        <source>%1 sent a snapshot of %2 with index %3 on applyCh.</source>
+        <translation>%1 向 applyCh 发送了索引为 %3、大小为 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 persists %2.</source>
+        <translation>%1 持久化的数据有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was given a snapshot up to index %2, and still persists %3 entries.</source>
+        <translation>%1 得到了截至索引 %2 的快照，却仍持久化 %3 个条目。</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it waits for a channel or a timer.</source>
+        <translation>%1 在 %2 处持锁等待 channel 或定时器。</translation>
+    </message>
+    <message>
+        <source>%1 waits at %2 for a lock that the same goroutine holds.</source>
+        <translation>%1 在 %2 处等待一把锁，而持锁的正是同一个 goroutine。</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it sends on applyCh.</source>
+        <translation>%1 在 %2 处持锁向 applyCh 发送。</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it waits for a reply.</source>
+        <translation>%1 在 %2 处持锁等待响应。</translation>
+    </message>
+    <message>
+        <source>%1 holds one lock at %2 while it waits for another.</source>
+        <translation>%1 在 %2 处持有一把锁，同时等待另一把。</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock and keeps running at %2.</source>
+        <translation>%1 持有锁，并在 %2 处持续运行。</translation>
+    </message>
+    <message>
+        <source>Another goroutine waits for the lock at %1.</source>
+        <translation>另一个 goroutine 在 %1 处等待这把锁。</translation>
+    </message>
+    <message>
+        <source>%1 stopped answering at %2. Requests that reached it and got no reply: %3.</source>
+        <translation>%1 从 %2 起不再响应。已送达但未获响应的请求：%3 个。</translation>
+    </message>
+    <message>
+        <source>%1 could not work, because its lock was not free.</source>
+        <translation>%1 的锁一直被占用，因此无法工作。</translation>
+    </message>
+    <message>
+        <source>%1 waits for its lock at %2, and no goroutine is at work with it.</source>
+        <translation>%1 在 %2 处等待自己的锁，但没有 goroutine 在使用这把锁。</translation>
+    </message>
+    <message>
+        <source>It can return with the lock at %1.</source>
+        <translation>它可能在 %1 处未解锁就返回。</translation>
+    </message>
+    <message>
+        <source>%1 sends on a channel at %2, and nothing receives from it.</source>
+        <translation>%1 在 %2 处向一个 channel 发送，但没有接收方。</translation>
+    </message>
+    <message>
+        <source>%1 has left a request from %2 unanswered for %3.</source>
+        <translation>%1 已有 %3 没有响应 %2 的一个请求。</translation>
+    </message>
+    <message>
+        <source>%1 had a majority of the votes in term %2, and sent no AppendEntries for %3.</source>
+        <translation>%1 在任期 %2 获得了多数票，却有 %3 没有发送 AppendEntries。</translation>
+    </message>
+    <message>
+        <source>The log of %1 reaches %2, but its RequestVote says %3.</source>
+        <translation>%1 的日志止于 %2，但它的 RequestVote 中写的是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote, although it had never voted and its log was empty.</source>
+        <translation>%1 从未投过票且日志为空，却拒绝投票给 %2。</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote in term %3, although its own log ends at %4 and the candidate&apos;s at %5.</source>
+        <translation>%1 在任期 %3 拒绝投票给 %2，尽管自己的日志止于 %4，而候选者的止于 %5。</translation>
+    </message>
+    <message>
+        <source>Votes were denied %1 times by nodes that had not voted in that term and had no better log, last by %2 in term %3.</source>
+        <translation>在该任期尚未投票、日志也不比候选者新的节点拒绝了 %1 次投票，最近一次是 %2 在任期 %3。</translation>
+    </message>
+    <message>
+        <source>%1 could win, but started no election for %2. It denied %3 requests of candidates that could not.</source>
+        <translation>%1 本可以当选，却有 %2 没有发起选举。它拒绝了无法当选的候选者发来的 %3 个请求。</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2, and then started an election for term %3.</source>
+        <translation>%1 已得知任期 %2，随后却为任期 %3 发起选举。</translation>
+    </message>
+    <message>
+        <source>In %1 elections, the candidate asked a reachable node late or not at all.</source>
+        <translation>在 %1 次选举中，候选者很晚才向某个可达节点请求投票，或根本没有请求。</translation>
+    </message>
+    <message>
+        <source>Elections began about every %1.</source>
+        <translation>大约每隔 %1 就有一次选举。</translation>
+    </message>
+    <message>
+        <source>In %1 of %2 terms, several candidates started within 30 ms of each other.</source>
+        <translation>在 %2 个任期中，有 %1 个出现了多个候选者在 30 ms 内相继发起选举的情况。</translation>
+    </message>
+    <message>
+        <source>After the election for term %1, no node started another for %2.</source>
+        <translation>任期 %1 的选举之后，有 %2 没有节点再发起选举。</translation>
+    </message>
+    <message>
+        <source>The first election began %1 after the last fault.</source>
+        <translation>最后一次故障之后过了 %1，才开始第一次选举。</translation>
+    </message>
+    <message>
+        <source>%1 led term %2 and was answered, but started an election.</source>
+        <translation>%1 是任期 %2 的领导者，也能收到响应，却发起了选举。</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 nothing for %3, so %2 started an election.</source>
+        <translation>领导者 %1 有 %3 没有向 %2 发送任何消息，因此 %2 发起了选举。</translation>
+    </message>
+    <message>
+        <source>%1 was a candidate in term %2, heard from the leader %3, and started another election.</source>
+        <translation>%1 是任期 %2 的候选者，收到领导者 %3 的消息后却再次发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 started an election only %2 after it had answered the leader %3.</source>
+        <translation>%1 响应领导者 %3 之后仅过了 %2 就发起了选举。</translation>
+    </message>
+    <message>
+        <source>%1 could reach each other, but had no leader for the last %2.</source>
+        <translation>%1 相互连通，但在最后 %2 内一直没有领导者。</translation>
+    </message>
+    <message>
+        <source>No node started an election for %1.</source>
+        <translation>有 %1 没有任何节点发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 had led term %2, and never asked for votes in term %3.</source>
+        <translation>%1 曾是任期 %2 的领导者，从未在任期 %3 请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 had got a vote in term %2, which it never led.</source>
+        <translation>%1 曾在任期 %2 得到一张选票，但从未担任该任期的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 led term %2, but told the tester that its term is %3.</source>
+        <translation>%1 是任期 %2 的领导者，却告诉测试程序自己的任期是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that it leads term %2, in which it had no majority of the votes.</source>
+        <translation>%1 告诉测试程序自己是任期 %2 的领导者，但它在该任期没有获得多数票。</translation>
+    </message>
+    <message>
+        <source>%1 sent AppendEntries in term %2, but told the tester that it does not lead.</source>
+        <translation>%1 在任期 %2 发送了 AppendEntries，却告诉测试程序自己不是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2, but told the tester that its term is %3.</source>
+        <translation>%1 已得知任期 %2，却告诉测试程序自己的任期是 %3。</translation>
+    </message>
+    <message>
+        <source>a place outside your code</source>
+        <translation>你的代码之外的某个位置</translation>
+    </message>
+    <message>
+        <source>%1 sent %2</source>
+        <translation>%1 发送了 %2</translation>
+    </message>
+    <message>
+        <source>%1 returned index %2 from Start().</source>
+        <translation>%1 的 Start() 返回了索引 %2。</translation>
+    </message>
+    <message>
+        <source>No majority of the nodes could reach each other.</source>
+        <translation>相互连通的节点不足以构成多数派。</translation>
+    </message>
+    <message>
+        <source>In its last ten seconds, the test did not get to run for %1.</source>
+        <translation>在最后十秒内，测试有 %1 没有得到运行机会。</translation>
+    </message>
+    <message>
+        <source>The program panicked at %1: %2.</source>
+        <translation>程序在 %1 处 panic：%2。</translation>
+    </message>
+    <message>
+        <source>Go found a data race between %1 and %2.</source>
+        <translation>Go 发现 %1 与 %2 之间存在数据竞争。</translation>
+    </message>
+    <message>
+        <source>Since %1, these nodes could reach each other: %2.</source>
+        <translation>从 %1 起，以下节点相互连通：%2。</translation>
+    </message>
+    <message>
+        <source>%1 has led term %2 since %3. Its log ends at index %4, and it announced commits up to index %5.</source>
+        <translation>%1 从 %3 起担任任期 %2 的领导者。它的日志止于索引 %4，已宣布提交到索引 %5。</translation>
+    </message>
+    <message>
+        <source>Proven: %1</source>
+        <translation>已证实：%1</translation>
+    </message>
+    <message>
+        <source>Likely cause: %1</source>
+        <translation>可能的原因：%1</translation>
+    </message>
+    <message>
+        <source>Some messages could not be read, so elections and replication were not examined.</source>
+        <translation>部分消息无法解析，因此没有检查选举和复制。</translation>
+    </message>
+    <message>
+        <source>This run does not show which request each reply answers, so only violations were sought.</source>
+        <translation>这次运行看不出每个响应对应哪个请求，因此只检查了是否有性质被违反。</translation>
+    </message>
+    <message>
+        <source>This run does not show what its nodes applied or persisted.</source>
+        <translation>这次运行看不出节点应用或持久化了什么。</translation>
+    </message>
+    <message>
+        <source>This run does not show what its nodes persisted.</source>
+        <translation>这次运行看不出节点持久化了什么。</translation>
+    </message>
+    <message>
+        <source>Why did %1 fail?</source>
+        <comment>a test</comment>
+        <translation>为什么 %1 失败？</translation>
+    </message>
+    <message>
+        <source>Is something wrong?</source>
+        <translation>有什么问题吗？</translation>
+    </message>
+    <message>
+        <source>%1 failed.</source>
+        <comment>a test</comment>
+        <translation>%1 失败。</translation>
+    </message>
+    <message>
+        <source>%1 failed: %2.</source>
+        <comment>a test, its message</comment>
+        <translation>%1 失败：%2。</translation>
+    </message>
+    <message>
+        <source>%1 passed.</source>
+        <comment>a test</comment>
+        <translation>%1 通过。</translation>
+    </message>
+    <message>
+        <source>%1 passed, but broke a rule.</source>
+        <comment>a test</comment>
+        <translation>%1 通过，但违反了一条规则。</translation>
+    </message>
+    <message>
+        <source>The messages show nothing wrong.</source>
+        <translation>从消息中看不出问题。</translation>
+    </message>
+    <message>
+        <source>A rule was broken.</source>
+        <translation>有规则被违反。</translation>
+    </message>
+    <message>
+        <source>No known cause fits. This is what did happen:</source>
+        <translation>已知的原因都不符合。实际发生的情况如下：</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent prevLogTerm %2 with prevLogIndex %3, but no entry at that index has that term.</source>
+        <translation>领导者 %1 发送了 prevLogIndex %3 和 prevLogTerm %2，但该索引处没有属于这个任期的条目。</translation>
+    </message>
+    <message>
+        <source>%1 kept sending %2 the snapshot up to index %3 (%4 times), and no later entry was accepted.</source>
+        <translation>%1 反复向 %2 发送截至索引 %3 的快照（%4 次），其后的条目一个也没有被接受。</translation>
+    </message>
+    <message>
+        <source>In %1 and %2 rejections, the leader %3 lowered prevLogIndex only from %4 to %5.</source>
+        <translation>历时 %1、被拒绝 %2 次，领导者 %3 才把 prevLogIndex 从 %4 降到 %5。</translation>
+    </message>
+    <message>
+        <source>%1 rejected prevLogIndex %2 for %4 (%3 times), and the leader %5 never tried a lower index.</source>
+        <translation>%1 在 %4 内一直拒绝 prevLogIndex %2（%3 次），而领导者 %5 从未尝试更小的索引。</translation>
+    </message>
+    <message>
+        <source>%1 kept rejecting prevLogIndex %2 (%3 times), although its log matches there.</source>
+        <translation>%1 反复拒绝 prevLogIndex %2（%3 次），尽管它的日志在该处是匹配的。</translation>
+    </message>
+    <message>
+        <source>%1 accepted every request for %2, but the leader %3 never sent it entry %4.</source>
+        <translation>%1 在 %2 内接受了所有请求，但领导者 %3 始终没有向它发送条目 %4。</translation>
+    </message>
+    <message>
+        <source>After %1 requests, %2 had only reached entry %3.</source>
+        <translation>经过 %1 个请求，%2 才追到条目 %3。</translation>
+    </message>
+    <message>
+        <source>%1 never caught up.</source>
+        <translation>%1 始终没有追上。</translation>
+    </message>
+    <message>
+        <source>%1 times, a leader answered a rejection by %2 with a prevLogIndex that was no lower.</source>
+        <translation>有 %1 次，领导者被 %2 拒绝后没有降低 prevLogIndex。</translation>
+    </message>
+    <message>
+        <source>The leader %1 has a snapshot up to index %2, and never sent it to %3.</source>
+        <translation>领导者 %1 有截至索引 %2 的快照，却始终没有发送给 %3。</translation>
+    </message>
+    <message>
+        <source>There was no agreement on entry %1, because %2 never caught up.</source>
+        <translation>%2 始终没有追上，因此未能就条目 %1 达成一致。</translation>
+    </message>
+    <message>
+        <source>a function that locks is called with the lock held. Go&apos;s mutexes are not reentrant.</source>
+        <translation>持锁时调用了会加锁的函数。Go 的互斥锁不可重入。</translation>
+    </message>
+    <message>
+        <source>the lock is held while sending on applyCh, and the receiver calls back into Raft. Unlock before you send.</source>
+        <translation>持锁向 applyCh 发送，而接收方又会回调 Raft。请先解锁再发送。</translation>
+    </message>
+    <message>
+        <source>the lock is held during an RPC, which can take seconds. Unlock before you call.</source>
+        <translation>RPC 期间一直持锁，而 RPC 可能耗时数秒。请先解锁再调用。</translation>
+    </message>
+    <message>
+        <source>the lock is held while waiting for a goroutine that may need it. Unlock before you wait.</source>
+        <translation>持锁等待另一个 goroutine，而它可能也需要这把锁。请先解锁再等待。</translation>
+    </message>
+    <message>
+        <source>two locks are taken in different orders.</source>
+        <translation>两把锁的加锁顺序不一致。</translation>
+    </message>
+    <message>
+        <source>a loop does not end while it holds the lock.</source>
+        <translation>某个循环持有锁且不会结束。</translation>
+    </message>
+    <message>
+        <source>a path leaves a function or a loop without unlocking.</source>
+        <translation>某条路径未解锁就离开了函数或循环。</translation>
+    </message>
+    <message>
+        <source>a handler waits for a goroutine that has ended or is busy.</source>
+        <translation>处理函数在等待一个已结束或正忙的 goroutine。</translation>
+    </message>
+    <message>
+        <source>a deadlock. Look for a lock that is held during an RPC or while sending on applyCh.</source>
+        <translation>死锁。请检查是否在 RPC 期间或向 applyCh 发送时持有锁。</translation>
+    </message>
+    <message>
+        <source>the machine was too busy for the test&apos;s deadlines. Run fewer programs at once.</source>
+        <translation>机器太忙，无法满足测试的时限。请减少同时运行的程序。</translation>
+    </message>
+    <message>
+        <source>the limit of go test -timeout is too short. It counts all tests together.</source>
+        <translation>go test -timeout 的时限太短。它限制的是所有测试的总时间。</translation>
+    </message>
+    <message>
+        <source>the election timer never fires, or is not restarted (Figure 2, Followers and Candidates).</source>
+        <translation>选举定时器从不触发，或没有重新启动（图 2，跟随者和候选者）。</translation>
+    </message>
+    <message>
+        <source>votedFor is not cleared in a new term (Figure 2, State).</source>
+        <translation>进入新任期时没有清空 votedFor（图 2，状态）。</translation>
+    </message>
+    <message>
+        <source>logs are compared wrongly. The last term decides first, and an equal log is up to date (Figure 2, RequestVote).</source>
+        <translation>日志比较有误。应先比较最后条目的任期，而且相同的日志也算足够新（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>a candidate with an equal log is refused, votedFor does not begin as “nobody”, or the grant is not set in the reply (Figure 2, RequestVote).</source>
+        <translation>拒绝了日志相同的候选者，或 votedFor 的初始值不是“无”，或响应中没有设置同意投票的字段（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>the voter reads its log at the candidate&apos;s index. It must compare the two last entries (Figure 2, RequestVote).</source>
+        <translation>投票方用候选者的索引读取自己的日志。应比较双方各自的最后一个条目（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>lastLogIndex or lastLogTerm is not that of the candidate&apos;s last entry (Figure 2, RequestVote).</source>
+        <translation>lastLogIndex 或 lastLogTerm 不是取自候选者的最后一个条目（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>election timeouts are not drawn anew, or their range is too narrow.</source>
+        <translation>选举超时没有每次重新随机选取，或随机范围太窄。</translation>
+    </message>
+    <message>
+        <source>a denied request resets the election timer. Only a granted vote may (Figure 2, Followers).</source>
+        <translation>拒绝投票请求时重置了选举定时器。只有投出选票时才能重置（图 2，跟随者）。</translation>
+    </message>
+    <message>
+        <source>the winner does not become leader, or does not send heartbeats at once (Figure 2, Candidates and Leaders).</source>
+        <translation>胜出者没有成为领导者，或没有立即发送心跳（图 2，候选者和领导者）。</translation>
+    </message>
+    <message>
+        <source>the candidate waits for more replies than a majority (Figure 2, Candidates).</source>
+        <translation>候选者已得到多数派的响应，却还在等待更多（图 2，候选者）。</translation>
+    </message>
+    <message>
+        <source>votes are requested one after the other, so an unreachable node delays the rest.</source>
+        <translation>逐个请求投票，因此一个不可达的节点会拖延其余请求。</translation>
+    </message>
+    <message>
+        <source>the election timeout is too short, or the timer is not reset when an election starts (Figure 2, Candidates).</source>
+        <translation>选举超时太短，或发起选举时没有重置定时器（图 2，候选者）。</translation>
+    </message>
+    <message>
+        <source>the election timeout is too long for the test.</source>
+        <translation>选举超时对此测试来说太长。</translation>
+    </message>
+    <message>
+        <source>a higher term in a request or reply is not adopted (Figure 2, All Servers).</source>
+        <translation>没有采用请求或响应中更高的任期（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>the leader does not step down when a reply has a higher term (Figure 2, All Servers).</source>
+        <translation>响应中的任期更高时，领导者没有退位（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>votes of an earlier term are counted. Check the term and the role again after each reply (Figure 2, Candidates).</source>
+        <translation>计入了更早任期的选票。每次收到响应后，请重新检查任期和角色（图 2，候选者）。</translation>
+    </message>
+    <message>
+        <source>a former leader builds a request from its new term. Check the role and read the term under the same lock.</source>
+        <translation>前任领导者用新任期构造了请求。请在同一次持锁期间检查角色并读取任期。</translation>
+    </message>
+    <message>
+        <source>a node adopts a term and stays leader, or miscounts its votes (Figure 2, All Servers and Candidates).</source>
+        <translation>节点采用新任期后仍担任领导者，或计票有误（图 2，所有服务器和候选者）。</translation>
+    </message>
+    <message>
+        <source>Start() or GetState() does not return currentTerm.</source>
+        <translation>Start() 或 GetState() 返回的不是 currentTerm。</translation>
+    </message>
+    <message>
+        <source>GetState() or Start() reads the role wrongly, or a former leader keeps sending.</source>
+        <translation>GetState() 或 Start() 读取角色有误，或前任领导者仍在发送请求。</translation>
+    </message>
+    <message>
+        <source>AppendEntries from the leader does not reset the election timer (Figure 2, Followers).</source>
+        <translation>收到领导者的 AppendEntries 时没有重置选举定时器（图 2，跟随者）。</translation>
+    </message>
+    <message>
+        <source>a candidate does not become a follower when the leader of its term sends AppendEntries (Figure 2, Candidates).</source>
+        <translation>候选者收到本任期领导者的 AppendEntries 后没有成为跟随者（图 2，候选者）。</translation>
+    </message>
+    <message>
+        <source>heartbeats are further apart than the election timeout (Figure 2, Leaders).</source>
+        <translation>心跳间隔比选举超时还长（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s heartbeat loop ends or blocks (Figure 2, Leaders).</source>
+        <translation>领导者的心跳循环已结束或被阻塞（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the leader waits for a reply before it sends again, and a lost request takes seconds to fail.</source>
+        <translation>领导者要等到响应才再次发送，而丢失的请求要过数秒才返回失败。</translation>
+    </message>
+    <message>
+        <source>the election timer also fires on the leader.</source>
+        <translation>选举定时器在领导者上也会触发。</translation>
+    </message>
+    <message>
+        <source>heartbeats are sent too often, or a loop has no pause.</source>
+        <translation>心跳过于频繁，或某个循环中没有休眠。</translation>
+    </message>
+    <message>
+        <source>nextIndex is not decremented after a rejection (Figure 2, Leaders).</source>
+        <translation>被拒绝后没有减小 nextIndex（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>nextIndex falls below 1. Lower it only for a rejection that answers the current request, and not for a failed call.</source>
+        <translation>nextIndex 降到了 1 以下。只有当前请求被拒绝时才应减小它，调用失败时不应减小。</translation>
+    </message>
+    <message>
+        <source>the follower&apos;s hint, or the leader&apos;s use of it, leads back to an index that was rejected.</source>
+        <translation>跟随者的提示有误，或领导者用错了提示，结果又回到已被拒绝的索引。</translation>
+    </message>
+    <message>
+        <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
+        <translation>nextIndex 回退太慢。每次被拒绝时应跳过整个任期，并立即重试。</translation>
+    </message>
+    <message>
+        <source>the entries of a request do not begin right after prevLogIndex. Take both from nextIndex (Figure 2, AppendEntries).</source>
+        <translation>请求中的条目没有紧接在 prevLogIndex 之后。两者都应由 nextIndex 得出（图 2，AppendEntries）。</translation>
+    </message>
+    <message>
+        <source>prevLogTerm is not the term of the entry at prevLogIndex (Figure 2, AppendEntries).</source>
+        <translation>prevLogTerm 不是 prevLogIndex 处条目的任期（图 2，AppendEntries）。</translation>
+    </message>
+    <message>
+        <source>the follower reads its log at prevLogIndex without checking that it is long enough (Figure 2, AppendEntries rule 2).</source>
+        <translation>跟随者没有检查日志长度就读取 prevLogIndex 处的条目（图 2，AppendEntries 规则 2）。</translation>
+    </message>
+    <message>
+        <source>the consistency check is wrong, the follower did not store what it acknowledged, or it does not set success (Figure 2, AppendEntries).</source>
+        <translation>一致性检查有误，或跟随者没有保存已确认的条目，或没有设置 success（图 2，AppendEntries）。</translation>
+    </message>
+    <message>
+        <source>nextIndex is not advanced after a success (Figure 2, Leaders).</source>
+        <translation>成功后没有推进 nextIndex（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the leader does not send the entries from nextIndex on, or nextIndex is too high (Figure 2, Leaders).</source>
+        <translation>领导者没有发送从 nextIndex 开始的条目，或 nextIndex 过大（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>entries are sent again while their first request is under way.</source>
+        <translation>第一个请求还在途中，就再次发送了其中的条目。</translation>
+    </message>
+    <message>
+        <source>the leader sends too few entries at a time, or only with its heartbeats.</source>
+        <translation>领导者每次发送的条目太少，或只随心跳发送条目。</translation>
+    </message>
+    <message>
+        <source>the leader does not update matchIndex, or does not advance commitIndex from it (Figure 2, Leaders).</source>
+        <translation>领导者没有更新 matchIndex，或没有据此推进 commitIndex（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the leader needs more than a majority to commit. It must count itself (Figure 2, Leaders).</source>
+        <translation>领导者提交时要求的副本数超过了多数派。它应把自己也算上（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>leaderCommit is not set to the leader&apos;s commitIndex (Figure 2, AppendEntries).</source>
+        <translation>leaderCommit 没有设为领导者的 commitIndex（图 2，AppendEntries）。</translation>
+    </message>
+    <message>
+        <source>nothing applies committed entries, or the applier is not woken (Figure 2, All Servers).</source>
+        <translation>没有代码应用已提交的条目，或负责应用的 goroutine 没有被唤醒（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>the leader does not wake its applier when it advances commitIndex (Figure 2, All Servers).</source>
+        <translation>领导者推进 commitIndex 时没有唤醒负责应用的 goroutine（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>the follower ignores leaderCommit, or does not wake its applier (Figure 2, AppendEntries rule 5).</source>
+        <translation>跟随者忽略了 leaderCommit，或没有唤醒负责应用的 goroutine（图 2，AppendEntries 规则 5）。</translation>
+    </message>
+    <message>
+        <source>CommandValid is not set in the ApplyMsg.</source>
+        <translation>ApplyMsg 中没有设置 CommandValid。</translation>
+    </message>
+    <message>
+        <source>Start() returns a wrong index. The tester expects the first command at index 1, and no entries but its own.</source>
+        <translation>Start() 返回的索引有误。测试程序要求第一条命令位于索引 1，且日志中只有它发来的条目。</translation>
+    </message>
+    <message>
+        <source>the applier takes a wrong entry, or reports a wrong CommandIndex (Figure 2, All Servers).</source>
+        <translation>负责应用的 goroutine 取错了条目，或报告的 CommandIndex 有误（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>several goroutines send on applyCh, or lastApplied is updated wrongly (Figure 2, All Servers).</source>
+        <translation>有多个 goroutine 向 applyCh 发送，或 lastApplied 更新有误（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>Start() applies or commits the entry at once. It must wait for a majority (Figure 2, Leaders).</source>
+        <translation>Start() 立即应用或提交了条目。必须先等待多数派确认（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>commitIndex passes the end of the log: it is not limited to the last new entry, or accepted entries were not stored (Figure 2, AppendEntries).</source>
+        <translation>commitIndex 超出了日志末尾：没有以最后一个新条目为上限，或没有保存已接受的条目（图 2，AppendEntries）。</translation>
+    </message>
+    <message>
+        <source>the leader miscounts replicas, or sets matchIndex beyond what a reply confirmed (Figure 2, Leaders).</source>
+        <translation>领导者数错了副本，或设置的 matchIndex 超出了响应所确认的范围（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the follower keeps entries that conflict with new ones (Figure 2, AppendEntries rule 3).</source>
+        <translation>跟随者保留了与新条目冲突的条目（图 2，AppendEntries 规则 3）。</translation>
+    </message>
+    <message>
+        <source>the follower appends entries that it already has, or not right after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
+        <translation>跟随者追加了已有的条目，或没有紧接在 prevLogIndex 之后追加（图 2，AppendEntries 规则 4）。</translation>
+    </message>
+    <message>
+        <source>the follower uses leaderCommit before it has checked and updated its log (Figure 2, AppendEntries).</source>
+        <translation>跟随者还没有检查并更新日志，就使用了 leaderCommit（图 2，AppendEntries）。</translation>
+    </message>
+    <message>
+        <source>the follower commits beyond the last new entry of the request (Figure 2, AppendEntries rule 5).</source>
+        <translation>跟随者提交的范围超过了请求中最后一个新条目（图 2，AppendEntries 规则 5）。</translation>
+    </message>
+    <message>
+        <source>the follower does not compare prevLogTerm, or not in heartbeats (Figure 2, AppendEntries rule 2).</source>
+        <translation>跟随者没有比较 prevLogTerm，或处理心跳时没有比较（图 2，AppendEntries 规则 2）。</translation>
+    </message>
+    <message>
+        <source>currentTerm, votedFor or the log changes without being persisted (Figure 2, State).</source>
+        <translation>currentTerm、votedFor 或日志改变后没有持久化（图 2，状态）。</translation>
+    </message>
+    <message>
+        <source>the persisted state is not decoded, or is overwritten afterward (Figure 2, State).</source>
+        <translation>持久化的状态没有解码，或解码后又被覆盖（图 2，状态）。</translation>
+    </message>
+    <message>
+        <source>lastApplied does not begin at the snapshot&apos;s index after a restart.</source>
+        <translation>重启后，lastApplied 没有从快照的索引开始。</translation>
+    </message>
+    <message>
+        <source>a snapshot and entries reach applyCh out of order, or lastApplied is not set to the snapshot&apos;s index.</source>
+        <translation>快照和条目到达 applyCh 的顺序有误，或 lastApplied 没有设为快照的索引。</translation>
+    </message>
+    <message>
+        <source>a snapshot is installed although it is older than the applied entries (Figure 13).</source>
+        <translation>安装了比已应用条目更旧的快照（图 13）。</translation>
+    </message>
+    <message>
+        <source>an installed snapshot is not sent on applyCh before the entries after it (Figure 13).</source>
+        <translation>安装的快照没有先于其后的条目发送到 applyCh（图 13）。</translation>
+    </message>
+    <message>
+        <source>the leader does not send InstallSnapshot when it has discarded the entries that a follower needs.</source>
+        <translation>领导者已丢弃跟随者需要的条目，却没有发送 InstallSnapshot。</translation>
+    </message>
+    <message>
+        <source>the follower does not adopt the snapshot&apos;s last index and term (Figure 13).</source>
+        <translation>跟随者没有采用快照的最后索引和任期（图 13）。</translation>
+    </message>
+    <message>
+        <source>nextIndex is not moved behind the snapshot after InstallSnapshot.</source>
+        <translation>InstallSnapshot 之后，没有把 nextIndex 移到快照之后。</translation>
+    </message>
+    <message>
+        <source>the follower rejects requests that begin inside its snapshot, and does not lead the leader past it.</source>
+        <translation>跟随者拒绝了起点落在其快照之内的请求，又没有引导领导者跳过快照。</translation>
+    </message>
+    <message>
+        <source>Snapshot() does not discard the entries that it covers, or does not persist the shorter log.</source>
+        <translation>Snapshot() 没有丢弃快照覆盖的条目，或没有持久化缩短后的日志。</translation>
+    </message>
+    <message>
+        <source>after a snapshot, indexes are mapped to the wrong places of the log, or its last term is lost.</source>
+        <translation>创建快照后，索引到日志位置的换算有误，或丢失了快照的最后任期。</translation>
+    </message>
+    <message>
+        <source>an entry is read that a snapshot has discarded. Compare each index with that of the snapshot first.</source>
+        <translation>读取了已因快照而丢弃的条目。请先将每个索引与快照的索引比较。</translation>
+    </message>
+    <message>
+        <source>persist() saves no snapshot, which deletes the saved one.</source>
+        <translation>persist() 没有保存快照，导致已保存的快照被删除。</translation>
+    </message>
+    <message>
+        <source>the bytes of a snapshot are missing, or do not belong to its index (Figure 13).</source>
+        <translation>快照的数据缺失，或与其索引不对应（图 13）。</translation>
     </message>
 </context>
 </TS>
