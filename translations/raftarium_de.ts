@@ -2059,6 +2059,10 @@
         <source>Saved %1. The page only plays; for commands and exercises, build Raftarium with ./run --web.</source>
         <translation>%1 gespeichert. Die Seite spielt nur ab; für Befehle und Übungen bauen Sie Raftarium mit ./run --web.</translation>
     </message>
+    <message>
+        <source>See it on our nodes</source>
+        <translation>Auf unseren Knoten ansehen</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -2714,6 +2718,14 @@ Trotzdem speichern?</translation>
     <message>
         <source>Run again</source>
         <translation>Erneut ausführen</translation>
+    </message>
+    <message>
+        <source>%1 could not be staged: %2</source>
+        <translation>%1 ließ sich nicht nachstellen: %2</translation>
+    </message>
+    <message>
+        <source>Passed: %1. Failed: %2. Not staged: %3. Passing proves nothing beyond these items.</source>
+        <translation>Bestanden: %1. Fehlgeschlagen: %2. Nicht nachgestellt: %3. Das Bestehen beweist nichts über diese Prüffälle hinaus.</translation>
     </message>
 </context>
 <context>
@@ -5980,6 +5992,14 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
         <source>--rules: expected basic, figure-2 or production</source>
         <translation>--rules: erwartet wird basic, figure-2 oder production</translation>
     </message>
+    <message>
+        <source>Watch the exam of the lab in this directory, or of the program after --.</source>
+        <translation>Die Prüfung des Labs in diesem Verzeichnis beobachten, oder die des Programms nach --.</translation>
+    </message>
+    <message>
+        <source>--%1: needs --exam</source>
+        <translation>--%1: braucht --exam</translation>
+    </message>
 </context>
 <context>
     <name>app::support</name>
@@ -6175,6 +6195,18 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     <message>
         <source>Name the nodes from n1, or with 0 from n0, as Maelstrom does.</source>
         <translation>Knoten ab n1 benennen, oder mit 0 ab n0 wie in Maelstrom.</translation>
+    </message>
+    <message>
+        <source>Items</source>
+        <translation>Prüffälle</translation>
+    </message>
+    <message>
+        <source>Stage only the exam&apos;s items with these names or numbers, separated by commas.</source>
+        <translation>Nur die Prüffälle mit diesen Namen oder Nummern nachstellen, durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Stage this scenario, or all in this folder, in place of the exam&apos;s own. May be repeated.</source>
+        <translation>Statt der mitgelieferten Prüffälle dieses Szenario oder alle in diesem Ordner nachstellen. Mehrfach möglich.</translation>
     </message>
 </context>
 <context>
@@ -7344,10 +7376,6 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung o
         <translation>Ereignisse werden nach der Zeit und den Nachrichten zwischen den Knoten geordnet. Wie ein Knoten aufzeichnet, steht in docs/embedding.md.</translation>
     </message>
     <message>
-        <source>Check your MIT 6.5840 (6.824) lab while its tests run.</source>
-        <translation>Ihr Lab aus MIT 6.5840 (6.824) während der Tests prüfen.</translation>
-    </message>
-    <message>
         <source>Run it in your lab&apos;s raft directory. The default command is “go test”. Your files are not changed.
 Each test is a run of its own, with nodes S0, S1 and so on. --trace keeps the first run that fails, or else the last one.</source>
         <translation>Im Verzeichnis raft Ihres Labs ausführen. Der Standardbefehl ist „go test“. Ihre Dateien bleiben unverändert.
@@ -7521,12 +7549,6 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <translation>Erklären, was in einer Aufzeichnung geschah.</translation>
     </message>
     <message>
-        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. Each step cites its event. Use - to read standard input.
-Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
-        <translation>Gibt dieselbe Antwort wie „Warum“ im Fenster. Ohne Optionen geht es um den Cluster am Ende des Laufs. Jeder Schritt nennt sein Ereignis. Mit - wird die Standardeingabe gelesen.
-Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist nicht lesbar.</translation>
-    </message>
-    <message>
         <source>Ask at this cluster time.</source>
         <translation>Zu dieser Clusterzeit fragen.</translation>
     </message>
@@ -7582,6 +7604,156 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
     <message>
         <source>a run that differs after event %1</source>
         <translation>ein Lauf, der nach Ereignis %1 abweicht</translation>
+    </message>
+    <message>
+        <source>--off needs --ours</source>
+        <translation>--off braucht --ours</translation>
+    </message>
+    <message>
+        <source>--ours cannot be used with a program</source>
+        <translation>--ours ist nicht mit einem Programm kombinierbar</translation>
+    </message>
+    <message>
+        <source>Passed: %1, failed: %2, not staged: %3.</source>
+        <translation>Bestanden: %1, fehlgeschlagen: %2, nicht nachgestellt: %3.</translation>
+    </message>
+    <message>
+        <source>Passing proves nothing beyond these items.</source>
+        <translation>Das Bestehen beweist nichts über diese Prüffälle hinaus.</translation>
+    </message>
+    <message>
+        <source>No item could be staged.</source>
+        <translation>Kein Prüffall ließ sich nachstellen.</translation>
+    </message>
+    <message>
+        <source>The rule: %1</source>
+        <translation>Die Regel: %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>bestanden</translation>
+    </message>
+    <message>
+        <source>FAILED</source>
+        <translation>FEHLGESCHLAGEN</translation>
+    </message>
+    <message>
+        <source>not staged</source>
+        <translation>nicht nachgestellt</translation>
+    </message>
+    <message>
+        <source>%1 failed for the same reason as %2.</source>
+        <translation>%1 ist aus demselben Grund fehlgeschlagen wie %2.</translation>
+    </message>
+    <message>
+        <source>To watch it, open %1 in raftarium.</source>
+        <translation>Zum Ansehen öffnen Sie %1 in raftarium.</translation>
+    </message>
+    <message>
+        <source>Items</source>
+        <translation>Prüffälle</translation>
+    </message>
+    <message>
+        <source>The exam was interrupted.</source>
+        <translation>Die Prüfung wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Run the tests this often, and group the failures by diagnosis.</source>
+        <translation>Die Tests so oft ausführen und die Fehlschläge nach Diagnose gruppieren.</translation>
+    </message>
+    <message>
+        <source>--jobs needs --runs</source>
+        <translation>--jobs braucht --runs</translation>
+    </message>
+    <message>
+        <source>--runs cannot be used with --play, --until-failure, --trace, --for or faults</source>
+        <translation>--runs ist nicht mit --play, --until-failure, --trace, --for oder Störungen kombinierbar</translation>
+    </message>
+    <message>
+        <source>Run the tests of your MIT 6.5840 (6.824) lab, and explain their failures.</source>
+        <translation>Die Tests Ihres Labs aus MIT 6.5840 (6.824) ausführen und Fehlschläge erklären.</translation>
+    </message>
+    <message>
+        <source>If the test hangs, press Ctrl+C to see the diagnosis.</source>
+        <translation>Wenn der Test hängt, drücken Sie Strg+C, um die Diagnose zu sehen.</translation>
+    </message>
+    <message>
+        <source>Lines of stacks left out: %1. --verbose shows them.</source>
+        <translation>Ausgelassene Stacktrace-Zeilen: %1. --verbose zeigt sie.</translation>
+    </message>
+    <message>
+        <source>Recorded %1 to %2. A name that ends with .gz makes it about 20 times smaller.</source>
+        <translation>%1 in %2 aufgezeichnet. Endet der Name auf .gz, schrumpft die Datei auf etwa ein Zwanzigstel.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Some messages could not be read, so most checks were skipped.</source>
+        <translation>Einige Nachrichten waren nicht lesbar, daher wurden die meisten Prüfungen übersprungen.</translation>
+    </message>
+    <message>
+        <source>Runs: %1, failed: %2.</source>
+        <translation>Läufe: %1, fehlgeschlagen: %2.</translation>
+    </message>
+    <message>
+        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
+Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
+        <translation>Gibt dieselbe Antwort wie „Warum“ im Fenster. Ohne Optionen geht es um den Cluster am Ende des Laufs. Beim Test eines Labs oder bei einem anderen Programm ist die Antwort die Diagnose. Jeder Schritt nennt sein Ereignis. Mit - wird die Standardeingabe gelesen.
+Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>Lesson: raftarium --scenario %1</source>
+        <translation>Lektion: raftarium --scenario %1</translation>
+    </message>
+    <message>
+        <source>Rule: %1</source>
+        <translation>Regel: %1</translation>
+    </message>
+    <message>
+        <source>List the items, and run nothing.</source>
+        <translation>Die Prüffälle auflisten und nichts ausführen.</translation>
+    </message>
+    <message>
+        <source>The number of items that run at once.</source>
+        <translation>Anzahl der Prüffälle, die gleichzeitig laufen.</translation>
+    </message>
+    <message>
+        <source>Examine Raftarium&apos;s own nodes in the Lab.</source>
+        <translation>Raftariums eigene Knoten im Labor prüfen.</translation>
+    </message>
+    <message>
+        <source>With --ours: turn off this rule. May be repeated.</source>
+        <translation>Mit --ours: diese Regel ausschalten. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Write the results to this file as JUnit XML.</source>
+        <translation>Die Ergebnisse als JUnit-XML in diese Datei schreiben.</translation>
+    </message>
+    <message>
+        <source>Write the results to this file as Gradescope&apos;s results.json.</source>
+        <translation>Die Ergebnisse als results.json für Gradescope in diese Datei schreiben.</translation>
+    </message>
+    <message>
+        <source>Save the recordings of failures here.</source>
+        <translation>Die Aufzeichnungen von Fehlschlägen hier speichern.</translation>
+    </message>
+    <message>
+        <source>Stage Raft&apos;s dangerous corners on your own nodes.</source>
+        <translation>Die gefährlichen Grenzfälle von Raft auf Ihren eigenen Knoten nachstellen.</translation>
+    </message>
+    <message>
+        <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
+The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
+Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, or the program could not run.</source>
+        <translation>Ohne Programm wird das Lab aus MIT 6.5840 (6.824) in diesem Verzeichnis geprüft. Ein Programm muss das Protokoll von Maelstrom sprechen.
+Der Code läuft mit Ihren Rechten und ohne Sandbox. Das Bestehen beweist nichts über diese Prüffälle hinaus.
+Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungültige Argumente, 3 = nichts ließ sich nachstellen, oder das Programm ließ sich nicht ausführen.</translation>
+    </message>
+    <message>
+        <source>Not staged: %1</source>
+        <translation>Nicht nachgestellt: %1</translation>
     </message>
 </context>
 <context>
@@ -8227,6 +8399,41 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>, </source>
         <comment>between the items of a list</comment>
         <translation>, </translation>
+    </message>
+</context>
+<context>
+    <name>raft::exam::ExamText</name>
+    <message>
+        <source>Some of its messages could not be read.</source>
+        <translation>Einige Nachrichten waren nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>%1 has no scenario files</source>
+        <translation>%1 enthält keine Szenariodateien</translation>
+    </message>
+    <message>
+        <source>an exam has at most %1 items</source>
+        <translation>eine Prüfung hat höchstens %1 Prüffälle</translation>
+    </message>
+    <message>
+        <source>two items are named “%1”</source>
+        <translation>zwei Prüffälle heißen „%1“</translation>
+    </message>
+    <message>
+        <source>there is no item “%1”; --list shows them</source>
+        <translation>es gibt keinen Prüffall „%1“; --list zeigt alle</translation>
+    </message>
+    <message>
+        <source>It uses “disks”, “schedule” or “exercise”, which need Raftarium&apos;s own nodes.</source>
+        <translation>Der Prüffall verwendet „disks“, „schedule“ oder „exercise“. Das geht nur mit Raftariums eigenen Knoten.</translation>
+    </message>
+    <message>
+        <source>Maelstrom&apos;s protocol cannot ask a node to take a snapshot.</source>
+        <translation>Das Protokoll von Maelstrom kann keinen Knoten auffordern, einen Snapshot zu erstellen.</translation>
+    </message>
+    <message>
+        <source>Maelstrom&apos;s protocol does not show what a follower applies.</source>
+        <translation>Das Protokoll von Maelstrom zeigt nicht, was ein Follower anwendet.</translation>
     </message>
 </context>
 <context>
@@ -9510,6 +9717,22 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>A request is accepted</source>
         <translation>Eine Anfrage wird angenommen</translation>
     </message>
+    <message>
+        <source>This did not come about within %1: %2</source>
+        <translation>Das ist nicht innerhalb von %1 eingetreten: %2</translation>
+    </message>
+    <message>
+        <source>expected that %1</source>
+        <translation>erwartet war: %1</translation>
+    </message>
+    <message>
+        <source>needs an “until” that waits for a packet</source>
+        <translation>braucht ein „until“, das auf ein Paket wartet</translation>
+    </message>
+    <message>
+        <source>should be a time of 1 ms or more</source>
+        <translation>muss eine Zeit von mindestens 1 ms sein</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -9602,10 +9825,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Eine Nachricht wurde nicht erkannt, daher werden weniger Eigenschaften geprüft. Sie können sie mit --field benennen, etwa --field Sync=AppendEntries. Die Nachricht: %1</translation>
     </message>
     <message>
-        <source>The field %1 is missing or unclear in a message, so fewer properties are judged. If it has another name, use --field NAME=%1. The message: %2</source>
-        <translation>Das Feld %1 fehlt in einer Nachricht oder ist unklar, daher werden weniger Eigenschaften geprüft. Heißt es anders, verwenden Sie --field NAME=%1. Die Nachricht: %2</translation>
-    </message>
-    <message>
         <source>%1 stopped: %2</source>
         <translation>%1 hat gestoppt: %2</translation>
     </message>
@@ -9642,10 +9861,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Mitlesen in %1 ist nicht möglich, da „%2“ fehlt. Stellen Sie die Kursversion dieser Datei wieder her.</translation>
     </message>
     <message>
-        <source>--play must run in the directory with your Raft&apos;s Make function, such as src/raft or src/raft1.</source>
-        <translation>--play muss im Verzeichnis mit der Make-Funktion Ihres Raft laufen, etwa src/raft oder src/raft1.</translation>
-    </message>
-    <message>
         <source>There is no labrpc/labrpc.go in or above %1. Run this in your lab&apos;s src/raft or src/raft1 directory.</source>
         <translation>In und oberhalb von %1 gibt es kein labrpc/labrpc.go. Führen Sie den Befehl in src/raft oder src/raft1 Ihres Labs aus.</translation>
     </message>
@@ -9664,10 +9879,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The program prints faster than its output can be shown. Some lines are left out.</source>
         <translation>Das Programm schreibt schneller, als sich seine Ausgabe anzeigen lässt. Einige Zeilen fehlen.</translation>
-    </message>
-    <message>
-        <source>The lab has sent no message for %1 s. It may be compiling, or deadlocked. To find a deadlock, use go test -timeout 30s.</source>
-        <translation>Das Lab hat seit %1 s keine Nachricht gesendet. Vielleicht wird es kompiliert oder steckt in einem Deadlock. Deadlocks finden Sie mit go test -timeout 30s.</translation>
     </message>
     <message>
         <source>Cannot listen on the loopback address: %1</source>
@@ -9700,6 +9911,30 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 answered init with “%2”.</source>
         <translation>%1 hat auf init mit „%2“ geantwortet.</translation>
+    </message>
+    <message>
+        <source>The values of %1 do not fit the other fields, so Raftarium skips some checks. The message: %2</source>
+        <translation>Die Werte von %1 passen nicht zu den anderen Feldern, daher überspringt Raftarium einige Prüfungen. Die Nachricht: %2</translation>
+    </message>
+    <message>
+        <source>A message has no field that could be %1, so Raftarium skips some checks. The message: %2</source>
+        <translation>Eine Nachricht hat kein Feld, das %1 sein könnte, daher überspringt Raftarium einige Prüfungen. Die Nachricht: %2</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot find %1 in a message, so it skips some checks. Add the option that fits: %2. The message: %3</source>
+        <translation>Raftarium findet %1 in einer Nachricht nicht und überspringt daher einige Prüfungen. Ergänzen Sie die passende Option: %2. Die Nachricht: %3</translation>
+    </message>
+    <message>
+        <source>Run this in the directory with your Raft&apos;s Make function, such as src/raft or src/raft1.</source>
+        <translation>Führen Sie den Befehl im Verzeichnis mit der Make-Funktion Ihres Raft aus, etwa src/raft oder src/raft1.</translation>
+    </message>
+    <message>
+        <source>The lab has sent no message for %1 s. It may be compiling, or deadlocked. Stop it to see the diagnosis.</source>
+        <translation>Das Lab hat seit %1 s keine Nachricht gesendet. Vielleicht wird es kompiliert oder steckt in einem Deadlock. Beenden Sie es, um die Diagnose zu sehen.</translation>
+    </message>
+    <message>
+        <source>Raftarium&apos;s hooks do not fit this tester. It tries again without them.</source>
+        <translation>Die Hooks von Raftarium passen nicht zu diesem Tester. Raftarium versucht es ohne sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -11140,10 +11375,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>ignorierte einen höheren Term: Er blieb Leader von Term %1, obwohl Antworten wiederholt Term %2 oder höher meldeten. Abbildung 2, Alle Server: höheren Term übernehmen und Follower werden</translation>
     </message>
     <message>
-        <source>accepted entries despite a mismatch: it never had entry %1 of term %2. Figure 2, AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm</source>
-        <translation>nahm Einträge trotz Abweichung an: Er hatte Eintrag %1 aus Term %2 nie. Abbildung 2, AppendEntries-Regel 2: ablehnen, wenn der Eintrag bei prevLogIndex nicht prevLogTerm hat</translation>
-    </message>
-    <message>
         <source>committed entry %1 in term %2 without a majority (confirmed replicas: %3, needed: %4). Figure 2, Leaders: commit N only if a majority has matchIndex ≥ N</source>
         <translation>hat Eintrag %1 in Term %2 ohne Mehrheit committet (bestätigte Replikate: %3, nötig: %4). Abbildung 2, Leader: N nur committen, wenn eine Mehrheit matchIndex ≥ N hat</translation>
     </message>
@@ -11158,6 +11389,38 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>event %1 at %2</source>
         <translation>Ereignis %1 bei %2</translation>
+    </message>
+    <message>
+        <source>accepted a request despite a mismatch: it never had entry %1 of term %2. Figure 2, AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm</source>
+        <translation>nahm eine Anfrage trotz Abweichung an: Er hatte Eintrag %1 aus Term %2 nie. Abbildung 2, AppendEntries-Regel 2: ablehnen, wenn der Eintrag bei prevLogIndex nicht prevLogTerm hat</translation>
+    </message>
+    <message>
+        <source>lost its term in a restart: it had reached term %1, and then acted as if its term were lower. Figure 2, State: persist currentTerm before replying, and restore it</source>
+        <translation>verlor beim Neustart seinen Term: Er hatte Term %1 erreicht und verhielt sich dann, als wäre sein Term niedriger. Abbildung 2, Zustand: currentTerm vor dem Antworten persistieren und beim Neustart wiederherstellen</translation>
+    </message>
+    <message>
+        <source>lost its vote or its term in a restart, and voted again in term %1. Figure 2, State: persist currentTerm and votedFor before replying, and restore them</source>
+        <translation>verlor beim Neustart seine Stimme oder seinen Term und stimmte in Term %1 erneut ab. Abbildung 2, Zustand: currentTerm und votedFor vor dem Antworten persistieren und beim Neustart wiederherstellen</translation>
+    </message>
+    <message>
+        <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: persist the log before replying, and restore it</source>
+        <translation>bestätigte Eintrag %1 (Term %2) und verhielt sich nach einem Neustart, als fehlte er ihm. Abbildung 2, Zustand: das Log vor dem Antworten persistieren und beim Neustart wiederherstellen</translation>
+    </message>
+    <message>
+        <source>acknowledged entry %1 (term %2), accepted a request that ends earlier, and then acted as if it lacked the entry. Figure 2, AppendEntries rule 3: delete entries only if they conflict</source>
+        <translation>bestätigte Eintrag %1 (Term %2), nahm eine Anfrage an, die davor endet, und verhielt sich dann, als fehlte ihm der Eintrag. Abbildung 2, AppendEntries-Regel 3: Einträge nur bei einem Konflikt löschen</translation>
+    </message>
+    <message>
+        <source>sent a second command for index %1 and term %2. Log Matching: an index and a term name one entry. Copy the entries while you hold the lock, and check that they begin right after prevLogIndex</source>
+        <translation>sendete einen zweiten Befehl für Index %1 und Term %2. Log Matching: Index und Term bezeichnen genau einen Eintrag. Kopieren Sie die Einträge, solange Sie die Sperre halten, und prüfen Sie, ob sie direkt nach prevLogIndex beginnen</translation>
+    </message>
+    <message>
+        <source>applied a different command at index %1 than was applied there before. State Machine Safety: all nodes apply the same command at an index</source>
+        <translation>wendete bei Index %1 einen anderen Befehl an, als dort zuvor angewendet wurde. State Machine Safety: Alle Knoten wenden bei einem Index denselben Befehl an</translation>
+    </message>
+    <message>
+        <source>applied index %1 right after index %2. Figure 2, All Servers: increment lastApplied, and apply log[lastApplied]</source>
+        <translation>wendete Index %1 direkt nach Index %2 an. Abbildung 2, Alle Server: lastApplied um eins erhöhen und log[lastApplied] anwenden</translation>
     </message>
 </context>
 <context>
@@ -14017,6 +14280,86 @@ Zum Neustarten klicken.</translation>
         <source>steps happen in the required order, such as persisting before sending</source>
         <translation>Schritte erfolgen in der nötigen Reihenfolge, etwa Persistieren vor dem Senden</translation>
     </message>
+    <message>
+        <source>knows of the commit up to index %1</source>
+        <translation>weiß vom Commit bis Index %1</translation>
+    </message>
+    <message>
+        <source>accepts %1 in Start(): index %2, term %3</source>
+        <translation>nimmt %1 in Start() an: Index %2, Term %3</translation>
+    </message>
+    <message>
+        <source>refuses %1 in Start()</source>
+        <translation>lehnt %1 in Start() ab</translation>
+    </message>
+    <message>
+        <source>reports in GetState() that it leads term %1</source>
+        <translation>meldet in GetState(), dass er Leader von Term %1 ist</translation>
+    </message>
+    <message>
+        <source>reports in GetState() that it is in term %1 and does not lead</source>
+        <translation>meldet in GetState(), dass er in Term %1 und kein Leader ist</translation>
+    </message>
+    <message>
+        <source>applies %1 at index %2</source>
+        <translation>wendet %1 bei Index %2 an</translation>
+    </message>
+    <message>
+        <source>applies a snapshot up to index %1</source>
+        <translation>wendet einen Snapshot bis Index %1 an</translation>
+    </message>
+    <message>
+        <source>is given a snapshot up to index %1</source>
+        <translation>erhält einen Snapshot bis Index %1</translation>
+    </message>
+    <message>
+        <source>persists %1: %2</source>
+        <translation>persistiert %1: %2</translation>
+    </message>
+    <message>
+        <source>reads back %1: %2</source>
+        <translation>liest %1 wieder ein: %2</translation>
+    </message>
+    <message>
+        <source>holds a lock and is blocked at %1 (%2)</source>
+        <translation>hält eine Sperre und ist bei %1 blockiert (%2)</translation>
+    </message>
+    <message>
+        <source>waits at %1 (%2)</source>
+        <translation>wartet bei %1 (%2)</translation>
+    </message>
+    <message>
+        <source>can leave %1 without unlocking</source>
+        <translation>kann %1 verlassen, ohne die Sperre freizugeben</translation>
+    </message>
+    <message>
+        <source>the exam stages %1</source>
+        <translation>die Prüfung stellt %1 nach</translation>
+    </message>
+    <message>
+        <source>the test passes</source>
+        <translation>der Test ist bestanden</translation>
+    </message>
+    <message>
+        <source>the test fails</source>
+        <translation>der Test schlägt fehl</translation>
+    </message>
+    <message>
+        <source>the test fails: %1</source>
+        <translation>der Test schlägt fehl: %1</translation>
+    </message>
+    <message>
+        <source>the program panics at %1: %2</source>
+        <translation>das Programm bricht bei %1 mit einer Panic ab: %2</translation>
+    </message>
+    <message>
+        <source>Go reports a data race between %1 and %2</source>
+        <translation>Go meldet ein Data Race zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>the machine did not run the test for %1</source>
+        <translation>der Rechner hat den Test %1 lang nicht ausgeführt</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -15458,6 +15801,10 @@ Gesendet bei %4</translation>
         <source>not known to be committed; durability unknown</source>
         <translation>kein Commit bekannt; Persistenz unbekannt</translation>
     </message>
+    <message>
+        <source>told of its commit, but not seen to apply it</source>
+        <translation>über den Commit informiert, aber kein Anwenden beobachtet</translation>
+    </message>
 </context>
 <context>
     <name>ui::StateModel</name>
@@ -16191,6 +16538,10 @@ ab %2</translation>
     <message>
         <source>Show me</source>
         <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Play the lesson</source>
+        <translation>Lektion abspielen</translation>
     </message>
 </context>
 <context>
@@ -20694,6 +21045,819 @@ ab %2</translation>
     <message>
         <source>Why is %1 still the leader?</source>
         <translation>Warum ist %1 noch Leader?</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2, and still acted as leader of term %3 %4 later.</source>
+        <translation>%1 hatte von Term %2 erfahren und trat %4 später noch als Leader von Term %3 auf.</translation>
+    </message>
+    <message>
+        <source>%1 heard nothing from the leader %2.</source>
+        <translation>%1 hörte nichts vom Leader %2.</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 nothing for %3.</source>
+        <translation>Der Leader %1 sendete %3 lang nichts an %2.</translation>
+    </message>
+    <message>
+        <source>Another of its requests had got no reply.</source>
+        <translation>Eine andere seiner Anfragen war unbeantwortet geblieben.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is from an earlier term, so the leader %2 may commit it only with a new entry.</source>
+        <translation>Eintrag %1 stammt aus einem früheren Term, daher darf der Leader %2 ihn nur zusammen mit einem neuen Eintrag committen.</translation>
+    </message>
+    <message>
+        <source>Entry %1 reached a majority, but the leader %2 never announced its commit.</source>
+        <translation>Eintrag %1 erreichte eine Mehrheit, aber der Leader %2 gab den Commit nie bekannt.</translation>
+    </message>
+    <message>
+        <source>%1 had entry %2 of the current term, and leaderCommit was still %3 after %4.</source>
+        <translation>Eintrag %2 aus dem aktuellen Term lag auf %1, doch leaderCommit war nach %4 immer noch %3.</translation>
+    </message>
+    <message>
+        <source>A former leader did not step down.</source>
+        <translation>Ein früherer Leader trat nicht zurück.</translation>
+    </message>
+    <message>
+        <source>The leader kept changing, although nothing had cut it off.</source>
+        <translation>Der Leader wechselte ständig, obwohl er nicht abgeschnitten war.</translation>
+    </message>
+    <message>
+        <source>%1 took the command in term %2, but lost its leadership before the entry was committed.</source>
+        <translation>%1 nahm den Befehl in Term %2 an, verlor aber die Leader-Rolle, bevor der Eintrag committet war.</translation>
+    </message>
+    <message>
+        <source>The test was still making progress.</source>
+        <translation>Der Test kam noch voran.</translation>
+    </message>
+    <message>
+        <source>A command waited about %1 before it was sent.</source>
+        <translation>Ein Befehl wartete etwa %1, bevor er gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>This test had run for %1.</source>
+        <translation>Dieser Test war %1 lang gelaufen.</translation>
+    </message>
+    <message>
+        <source>%1 requests repeated entries that their receiver had acknowledged.</source>
+        <translation>%1 Anfragen wiederholten Einträge, die ihr Empfänger schon bestätigt hatte.</translation>
+    </message>
+    <message>
+        <source>In the last second, each node got about %1 requests.</source>
+        <translation>In der letzten Sekunde erhielt jeder Knoten etwa %1 Anfragen.</translation>
+    </message>
+    <message>
+        <source>Entry %1 was committed, but the tester never got it from %2.</source>
+        <translation>Eintrag %1 war committet, aber der Tester erhielt ihn nie von %2.</translation>
+    </message>
+    <message>
+        <source>%1 sent entry %2 on applyCh with CommandValid false.</source>
+        <translation>%1 sendete Eintrag %2 mit CommandValid false auf applyCh.</translation>
+    </message>
+    <message>
+        <source>Start() returned index %1 for %2, and %3 applied it at index %4.</source>
+        <translation>Start() gab für %2 Index %1 zurück, aber %3 wendete den Befehl bei Index %4 an.</translation>
+    </message>
+    <message>
+        <source>%1 applied %2 at index %3, and never the command %4.</source>
+        <translation>%1 wendete bei Index %3 den Befehl %2 an, aber nie den Befehl %4.</translation>
+    </message>
+    <message>
+        <source>%1 knew for %2 that entry %3 was committed, and applied only up to index %4.</source>
+        <translation>%1 wusste seit %2, dass Eintrag %3 committet war, wendete Einträge aber nur bis Index %4 an.</translation>
+    </message>
+    <message>
+        <source>A goroutine waits at %1.</source>
+        <translation>Eine Goroutine wartet bei %1.</translation>
+    </message>
+    <message>
+        <source>%1 did not apply its entries in order.</source>
+        <translation>%1 wendete seine Einträge nicht der Reihe nach an.</translation>
+    </message>
+    <message>
+        <source>After its start, %1 first applied index %2, and index %3 was due.</source>
+        <translation>Nach seinem Start wendete %1 zuerst Index %2 an, obwohl Index %3 an der Reihe war.</translation>
+    </message>
+    <message>
+        <source>%1 applied index %2 when index %3 was due.</source>
+        <translation>%1 wendete Index %2 an, als Index %3 an der Reihe war.</translation>
+    </message>
+    <message>
+        <source>After a snapshot, %1 applied index %2, and index %3 was due.</source>
+        <translation>Nach einem Snapshot wendete %1 Index %2 an, obwohl Index %3 an der Reihe war.</translation>
+    </message>
+    <message>
+        <source>%1 applied index %2 before the tester had installed the snapshot before it.</source>
+        <translation>%1 wendete Index %2 an, bevor der Tester den vorangehenden Snapshot installiert hatte.</translation>
+    </message>
+    <message>
+        <source>%1 applied %2 at index %3, but the leader sent it for index %4.</source>
+        <translation>%1 wendete %2 bei Index %3 an, aber der Leader hatte den Befehl für Index %4 gesendet.</translation>
+    </message>
+    <message>
+        <source>%1 applied an empty command at index %2.</source>
+        <translation>%1 wendete bei Index %2 einen leeren Befehl an.</translation>
+    </message>
+    <message>
+        <source>%1 applied entry %2 when only %3 had it.</source>
+        <translation>%1 wendete Eintrag %2 an, als dieser erst auf %3 lag.</translation>
+    </message>
+    <message>
+        <source>%1 accepted a new entry for index %2, and then applied its old one.</source>
+        <translation>%1 nahm für Index %2 einen neuen Eintrag an und wendete dann seinen alten an.</translation>
+    </message>
+    <message>
+        <source>%1 applied its own entry %2 after a request with leaderCommit %3 that it had not accepted.</source>
+        <translation>%1 wendete seinen eigenen Eintrag %2 an, nachdem er eine Anfrage mit leaderCommit %3 erhalten, aber nicht angenommen hatte.</translation>
+    </message>
+    <message>
+        <source>%1 applied its own entry %2 after a request that confirmed its log only up to index %3.</source>
+        <translation>%1 wendete seinen eigenen Eintrag %2 nach einer Anfrage an, die sein Log nur bis Index %3 bestätigte.</translation>
+    </message>
+    <message>
+        <source>%1 accepted prevLogIndex %2, although its entry %3 is not the leader&apos;s.</source>
+        <translation>%1 nahm prevLogIndex %2 an, obwohl sein Eintrag %3 nicht der des Leaders ist.</translation>
+    </message>
+    <message>
+        <source>%1 did not read its persister after the restart.</source>
+        <translation>%1 las nach dem Neustart seinen Persister nicht.</translation>
+    </message>
+    <message>
+        <source>The persister of %1 was empty at the restart.</source>
+        <translation>Der Persister von %1 war beim Neustart leer.</translation>
+    </message>
+    <message>
+        <source>%1 read back these numbers and [lengths of lists]: %2.</source>
+        <translation>%1 las diese Zahlen und [Listenlängen] wieder ein: %2.</translation>
+    </message>
+    <message>
+        <source>%1 had applied entry %2, which its persisted log lacked at the restart.</source>
+        <translation>%1 hatte Eintrag %2 angewendet, der beim Neustart in seinem persistierten Log fehlte.</translation>
+    </message>
+    <message>
+        <source>%1 had restarted from a snapshot, and had applied nothing since.</source>
+        <translation>%1 war mit einem Snapshot neu gestartet und hatte seitdem nichts angewendet.</translation>
+    </message>
+    <message>
+        <source>%1 was handling prevLogIndex %2, and its log ends at index %3.</source>
+        <translation>%1 verarbeitete gerade prevLogIndex %2, und sein Log endet bei Index %3.</translation>
+    </message>
+    <message>
+        <source>%1 was handling prevLogIndex %2, and its snapshot reaches index %3.</source>
+        <translation>%1 verarbeitete gerade prevLogIndex %2, und sein Snapshot reicht bis Index %3.</translation>
+    </message>
+    <message>
+        <source>%1 was handling lastLogIndex %2, and its log ends at index %3.</source>
+        <translation>%1 verarbeitete gerade lastLogIndex %2, und sein Log endet bei Index %3.</translation>
+    </message>
+    <message>
+        <source>%1 had sent %2 prevLogIndex 0, which was not accepted.</source>
+        <translation>%1 hatte prevLogIndex 0 an %2 gesendet, was nicht angenommen wurde.</translation>
+    </message>
+    <message>
+        <source>Before that, %1 was given a snapshot up to index %2.</source>
+        <translation>Zuvor hatte %1 einen Snapshot bis Index %2 erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 had discarded entries for a snapshot, and then saved its state without one.</source>
+        <translation>%1 hatte Einträge für einen Snapshot verworfen und speicherte dann seinen Zustand ohne Snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 sent a snapshot of %2 with index %3 on applyCh.</source>
+        <translation>%1 sendete einen Snapshot (%2) mit Index %3 auf applyCh.</translation>
+    </message>
+    <message>
+        <source>%1 persists %2.</source>
+        <translation>%1 persistiert %2.</translation>
+    </message>
+    <message>
+        <source>%1 was given a snapshot up to index %2, and still persists %3 entries.</source>
+        <translation>%1 erhielt einen Snapshot bis Index %2 und persistiert immer noch %3 Einträge.</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it waits for a channel or a timer.</source>
+        <translation>%1 hält bei %2 seine Sperre, während er auf einen Channel oder Timer wartet.</translation>
+    </message>
+    <message>
+        <source>%1 waits at %2 for a lock that the same goroutine holds.</source>
+        <translation>%1 wartet bei %2 auf eine Sperre, die dieselbe Goroutine hält.</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it sends on applyCh.</source>
+        <translation>%1 hält bei %2 seine Sperre, während er auf applyCh sendet.</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it waits for a reply.</source>
+        <translation>%1 hält bei %2 seine Sperre, während er auf eine Antwort wartet.</translation>
+    </message>
+    <message>
+        <source>%1 holds one lock at %2 while it waits for another.</source>
+        <translation>%1 hält bei %2 eine Sperre, während er auf eine andere wartet.</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock and keeps running at %2.</source>
+        <translation>%1 hält seine Sperre und läuft bei %2 immer weiter.</translation>
+    </message>
+    <message>
+        <source>Another goroutine waits for the lock at %1.</source>
+        <translation>Eine andere Goroutine wartet bei %1 auf die Sperre.</translation>
+    </message>
+    <message>
+        <source>%1 stopped answering at %2. Requests that reached it and got no reply: %3.</source>
+        <translation>%1 antwortete ab %2 nicht mehr. Angekommene, aber unbeantwortete Anfragen: %3.</translation>
+    </message>
+    <message>
+        <source>%1 could not work, because its lock was not free.</source>
+        <translation>%1 konnte nicht arbeiten, weil seine Sperre nicht frei war.</translation>
+    </message>
+    <message>
+        <source>%1 waits for its lock at %2, and no goroutine is at work with it.</source>
+        <translation>%1 wartet bei %2 auf seine Sperre, aber keine Goroutine arbeitet gerade mit ihr.</translation>
+    </message>
+    <message>
+        <source>It can return with the lock at %1.</source>
+        <translation>Bei %1 kann eine Funktion zurückkehren, ohne die Sperre freizugeben.</translation>
+    </message>
+    <message>
+        <source>%1 sends on a channel at %2, and nothing receives from it.</source>
+        <translation>%1 sendet bei %2 auf einem Channel, von dem niemand empfängt.</translation>
+    </message>
+    <message>
+        <source>%1 has left a request from %2 unanswered for %3.</source>
+        <translation>%1 lässt eine Anfrage von %2 seit %3 unbeantwortet.</translation>
+    </message>
+    <message>
+        <source>%1 had a majority of the votes in term %2, and sent no AppendEntries for %3.</source>
+        <translation>%1 hatte in Term %2 die Mehrheit der Stimmen, sendete aber %3 lang kein AppendEntries.</translation>
+    </message>
+    <message>
+        <source>The log of %1 reaches %2, but its RequestVote says %3.</source>
+        <translation>Das Log von %1 reicht bis %2, aber sein RequestVote nennt %3.</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote, although it had never voted and its log was empty.</source>
+        <translation>%1 verweigerte %2 die Stimme, obwohl er noch nie abgestimmt hatte und sein Log leer war.</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote in term %3, although its own log ends at %4 and the candidate&apos;s at %5.</source>
+        <translation>%1 verweigerte %2 in Term %3 die Stimme, obwohl sein eigenes Log bei %4 endet und das des Kandidaten bei %5.</translation>
+    </message>
+    <message>
+        <source>Votes were denied %1 times by nodes that had not voted in that term and had no better log, last by %2 in term %3.</source>
+        <translation>%1-mal verweigerten Knoten die Stimme, die im jeweiligen Term noch nicht abgestimmt und kein besseres Log hatten, zuletzt %2 in Term %3.</translation>
+    </message>
+    <message>
+        <source>%1 could win, but started no election for %2. It denied %3 requests of candidates that could not.</source>
+        <translation>%1 hätte gewinnen können, startete aber %2 lang keine Wahl. Er lehnte %3 Anfragen von Kandidaten ab, die nicht gewinnen konnten.</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2, and then started an election for term %3.</source>
+        <translation>%1 hatte von Term %2 erfahren und startete dann eine Wahl für Term %3.</translation>
+    </message>
+    <message>
+        <source>In %1 elections, the candidate asked a reachable node late or not at all.</source>
+        <translation>In %1 Wahlen fragte der Kandidat einen erreichbaren Knoten spät oder gar nicht.</translation>
+    </message>
+    <message>
+        <source>Elections began about every %1.</source>
+        <translation>Etwa alle %1 begann eine Wahl.</translation>
+    </message>
+    <message>
+        <source>In %1 of %2 terms, several candidates started within 30 ms of each other.</source>
+        <translation>In %1 von %2 Terms traten mehrere Kandidaten innerhalb von 30 ms an.</translation>
+    </message>
+    <message>
+        <source>After the election for term %1, no node started another for %2.</source>
+        <translation>Nach der Wahl für Term %1 startete %2 lang kein Knoten eine weitere.</translation>
+    </message>
+    <message>
+        <source>The first election began %1 after the last fault.</source>
+        <translation>Die erste Wahl begann %1 nach der letzten Störung.</translation>
+    </message>
+    <message>
+        <source>%1 led term %2 and was answered, but started an election.</source>
+        <translation>%1 war Leader von Term %2 und erhielt Antworten, startete aber eine Wahl.</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 nothing for %3, so %2 started an election.</source>
+        <translation>Der Leader %1 sendete %3 lang nichts an %2, daher startete %2 eine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 was a candidate in term %2, heard from the leader %3, and started another election.</source>
+        <translation>%1 war Kandidat in Term %2, hörte vom Leader %3 und startete trotzdem eine weitere Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 started an election only %2 after it had answered the leader %3.</source>
+        <translation>%1 startete schon %2 nach seiner Antwort an den Leader %3 eine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 could reach each other, but had no leader for the last %2.</source>
+        <translation>%1 konnten einander erreichen, hatten aber zuletzt %2 lang keinen Leader.</translation>
+    </message>
+    <message>
+        <source>No node started an election for %1.</source>
+        <translation>Kein Knoten startete eine Wahl, und das %1 lang.</translation>
+    </message>
+    <message>
+        <source>%1 had led term %2, and never asked for votes in term %3.</source>
+        <translation>%1 war Leader von Term %2 gewesen und bat in Term %3 nie um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 had got a vote in term %2, which it never led.</source>
+        <translation>%1 hatte in Term %2 eine Stimme erhalten, war dort aber nie Leader.</translation>
+    </message>
+    <message>
+        <source>%1 led term %2, but told the tester that its term is %3.</source>
+        <translation>%1 war Leader von Term %2, meldete dem Tester aber Term %3.</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that it leads term %2, in which it had no majority of the votes.</source>
+        <translation>%1 meldete sich dem Tester als Leader von Term %2, hatte dort aber keine Mehrheit der Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 sent AppendEntries in term %2, but told the tester that it does not lead.</source>
+        <translation>%1 sendete in Term %2 AppendEntries, meldete dem Tester aber, er sei kein Leader.</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2, but told the tester that its term is %3.</source>
+        <translation>%1 hatte von Term %2 erfahren, meldete dem Tester aber Term %3.</translation>
+    </message>
+    <message>
+        <source>a place outside your code</source>
+        <translation>einer Stelle außerhalb Ihres Codes</translation>
+    </message>
+    <message>
+        <source>%1 sent %2</source>
+        <translation>%1 sendete %2</translation>
+    </message>
+    <message>
+        <source>%1 returned index %2 from Start().</source>
+        <translation>%1 gab in Start() Index %2 zurück.</translation>
+    </message>
+    <message>
+        <source>No majority of the nodes could reach each other.</source>
+        <translation>Es gab keine Mehrheit von Knoten, die einander erreichen konnten.</translation>
+    </message>
+    <message>
+        <source>In its last ten seconds, the test did not get to run for %1.</source>
+        <translation>In seinen letzten zehn Sekunden bekam der Test %1 lang keine Rechenzeit.</translation>
+    </message>
+    <message>
+        <source>The program panicked at %1: %2.</source>
+        <translation>Das Programm brach bei %1 mit einer Panic ab: %2.</translation>
+    </message>
+    <message>
+        <source>Go found a data race between %1 and %2.</source>
+        <translation>Go fand ein Data Race zwischen %1 und %2.</translation>
+    </message>
+    <message>
+        <source>Since %1, these nodes could reach each other: %2.</source>
+        <translation>Seit %1 konnten diese Knoten einander erreichen: %2.</translation>
+    </message>
+    <message>
+        <source>%1 has led term %2 since %3. Its log ends at index %4, and it announced commits up to index %5.</source>
+        <translation>%1 ist seit %3 Leader von Term %2. Sein Log endet bei Index %4, und er hat Commits bis Index %5 bekannt gegeben.</translation>
+    </message>
+    <message>
+        <source>Proven: %1</source>
+        <translation>Bewiesen: %1</translation>
+    </message>
+    <message>
+        <source>Likely cause: %1</source>
+        <translation>Wahrscheinliche Ursache: %1</translation>
+    </message>
+    <message>
+        <source>Some messages could not be read, so elections and replication were not examined.</source>
+        <translation>Einige Nachrichten waren nicht lesbar, daher wurden Wahlen und Replikation nicht untersucht.</translation>
+    </message>
+    <message>
+        <source>This run does not show which request each reply answers, so only violations were sought.</source>
+        <translation>Dieser Lauf zeigt nicht, zu welcher Anfrage eine Antwort gehört, daher wurde nur nach Verletzungen gesucht.</translation>
+    </message>
+    <message>
+        <source>This run does not show what its nodes applied or persisted.</source>
+        <translation>Dieser Lauf zeigt nicht, was seine Knoten angewendet oder persistiert haben.</translation>
+    </message>
+    <message>
+        <source>This run does not show what its nodes persisted.</source>
+        <translation>Dieser Lauf zeigt nicht, was seine Knoten persistiert haben.</translation>
+    </message>
+    <message>
+        <source>Why did %1 fail?</source>
+        <comment>a test</comment>
+        <translation>Warum ist %1 fehlgeschlagen?</translation>
+    </message>
+    <message>
+        <source>Is something wrong?</source>
+        <translation>Stimmt etwas nicht?</translation>
+    </message>
+    <message>
+        <source>%1 failed.</source>
+        <comment>a test</comment>
+        <translation>%1 ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>%1 failed: %2.</source>
+        <comment>a test, its message</comment>
+        <translation>%1 ist fehlgeschlagen: %2.</translation>
+    </message>
+    <message>
+        <source>%1 passed.</source>
+        <comment>a test</comment>
+        <translation>%1 wurde bestanden.</translation>
+    </message>
+    <message>
+        <source>%1 passed, but broke a rule.</source>
+        <comment>a test</comment>
+        <translation>%1 wurde bestanden, aber eine Regel wurde verletzt.</translation>
+    </message>
+    <message>
+        <source>The messages show nothing wrong.</source>
+        <translation>Die Nachrichten zeigen keinen Fehler.</translation>
+    </message>
+    <message>
+        <source>A rule was broken.</source>
+        <translation>Eine Regel wurde verletzt.</translation>
+    </message>
+    <message>
+        <source>No known cause fits. This is what did happen:</source>
+        <translation>Keine bekannte Ursache passt. Folgendes ist geschehen:</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent prevLogTerm %2 with prevLogIndex %3, but no entry at that index has that term.</source>
+        <translation>Der Leader %1 sendete prevLogTerm %2 mit prevLogIndex %3, aber kein Eintrag bei diesem Index hat diesen Term.</translation>
+    </message>
+    <message>
+        <source>%1 kept sending %2 the snapshot up to index %3 (%4 times), and no later entry was accepted.</source>
+        <translation>%1 sendete den Snapshot bis Index %3 immer wieder an %2 (%4-mal), und kein späterer Eintrag wurde angenommen.</translation>
+    </message>
+    <message>
+        <source>In %1 and %2 rejections, the leader %3 lowered prevLogIndex only from %4 to %5.</source>
+        <translation>In %1 und nach %2 Ablehnungen senkte der Leader %3 prevLogIndex nur von %4 auf %5.</translation>
+    </message>
+    <message>
+        <source>%1 rejected prevLogIndex %2 for %4 (%3 times), and the leader %5 never tried a lower index.</source>
+        <translation>%1 lehnte %4 lang prevLogIndex %2 ab (%3-mal), und der Leader %5 versuchte nie einen niedrigeren Index.</translation>
+    </message>
+    <message>
+        <source>%1 kept rejecting prevLogIndex %2 (%3 times), although its log matches there.</source>
+        <translation>%1 lehnte prevLogIndex %2 immer wieder ab (%3-mal), obwohl sein Log dort übereinstimmt.</translation>
+    </message>
+    <message>
+        <source>%1 accepted every request for %2, but the leader %3 never sent it entry %4.</source>
+        <translation>%1 nahm %2 lang jede Anfrage an, aber der Leader %3 sendete ihm Eintrag %4 nie.</translation>
+    </message>
+    <message>
+        <source>After %1 requests, %2 had only reached entry %3.</source>
+        <translation>Nach %1 Anfragen hatte %2 erst Eintrag %3 erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 never caught up.</source>
+        <translation>%1 holte nie auf.</translation>
+    </message>
+    <message>
+        <source>%1 times, a leader answered a rejection by %2 with a prevLogIndex that was no lower.</source>
+        <translation>%1-mal reagierte ein Leader auf eine Ablehnung von %2 mit einem prevLogIndex, der nicht niedriger war.</translation>
+    </message>
+    <message>
+        <source>The leader %1 has a snapshot up to index %2, and never sent it to %3.</source>
+        <translation>Der Leader %1 hat einen Snapshot bis Index %2, sendete ihn aber nie an %3.</translation>
+    </message>
+    <message>
+        <source>There was no agreement on entry %1, because %2 never caught up.</source>
+        <translation>Über Eintrag %1 kam keine Einigung zustande, weil %2 nie aufholte.</translation>
+    </message>
+    <message>
+        <source>a function that locks is called with the lock held. Go&apos;s mutexes are not reentrant.</source>
+        <translation>Eine Funktion, die die Sperre anfordert, wird bei gehaltener Sperre aufgerufen. Mutexe in Go sind nicht reentrant.</translation>
+    </message>
+    <message>
+        <source>the lock is held while sending on applyCh, and the receiver calls back into Raft. Unlock before you send.</source>
+        <translation>Die Sperre wird beim Senden auf applyCh gehalten, und der Empfänger ruft seinerseits Raft auf. Geben Sie sie vor dem Senden frei.</translation>
+    </message>
+    <message>
+        <source>the lock is held during an RPC, which can take seconds. Unlock before you call.</source>
+        <translation>Die Sperre wird während eines RPC gehalten, der Sekunden dauern kann. Geben Sie sie vor dem Aufruf frei.</translation>
+    </message>
+    <message>
+        <source>the lock is held while waiting for a goroutine that may need it. Unlock before you wait.</source>
+        <translation>Die Sperre wird beim Warten auf eine Goroutine gehalten, die sie vielleicht braucht. Geben Sie sie vor dem Warten frei.</translation>
+    </message>
+    <message>
+        <source>two locks are taken in different orders.</source>
+        <translation>Zwei Sperren werden in unterschiedlicher Reihenfolge angefordert.</translation>
+    </message>
+    <message>
+        <source>a loop does not end while it holds the lock.</source>
+        <translation>Eine Schleife hält die Sperre und endet nicht.</translation>
+    </message>
+    <message>
+        <source>a path leaves a function or a loop without unlocking.</source>
+        <translation>Ein Pfad verlässt eine Funktion oder Schleife, ohne die Sperre freizugeben.</translation>
+    </message>
+    <message>
+        <source>a handler waits for a goroutine that has ended or is busy.</source>
+        <translation>Ein Handler wartet auf eine Goroutine, die beendet oder beschäftigt ist.</translation>
+    </message>
+    <message>
+        <source>a deadlock. Look for a lock that is held during an RPC or while sending on applyCh.</source>
+        <translation>ein Deadlock. Suchen Sie nach einer Sperre, die während eines RPC oder beim Senden auf applyCh gehalten wird.</translation>
+    </message>
+    <message>
+        <source>the machine was too busy for the test&apos;s deadlines. Run fewer programs at once.</source>
+        <translation>Der Rechner war für die Fristen des Tests zu stark ausgelastet. Führen Sie weniger Programme gleichzeitig aus.</translation>
+    </message>
+    <message>
+        <source>the limit of go test -timeout is too short. It counts all tests together.</source>
+        <translation>Das Limit von go test -timeout ist zu kurz. Es gilt für alle Tests zusammen.</translation>
+    </message>
+    <message>
+        <source>the election timer never fires, or is not restarted (Figure 2, Followers and Candidates).</source>
+        <translation>Der Wahl-Timer läuft nie ab oder wird nicht neu gestartet (Abbildung 2, Follower und Kandidaten).</translation>
+    </message>
+    <message>
+        <source>votedFor is not cleared in a new term (Figure 2, State).</source>
+        <translation>votedFor wird in einem neuen Term nicht zurückgesetzt (Abbildung 2, Zustand).</translation>
+    </message>
+    <message>
+        <source>logs are compared wrongly. The last term decides first, and an equal log is up to date (Figure 2, RequestVote).</source>
+        <translation>Logs werden falsch verglichen. Zuerst entscheidet der letzte Term, und ein gleiches Log gilt als aktuell (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>a candidate with an equal log is refused, votedFor does not begin as “nobody”, or the grant is not set in the reply (Figure 2, RequestVote).</source>
+        <translation>Ein Kandidat mit gleichem Log wird abgelehnt, votedFor steht anfangs nicht auf „niemand“, oder die Zustimmung wird in der Antwort nicht gesetzt (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>the voter reads its log at the candidate&apos;s index. It must compare the two last entries (Figure 2, RequestVote).</source>
+        <translation>Der Voter liest sein Log beim Index des Kandidaten. Er muss die letzten Einträge beider Logs vergleichen (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>lastLogIndex or lastLogTerm is not that of the candidate&apos;s last entry (Figure 2, RequestVote).</source>
+        <translation>lastLogIndex oder lastLogTerm gehört nicht zum letzten Eintrag des Kandidaten (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>election timeouts are not drawn anew, or their range is too narrow.</source>
+        <translation>Wahl-Timeouts werden nicht jedes Mal neu ausgelost, oder ihre Spanne ist zu eng.</translation>
+    </message>
+    <message>
+        <source>a denied request resets the election timer. Only a granted vote may (Figure 2, Followers).</source>
+        <translation>Eine abgelehnte Anfrage setzt den Wahl-Timer zurück. Das darf nur eine gewährte Stimme (Abbildung 2, Follower).</translation>
+    </message>
+    <message>
+        <source>the winner does not become leader, or does not send heartbeats at once (Figure 2, Candidates and Leaders).</source>
+        <translation>Der Gewinner wird nicht Leader oder sendet nicht sofort Heartbeats (Abbildung 2, Kandidaten und Leader).</translation>
+    </message>
+    <message>
+        <source>the candidate waits for more replies than a majority (Figure 2, Candidates).</source>
+        <translation>Der Kandidat wartet auf mehr Antworten, als eine Mehrheit erfordert (Abbildung 2, Kandidaten).</translation>
+    </message>
+    <message>
+        <source>votes are requested one after the other, so an unreachable node delays the rest.</source>
+        <translation>Die Stimmen werden nacheinander angefragt, sodass ein unerreichbarer Knoten die übrigen Anfragen aufhält.</translation>
+    </message>
+    <message>
+        <source>the election timeout is too short, or the timer is not reset when an election starts (Figure 2, Candidates).</source>
+        <translation>Der Wahl-Timeout ist zu kurz, oder der Timer wird zu Beginn einer Wahl nicht zurückgesetzt (Abbildung 2, Kandidaten).</translation>
+    </message>
+    <message>
+        <source>the election timeout is too long for the test.</source>
+        <translation>Der Wahl-Timeout ist für den Test zu lang.</translation>
+    </message>
+    <message>
+        <source>a higher term in a request or reply is not adopted (Figure 2, All Servers).</source>
+        <translation>Ein höherer Term in einer Anfrage oder Antwort wird nicht übernommen (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>the leader does not step down when a reply has a higher term (Figure 2, All Servers).</source>
+        <translation>Der Leader tritt nicht zurück, wenn eine Antwort einen höheren Term hat (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>votes of an earlier term are counted. Check the term and the role again after each reply (Figure 2, Candidates).</source>
+        <translation>Stimmen aus einem früheren Term werden mitgezählt. Prüfen Sie Term und Rolle nach jeder Antwort erneut (Abbildung 2, Kandidaten).</translation>
+    </message>
+    <message>
+        <source>a former leader builds a request from its new term. Check the role and read the term under the same lock.</source>
+        <translation>Ein früherer Leader erstellt eine Anfrage mit seinem neuen Term. Prüfen Sie die Rolle und lesen Sie den Term, ohne die Sperre dazwischen freizugeben.</translation>
+    </message>
+    <message>
+        <source>a node adopts a term and stays leader, or miscounts its votes (Figure 2, All Servers and Candidates).</source>
+        <translation>Ein Knoten übernimmt einen Term und bleibt Leader, oder er zählt seine Stimmen falsch (Abbildung 2, Alle Server und Kandidaten).</translation>
+    </message>
+    <message>
+        <source>Start() or GetState() does not return currentTerm.</source>
+        <translation>Start() oder GetState() gibt nicht currentTerm zurück.</translation>
+    </message>
+    <message>
+        <source>GetState() or Start() reads the role wrongly, or a former leader keeps sending.</source>
+        <translation>GetState() oder Start() liest die Rolle falsch, oder ein früherer Leader sendet weiter.</translation>
+    </message>
+    <message>
+        <source>AppendEntries from the leader does not reset the election timer (Figure 2, Followers).</source>
+        <translation>AppendEntries vom Leader setzt den Wahl-Timer nicht zurück (Abbildung 2, Follower).</translation>
+    </message>
+    <message>
+        <source>a candidate does not become a follower when the leader of its term sends AppendEntries (Figure 2, Candidates).</source>
+        <translation>Ein Kandidat wird nicht Follower, wenn der Leader seines Terms AppendEntries sendet (Abbildung 2, Kandidaten).</translation>
+    </message>
+    <message>
+        <source>heartbeats are further apart than the election timeout (Figure 2, Leaders).</source>
+        <translation>Der Abstand der Heartbeats ist größer als der Wahl-Timeout (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s heartbeat loop ends or blocks (Figure 2, Leaders).</source>
+        <translation>Die Heartbeat-Schleife des Leaders endet oder blockiert (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the leader waits for a reply before it sends again, and a lost request takes seconds to fail.</source>
+        <translation>Der Leader wartet auf eine Antwort, bevor er erneut sendet, und eine verlorene Anfrage schlägt erst nach Sekunden fehl.</translation>
+    </message>
+    <message>
+        <source>the election timer also fires on the leader.</source>
+        <translation>Der Wahl-Timer läuft auch beim Leader ab.</translation>
+    </message>
+    <message>
+        <source>heartbeats are sent too often, or a loop has no pause.</source>
+        <translation>Heartbeats werden zu oft gesendet, oder einer Schleife fehlt die Pause.</translation>
+    </message>
+    <message>
+        <source>nextIndex is not decremented after a rejection (Figure 2, Leaders).</source>
+        <translation>nextIndex wird nach einer Ablehnung nicht gesenkt (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>nextIndex falls below 1. Lower it only for a rejection that answers the current request, and not for a failed call.</source>
+        <translation>nextIndex fällt unter 1. Senken Sie ihn nur, wenn die aktuelle Anfrage abgelehnt wurde, und nicht nach einem fehlgeschlagenen Aufruf.</translation>
+    </message>
+    <message>
+        <source>the follower&apos;s hint, or the leader&apos;s use of it, leads back to an index that was rejected.</source>
+        <translation>Der Hinweis des Followers oder seine Auswertung durch den Leader führt zu einem schon abgelehnten Index zurück.</translation>
+    </message>
+    <message>
+        <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
+        <translation>nextIndex sinkt zu langsam. Überspringen Sie bei jeder Ablehnung einen ganzen Term, und senden Sie sofort erneut.</translation>
+    </message>
+    <message>
+        <source>the entries of a request do not begin right after prevLogIndex. Take both from nextIndex (Figure 2, AppendEntries).</source>
+        <translation>Die Einträge einer Anfrage beginnen nicht direkt nach prevLogIndex. Leiten Sie beides aus nextIndex ab (Abbildung 2, AppendEntries).</translation>
+    </message>
+    <message>
+        <source>prevLogTerm is not the term of the entry at prevLogIndex (Figure 2, AppendEntries).</source>
+        <translation>prevLogTerm ist nicht der Term des Eintrags bei prevLogIndex (Abbildung 2, AppendEntries).</translation>
+    </message>
+    <message>
+        <source>the follower reads its log at prevLogIndex without checking that it is long enough (Figure 2, AppendEntries rule 2).</source>
+        <translation>Der Follower liest sein Log bei prevLogIndex, ohne zu prüfen, ob es lang genug ist (Abbildung 2, AppendEntries-Regel 2).</translation>
+    </message>
+    <message>
+        <source>the consistency check is wrong, the follower did not store what it acknowledged, or it does not set success (Figure 2, AppendEntries).</source>
+        <translation>Die Konsistenzprüfung ist falsch, der Follower hat bestätigte Einträge nicht gespeichert, oder er setzt success nicht (Abbildung 2, AppendEntries).</translation>
+    </message>
+    <message>
+        <source>nextIndex is not advanced after a success (Figure 2, Leaders).</source>
+        <translation>nextIndex wird nach einem Erfolg nicht erhöht (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the leader does not send the entries from nextIndex on, or nextIndex is too high (Figure 2, Leaders).</source>
+        <translation>Der Leader sendet die Einträge ab nextIndex nicht, oder nextIndex ist zu hoch (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>entries are sent again while their first request is under way.</source>
+        <translation>Einträge werden erneut gesendet, während die erste Anfrage mit ihnen noch unterwegs ist.</translation>
+    </message>
+    <message>
+        <source>the leader sends too few entries at a time, or only with its heartbeats.</source>
+        <translation>Der Leader sendet zu wenige Einträge auf einmal, oder er sendet sie nur mit seinen Heartbeats.</translation>
+    </message>
+    <message>
+        <source>the leader does not update matchIndex, or does not advance commitIndex from it (Figure 2, Leaders).</source>
+        <translation>Der Leader aktualisiert matchIndex nicht oder erhöht commitIndex nicht entsprechend (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the leader needs more than a majority to commit. It must count itself (Figure 2, Leaders).</source>
+        <translation>Der Leader verlangt für einen Commit mehr als eine Mehrheit. Er muss sich selbst mitzählen (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>leaderCommit is not set to the leader&apos;s commitIndex (Figure 2, AppendEntries).</source>
+        <translation>leaderCommit wird nicht auf den commitIndex des Leaders gesetzt (Abbildung 2, AppendEntries).</translation>
+    </message>
+    <message>
+        <source>nothing applies committed entries, or the applier is not woken (Figure 2, All Servers).</source>
+        <translation>Nichts wendet committete Einträge an, oder die Goroutine dafür wird nicht geweckt (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>the leader does not wake its applier when it advances commitIndex (Figure 2, All Servers).</source>
+        <translation>Wenn der Leader commitIndex erhöht, weckt er die Goroutine nicht, die Einträge anwendet (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>the follower ignores leaderCommit, or does not wake its applier (Figure 2, AppendEntries rule 5).</source>
+        <translation>Der Follower ignoriert leaderCommit oder weckt die Goroutine nicht, die Einträge anwendet (Abbildung 2, AppendEntries-Regel 5).</translation>
+    </message>
+    <message>
+        <source>CommandValid is not set in the ApplyMsg.</source>
+        <translation>CommandValid wird in der ApplyMsg nicht gesetzt.</translation>
+    </message>
+    <message>
+        <source>Start() returns a wrong index. The tester expects the first command at index 1, and no entries but its own.</source>
+        <translation>Start() gibt einen falschen Index zurück. Der Tester erwartet den ersten Befehl bei Index 1 und keine Einträge außer seinen eigenen.</translation>
+    </message>
+    <message>
+        <source>the applier takes a wrong entry, or reports a wrong CommandIndex (Figure 2, All Servers).</source>
+        <translation>Beim Anwenden wird ein falscher Eintrag gelesen oder ein falscher CommandIndex gemeldet (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>several goroutines send on applyCh, or lastApplied is updated wrongly (Figure 2, All Servers).</source>
+        <translation>Mehrere Goroutinen senden auf applyCh, oder lastApplied wird falsch aktualisiert (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>Start() applies or commits the entry at once. It must wait for a majority (Figure 2, Leaders).</source>
+        <translation>Start() wendet den Eintrag sofort an oder committet ihn sofort. Zuvor muss ihn eine Mehrheit haben (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>commitIndex passes the end of the log: it is not limited to the last new entry, or accepted entries were not stored (Figure 2, AppendEntries).</source>
+        <translation>commitIndex läuft über das Ende des Logs hinaus: Er wird nicht auf den letzten neuen Eintrag begrenzt, oder angenommene Einträge wurden nicht gespeichert (Abbildung 2, AppendEntries).</translation>
+    </message>
+    <message>
+        <source>the leader miscounts replicas, or sets matchIndex beyond what a reply confirmed (Figure 2, Leaders).</source>
+        <translation>Der Leader zählt die Replikate falsch oder setzt matchIndex höher, als eine Antwort bestätigt hat (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the follower keeps entries that conflict with new ones (Figure 2, AppendEntries rule 3).</source>
+        <translation>Der Follower behält Einträge, die mit neuen in Konflikt stehen (Abbildung 2, AppendEntries-Regel 3).</translation>
+    </message>
+    <message>
+        <source>the follower appends entries that it already has, or not right after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
+        <translation>Der Follower hängt Einträge an, die er schon hat, oder er hängt sie nicht direkt nach prevLogIndex an (Abbildung 2, AppendEntries-Regel 4).</translation>
+    </message>
+    <message>
+        <source>the follower uses leaderCommit before it has checked and updated its log (Figure 2, AppendEntries).</source>
+        <translation>Der Follower verwendet leaderCommit, bevor er sein Log geprüft und aktualisiert hat (Abbildung 2, AppendEntries).</translation>
+    </message>
+    <message>
+        <source>the follower commits beyond the last new entry of the request (Figure 2, AppendEntries rule 5).</source>
+        <translation>Der Follower committet über den letzten neuen Eintrag der Anfrage hinaus (Abbildung 2, AppendEntries-Regel 5).</translation>
+    </message>
+    <message>
+        <source>the follower does not compare prevLogTerm, or not in heartbeats (Figure 2, AppendEntries rule 2).</source>
+        <translation>Der Follower vergleicht prevLogTerm gar nicht oder nicht bei Heartbeats (Abbildung 2, AppendEntries-Regel 2).</translation>
+    </message>
+    <message>
+        <source>currentTerm, votedFor or the log changes without being persisted (Figure 2, State).</source>
+        <translation>currentTerm, votedFor oder das Log ändert sich, ohne persistiert zu werden (Abbildung 2, Zustand).</translation>
+    </message>
+    <message>
+        <source>the persisted state is not decoded, or is overwritten afterward (Figure 2, State).</source>
+        <translation>Der persistierte Zustand wird nicht dekodiert, oder er wird danach überschrieben (Abbildung 2, Zustand).</translation>
+    </message>
+    <message>
+        <source>lastApplied does not begin at the snapshot&apos;s index after a restart.</source>
+        <translation>lastApplied beginnt nach einem Neustart nicht beim Index des Snapshots.</translation>
+    </message>
+    <message>
+        <source>a snapshot and entries reach applyCh out of order, or lastApplied is not set to the snapshot&apos;s index.</source>
+        <translation>Snapshot und Einträge erreichen applyCh in falscher Reihenfolge, oder lastApplied wird nicht auf den Index des Snapshots gesetzt.</translation>
+    </message>
+    <message>
+        <source>a snapshot is installed although it is older than the applied entries (Figure 13).</source>
+        <translation>Ein Snapshot wird installiert, obwohl er älter ist als die angewendeten Einträge (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>an installed snapshot is not sent on applyCh before the entries after it (Figure 13).</source>
+        <translation>Ein installierter Snapshot wird nicht vor den folgenden Einträgen auf applyCh gesendet (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>the leader does not send InstallSnapshot when it has discarded the entries that a follower needs.</source>
+        <translation>Der Leader sendet kein InstallSnapshot, wenn er die Einträge verworfen hat, die ein Follower braucht.</translation>
+    </message>
+    <message>
+        <source>the follower does not adopt the snapshot&apos;s last index and term (Figure 13).</source>
+        <translation>Der Follower übernimmt den letzten Index und Term des Snapshots nicht (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>nextIndex is not moved behind the snapshot after InstallSnapshot.</source>
+        <translation>nextIndex wird nach InstallSnapshot nicht hinter den Snapshot gesetzt.</translation>
+    </message>
+    <message>
+        <source>the follower rejects requests that begin inside its snapshot, and does not lead the leader past it.</source>
+        <translation>Der Follower lehnt Anfragen ab, die innerhalb seines Snapshots beginnen, und verweist den Leader nicht auf einen Index dahinter.</translation>
+    </message>
+    <message>
+        <source>Snapshot() does not discard the entries that it covers, or does not persist the shorter log.</source>
+        <translation>Snapshot() verwirft die abgedeckten Einträge nicht oder persistiert das gekürzte Log nicht.</translation>
+    </message>
+    <message>
+        <source>after a snapshot, indexes are mapped to the wrong places of the log, or its last term is lost.</source>
+        <translation>Nach einem Snapshot werden Indizes auf falsche Stellen im Log abgebildet, oder sein letzter Term geht verloren.</translation>
+    </message>
+    <message>
+        <source>an entry is read that a snapshot has discarded. Compare each index with that of the snapshot first.</source>
+        <translation>Es wird ein Eintrag gelesen, der für einen Snapshot verworfen wurde. Vergleichen Sie jeden Index zuerst mit dem des Snapshots.</translation>
+    </message>
+    <message>
+        <source>persist() saves no snapshot, which deletes the saved one.</source>
+        <translation>persist() speichert keinen Snapshot und löscht damit den gespeicherten.</translation>
+    </message>
+    <message>
+        <source>the bytes of a snapshot are missing, or do not belong to its index (Figure 13).</source>
+        <translation>Die Bytes eines Snapshots fehlen oder gehören nicht zu seinem Index (Abbildung 13).</translation>
     </message>
 </context>
 </TS>
