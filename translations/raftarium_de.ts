@@ -7678,7 +7678,7 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <translation>Wenn der Test hängt, drücken Sie Strg+C, um die Diagnose zu sehen.</translation>
     </message>
     <message>
-        <source>Lines of stacks left out: %1. --verbose shows them.</source>
+        <source>Lines of stack traces left out: %1. --verbose shows them.</source>
         <translation>Ausgelassene Stacktrace-Zeilen: %1. --verbose zeigt sie.</translation>
     </message>
     <message>
@@ -21047,7 +21047,7 @@ ab %2</translation>
         <translation>Warum ist %1 noch Leader?</translation>
     </message>
     <message>
-        <source>%1 had heard of term %2, and still acted as leader of term %3 %4 later.</source>
+        <source>%4 after %1 had heard of term %2, it still acted as leader of term %3.</source>
         <translation>%1 hatte von Term %2 erfahren und trat %4 später noch als Leader von Term %3 auf.</translation>
     </message>
     <message>
@@ -21271,11 +21271,11 @@ ab %2</translation>
         <translation>%1 konnte nicht arbeiten, weil seine Sperre nicht frei war.</translation>
     </message>
     <message>
-        <source>%1 waits for its lock at %2, and no goroutine is at work with it.</source>
+        <source>%1 waits for its lock at %2, and no goroutine is using it.</source>
         <translation>%1 wartet bei %2 auf seine Sperre, aber keine Goroutine arbeitet gerade mit ihr.</translation>
     </message>
     <message>
-        <source>It can return with the lock at %1.</source>
+        <source>A function can return without unlocking at %1.</source>
         <translation>Bei %1 kann eine Funktion zurückkehren, ohne die Sperre freizugeben.</translation>
     </message>
     <message>
@@ -21492,7 +21492,7 @@ ab %2</translation>
         <translation>%1 sendete den Snapshot bis Index %3 immer wieder an %2 (%4-mal), und kein späterer Eintrag wurde angenommen.</translation>
     </message>
     <message>
-        <source>In %1 and %2 rejections, the leader %3 lowered prevLogIndex only from %4 to %5.</source>
+        <source>After %2 rejections in %1, the leader %3 had lowered prevLogIndex only from %4 to %5.</source>
         <translation>In %1 und nach %2 Ablehnungen senkte der Leader %3 prevLogIndex nur von %4 auf %5.</translation>
     </message>
     <message>
@@ -21832,7 +21832,7 @@ ab %2</translation>
         <translation>Der Follower übernimmt den letzten Index und Term des Snapshots nicht (Abbildung 13).</translation>
     </message>
     <message>
-        <source>nextIndex is not moved behind the snapshot after InstallSnapshot.</source>
+        <source>nextIndex is not moved past the snapshot after InstallSnapshot.</source>
         <translation>nextIndex wird nach InstallSnapshot nicht hinter den Snapshot gesetzt.</translation>
     </message>
     <message>

@@ -7665,7 +7665,7 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <translation>如果测试卡住，请按 Ctrl+C 查看诊断。</translation>
     </message>
     <message>
-        <source>Lines of stacks left out: %1. --verbose shows them.</source>
+        <source>Lines of stack traces left out: %1. --verbose shows them.</source>
         <translation>已省略 %1 行调用栈。可用 --verbose 显示。</translation>
     </message>
     <message>
@@ -20997,7 +20997,7 @@ since %2</source>
         <translation>为什么 %1 仍是领导者？</translation>
     </message>
     <message>
-        <source>%1 had heard of term %2, and still acted as leader of term %3 %4 later.</source>
+        <source>%4 after %1 had heard of term %2, it still acted as leader of term %3.</source>
         <translation>%1 已得知任期 %2，但 %4 后仍在充当任期 %3 的领导者。</translation>
     </message>
     <message>
@@ -21221,11 +21221,11 @@ since %2</source>
         <translation>%1 的锁一直被占用，因此无法工作。</translation>
     </message>
     <message>
-        <source>%1 waits for its lock at %2, and no goroutine is at work with it.</source>
+        <source>%1 waits for its lock at %2, and no goroutine is using it.</source>
         <translation>%1 在 %2 处等待自己的锁，但没有 goroutine 在使用这把锁。</translation>
     </message>
     <message>
-        <source>It can return with the lock at %1.</source>
+        <source>A function can return without unlocking at %1.</source>
         <translation>它可能在 %1 处未解锁就返回。</translation>
     </message>
     <message>
@@ -21442,7 +21442,7 @@ since %2</source>
         <translation>%1 反复向 %2 发送截至索引 %3 的快照（%4 次），其后的条目一个也没有被接受。</translation>
     </message>
     <message>
-        <source>In %1 and %2 rejections, the leader %3 lowered prevLogIndex only from %4 to %5.</source>
+        <source>After %2 rejections in %1, the leader %3 had lowered prevLogIndex only from %4 to %5.</source>
         <translation>历时 %1、被拒绝 %2 次，领导者 %3 才把 prevLogIndex 从 %4 降到 %5。</translation>
     </message>
     <message>
@@ -21782,7 +21782,7 @@ since %2</source>
         <translation>跟随者没有采用快照的最后索引和任期（图 13）。</translation>
     </message>
     <message>
-        <source>nextIndex is not moved behind the snapshot after InstallSnapshot.</source>
+        <source>nextIndex is not moved past the snapshot after InstallSnapshot.</source>
         <translation>InstallSnapshot 之后，没有把 nextIndex 移到快照之后。</translation>
     </message>
     <message>

@@ -89,12 +89,12 @@ std::optional<Time> Examiner::steer(Time now, const trace::TraceStore& run, Cont
             return m_director->wakeAt(now);
         if (!m_director->failures().empty())
             continue;
-        tellMoments(controls);
         for (const cluster::Command& command : std::vector(m_director->commands())) {
             if (const Result<Ok> done = controls.give(command); !done)
                 m_director->refused(done.error().message);
             read(run);
         }
+        tellMoments(controls);
     }
     return std::nullopt;
 }

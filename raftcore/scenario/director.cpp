@@ -111,7 +111,10 @@ bool Director::advance(raft::Time now)
         if (now >= m_stepBegan + step.within) {
             fail(step.line, ErrorText::tr("%1 did not happen within %2; found: %3")
                                 .arg(step.until->json, trace::toText(step.within), whatIs(*step.until, circumstances)));
-            m_failures.back().say = step.caption.empty() ? "" : ErrorText::tr("This did not come about within %1: %2").arg(trace::toText(step.within), filled(step.caption, namesIn(step.caption))).toStdString();
+            // The caption of a step with commands stands in the next one.
+            const bool isToldNext = step.caption.empty() && m_step + 1 < m_scenario.steps.size() && !m_scenario.steps[m_step + 1].until;
+            if (const std::string& caption = m_scenario.steps[m_step + (isToldNext ? 1 : 0)].caption; !caption.empty())
+                m_failures.back().say = ErrorText::tr("This did not come about within %1: %2").arg(trace::toText(step.within), filled(caption, namesIn(caption))).toStdString();
             m_isDone = true;
         } else if (m_repeated != nullptr && now >= m_repeatAt) {
             m_repeatAt = now + m_repeated->every;

@@ -58,10 +58,18 @@ _raftarium_cli()
         --csv) paths=default ;;
         *) words=(elections latency throughput flapping) ;;
         esac ;;
-    'tap '*)
-        options+=' --play --until-failure --nodes --for --max-runs --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --reorder --rate-limit --rule-packet --kill --restart --packet --trace --quiet --json --verbose --no-color --force'
+    'exam '*)
+        options+=' --only --list --items --jobs --ours --off --disks --first-node --field --json --junit --gradescope --recordings --force'
         case $previous in
-        --nodes|--for|--max-runs|--field|--chaos|--delay|--jitter|--seed|--append|--write|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--reorder|--rate-limit|--rule-packet|--kill|--restart|--packet) ;;
+        --only|--items|--jobs|--off|--first-node|--field) ;;
+        --junit|--gradescope) paths=default ;;
+        --recordings) paths=dirnames ;;
+        *) paths=default ;;
+        esac ;;
+    'tap '*)
+        options+=' --play --until-failure --nodes --for --runs --jobs --max-runs --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --packet --trace --quiet --json --verbose --no-color --force'
+        case $previous in
+        --nodes|--for|--runs|--jobs|--max-runs|--field|--chaos|--delay|--jitter|--seed|--append|--write|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--packet) ;;
         --trace) paths=default ;;
         *) paths=default ;;
         esac ;;
@@ -73,9 +81,9 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'etcd '*)
-        options+=' --nodes --for --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
+        options+=' --nodes --for --chaos --delay --jitter --seed --append --write --read --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
         case $previous in
-        --nodes|--for|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
+        --nodes|--for|--chaos|--delay|--jitter|--seed|--append|--write|--read|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
         --trace) paths=default ;;
         *) paths=default ;;
         esac ;;
@@ -164,9 +172,9 @@ _raftarium_cli()
         options+=' --generate'
         case $previous in
         --generate) paths=dirnames ;;
-        *) words=(faults clients tuning rules values exit-status live lab why soak search experiment tap exec etcd scenario grade trace help) ;;
+        *) words=(faults clients tuning rules values exit-status live lab why soak search experiment exam tap exec etcd scenario grade trace help) ;;
         esac ;;
-    ' ') options+=' --help --version etcd exec experiment grade help lab live scenario search soak tap trace why' words=(--help --version etcd exec experiment grade help lab live scenario search soak tap trace why) ;;
+    ' ') options+=' --help --version etcd exam exec experiment grade help lab live scenario search soak tap trace why' words=(--help --version etcd exam exec experiment grade help lab live scenario search soak tap trace why) ;;
     'scenario ') options+=' check export handout list run' words=(check export handout list run) ;;
     'trace ') options+=' check compare export import merge replay stats' words=(check compare export import merge replay stats) ;;
     esac

@@ -102,6 +102,8 @@ def main(arguments):
     translations = sorted(folder.glob("*/*.json"))
     files += sorted(folder.parent.glob("exercises/*.json"))
     translations += sorted(folder.parent.glob("exercises/*/*.json"))
+    files += sorted(folder.parent.glob("exam/*.json"))
+    translations += sorted(folder.parent.glob("exam/*/*.json"))
     for path, shape in [(path, schema) for path in files] + [(path, schema["$defs"]["translation"]) for path in translations]:
         value = json.loads(path.read_text(encoding="utf-8"))
         for error in Schema(schema).errors(value, shape) or wordless(value):

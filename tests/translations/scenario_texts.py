@@ -82,7 +82,7 @@ def problems(root, kind="scenarios"):
 
 if __name__ == "__main__":
     found, languages, scenarios = problems(sys.argv[1])
-    found += problems(sys.argv[1], "exercises")[0] + problems(sys.argv[1], "course")[0]
+    found += problems(sys.argv[1], "exercises")[0] + problems(sys.argv[1], "course")[0] + problems(sys.argv[1], "exam")[0]
     print("\n".join(found) or f"{len(scenarios)} scenarios are told in {', '.join(languages)}")
     if not scenarios or not languages:
         found.append("nothing was checked")

@@ -112,7 +112,8 @@ public:
             return code;
         conclude();
         if (m_skipped > 0 && echoes())
-            m_terminal.line(Tr::tr("Lines of stacks left out: %1. --verbose shows them.").arg(m_skipped));
+            m_terminal.line(
+                Tr::tr("Lines of stack traces left out: %1. --verbose shows them.").arg(m_skipped));
         if (!m_judged.empty())
             tellVerdict();
         if (!m_recorded.isEmpty())

@@ -60,7 +60,7 @@ bool suspectDeafLeader(Inquiry& inquiry)
         if (last.t - (*first)->returned.t < std::chrono::milliseconds(inquiry.hasFailed ? 300 : 5'000))
             continue;
         inquiry.suspect("leader-ignores-higher-term", node, {(*first)->returned.n, last.n},
-                        Tr::tr("%1 had heard of term %2, and still acted as leader of term %3 %4 later.")
+                        Tr::tr("%4 after %1 had heard of term %2, it still acted as leader of term %3.")
                             .arg(text::of(node), text::of((*first)->replyTerm), text::of((*first)->term),
                                  text::duration(last.t - (*first)->returned.t)));
         return true;

@@ -118,7 +118,7 @@ bool inquireNode(Inquiry& inquiry, const raft::NodeId& node)
     inquiry.miss(Tr::tr("%1 could not work, because its lock was not free.").arg(who));
     const Sighting* sender = blockedBy(waiting, "send");
     if (waiter != nullptr) {
-        Text sign = Tr::tr("%1 waits for its lock at %2, and no goroutine is at work with it.")
+        Text sign = Tr::tr("%1 waits for its lock at %2, and no goroutine is using it.")
                         .arg(who, text::plain(waiter->text));
         const std::vector<const Sighting*> leaks = stacksOf(inquiry, node, witness::leaks);
         TextList places;
@@ -127,7 +127,8 @@ bool inquireNode(Inquiry& inquiry, const raft::NodeId& node)
                 places.push_back(place);
         }
         if (!places.empty())
-            addSentence(sign, Tr::tr("It can return with the lock at %1.").arg(Text::join(places, "; ")));
+            addSentence(
+                sign, Tr::tr("A function can return without unlocking at %1.").arg(Text::join(places, "; ")));
         inquiry.suspect("lock-never-released", node, {waiter->at.n}, sign);
     } else if (sender != nullptr) {
         inquiry.suspect("handler-blocked", node, {sender->at.n},

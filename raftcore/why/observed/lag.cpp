@@ -80,7 +80,7 @@ bool suspectRejections(Inquiry& inquiry, const Rpcs& rejected)
             return false;
         inquiry.suspect(
             "backtracking-too-slow", last.from, {first.answered.n, last.answered.n},
-            Tr::tr("In %1 and %2 rejections, the leader %3 lowered prevLogIndex only from %4 to %5.")
+            Tr::tr("After %2 rejections in %1, the leader %3 had lowered prevLogIndex only from %4 to %5.")
                 .arg(took, text::of(rejected.size()), leader, text::of(first.previous.index),
                      text::of(index)));
         return true;

@@ -445,7 +445,7 @@ const std::vector<Mistake>& mistakes()
          paper("7"),
          {},
          "26-snapshots",
-         RAFT_TRANSLATE_NOOP("ui::why", "nextIndex is not moved behind the snapshot after InstallSnapshot.")},
+         RAFT_TRANSLATE_NOOP("ui::why", "nextIndex is not moved past the snapshot after InstallSnapshot.")},
         {"rejects-before-snapshot",
          paper("7"),
          {},

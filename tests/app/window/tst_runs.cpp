@@ -328,6 +328,28 @@ private Q_SLOTS:
         QVERIFY(!output->isVisible());
     }
 
+    void aFailedItemOfTheExamIsToldAsALesson()
+    {
+        const QString node = write("node.py",
+                                   "import json, sys\n"
+                                   "m = json.loads(input())\n"
+                                   "body = {'type': 'init_ok', 'in_reply_to': m['body']['msg_id']}\n"
+                                   "print(json.dumps({'dest': m['src'], 'body': body}), flush=True)\n"
+                                   "sys.stdin.read()\n");
+        const QString item = write("mine.json", R"({"scenario": 1, "title": "Mine", "cluster": {"nodes": 3},
+            "steps": [{"until": {"after": "10ms"}, "caption": "{S1} waits."},
+                      {"until": {"after": "1s"}, "expect": [{"leaders": 1, "say": "somebody leads"}]}]})");
+        QVERIFY(!parse(QStringLiteral("--only 1")) && !parse(QStringLiteral("--exam --play")));
+        m_window->start(*parse(QStringLiteral(R"(--exam --items "%1" -- python3 "%2")").arg(item, node)));
+        EVENTUALLY(textIn(*m_window).contains(u"n1 waits."));
+        QVERIFY(run("scenario.next"));
+        EVENTUALLY(textIn(*m_window).contains(u"expected that somebody leads"));
+        QVERIFY(run("scenario.next"));
+        EVENTUALLY(topBar().contains(u"Lab"));
+        QVERIFY(run("scenario.next"));
+        EVENTUALLY(textIn(*m_window).contains(u"S1 waits."));
+    }
+
     void showMeOpensTheRunWithoutTheCause()
     {
         raft::cluster::LabOptions options;

@@ -194,7 +194,8 @@ class Exam(VariantCase):
 
     def test_our_nodes_pass(self):
         report = self.results(self.cwd, "--ours")
-        self.assertEqual([item["name"] for item in report["items"] if item["result"] != "passed"], [])
+        # The window plays an item with its own seed, so that one must be staged.
+        self.assertEqual([item for item in report["items"] if (item["result"], item["attempts"]) != ("passed", 1)], [])
         self.assertGreaterEqual(report["passed"], 20)
 
     def test_our_nodes_fail_without_a_rule(self):

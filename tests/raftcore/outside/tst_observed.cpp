@@ -278,11 +278,35 @@ private Q_SLOTS:
     {
         for (const bool isMapped : {false, true}) {
             Wire w(isMapped ? Dialect::Names{{"Aye", "voteGranted"}} : Dialect::Names());
-            w.reply(w.vote(s0, s1, 1), {{"Aye", false}});
+            w.reply(w.vote(s0, s1, 1), {{"Aye", false}, {"Busy", true}});
             w.append(s0, s1, 1, {0, 0}, {});
             QCOMPARE(w.found(), isMapped ? "led-without-majority" : "");
             QCOMPARE(w.checker.verdict().judged.size(), isMapped ? 8U : 1U);
-            QCOMPARE(w.notices.join(' ').contains("--field NAME=voteGranted"), !isMapped);
+            QCOMPARE(w.notices.join(' ').contains("--field Aye=voteGranted"), !isMapped);
+        }
+    }
+
+    void theOnlyBooleanOfAReplyIsItsAnswer()
+    {
+        Wire w;
+        w.reply(w.vote(s0, s1, 1), {{"Aye", false}});
+        w.append(s0, s1, 1, {0, 0}, {});
+        QCOMPARE(w.found(), "led-without-majority");
+    }
+
+    void anIndexAndTermHaveOneCommand()
+    {
+        for (const int command : {5, 6}) {
+            Wire w;
+            w.reply(w.vote(s0, s1, 1));
+            w.reply(w.append(s0, s1, 1, {0, 0}, {1}));
+            w.call(s0, s2, "AppendEntries",
+                   {{"Term", 1},
+                    {"PreLogIndex", 0},
+                    {"PreLogTerm", 0},
+                    {"Logs", QJsonArray{QJsonObject{{"Term", 1}, {"Cmd", command}}}},
+                    {"LeaderCommit", 0}});
+            QCOMPARE(w.found(), command == 5 ? "" : "two-commands");
         }
     }
 

@@ -62,6 +62,20 @@ private Q_SLOTS:
                  "line 2: “checkAt” should be “question”, “next-caption” or “end”");
     }
 
+    void aKeptPacketIsReplayedAtAnInterval()
+    {
+        const auto replays = [](const std::string& every) {
+            return problemOf(scenarioWith(R"(
+                {"until": {"event": "delivered", "from": "old"}, "keep": true,
+                 "do": [{"do": "kill", "node": "old"}]},
+                {"until": {"after": "30ms"}, "do": [{"do": "replay-packet", "packet": 0}])"
+                                          + every + R"(},
+                {"until": {"event": "delivered", "from": "old", "times": ">= 8"}, "within": "200ms"})"));
+        };
+        QCOMPARE(replays(R"(, "every": "10ms")"), "");
+        QVERIFY(replays("").find("did not happen") != std::string::npos);
+    }
+
     void aKeyIsCheckedEvenIfNoCaptionFollows()
     {
         QCOMPARE(problemOf(scenarioWith(R"({"ask": {"text": "?", "right": 0, "checkAt": "next-caption",
