@@ -9733,6 +9733,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>should be a time of 1 ms or more</source>
         <translation>muss eine Zeit von mindestens 1 ms sein</translation>
     </message>
+    <message>
+        <source>The run got no further than this: %1</source>
+        <translation>Der Lauf kam nur bis hierher: %1</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -21808,10 +21812,6 @@ ab %2</translation>
         <translation>Der persistierte Zustand wird nicht dekodiert, oder er wird danach überschrieben (Abbildung 2, Zustand).</translation>
     </message>
     <message>
-        <source>lastApplied does not begin at the snapshot&apos;s index after a restart.</source>
-        <translation>lastApplied beginnt nach einem Neustart nicht beim Index des Snapshots.</translation>
-    </message>
-    <message>
         <source>a snapshot and entries reach applyCh out of order, or lastApplied is not set to the snapshot&apos;s index.</source>
         <translation>Snapshot und Einträge erreichen applyCh in falscher Reihenfolge, oder lastApplied wird nicht auf den Index des Snapshots gesetzt.</translation>
     </message>
@@ -21858,6 +21858,14 @@ ab %2</translation>
     <message>
         <source>the bytes of a snapshot are missing, or do not belong to its index (Figure 13).</source>
         <translation>Die Bytes eines Snapshots fehlen oder gehören nicht zu seinem Index (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>The tester waited for index %1, but %2 never applied the command there.</source>
+        <translation>Der Tester wartete auf Index %1, aber %2 hat den Befehl dort nie angewendet.</translation>
+    </message>
+    <message>
+        <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
+        <translation>lastApplied oder commitIndex beginnt nach einem Neustart nicht beim Index des Snapshots.</translation>
     </message>
 </context>
 </TS>

@@ -9713,6 +9713,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>should be a time of 1 ms or more</source>
         <translation>应为不小于 1 ms 的时间</translation>
     </message>
+    <message>
+        <source>The run got no further than this: %1</source>
+        <translation>运行只进行到这一步：%1</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -21758,10 +21762,6 @@ since %2</source>
         <translation>持久化的状态没有解码，或解码后又被覆盖（图 2，状态）。</translation>
     </message>
     <message>
-        <source>lastApplied does not begin at the snapshot&apos;s index after a restart.</source>
-        <translation>重启后，lastApplied 没有从快照的索引开始。</translation>
-    </message>
-    <message>
         <source>a snapshot and entries reach applyCh out of order, or lastApplied is not set to the snapshot&apos;s index.</source>
         <translation>快照和条目到达 applyCh 的顺序有误，或 lastApplied 没有设为快照的索引。</translation>
     </message>
@@ -21808,6 +21808,14 @@ since %2</source>
     <message>
         <source>the bytes of a snapshot are missing, or do not belong to its index (Figure 13).</source>
         <translation>快照的数据缺失，或与其索引不对应（图 13）。</translation>
+    </message>
+    <message>
+        <source>The tester waited for index %1, but %2 never applied the command there.</source>
+        <translation>测试程序在等待索引 %1，但 %2 从未在该索引应用这条命令。</translation>
+    </message>
+    <message>
+        <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
+        <translation>重启后，lastApplied 或 commitIndex 没有从快照的索引开始。</translation>
     </message>
 </context>
 </TS>

@@ -53,6 +53,20 @@ Result<Ok> hookNetwork(const QString& path, QString& source)
             .toStdString()};
 }
 
+// An editor's spelling check may have turned the course's "endname" into "endName".
+QString withFieldsOf(const QString& network, QString shim)
+{
+    for (const char* each : {"endname", "svcMeth", "replyCh"}) {
+        const QString name = QLatin1String(each);
+        const QRegularExpressionMatch found =
+            linePattern(QStringLiteral(R"(\breqMsg struct \{[\s\S]*?^\s*((?i:%1))\s)").arg(name))
+                .match(network);
+        if (found.hasMatch())
+            shim.replace(QStringLiteral("req.") + name, QStringLiteral("req.") + found.captured(1));
+    }
+    return shim;
+}
+
 // Gives the shim the test that a network belongs to, for its name and result.
 void hookTests(const QString& directory, Sources& overlay)
 {
@@ -188,7 +202,8 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     if (const Result<Ok> hooked = hookNetwork(network, overlay[network]); !hooked)
         return hooked.error();
     for (const auto& [path, text] : sourcesIn(QStringLiteral(":/tap")))
-        overlay[labrpc.filePath(QStringLiteral("raftarium_") + QFileInfo(path).fileName())] = text;
+        overlay[labrpc.filePath(QStringLiteral("raftarium_") + QFileInfo(path).fileName())] =
+            withFieldsOf(overlay[network], text);
     std::set<QString> packages{directory.path()};
     for (const QFileInfo& sibling : source.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
         packages.insert(sibling.filePath());

@@ -225,11 +225,16 @@ void MessageFields::inferRequest(Request kind, qint64 sender)
 
 void MessageFields::inferEntry()
 {
-    if (take(commandNames) && has(termNames))
+    const bool hasCommand = take(commandNames);
+    if (hasCommand && has(termNames))
         return;
-    takeOnly(termNames, [](const QString& name, const QJsonValue& value) {
+    const bool hasTerm = takeOnly(termNames, [](const QString& name, const QJsonValue& value) {
         return value.isDouble() && isTermName(name) && !mentions(name, {"snapshot", "pre"});
     });
+    if (hasCommand && !hasTerm)
+        takeOnly(termNames, [](const QString& name, const QJsonValue& value) {
+            return value.isDouble() && !mentions(name, {"index", "id", "pos", "seq", "time"});
+        });
     takeOnly(commandNames, [](const QString& name, const QJsonValue& value) {
         return !value.isBool() && !mentions(name, {"index", "id", "pos", "seq", "time"});
     });

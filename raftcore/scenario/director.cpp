@@ -115,6 +115,8 @@ bool Director::advance(raft::Time now)
             const bool isToldNext = step.caption.empty() && m_step + 1 < m_scenario.steps.size() && !m_scenario.steps[m_step + 1].until;
             if (const std::string& caption = m_scenario.steps[m_step + (isToldNext ? 1 : 0)].caption; !caption.empty())
                 m_failures.back().say = ErrorText::tr("This did not come about within %1: %2").arg(trace::toText(step.within), filled(caption, namesIn(caption))).toStdString();
+            else if (!m_moments.empty())
+                m_failures.back().say = ErrorText::tr("The run got no further than this: %1").arg(filled(m_moments.back().caption, m_moments.back().names)).toStdString();
             m_isDone = true;
         } else if (m_repeated != nullptr && now >= m_repeatAt) {
             m_repeatAt = now + m_repeated->every;

@@ -27,7 +27,10 @@ void inquireApplier(Inquiry& inquiry, const raft::NodeId& node, const Sighting& 
     if (same != nullptr && same->index == start.index && same->detail != witness::invalid)
         return;
     const Text who = text::of(node), entry = text::of(start.index);
-    inquiry.miss(Tr::tr("Entry %1 was committed, but the tester never got it from %2.").arg(entry, who));
+    inquiry.miss((start.index == index
+                      ? Tr::tr("Entry %1 was committed, but the tester never got it from %2.")
+                      : Tr::tr("The tester waited for index %1, but %2 never applied the command there."))
+                     .arg(entry, who));
     const Sighting* last =
         inquiry.latest(witness::apply, node, [&](const Sighting& seen) { return seen.at > started; });
     if (same != nullptr && same->detail == witness::invalid)
@@ -361,8 +364,8 @@ void inquirePanic(Inquiry& inquiry, const Sighting& panic)
     if (read != nullptr && inquiry.latest(witness::apply, read->node, [&](const Sighting& seen) {
             return seen.at > read->at;
         }) == nullptr)
-        inquiry.suspect(isApplier ? "lastapplied-not-restored" : "state-not-restored", read->node,
-                        {read->at.n},
+        inquiry.suspect(isApplier || isNegative ? "lastapplied-not-restored" : "state-not-restored",
+                        read->node, {read->at.n},
                         Tr::tr("%1 had restarted from a snapshot, and had applied nothing since.")
                             .arg(text::of(read->node)));
     if (!isOfIndex)

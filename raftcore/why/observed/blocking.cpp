@@ -97,7 +97,11 @@ bool inquireNode(Inquiry& inquiry, const raft::NodeId& node)
     const Text who = text::of(node);
     const Rpcs open = unansweredBy(inquiry, node);
     const std::vector<const Sighting*> waiting = stacksOf(inquiry, node, witness::waits);
-    const Sighting* waiter = blockedBy(waiting, "lock");
+    // A service that waits in Snapshot() cannot receive from applyCh, so that waiter closes a cycle.
+    const auto service = std::ranges::find_if(waiting, [](const Sighting* seen) {
+        return seen->detail == "lock" && seen->text.ends_with(" Snapshot");
+    });
+    const Sighting* waiter = service != waiting.end() ? *service : blockedBy(waiting, "lock");
     // Stacks are taken before the failure only when a call into the node has hung.
     const auto spoke = inquiry.ledger.lastWords.find(node);
     const bool hasHung = waiter != nullptr && std::ranges::any_of(waiting, [&](const Sighting* seen) {
@@ -105,7 +109,13 @@ bool inquireNode(Inquiry& inquiry, const raft::NodeId& node)
                                  && inquiry.since(seen->at) > raft::Duration(500'000)
                                  && (spoke == inquiry.ledger.lastWords.end() || spoke->second < seen->at);
                          });
-    const bool isStuck = !open.empty() || hasHung;
+    // The test may also fail soon after the node fell silent, with requests queued up at its lock.
+    const bool hasQueue =
+        spoke != inquiry.ledger.lastWords.end() && std::ranges::any_of(waiting, [&](const Sighting* seen) {
+            return seen->detail == "lock" && seen->count >= 3
+                && seen->at.t - spoke->second.t > raft::Duration(500'000);
+        });
+    const bool isStuck = !open.empty() || hasHung || hasQueue;
     if (!open.empty())
         inquiry.miss(Tr::tr("%1 stopped answering at %2. Requests that reached it and got no reply: %3.")
                          .arg(who, text::clock(open.front()->delivered.t), text::of(open.size())));

@@ -405,8 +405,9 @@ const std::vector<Mistake>& mistakes()
          paper("7"),
          {},
          "26-snapshots",
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "lastApplied does not begin at the snapshot's index after a restart.")},
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "lastApplied or commitIndex does not begin at the snapshot's index after a restart.")},
         {"snapshot-overtakes-entries",
          paper("7"),
          {},

@@ -117,6 +117,12 @@ class Tap(Case):
                 path.write_text(path.read_text().replace(old, new))
             self.assertIn("term 1, leader S0", self.tap(0, "Commands").stdout)
 
+    def test_respelled_network(self):
+        network = self.root / "src/labrpc/labrpc.go"
+        self.assertIn("endname", network.read_text())
+        network.write_text(network.read_text().replace("endname", "endName"))
+        self.assertIn("term 1, leader S0", self.tap(0, "Commands").stdout)
+
     def use_layout_of_2026(self):
         shutil.copytree(HERE / "lab2026", self.root / "src", dirs_exist_ok=True)
 
