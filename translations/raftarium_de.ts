@@ -7755,6 +7755,10 @@ Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungül
         <source>Not staged: %1</source>
         <translation>Nicht nachgestellt: %1</translation>
     </message>
+    <message>
+        <source>Most items could not be staged, so this result says little.</source>
+        <translation>Die meisten Prüffälle ließen sich nicht nachstellen, daher sagt dieses Ergebnis wenig aus.</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -8434,6 +8438,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Maelstrom&apos;s protocol does not show what a follower applies.</source>
         <translation>Das Protokoll von Maelstrom zeigt nicht, was ein Follower anwendet.</translation>
+    </message>
+    <message>
+        <source>It asks about “values”, “durable” or “voters”, which only Raftarium&apos;s own nodes show.</source>
+        <translation>Er fragt nach „values“, „durable“ oder „voters“, was nur Raftariums eigene Knoten zeigen.</translation>
     </message>
 </context>
 <context>
@@ -9718,10 +9726,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Eine Anfrage wird angenommen</translation>
     </message>
     <message>
-        <source>This did not come about within %1: %2</source>
-        <translation>Das ist nicht innerhalb von %1 eingetreten: %2</translation>
-    </message>
-    <message>
         <source>expected that %1</source>
         <translation>erwartet war: %1</translation>
     </message>
@@ -9736,6 +9740,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The run got no further than this: %1</source>
         <translation>Der Lauf kam nur bis hierher: %1</translation>
+    </message>
+    <message>
+        <source>The run did not reach its first caption within %1.</source>
+        <translation>Der Lauf erreichte seinen ersten Begleittext nicht innerhalb von %1.</translation>
     </message>
 </context>
 <context>
@@ -14363,6 +14371,10 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>the machine did not run the test for %1</source>
         <translation>der Rechner hat den Test %1 lang nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>tester:</source>
+        <translation>Tester:</translation>
     </message>
 </context>
 <context>
@@ -21866,6 +21878,18 @@ ab %2</translation>
     <message>
         <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
         <translation>lastApplied oder commitIndex beginnt nach einem Neustart nicht beim Index des Snapshots.</translation>
+    </message>
+    <message>
+        <source>%1 had no entry of term %2, but named it as its lastLogTerm.</source>
+        <translation>%1 hatte keinen Eintrag aus Term %2, nannte diesen aber als lastLogTerm.</translation>
+    </message>
+    <message>
+        <source>No known cause fits.</source>
+        <translation>Keine bekannte Ursache passt.</translation>
+    </message>
+    <message>
+        <source>Start() does not give the new entry currentTerm (Figure 2, Leaders).</source>
+        <translation>Start() gibt dem neuen Eintrag nicht currentTerm (Abbildung 2, Leaders).</translation>
     </message>
 </context>
 </TS>

@@ -7742,6 +7742,10 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
         <source>Not staged: %1</source>
         <translation>未能构造：%1</translation>
     </message>
+    <message>
+        <source>Most items could not be staged, so this result says little.</source>
+        <translation>大多数考题未能构造，因此这个结果说明不了多少问题。</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -8414,6 +8418,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Maelstrom&apos;s protocol does not show what a follower applies.</source>
         <translation>通过 Maelstrom 协议看不到跟随者应用了什么。</translation>
+    </message>
+    <message>
+        <source>It asks about “values”, “durable” or “voters”, which only Raftarium&apos;s own nodes show.</source>
+        <translation>它询问“values”“durable”或“voters”，而只有 Raftarium 的内置节点会显示这些。</translation>
     </message>
 </context>
 <context>
@@ -9698,10 +9706,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>有请求被接受</translation>
     </message>
     <message>
-        <source>This did not come about within %1: %2</source>
-        <translation>以下情形未在 %1 内出现：%2</translation>
-    </message>
-    <message>
         <source>expected that %1</source>
         <translation>未满足预期：%1</translation>
     </message>
@@ -9716,6 +9720,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The run got no further than this: %1</source>
         <translation>运行只进行到这一步：%1</translation>
+    </message>
+    <message>
+        <source>The run did not reach its first caption within %1.</source>
+        <translation>运行没有在 %1 内到达第一条字幕。</translation>
     </message>
 </context>
 <context>
@@ -14332,6 +14340,10 @@ Click to restart it.</source>
     <message>
         <source>the machine did not run the test for %1</source>
         <translation>机器有 %1 没有运行测试</translation>
+    </message>
+    <message>
+        <source>tester:</source>
+        <translation>测试程序：</translation>
     </message>
 </context>
 <context>
@@ -21816,6 +21828,18 @@ since %2</source>
     <message>
         <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
         <translation>重启后，lastApplied 或 commitIndex 没有从快照的索引开始。</translation>
+    </message>
+    <message>
+        <source>%1 had no entry of term %2, but named it as its lastLogTerm.</source>
+        <translation>%1 没有任期 %2 的条目，却把该任期作为 lastLogTerm。</translation>
+    </message>
+    <message>
+        <source>No known cause fits.</source>
+        <translation>已知的原因都不符合。</translation>
+    </message>
+    <message>
+        <source>Start() does not give the new entry currentTerm (Figure 2, Leaders).</source>
+        <translation>Start() 没有把新条目的任期设为 currentTerm（图 2，Leaders）。</translation>
     </message>
 </context>
 </TS>

@@ -16,13 +16,17 @@ namespace raft::exam {
 
 namespace {
 
-bool asksWhatIsApplied(const scenario::Step& step)
+bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&))
 {
     bool asks = false;
-    const auto look = [&asks](const scenario::Condition& part) { asks = asks || part.applied; };
-    if (step.until)
-        visitConditions(*step.until, look);
-    for (const scenario::Expectation& each : step.expect)
+    const auto look = [&](const scenario::Condition& part) { asks = asks || isMeant(part); };
+    for (const scenario::Step& step : item.steps) {
+        if (step.until)
+            visitConditions(*step.until, look);
+        for (const scenario::Expectation& each : step.expect)
+            visitConditions(each.that, look);
+    }
+    for (const scenario::Expectation& each : item.expect)
         visitConditions(each.that, look);
     return asks;
 }
@@ -90,7 +94,13 @@ QString whyNotFor(const Item& item, const outside::Options& program)
         return ExamText::tr("It uses “disks”, “schedule” or “exercise”, which need Raftarium's own nodes.");
     if (isExec && snapshotIntervalOf(scenario) != 0)
         return ExamText::tr("Maelstrom's protocol cannot ask a node to take a snapshot.");
-    if (isExec && std::ranges::any_of(scenario.steps, asksWhatIsApplied))
+    if (asksAbout(scenario, [](const scenario::Condition& part) {
+            return !part.values.empty() || part.durable || part.voters;
+        }))
+        return ExamText::tr(
+            "It asks about “values”, “durable” or “voters”, which only Raftarium's own nodes show.");
+    if (isExec
+        && asksAbout(scenario, [](const scenario::Condition& part) { return part.applied.has_value(); }))
         return ExamText::tr("Maelstrom's protocol does not show what a follower applies.");
     for (const scenario::Step& step : scenario.steps) {
         for (const cluster::Command& command : step.commands) {

@@ -11,6 +11,8 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
     namespace witness = raft::trace::witness;
     const Text words = text::plain(e.text), detail = text::plain(e.detail), command = text::data(e.text);
     const Text index = text::of(e.index), term = text::of(e.term);
+    if (m_event.node.isEmpty())
+        m_story.subject = tr("tester:");
     if (e.what == witness::start)
         return tr("accepts %1 in Start(): index %2, term %3").arg(command, index, term);
     if (e.what == witness::refusal)
@@ -38,7 +40,7 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
     if (e.what == witness::item)
         return tr("the exam stages %1").arg(words);
     if (e.what == witness::step)
-        return words;
+        return text::plain(e.text.ends_with('.') ? e.text.substr(0, e.text.size() - 1) : e.text);
     if (e.what == witness::passed)
         return tr("the test passes");
     if (e.what == witness::failed)

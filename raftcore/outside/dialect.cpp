@@ -259,7 +259,10 @@ Entries Dialect::readEntries(const QJsonArray& list, Fields& fields, qint64& pre
                            && std::max<qint64>(term, 0) >= previousTerm,
                        entriesNames);
         previousTerm = term;
-        if (term <= 0) { // a placeholder in front of the log
+        if (term <= 0) { // a placeholder in front of the log, unless it has a client's command
+            const QJsonValue held = parts.find(commandNames);
+            fields.require(previous < base() || (held.toDouble() <= 0 && held.toString().isEmpty()),
+                           entriesNames);
             ++previous;
             continue;
         }
@@ -310,10 +313,13 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
             m_voteBase = previous = previousTerm = 0;
         append.entries = readEntries(list.toArray(), fields, previous, previousTerm);
         if (!append.entries.empty() && fields.unclear() == nullptr) {
-            if (!m_appendBase)
+            if (!m_appendBase) {
                 m_appendBase = previousTerm <= 0 ? previous : base();
+                m_hasTermAtStart = previousTerm > 0 && previous == base();
+            }
             // Only the start of the log has no term, though some programs forget the term of a snapshot.
-            const bool isAtStart = previous == base() && (previousTerm <= 0 || !m_beganEmpty);
+            const bool isAtStart =
+                previous == base() && (previousTerm <= 0 || !m_beganEmpty || m_hasTermAtStart);
             const bool hasPlaceholder = std::ssize(append.entries) != list.toArray().size();
             fields.require(isAtStart || (previous > base() && !hasPlaceholder), previousIndexNames);
         }

@@ -68,6 +68,7 @@ private:
     std::optional<qint64> m_voteBase, m_appendBase, m_commitBase; // what these indexes are for an empty log
     std::optional<qint64> m_entryOffset;                          // of an entry's own index from its position
     bool m_beganEmpty = true, m_flagsPreVotes = false;
+    bool m_hasTermAtStart = false; // the very first entry was sent with a prevLogTerm
 };
 
 QString jsonText(const QJsonValue& value); // a string without its quotes, and anything else as compact JSON

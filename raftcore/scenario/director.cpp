@@ -111,12 +111,9 @@ bool Director::advance(raft::Time now)
         if (now >= m_stepBegan + step.within) {
             fail(step.line, ErrorText::tr("%1 did not happen within %2; found: %3")
                                 .arg(step.until->json, trace::toText(step.within), whatIs(*step.until, circumstances)));
-            // The caption of a step with commands stands in the next one.
-            const bool isToldNext = step.caption.empty() && m_step + 1 < m_scenario.steps.size() && !m_scenario.steps[m_step + 1].until;
-            if (const std::string& caption = m_scenario.steps[m_step + (isToldNext ? 1 : 0)].caption; !caption.empty())
-                m_failures.back().say = ErrorText::tr("This did not come about within %1: %2").arg(trace::toText(step.within), filled(caption, namesIn(caption))).toStdString();
-            else if (!m_moments.empty())
-                m_failures.back().say = ErrorText::tr("The run got no further than this: %1").arg(filled(m_moments.back().caption, m_moments.back().names)).toStdString();
+            m_failures.back().say = m_moments.empty()
+                ? ErrorText::tr("The run did not reach its first caption within %1.").arg(trace::toText(step.within)).toStdString()
+                : ErrorText::tr("The run got no further than this: %1").arg(filled(m_moments.back().caption, m_moments.back().names)).toStdString();
             m_isDone = true;
         } else if (m_repeated != nullptr && now >= m_repeatAt) {
             m_repeatAt = now + m_repeated->every;

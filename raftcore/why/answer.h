@@ -81,7 +81,7 @@ struct Reason {
     Text toText() const; // with its citation
 };
 
-// A mistake of another program. docs/your-raft.md lists the codes.
+// A mistake of another program. observed/mistakes.cpp lists the codes.
 struct Finding {
     std::string code;
     bool isProven = false; // otherwise it is a likely cause

@@ -128,7 +128,9 @@ public:
                                 .arg(count(Grade::Passed))
                                 .arg(count(Grade::Failed))
                                 .arg(count(Grade::NotStaged)));
-            m_terminal.line(Tr::tr("Passing proves nothing beyond these items."));
+            m_terminal.line(isMostlyStaged(m_rows)
+                                ? Tr::tr("Passing proves nothing beyond these items.")
+                                : Tr::tr("Most items could not be staged, so this result says little."));
         }
         if (!problem.isEmpty() || !isStaged)
             Terminal::problem(problem.isEmpty() ? Tr::tr("No item could be staged.") : problem);
@@ -284,6 +286,10 @@ int runExam(const QStringList& arguments)
     files.addProgram(parsed->program.command);
     for (const raft::exam::Item& item : parsed->items)
         files.protectInput(item.scenario.path);
+    // The items are JSON files too, but scenarios are protected by their content.
+    files.recognizeInputs([](const ExistingFile& file) {
+        return file.kind == FileKind::Program || (file.kind == FileKind::Other && isSourceName(file.path));
+    });
     files.addOutput(parsed->junit);
     files.addOutput(parsed->gradescope);
     if (const int code = files.check(parsed->isJson); code != 0)

@@ -33,6 +33,11 @@ QString detailsOf(const ExamRow& row)
 
 } // namespace
 
+bool isMostlyStaged(const std::vector<ExamRow>& rows)
+{
+    return 2 * countOf(rows, Grade::NotStaged) <= std::ssize(rows);
+}
+
 std::string examJson(const std::vector<ExamRow>& rows)
 {
     QJsonArray items;
@@ -63,13 +68,17 @@ std::string examJUnit(const std::vector<ExamRow>& rows)
     xml.writeAttribute(QStringLiteral("name"), QStringLiteral("raftarium exam"));
     xml.writeAttribute(QStringLiteral("tests"), QString::number(rows.size()));
     xml.writeAttribute(QStringLiteral("failures"), QString::number(countOf(rows, Grade::Failed)));
-    xml.writeAttribute(QStringLiteral("skipped"), QString::number(countOf(rows, Grade::NotStaged)));
+    // A program that does not even start must not look like a success.
+    const bool isBroken = countOf(rows, Grade::NotStaged) == std::ssize(rows);
+    xml.writeAttribute(isBroken ? QStringLiteral("errors") : QStringLiteral("skipped"),
+                       QString::number(countOf(rows, Grade::NotStaged)));
     for (const ExamRow& row : rows) {
         xml.writeStartElement(QStringLiteral("testcase"));
         xml.writeAttribute(QStringLiteral("classname"), QStringLiteral("exam"));
         xml.writeAttribute(QStringLiteral("name"), ui::text::plain(row.name.toStdString()));
         if (row.result.grade != Grade::Passed) {
             xml.writeStartElement(row.result.grade == Grade::Failed ? QStringLiteral("failure")
+                                      : isBroken                    ? QStringLiteral("error")
                                                                     : QStringLiteral("skipped"));
             xml.writeAttribute(QStringLiteral("message"), detailsOf(row).section(u'\n', 0, 0));
             xml.writeCharacters(detailsOf(row));
@@ -81,13 +90,14 @@ std::string examJUnit(const std::vector<ExamRow>& rows)
     return bytes.toStdString();
 }
 
-// Only a failure costs a point. But a program on which nothing could be staged has earned none.
+// Only a failure costs a point. But a program that is too broken to reach most corners earns only what it passes.
 std::string examForGradescope(const std::vector<ExamRow>& rows)
 {
-    const bool hasPassedAny = countOf(rows, Grade::Passed) > 0;
+    const bool isTelling = isMostlyStaged(rows);
     QJsonArray tests;
     for (const ExamRow& row : rows) {
-        const bool earns = row.result.grade != Grade::Failed && hasPassedAny;
+        const bool earns =
+            row.result.grade == Grade::Passed || (row.result.grade == Grade::NotStaged && isTelling);
         const QString output = row.result.grade == Grade::NotStaged
             ? Tr::tr("Not staged: %1").arg(detailsOf(row))
             : detailsOf(row);

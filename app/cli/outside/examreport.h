@@ -13,6 +13,7 @@ struct ExamRow {
     QString recording{};   // likewise; empty if it could not be saved
 };
 
+bool isMostlyStaged(const std::vector<ExamRow>& rows);
 std::string examJson(const std::vector<ExamRow>& rows);
 std::string examJUnit(const std::vector<ExamRow>& rows);
 std::string examForGradescope(const std::vector<ExamRow>& rows);

@@ -425,6 +425,27 @@ void inquireUsurper(Inquiry& inquiry, const raft::NodeId& node, raft::Term term)
                             .arg(text::of(node), text::of((*grant)->term)));
 }
 
+// A candidate can have entries only of terms that it led, or whose entries it was sent.
+void inquireBoasts(Inquiry& inquiry)
+{
+    std::map<raft::NodeId, raft::Term> newest;
+    for (const Rpc& rpc : inquiry.ledger.rpcs) {
+        if (!rpc.isBallot()) {
+            newest[rpc.from] = std::max(newest[rpc.from], rpc.term);
+            newest[rpc.to] = std::max(newest[rpc.to], rpc.last.term);
+            continue;
+        }
+        // Some programs give the placeholder in an empty log term 1.
+        if (rpc.last.term <= std::max(newest[rpc.from], raft::Term(1)))
+            continue;
+        if (!inquiry.hasWon(rpc.from, rpc.last.term))
+            return inquiry.suspect("wrong-last-log", rpc.from, {rpc.sent.n},
+                                   Tr::tr("%1 had no entry of term %2, but named it as its lastLogTerm.")
+                                       .arg(text::of(rpc.from), text::of(rpc.last.term)));
+        newest[rpc.from] = rpc.last.term;
+    }
+}
+
 // What GetState() and Start() told the tester, against what the node's messages show.
 void inquireClaims(Inquiry& inquiry)
 {

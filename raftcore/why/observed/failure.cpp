@@ -82,8 +82,13 @@ void suspectMisfit(Inquiry& inquiry)
     const bool hasReadEntries = std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
         return rpc.hasEntries() && rpc.isAccepted && rpc.sent.n < inquiry.ledger.firstUnreadable;
     });
-    if (inquiry.hasFailed && hasReadEntries && words != nullptr && words->starts_with("Append"))
-        inquiry.suspect("entries-do-not-fit", event->node, {event->n},
+    if (!inquiry.hasFailed || words == nullptr || !words->starts_with("Append"))
+        return;
+    const bool lacksTerm =
+        std::min(words->find(R"("Term":0})"), words->find(R"("Term":0,)")) < words->find(']')
+        && words->find(']') != std::string::npos;
+    if (lacksTerm || hasReadEntries)
+        inquiry.suspect(lacksTerm ? "entry-without-term" : "entries-do-not-fit", event->node, {event->n},
                         Tr::tr("%1 sent %2").arg(text::of(event->node), text::plain(*words)));
 }
 
@@ -160,6 +165,8 @@ std::vector<Finding> findingsOf(Inquiry& inquiry)
                             {},
                             Tr::tr("The program panicked at %1: %2.")
                                 .arg(placeOrUnknown(panic->text), text::plain(panic->detail))});
+    if (inquiry.hasFailed && inquiry.ledger.firstUnreadable == 0)
+        inquireBoasts(inquiry);
     if (panic != nullptr)
         inquirePanic(inquiry, *panic);
     const bool isExplained =
@@ -324,7 +331,9 @@ void answerFailure(const Evidence& evidence, Answer& answer)
     if (answer.findings.empty() && !inquiry.hasPassed && ledger.firstUnreadable == 0)
         tellState(inquiry, answer);
     if (answer.findings.empty() && inquiry.hasFailed)
-        answer.verdict += "\n" + Tr::tr("No known cause fits. This is what did happen:");
+        answer.verdict += "\n"
+            + (answer.reasons.empty() ? Tr::tr("No known cause fits.")
+                                      : Tr::tr("No known cause fits. This is what did happen:"));
     if (!inquiry.hasPassed && std::ranges::none_of(answer.findings, &Finding::isProven))
         answer.limit = limitOf(inquiry);
 }

@@ -57,6 +57,7 @@ void inquireNoLeader(Inquiry& inquiry);
 bool inquireLostLeaders(Inquiry& inquiry, Mark from, std::size_t least = 1); // needless elections
 void inquireUsurper(Inquiry& inquiry, const raft::NodeId& node, raft::Term term);
 void inquireClaims(Inquiry& inquiry);
+void inquireBoasts(Inquiry& inquiry);
 void inquireAgreement(Inquiry& inquiry);
 bool inquireLag(Inquiry& inquiry, const raft::NodeId& follower, LogPosition awaited, Mark from);
 void inquireLagOfAllTerms(Inquiry& inquiry, const raft::NodeId& follower);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Every code of a finding, with its section of the paper, its rule and its lesson.
+// Every code of a finding, with its section of the paper, its rule and its lesson. No lesson is about Go.
 #include "raftcore/why/observed/inquiry.h"
 
 #include <algorithm>
@@ -22,8 +22,8 @@ const std::vector<Mistake>& mistakes()
     using raft::cite::paper;
     static const std::vector<Mistake> all{
         // Proven
-        {"panic", {}, {}, "27-slow-and-fast", nullptr},
-        {"data-race", {}, {}, "27-slow-and-fast", nullptr},
+        {"panic", {}, {}, "", nullptr},
+        {"data-race", {}, {}, "", nullptr},
         {"granted-two-votes", paper("5.2"), Rule::OneVoteATerm, "12-lost-vote", nullptr},
         {"candidate-granted-vote", paper("5.2"), Rule::OneVoteATerm, "12-lost-vote", nullptr},
         {"granted-to-stale-log", paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction",
@@ -53,7 +53,7 @@ const std::vector<Mistake>& mistakes()
         {"lock-taken-twice",
          {},
          {},
-         "27-slow-and-fast",
+         "",
          RAFT_TRANSLATE_NOOP(
              "ui::why",
              "a function that locks is called with the lock held. Go's mutexes are not reentrant.")},
@@ -73,34 +73,34 @@ const std::vector<Mistake>& mistakes()
         {"lock-held-while-waiting",
          {},
          {},
-         "27-slow-and-fast",
+         "",
          RAFT_TRANSLATE_NOOP(
              "ui::why",
              "the lock is held while waiting for a goroutine that may need it. Unlock before you wait.")},
         {"lock-order",
          {},
          {},
-         "27-slow-and-fast",
+         "",
          RAFT_TRANSLATE_NOOP("ui::why", "two locks are taken in different orders.")},
         {"endless-loop",
          {},
          {},
-         "27-slow-and-fast",
+         "",
          RAFT_TRANSLATE_NOOP("ui::why", "a loop does not end while it holds the lock.")},
         {"lock-never-released",
          {},
          {},
-         "27-slow-and-fast",
+         "",
          RAFT_TRANSLATE_NOOP("ui::why", "a path leaves a function or a loop without unlocking.")},
         {"handler-blocked",
          {},
          {},
-         "27-slow-and-fast",
+         "",
          RAFT_TRANSLATE_NOOP("ui::why", "a handler waits for a goroutine that has ended or is busy.")},
         {"stopped-answering",
          {},
          {},
-         "27-slow-and-fast",
+         "",
          RAFT_TRANSLATE_NOOP(
              "ui::why",
              "a deadlock. Look for a lock that is held during an RPC or while sending on applyCh.")},
@@ -269,6 +269,12 @@ const std::vector<Mistake>& mistakes()
          RAFT_TRANSLATE_NOOP("ui::why",
                              "the entries of a request do not begin right after prevLogIndex. Take both from "
                              "nextIndex (Figure 2, AppendEntries).")},
+        {"entry-without-term",
+         paper("5.3"),
+         {},
+         "03-replicate-commit-apply",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "Start() does not give the new entry currentTerm (Figure 2, Leaders).")},
         {"wrong-prevlogterm", paper("5.3"), Rule::LogMatchingCheck, "07-figure-7",
          RAFT_TRANSLATE_NOOP(
              "ui::why",

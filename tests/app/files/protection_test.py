@@ -30,6 +30,7 @@ WRITERS = [
     "scenario handout e01 --solution --out {}",
     "scenario handout e01 --solution --student alan --out {}",
     *(f"grade e01 handed/b.json --{table} {{}}" for table in ("csv", "excel", "moodle", "canvas", "gradescope")),
+    *(f"exam --ours --items a.json --{report} {{}}" for report in ("junit", "gradescope")),
     "trace merge members/S2.raftlog --output {}",
     "trace export --format csv b.raftlog --out {}",
     "trace export --format html b.raftlog --out {}",

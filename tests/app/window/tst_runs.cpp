@@ -341,6 +341,7 @@ private Q_SLOTS:
                       {"until": {"after": "1s"}, "expect": [{"leaders": 1, "say": "somebody leads"}]}]})");
         QVERIFY(!parse(QStringLiteral("--only 1")) && !parse(QStringLiteral("--exam --play")));
         m_window->start(*parse(QStringLiteral(R"(--exam --items "%1" -- python3 "%2")").arg(item, node)));
+        EVENTUALLY(whyNot("scenario.next").isEmpty());
         EVENTUALLY(textIn(*m_window).contains(u"n1 waits."));
         QVERIFY(run("scenario.next"));
         EVENTUALLY(textIn(*m_window).contains(u"expected that somebody leads"));

@@ -30,6 +30,7 @@ EXPECTED = {
     "votes-counted-across-terms": ("led-without-majority", "half-the-votes"),
     "duplicate-vote-counted": ("led-without-majority", "doubled-vote"),
     "stale-vote-reply-used": (None, "late-vote"),
+    "last-log-term-is-current": ("wrong-last-log", None),
     "heartbeat-clears-vote": (None, "heartbeat-between-votes"),
     "heartbeats-slow": ("slow-heartbeats", "steady-leader"),
     "heartbeats-start-late": ("silent-winner", "prompt-heartbeat"),
@@ -40,6 +41,7 @@ EXPECTED = {
     "reply-term-ignored": (None, "higher-term-in-reply"),
     "next-index-never-lowered": ("nextindex-not-lowered", "diverged-heartbeat"),
     "next-index-lowered-slowly": ("backtracking-too-slow", None),
+    "entry-without-term": ("entry-without-term", None),
     "prev-term-not-compared": ("accepted-despite-mismatch", "diverged-heartbeat"),
     "heartbeat-skips-check": ("accepted-despite-mismatch", "diverged-heartbeat"),
     "conflicts-not-deleted": ("conflict-not-deleted", "diverged-heartbeat"),
@@ -230,10 +232,13 @@ class Exam(VariantCase):
         suite = ElementTree.parse(self.cwd / "j.xml").getroot()
         self.assertEqual([[part.tag for part in case] for case in suite], [[], ["failure"], ["skipped"]])
         self.assertEqual([test["score"] for test in json.loads((self.cwd / "g.json").read_text())["tests"]], [1, 0, 1])
+        self.cli(0, "exam", "--only", "first-write,old-snapshot,snapshot-catch-up", "--gradescope", "g.json", *node)
+        self.assertEqual([test["score"] for test in json.loads((self.cwd / "g.json").read_text())["tests"]], [1, 0, 0])
 
     def test_what_cannot_be_staged_is_no_failure(self):
         self.assertIn("--disks", self.cli(3, "exam", "--only", "restart-all", "--", sys.executable, EXAMPLE).stdout)
-        self.assertIn("no program at", self.cli(3, "exam", "--", "./missing").stderr)
+        self.assertIn("no program at", self.cli(3, "exam", "--junit", "j.xml", "--", "./missing").stderr)
+        self.assertEqual({case[0].tag for case in ElementTree.parse(self.cwd / "j.xml").getroot()}, {"error"})
         self.assertIn("late-vote", self.cli(2, "exam", "--only", "late-vot").stderr)
 
     def test_a_lecturers_own_item(self):

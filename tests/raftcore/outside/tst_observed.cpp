@@ -289,8 +289,9 @@ private Q_SLOTS:
     void theOnlyBooleanOfAReplyIsItsAnswer()
     {
         Wire w;
-        w.reply(w.vote(s0, s1, 1), {{"Aye", false}});
-        w.append(s0, s1, 1, {0, 0}, {});
+        w.reply(w.vote(s0, s1, 1), {{"Aye", true}});
+        w.reply(w.vote(s2, s1, 2), {{"Aye", false}});
+        w.append(s2, s1, 2, {0, 0}, {});
         QCOMPARE(w.found(), "led-without-majority");
     }
 

@@ -58,6 +58,8 @@ GO_BUGS = {
         "rf.becomeLeader()\n\t\t}",
         " else {\n\t\t\ttime.AfterFunc(heartbeatInterval, func() { rf.sendRequestVote(peer, args) })\n\t\t}")]),
     "stale-vote-reply-used": (None, [(" && rf.role == candidate && rf.currentTerm == args.Term", "")]),
+    "last-log-term-is-current": ("TestRejoin", [
+        ("rf.me, rf.lastIndex(), rf.entry(rf.lastIndex()).Term}", "rf.me, rf.lastIndex(), rf.currentTerm}")]),
     "heartbeat-clears-vote": (None, [("rf.role = follower\n", "rf.role, rf.votedFor = follower, nobody\n")]),
     # Heartbeats and terms
     "heartbeats-slow": ("TestElection", [("= 100 * time.Millisecond", "= time.Second")]),
@@ -73,6 +75,7 @@ GO_BUGS = {
     # Replication
     "next-index-never-lowered": ("TestBackup", [(BACK_UP, "args.PrevLogIndex + 1")]),
     "next-index-lowered-slowly": ("TestBackup", [(BACK_UP, STEP_BACK)]),
+    "entry-without-term": ("TestAgreement", [("LogEntry{rf.currentTerm, ", "LogEntry{0, ")]),
     "prev-term-not-compared": ("TestRejoin", [(MISMATCH, "false")]),
     "heartbeat-skips-check": ("TestRejoin", [before(MISMATCH, "len(entries) > 0 && ")]),
     "conflicts-not-deleted": ("TestRejoin", [(" || (index > rf.base && rf.entry(index).Term != entry.Term)", ""),
