@@ -9743,7 +9743,7 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     </message>
     <message>
         <source>The run did not reach its first caption within %1.</source>
-        <translation>Der Lauf erreichte seinen ersten Begleittext nicht innerhalb von %1.</translation>
+        <translation>Der Lauf erreichte seine erste Erläuterung nicht innerhalb von %1.</translation>
     </message>
 </context>
 <context>
@@ -21889,7 +21889,11 @@ ab %2</translation>
     </message>
     <message>
         <source>Start() does not give the new entry currentTerm (Figure 2, Leaders).</source>
-        <translation>Start() gibt dem neuen Eintrag nicht currentTerm (Abbildung 2, Leaders).</translation>
+        <translation>Start() gibt dem neuen Eintrag nicht currentTerm (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the winner increments its term again. A node does that only when it starts an election (Figure 2, Candidates).</source>
+        <translation>der Gewinner erhöht seinen Term noch einmal. Das tut ein Knoten nur, wenn er eine Wahl startet (Abbildung 2, Kandidaten).</translation>
     </message>
 </context>
 </TS>

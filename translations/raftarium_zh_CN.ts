@@ -9723,7 +9723,7 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     </message>
     <message>
         <source>The run did not reach its first caption within %1.</source>
-        <translation>运行没有在 %1 内到达第一条字幕。</translation>
+        <translation>运行没有在 %1 内到达第一条解说。</translation>
     </message>
 </context>
 <context>
@@ -21839,7 +21839,11 @@ since %2</source>
     </message>
     <message>
         <source>Start() does not give the new entry currentTerm (Figure 2, Leaders).</source>
-        <translation>Start() 没有把新条目的任期设为 currentTerm（图 2，Leaders）。</translation>
+        <translation>Start() 没有把新条目的任期设为 currentTerm（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the winner increments its term again. A node does that only when it starts an election (Figure 2, Candidates).</source>
+        <translation>获胜者再次增加了任期。节点只在发起选举时才这样做（图 2，候选者）。</translation>
     </message>
 </context>
 </TS>

@@ -91,6 +91,11 @@ void CommandFiles::protectInput(const std::string& path)
     m_reservations.push_back(Reservation::forInput(path));
 }
 
+void CommandFiles::protectScenario(const std::string& path)
+{
+    m_reservations.push_back(Reservation::forInput(path));
+}
+
 void CommandFiles::addProgram(const QStringList& command)
 {
     recognizeInputs(looksLikeProgram);

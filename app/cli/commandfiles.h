@@ -34,7 +34,8 @@ public:
     explicit CommandFiles(bool force) : m_force(force) { }
 
     void addInput(const std::string& path);
-    void protectInput(const std::string& path); // for one that the command can do without
+    void protectInput(const std::string& path);    // for one that the command can do without
+    void protectScenario(const std::string& path); // other JSON files do not look like one
     void addProgram(const QStringList& command);
     void addCluster(const QString& directory);
     // Submissions, scenarios, courses and translations are somebody's work, so an output replaces one only if

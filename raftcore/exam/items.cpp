@@ -149,7 +149,9 @@ std::optional<Performance> performanceIn(const trace::TraceStore& recording)
     namespace witness = trace::witness;
     trace::Event first;
     const trace::Witnessed* item = recording.read(1, first) ? witness::of(first, witness::item) : nullptr;
-    Result<scenario::Scenario> read = item != nullptr ? scenario::fromJson(item->detail) : Error{};
+    if (item == nullptr)
+        return std::nullopt;
+    Result<scenario::Scenario> read = scenario::fromJson(item->detail);
     if (!read)
         return std::nullopt;
     Performance performance{std::move(*read), {}};

@@ -285,11 +285,7 @@ int runExam(const QStringList& arguments)
     CommandFiles files(parsed->force);
     files.addProgram(parsed->program.command);
     for (const raft::exam::Item& item : parsed->items)
-        files.protectInput(item.scenario.path);
-    // The items are JSON files too, but scenarios are protected by their content.
-    files.recognizeInputs([](const ExistingFile& file) {
-        return file.kind == FileKind::Program || (file.kind == FileKind::Other && isSourceName(file.path));
-    });
+        files.protectScenario(item.scenario.path);
     files.addOutput(parsed->junit);
     files.addOutput(parsed->gradescope);
     if (const int code = files.check(parsed->isJson); code != 0)

@@ -182,7 +182,12 @@ void inquireAgreement(Inquiry& inquiry)
             && !hasEntry(*state.node(follower), awaited))
             inquireLag(inquiry, follower, awaited, from);
     }
-    if (!awaited.index.isZero() && inquireCommit(inquiry, awaited, start) && start != nullptr)
+    // Without a tester's command, the entry of this term that has waited longest for its commit tells most.
+    LogPosition due = awaited;
+    while (start == nullptr && due.term == reign->term && due.index > leader.commitIndex.next()
+           && leader.log.termAt(due.index.previous()) == due.term)
+        due.index = due.index.previous();
+    if (!due.index.isZero() && inquireCommit(inquiry, due, start) && start != nullptr)
         inquireApplying(inquiry, *start, awaited.index);
 }
 

@@ -56,6 +56,12 @@ void inquireApplier(Inquiry& inquiry, const raft::NodeId& node, const Sighting& 
     });
     if (idle != nullptr)
         addSentence(sign, Tr::tr("A goroutine waits at %1.").arg(text::plain(idle->text)));
+    const Sighting* read = inquiry.latest(witness::restore, node, [&](const Sighting& seen) {
+        return seen.at > started && seen.detail != "0";
+    });
+    if (read != nullptr && last == nullptr)
+        inquiry.suspect("lastapplied-not-restored", node, {read->at.n},
+                        Tr::tr("%1 had restarted from a snapshot, and had applied nothing since.").arg(who));
     const bool hasLeaderApplied = inquiry.latest(witness::apply, reign.from, covers) != nullptr;
     const bool hasAnyApplied = inquiry.latest(witness::apply, {}, covers) != nullptr;
     inquiry.suspect(!hasAnyApplied         ? "applier-stuck"

@@ -420,7 +420,7 @@ void inquireUsurper(Inquiry& inquiry, const raft::NodeId& node, raft::Term term)
                         Tr::tr("%1 had led term %2, and never asked for votes in term %3.")
                             .arg(text::of(node), text::of((*grant)->term), text::of(term)));
     else if (!hasLed)
-        inquiry.suspect("stale-votes", node, {(*grant)->answered.n},
+        inquiry.suspect(hasAsked ? "stale-votes" : "term-raised-on-winning", node, {(*grant)->answered.n},
                         Tr::tr("%1 had got a vote in term %2, which it never led.")
                             .arg(text::of(node), text::of((*grant)->term)));
 }
@@ -438,7 +438,7 @@ void inquireBoasts(Inquiry& inquiry)
         // Some programs give the placeholder in an empty log term 1.
         if (rpc.last.term <= std::max(newest[rpc.from], raft::Term(1)))
             continue;
-        if (!inquiry.hasWon(rpc.from, rpc.last.term))
+        if (rpc.last.term >= rpc.term || !inquiry.hasWon(rpc.from, rpc.last.term))
             return inquiry.suspect("wrong-last-log", rpc.from, {rpc.sent.n},
                                    Tr::tr("%1 had no entry of term %2, but named it as its lastLogTerm.")
                                        .arg(text::of(rpc.from), text::of(rpc.last.term)));

@@ -90,12 +90,6 @@ bool suspectRejections(Inquiry& inquiry, const Rpcs& rejected)
             .arg(follower, text::of(index), text::of(repeats), took, leader);
     const auto& log = inquiry.evidence.state.node(last.to)->log;
     const bool matches = index.isZero() || (log.contains(index) && log.termAt(index) == lowest.previous.term);
-    // An empty log matches everything, so the request may be at fault. The trace shows no term at index 0.
-    if (index.isZero() && lowest.hasEntries() && snapshotOf(inquiry, last.to).isZero()
-        && std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-               return rpc.to == last.to && !rpc.isBallot() && rpc.isAccepted;
-           }))
-        inquiry.suspect("wrong-prevlogterm", last.from, events, sign);
     if (index < snapshotOf(inquiry, last.to))
         inquiry.suspect("rejects-before-snapshot", last.to, events, sign);
     else if (matches)
@@ -108,6 +102,9 @@ bool suspectRejections(Inquiry& inquiry, const Rpcs& rejected)
     else
         inquiry.suspect(repeats == rejected.size() ? "nextindex-not-lowered" : "nextindex-stuck", last.from,
                         events, sign);
+    // The trace shows no term at index 0, so the request may be at fault there.
+    if (index.isZero())
+        inquiry.suspect("wrong-prevlogterm", last.from, events, {});
     return true;
 }
 

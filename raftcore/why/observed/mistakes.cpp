@@ -188,6 +188,13 @@ const std::vector<Mistake>& mistakes()
          RAFT_TRANSLATE_NOOP("ui::why",
                              "votes of an earlier term are counted. Check the term and the role again after "
                              "each reply (Figure 2, Candidates).")},
+        {"term-raised-on-winning",
+         paper("5.2"),
+         {},
+         "01-clean-election",
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the winner increments its term again. A node does that only when it starts an "
+                             "election (Figure 2, Candidates).")},
         {"former-leader-sends", paper("5.2"), Rule::StepDownOnHigherTerm, "05-stale-leader",
          RAFT_TRANSLATE_NOOP("ui::why",
                              "a former leader builds a request from its new term. Check the role and read "
