@@ -8,6 +8,31 @@
 
 namespace raft::exam {
 
+namespace {
+
+// An item that only waits for a leader and writes can be judged even if the program's messages cannot be read.
+bool needsMessages(const scenario::Scenario& item)
+{
+    using Kind = scenario::Condition::Kind;
+    bool needs = !item.expect.empty();
+    const auto look = [&needs](const scenario::Condition& part) {
+        const bool isPlain = !part.parts.empty() || part.kind == Kind::After || part.event == "response"
+            || part.event == "role";
+        needs = needs || !isPlain;
+    };
+    for (const scenario::Step& step : item.steps) {
+        if (step.until)
+            visitConditions(*step.until, look);
+        for (const scenario::Expectation& each : step.expect)
+            visitConditions(each.that, look);
+        for (const cluster::Command& command : step.commands)
+            needs = needs || !std::holds_alternative<cluster::command::AppendCommand>(command);
+    }
+    return needs;
+}
+
+} // namespace
+
 std::uint64_t snapshotIntervalOf(const scenario::Scenario& scenario)
 {
     const std::uint64_t entries = scenario.cluster.snapshotEntries;
@@ -35,8 +60,9 @@ void Examiner::read(const trace::TraceStore& run)
 {
     run.forEach(m_director->state().n + 1, run.size(), [this](const trace::Event& event) {
         const auto* packet = std::get_if<trace::PacketSent>(&event.body);
-        m_hasUnreadable =
-            m_hasUnreadable || (packet != nullptr && trace::unrecognizedText(packet->msg) != nullptr);
+        m_hasUnreadable = m_hasUnreadable
+            || (packet != nullptr && trace::unrecognizedText(packet->msg) != nullptr
+                && needsMessages(m_item.scenario));
         for (const std::string_view what : {trace::witness::failed, trace::witness::panic})
             m_hasBrokenDown = m_hasBrokenDown || trace::witness::of(event, what) != nullptr;
         m_director->observe(event);

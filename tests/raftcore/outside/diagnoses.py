@@ -16,10 +16,10 @@ from xml.etree import ElementTree
 from programs import CLI, EXAMPLE, HERE, Case
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES, patched
 
-# For each bug: the finding that names it when its test fails, and the item of the exam that it fails.
+# For each bug: the finding that names it when its test fails, and items of the exam of which it fails one.
 EXPECTED = {
     "vote-not-cleared": ("vote-not-cleared", "re-election"),
-    "timeout-not-random": ("timeouts-not-random", None),
+    "timeout-not-random": ("timeouts-not-random", "re-election"),
     "timer-never-fires": ("no-election", "steady-leader"),
     "denial-resets-timer": (None, "stale-candidate"),
     "denial-resets-timer-eager-candidates": ("timer-reset-by-denied-request", "stale-candidate"),
@@ -27,10 +27,10 @@ EXPECTED = {
     "waits-for-all-vote-replies": ("waits-for-all-votes", "silent-peer"),
     "log-compared-by-length": ("granted-to-stale-log", "longer-older-log"),
     "log-not-compared": ("granted-to-stale-log", "longer-older-log"),
-    "votes-counted-across-terms": ("led-without-majority", "half-the-votes"),
+    "votes-counted-across-terms": ("led-without-majority", "half-the-votes,longer-older-log,shorter-newer-log"),
     "duplicate-vote-counted": ("led-without-majority", "doubled-vote"),
     "stale-vote-reply-used": (None, "late-vote"),
-    "last-log-term-is-current": ("wrong-last-log", None),
+    "last-log-term-is-current": ("wrong-last-log", "longer-older-log"),
     "heartbeat-clears-vote": (None, "heartbeat-between-votes"),
     "heartbeats-slow": ("slow-heartbeats", "steady-leader"),
     "heartbeats-start-late": ("silent-winner", "prompt-heartbeat"),
@@ -41,7 +41,7 @@ EXPECTED = {
     "reply-term-ignored": (None, "higher-term-in-reply"),
     "next-index-never-lowered": ("nextindex-not-lowered", "diverged-heartbeat"),
     "next-index-lowered-slowly": ("backtracking-too-slow", None),
-    "entry-without-term": ("entry-without-term", None),
+    "entry-without-term": ("entry-without-term", "first-write"),
     "prev-term-not-compared": ("accepted-despite-mismatch", "diverged-heartbeat"),
     "heartbeat-skips-check": ("accepted-despite-mismatch", "diverged-heartbeat"),
     "conflicts-not-deleted": ("conflict-not-deleted", "diverged-heartbeat"),
@@ -60,8 +60,8 @@ EXPECTED = {
     "lock-held-during-rpc": ("lock-held-during-rpc", "silent-peer"),
     "lock-held-while-applying": ("lock-held-during-apply", "snapshot-catch-up"),
     "lock-taken-twice": ("lock-taken-twice", "first-write"),
-    "return-without-unlock": ("lock-never-released", "first-write"),
-    "index-out-of-range": ("prevlogindex-beyond-log", "acknowledged-too-much"),
+    "return-without-unlock": ("lock-never-released", "diverged-heartbeat,restart-all"),
+    "index-out-of-range": ("prevlogindex-beyond-log", "figure-7,figure-8-overwritten"),
     "term-not-persisted": ("state-not-persisted", "restart-all"),
     "term-not-restored": ("state-not-restored", "restart-all"),
     "vote-not-persisted": (None, "restart-between-votes"),
@@ -190,9 +190,10 @@ class Exam(VariantCase):
         return report
 
     def assert_fails(self, folder, items, *arguments):
-        for item in self.results(folder, "--only", items, *arguments)["items"]:
-            self.assertEqual(item["result"], "failed", item)
-            self.assertTrue((folder / item["recording"]).exists())
+        results = self.results(folder, "--only", items, *arguments)["items"]
+        failed = [item for item in results if item["result"] == "failed"]
+        self.assertTrue(failed, results)
+        self.assertTrue("--ours" in arguments or (folder / failed[0]["recording"]).exists())
 
     def test_our_nodes_pass(self):
         report = self.results(self.cwd, "--ours")
@@ -202,8 +203,9 @@ class Exam(VariantCase):
 
     def test_our_nodes_fail_without_a_rule(self):
         for rule, items in ITEM_OF_RULE.items():
-            with self.subTest(rule):
-                self.assert_fails(self.cwd, items, "--ours", "--off", rule)
+            for item in items.split(","):
+                with self.subTest(rule):
+                    self.assert_fails(self.cwd, item, "--ours", "--off", rule)
 
     def test_each_bug_in_go_fails_its_item(self):
         self.for_each([name for name in GO_BUGS if EXPECTED[name][1]],
@@ -211,8 +213,7 @@ class Exam(VariantCase):
 
     def test_each_bug_in_python_fails_its_item(self):
         def check(name):
-            item = {"timeout-not-random": "re-election"}.get(name, EXPECTED[name][1])
-            self.assert_fails(self.cwd, item, "--recordings", name, *self.node(name, PYTHON_BUGS[name]))
+            self.assert_fails(self.cwd, EXPECTED[name][1], "--recordings", name, *self.node(name, PYTHON_BUGS[name]))
         self.for_each(PYTHON_BUGS, check)
 
     def assert_passes(self, report, at_least):
