@@ -176,6 +176,8 @@ void ReplayTest::soDoThoseOfARunWithEverythingThatAPersonCanAsk()
         scene.submit(command::SetRule{Rule::PreVote, true});
         scene.submit(command::ConfigureClient{"bob", {}, false, 0});
         QVERIFY(scene.done(60));
+        for (const NodeId& id : {NodeId("S1"), NodeId("S3")}) // Before, all may just have taken one by themselves.
+            scene.submit(command::TakeSnapshot{id});
         const NodeId leader = scene.settledLeader({});
         scene.changeMembers(without(numbered({1, 2, 3, 4}), leader));
         scene.submit(command::AbortChange{});
