@@ -13,25 +13,35 @@ namespace {
 // An item that only waits for a leader and writes can be judged even if the program's messages cannot be read.
 bool needsMessages(const scenario::Scenario& item)
 {
-    using Kind = scenario::Condition::Kind;
-    bool needs = !item.expect.empty();
-    const auto look = [&needs](const scenario::Condition& part) {
-        const bool isPlain = !part.parts.empty() || part.kind == Kind::After || part.event == "response"
-            || part.event == "role";
-        needs = needs || !isPlain;
+    const auto isOfMessages = [](const scenario::Condition& part) {
+        return part.parts.empty() && part.kind != scenario::Condition::Kind::After && part.event != "response"
+            && part.event != "role";
     };
+    const auto onlyAppends = [](const scenario::Step& step) {
+        return std::ranges::all_of(step.commands, [](const cluster::Command& command) {
+            return std::holds_alternative<cluster::command::AppendCommand>(command);
+        });
+    };
+    return !item.expect.empty() || asksAbout(item, isOfMessages)
+        || !std::ranges::all_of(item.steps, onlyAppends);
+}
+
+} // namespace
+
+bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&))
+{
+    bool asks = false;
+    const auto look = [&](const scenario::Condition& part) { asks = asks || isMeant(part); };
     for (const scenario::Step& step : item.steps) {
         if (step.until)
             visitConditions(*step.until, look);
         for (const scenario::Expectation& each : step.expect)
             visitConditions(each.that, look);
-        for (const cluster::Command& command : step.commands)
-            needs = needs || !std::holds_alternative<cluster::command::AppendCommand>(command);
     }
-    return needs;
+    for (const scenario::Expectation& each : item.expect)
+        visitConditions(each.that, look);
+    return asks;
 }
-
-} // namespace
 
 std::uint64_t snapshotIntervalOf(const scenario::Scenario& scenario)
 {

@@ -34,6 +34,7 @@ private:
 
 std::uint64_t snapshotIntervalOf(
     const scenario::Scenario& scenario); // in entries; 0 if it asks for no snapshots
+bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&));
 std::string reasonFor(const scenario::Failure& failure);
 
 } // namespace raft::exam

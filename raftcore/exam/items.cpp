@@ -14,25 +14,6 @@
 
 namespace raft::exam {
 
-namespace {
-
-bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&))
-{
-    bool asks = false;
-    const auto look = [&](const scenario::Condition& part) { asks = asks || isMeant(part); };
-    for (const scenario::Step& step : item.steps) {
-        if (step.until)
-            visitConditions(*step.until, look);
-        for (const scenario::Expectation& each : step.expect)
-            visitConditions(each.that, look);
-    }
-    for (const scenario::Expectation& each : item.expect)
-        visitConditions(each.that, look);
-    return asks;
-}
-
-} // namespace
-
 Result<std::vector<Item>> loadItems(const QStringList& paths)
 {
     constexpr std::size_t maxItems = 1'000;

@@ -66,7 +66,6 @@ public:
     bool flag(Synonyms names);
     bool any(const Test& matches) const;
     std::ptrdiff_t numbers() const;
-    const std::vector<Field>& all() const { return m_fields; }
 
     void require(bool isClear, Synonyms names);
     const char* unclear() const { return m_unclear; }

@@ -51,8 +51,7 @@ void Ledger::read(const raft::trace::Event& event)
                copy != nullptr && copy->from && copy->msg) {
         request(*copy->from, {copy->copy, event.node, *copy->msg}, now);
     } else if (const auto* loss = std::get_if<trace::PacketLost>(&event.body)) {
-        if (const auto flight = m_flights.extract(loss->id))
-            rpcs[flight.mapped().first].isLost = true;
+        m_flights.erase(loss->id);
     } else if (const auto* seen = std::get_if<trace::Witnessed>(&event.body)) {
         sightings.push_back({*seen, event.node, now});
     } else if (std::holds_alternative<trace::Started>(event.body)) {

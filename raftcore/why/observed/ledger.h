@@ -32,7 +32,6 @@ struct Rpc {
     raft::Index commit{};
     std::uint64_t round = 0;
     Mark sent{}, delivered{}, answered{}, returned{};
-    bool isLost = false; // it, or its reply
     bool isAccepted = false;
     raft::Term replyTerm{};
 
