@@ -18566,6 +18566,10 @@ ab %2</translation>
         <translation>Term %1 ist unplausibel hoch (ein Knoten in Term %2 akzeptiert Terms bis %3)</translation>
     </message>
     <message>
+        <source>it does not know %1 as its leader</source>
+        <translation>er kennt %1 nicht als seinen Leader</translation>
+    </message>
+    <message>
         <source>the message falsely claims to come from %1</source>
         <translation>die Nachricht nennt fälschlich %1 als Absender</translation>
     </message>

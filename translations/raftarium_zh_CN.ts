@@ -18501,6 +18501,10 @@ since %2</source>
         <translation>任期 %1 异常偏高（处于任期 %2 的节点最高接受任期 %3）</translation>
     </message>
     <message>
+        <source>it does not know %1 as its leader</source>
+        <translation>它不知道 %1 是自己的领导者</translation>
+    </message>
+    <message>
         <source>the message falsely claims to come from %1</source>
         <translation>消息谎称来自 %1</translation>
     </message>

@@ -128,8 +128,10 @@ void Raft::timeoutNow(Step& step, const NodeId& from, const TimeoutNow& message)
     const auto* follower = std::get_if<Follower>(&m_role);
     if (follower == nullptr)
         return ignore(step, from, message, why::WrongRole{role()});
+    if (!follower->leader) // It has restarted, has forgotten its leader, or has not heard from it yet.
+        return ignore(step, from, message, why::LeaderUnknown{from});
     if (follower->leader != from)
-        return ignore(step, from, message, why::ForgedSender{from});
+        return ignore(step, from, message, why::SameTermLeader{from, message.term});
     if (!mayCampaign())
         return ignore(step, from, message, why::NotVoter{m_options.id});
     if (message.lastLogIndex > m_log.lastIndex())

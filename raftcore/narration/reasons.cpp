@@ -331,6 +331,10 @@ public:
                     w.peer, w.match, w.last),
                 cite::dissertation("3.10"), Rule::CatchUpBeforeTransfer};
     }
+    Info operator()(const why::LeaderUnknown& w) const
+    {
+        return {say(RAFT_TR_NOOP("it does not know %1 as its leader"), w.from), cite::dissertation("3.10")};
+    }
     Info operator()(const why::RestOnItsWay& w) const
     {
         return {
@@ -508,6 +512,10 @@ public:
     }
     Info operator()(const why::ForgedSender& w) const
     {
+        // Recordings of releases up to 0.3.0 give this reason for a genuine TimeoutNow.
+        if (const auto* ignored = in<MessageIgnored>();
+            ignored != nullptr && ignored->message == MessageKind::TimeoutNow && ignored->from == w.claimed)
+            return (*this)(why::LeaderUnknown{w.claimed});
         return {say(RAFT_TR_NOOP("the message falsely claims to come from %1"), w.claimed)};
     }
 

@@ -74,10 +74,20 @@ Result<Ok> checkHeader(const trace::Header& header)
     return Ok{};
 }
 
+// Releases up to 0.3.0 called a TimeoutNow forged if its receiver did not follow the sender. Only the reason has changed.
+bool isFormerReason(const trace::EventBody& made, const trace::EventBody& recorded)
+{
+    const auto* today = std::get_if<MessageIgnored>(&made);
+    return today != nullptr && today->message == MessageKind::TimeoutNow
+        && (std::holds_alternative<why::LeaderUnknown>(today->why) || std::holds_alternative<why::SameTermLeader>(today->why))
+        && recorded == trace::EventBody(MessageIgnored{today->from, today->message, why::ForgedSender{today->from}});
+}
+
 // Files leave out what says nothing: so what reads the same is the same.
 bool areSame(const trace::EventBody& made, const trace::EventBody& recorded)
 {
-    return made == recorded || (made.index() == recorded.index() && trace::toJson(made) == trace::toJson(recorded));
+    return made == recorded || isFormerReason(made, recorded)
+        || (made.index() == recorded.index() && trace::toJson(made) == trace::toJson(recorded));
 }
 
 // Commands make such events, and little else.

@@ -45,6 +45,14 @@ struct NotCaughtUp { // it does not hold the whole log
     friend bool operator==(const NotCaughtUp&, const NotCaughtUp&) = default;
 };
 
+struct LeaderUnknown { // dissertation §3.10: a follower obeys TimeoutNow only from the leader that it knows
+    static constexpr std::string_view code = "leader-unknown";
+    NodeId from;
+    template <class T = LeaderUnknown>
+    static constexpr auto fields() { return std::tuple{Field{"from", &T::from}}; }
+    friend bool operator==(const LeaderUnknown&, const LeaderUnknown&) = default;
+};
+
 struct RestOnItsWay { // dissertation §3.10: the target of a transfer lacks entries, and all of them have been sent
     static constexpr std::string_view code = "rest-on-its-way";
     NodeId peer;

@@ -280,8 +280,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("reason");
         using n = std::uint64_t;
         QTest::newRow("of an older term") << n{0} << n{2} << n{1} << n{1} << "stale-term";
-        QTest::newRow("of a newer term, whose leader is not known") << n{2} << n{2} << n{1} << n{1} << "forged-sender";
-        QTest::newRow("not from the leader") << n{1} << n{3} << n{1} << n{1} << "forged-sender";
+        QTest::newRow("of a newer term, whose leader is not known") << n{2} << n{2} << n{1} << n{1} << "leader-unknown";
+        QTest::newRow("not from the leader") << n{1} << n{3} << n{1} << n{1} << "same-term-leader";
         QTest::newRow("for a log that is not here yet") << n{1} << n{2} << n{2} << n{1} << "not-caught-up";
         QTest::newRow("late: the log has grown") << n{1} << n{2} << n{0} << n{0} << "log-moved";
         QTest::newRow("of another log") << n{1} << n{2} << n{1} << n{9} << "log-moved";
@@ -296,6 +296,14 @@ private Q_SLOTS:
         Machine machine = following();
         machine.receive(from, word(term, from, last, lastTerm));
         QCOMPARE(QString::fromStdString(machine.ignored()), reason);
+        QVERIFY(machine->role() == Role::Follower);
+    }
+
+    void aFollowerThatForgotItsLeaderDoesNotCallItAForger()
+    {
+        Machine machine = following();
+        machine.step(ForgetLeader{}).receive(2, word(1, 2, 1, 1));
+        QCOMPARE(machine.ignored(), std::string("leader-unknown"));
         QVERIFY(machine->role() == Role::Follower);
     }
 
