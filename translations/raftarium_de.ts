@@ -8903,12 +8903,12 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>TLC lehnt diesen Lauf eventuell ab. Ein Knoten mit verlorener Festplatte verweigert Stimmen, die er laut etcd-Spezifikation geben müsste.</translation>
     </message>
     <message>
-        <source>a leader learns a follower&apos;s match index from the reply to a snapshot chunk</source>
-        <translation>ein Leader erfährt den matchIndex eines Followers aus der Antwort auf einen Snapshot-Block</translation>
+        <source>a leader learns a follower&apos;s match index from a reply that the specification would not have sent</source>
+        <translation>ein Leader erfährt den matchIndex eines Followers aus einer Antwort, die die Spezifikation nicht gesendet hätte</translation>
     </message>
     <message>
-        <source>a node learns of a higher term from a message that is not written to the export (a pre-vote reply or a snapshot chunk), and no leader of that term could have sent it instead</source>
-        <translation>ein Knoten erfährt einen höheren Term aus einer nicht exportierten Nachricht (Pre-Vote-Antwort oder Snapshot-Block), die auch kein Leader dieses Terms hätte senden können</translation>
+        <source>a node learns of a higher term from a message that is not written to the export (%1), and no leader of that term could have sent it instead</source>
+        <translation>ein Knoten erfährt einen höheren Term aus einer nicht exportierten Nachricht (%1), die auch kein Leader dieses Terms hätte senden können</translation>
     </message>
     <message>
         <source>a snapshot arrives after its sender has stepped down</source>

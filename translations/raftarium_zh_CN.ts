@@ -8871,12 +8871,12 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>TLC 可能不接受此运行。丢失磁盘的节点会拒绝投票，而 etcd 的规约预期它会投票。</translation>
     </message>
     <message>
-        <source>a leader learns a follower&apos;s match index from the reply to a snapshot chunk</source>
-        <translation>领导者从快照块的响应中得知跟随者的 matchIndex</translation>
+        <source>a leader learns a follower&apos;s match index from a reply that the specification would not have sent</source>
+        <translation>领导者从一条规约不会发送的响应中得知跟随者的 matchIndex</translation>
     </message>
     <message>
-        <source>a node learns of a higher term from a message that is not written to the export (a pre-vote reply or a snapshot chunk), and no leader of that term could have sent it instead</source>
-        <translation>节点从未导出的消息（预投票响应或快照块）中得知更高的任期，且该任期没有领导者可代为发送</translation>
+        <source>a node learns of a higher term from a message that is not written to the export (%1), and no leader of that term could have sent it instead</source>
+        <translation>节点从未导出的消息（%1）中得知更高的任期，且该任期没有领导者可代为发送</translation>
     </message>
     <message>
         <source>a late snapshot chunk commits entries that the node has already acknowledged</source>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/etcdtla.h"
 
+#include "raftcore/consensus/rulebook.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/trace/export/wording.h"
 
@@ -115,6 +116,62 @@ void EtcdTlaExporter::survey(const Event& event)
 {
     if (const auto* copied = std::get_if<PacketDuplicated>(&event.body))
         ++m_duplicates[copied->id.number];
+    surveyOverlaps(event);
+}
+
+void EtcdTlaExporter::beginSurvey(const Header& header)
+{
+    const bool takesShortcuts = std::ranges::count(header.rulesOff, toString(Rule::Shortcuts)) == 0;
+    for (const NodeId& id : header.configuration.voters)
+        m_surveyed[id].takesShortcuts = takesShortcuts;
+}
+
+// The specification takes nothing from an AppendEntries that begins among the receiver's committed entries. Without
+// etcd's shortcuts, a node takes the rest of it. The two agree if the message is shown to begin at that commit index.
+void EtcdTlaExporter::surveyOverlaps(const Event& event)
+{
+    if (const auto* rule = std::get_if<RuleSwitched>(&event.body); rule && rule->name == toString(Rule::Shortcuts)) {
+        for (auto& [id, node] : m_surveyed) {
+            if (event.node.isEmpty() || event.node == id)
+                node.takesShortcuts = rule->on;
+        }
+    } else if (const auto* copied = std::get_if<PacketDuplicated>(&event.body)) {
+        if (const auto original = m_surveyedAppends.find(copied->id); original != m_surveyedAppends.end())
+            m_surveyedAppends.emplace(copied->copy, original->second);
+    } else if (const auto* lost = std::get_if<PacketLost>(&event.body)) {
+        m_surveyedAppends.erase(lost->id);
+    }
+    const auto found = m_surveyed.find(event.node);
+    if (found == m_surveyed.end())
+        return;
+    Surveyed& node = found->second;
+    visitSealed(Overloaded{
+                    [&](const Started& e) {
+                        node.firstIndex = e.firstIndex;
+                        node.commit = std::max(std::min(e.commitIndex, e.lastIndex), e.snapshotIndex);
+                    },
+                    [&](const CommitAdvanced& e) { node.commit = e.to; },
+                    [&](const LogCompacted& e) { node.firstIndex = e.firstIndex; },
+                    [&](const SnapshotNoted& e) {
+                        if (e.what == SnapshotNoted::What::Installed)
+                            node = {node.takesShortcuts, e.index.next(), e.index};
+                    },
+                    [&](const PacketSent& e) {
+                        if (const auto* m = std::get_if<AppendEntries>(&e.msg); m && !m->entries.empty())
+                            m_surveyedAppends[e.id] = {m->prevLogIndex, m->prevLogIndex + m->entries.size()};
+                    },
+                    [&](const PacketDelivered& e) {
+                        const auto append = m_surveyedAppends.extract(e.id);
+                        if (!append || node.takesShortcuts)
+                            return;
+                        const auto [prev, last] = append.mapped();
+                        const bool isInLog = prev.next() >= node.firstIndex; // else the node takes the shortcut too
+                        if (isInLog && prev < node.commit && node.commit < last)
+                            m_trimmed[e.id].index = node.commit;
+                    },
+                    [](const auto&) {},
+                },
+                event.body);
 }
 
 Result<> EtcdTlaExporter::begin(const Header& header, const ExportRange& range, std::ostream& out)
@@ -224,7 +281,7 @@ EtcdTlaExporter::Packet EtcdTlaExporter::packetOf(const NodeId& from, const Pack
                 message.index = m.prevLogIndex;
                 message.logTerm = m.prevLogTerm;
                 message.entries = m.entries.size();
-                message.commit = m.leaderCommit;
+                message.commit = std::min(m.leaderCommit, m.prevLogIndex + m.entries.size()); // there, the leader limits it
                 return true;
             },
             [&](const EntriesAccepted& m) {
@@ -277,6 +334,8 @@ Result<> EtcdTlaExporter::closeStep()
         if (packet != m_packets.end() && m_nodes.contains(packet->second.from)) {
             input.packet = std::move(packet->second);
             input.id = delivered->id;
+            if (const auto trimmed = m_trimmed.extract(input.id))
+                input.packet->message = trimmed.mapped();
             input.before = node.state;
             m_packets.erase(packet);
             m_delivered.emplace_back(input.id, *input.packet);

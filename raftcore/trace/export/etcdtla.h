@@ -16,6 +16,7 @@ namespace raft::trace {
 class EtcdTlaExporter : public Exporter {
 public:
     bool wantsSurvey() const override { return true; }
+    void beginSurvey(const Header& header) override;
     void survey(const Event& event) override;
     Result<> begin(const Header& header, const ExportRange& range, std::ostream& out) override;
     Result<> take(const Event& event) override;
@@ -47,7 +48,13 @@ private:
         bool isInstalled = false; // … in place of the whole log
     };
 
+    struct Surveyed { // a node, as far as the survey follows it
+        bool takesShortcuts = true;
+        Index firstIndex, commit;
+    };
+
     // etcdtla.cpp: the run, step by step
+    void surveyOverlaps(const Event& event);
     Result<> fail(const std::string& reason) const;
     bool beginsStep(const Event& event) const;
     Result<> closeStep();
@@ -90,6 +97,11 @@ private:
     Node* nodeOf(const NodeId& id);
 
     std::unordered_map<std::uint64_t, std::uint64_t> m_duplicates; // How many the network makes, by packet number.
+    std::map<NodeId, Surveyed> m_surveyed;
+    std::map<PacketId, std::pair<Index, Index>> m_surveyedAppends; // in flight: prevLogIndex and the last entry
+    // AppendEntries that are exported without the entries that their receiver will have committed. The survey sets
+    // `index`, and sent() the rest.
+    std::map<PacketId, Message> m_trimmed;
 
     std::ostream* m_out = nullptr;
     JsonLine m_line;

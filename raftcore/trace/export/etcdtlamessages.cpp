@@ -107,10 +107,13 @@ Result<> EtcdTlaExporter::receiveAnswer(Node& node, Input& input)
     const bool counts = node.state.role == etcd::Role::Leader && message.term == node.state.term && isAccepted;
     if (!m_answers.holds(message)) {
         // This is a duplicate, or it replies to something that is not exported: an ignored vote request or a snapshot chunk.
+        // Or it names a committed entry, where the specification's reply names the follower's commit index.
         if (input.takesTerm)
             return learnTerm(node, input);
-        if (counts && message.index > node.match[message.from])
-            return fail(files::ErrorText::tr("a leader learns a follower's match index from the reply to a snapshot chunk"));
+        // The specification's leader needs a match index only to commit, and it commits only entries of its own term.
+        const bool mayCommit = message.index > node.state.commit && node.terms.at(message.index, node.state.last) == node.state.term;
+        if (counts && mayCommit && message.index > node.match[message.from])
+            return fail(files::ErrorText::tr("a leader learns a follower's match index from a reply that the specification would not have sent"));
         return Ok{};
     }
     m_answers.take(message);
@@ -143,8 +146,8 @@ Result<> EtcdTlaExporter::learnTerm(Node& node, Input& input)
         input.isWritten = true;
         return Ok{};
     }
-    return fail(files::ErrorText::tr("a node learns of a higher term from a message that is not written to the export (a pre-vote reply or"
-                                     " a snapshot chunk), and no leader of that term could have sent it instead"));
+    return fail(files::ErrorText::tr("a node learns of a higher term from a message that is not written to the export (%1),"
+                                     " and no leader of that term could have sent it instead").arg(toString(kindOf(input.packet->body))));
 }
 
 // A snapshot is the prefix of the leader's log; there, it is one MsgSnap. But a node that has committed anything takes

@@ -225,7 +225,16 @@ void EtcdTlaExporter::sent(Node& node, const PacketSent& event)
     if (message.type == Type::Vote)
         countOwnVote(node);
     const auto duplicates = m_duplicates.extract(event.id.number);
-    for (std::uint64_t left = duplicates ? duplicates.mapped() + 1 : 1; left > 0; --left)
+    std::uint64_t left = duplicates ? duplicates.mapped() + 1 : 1;
+    for (auto it = m_trimmed.lower_bound(event.id); it != m_trimmed.end() && it->first.number == event.id.number; ++it, --left) {
+        const Index prev = it->second.index;
+        Message& trimmed = it->second = message;
+        trimmed.index = prev;
+        trimmed.logTerm = node.terms.at(prev, node.state.last).value_or(Term());
+        trimmed.entries -= distance(message.index, prev);
+        line("SendAppendEntriesRequest", node, &trimmed);
+    }
+    for (; left > 0; --left)
         line(message.type == Type::Vote ? "SendRequestVoteRequest" : "SendAppendEntriesRequest", node, &message);
     node.hasPending = true;
 }

@@ -56,6 +56,7 @@ Result<std::string> exportRun(const EventSource& source, Exporter& exporter, con
     Header header;
     const auto surveyed = source.read([&](const Header& read) {
                                           header = read;
+                                          exporter.beginSurvey(header);
                                           return Result<>(Ok{});
                                       },
                                       [&](const Event& event) {

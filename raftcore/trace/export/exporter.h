@@ -33,6 +33,7 @@ public:
     virtual ~Exporter() = default;
     // Some must know what is yet to come: they are shown the whole run before they write anything.
     virtual bool wantsSurvey() const { return false; }
+    virtual void beginSurvey(const Header&) { }
     virtual void survey(const Event&) { }
     // Fails for a run, or a part of it, that the format cannot express. The reason is for a person.
     virtual Result<> begin(const Header& header, const ExportRange& range, std::ostream& out) = 0;

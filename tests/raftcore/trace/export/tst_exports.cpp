@@ -3,6 +3,7 @@
 
 #include "raftcore/check/verdict.h"
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/consensus/ruleset.h"
 #include "raftcore/export/formats.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
@@ -96,6 +97,34 @@ private Q_SLOTS:
         QVERIFY2(QRegularExpression(QStringLiteral("InitState=([6-9]|\\d\\d)")).match(m_seen).hasMatch(), qPrintable(m_seen));
     }
 
+    // Without etcd's shortcuts, a follower takes a request that begins among its committed entries, and replies to it alone.
+    void runsUnderBasicFollowEtcdsSpecification()
+    {
+        for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+            LabOptions options;
+            options.nodes = 3;
+            options.seed = seed;
+            options.rules = rulesOf(RuleSet::Basic);
+            options.delay = Duration(10'000);
+            options.jitter = Duration(9'000);
+            options.diskLatency = Duration(2'000);
+            options.maxAppendBytes = 400; // A follower that catches up gets entries that end below the commit index.
+            options.schedule = {
+                at(0, command::Inflict{trace::fault::Loss{{}, {}, 50'000}}),
+                at(0, command::Inflict{trace::fault::Duplicate{{}, {}, 100'000}}),
+                at(0, command::AppendStream{NodeId(), "stream", 40}),
+                at(600, command::Inflict{trace::fault::Partition{"isolate", {{NodeId::numbered(1 + seed % 3)}}}}),
+                at(1'100, command::HealAll{}),
+            };
+            Lab lab(options);
+            lab.runUntil(Time(1'600'000));
+            const QString file = write("etcd-tla", trace::StoreSource(lab.trace()));
+            QVERIFY2(!file.isEmpty(), qPrintable(QString::number(seed) + u' ' + m_reason));
+            const Verdict verdict = judge(QStringLiteral("etcd_spec.py"), {file});
+            QVERIFY2(verdict.isFine && verdict.words.contains("Commit="), qPrintable(QString::number(seed) + u' ' + verdict.words));
+        }
+    }
+
     void theJudgeOfThatHasTeeth()
     {
         const QString file = write("etcd-tla", trace::StoreSource(run(1, false)));
@@ -162,7 +191,7 @@ private Q_SLOTS:
         prevote.term("S2", 3);
         prevote.exchange("S2", "S1", VoteRejected{Term(3), NodeId(), true});
         prevote.term("S1", 3);
-        QVERIFY2(reasonOf(prevote).find("a message that is not written") != std::string::npos, reasonOf(prevote).c_str());
+        QVERIFY2(reasonOf(prevote).find("a message that is not written to the export (PreVoteRejected)") != std::string::npos, reasonOf(prevote).c_str());
 
         std::ostringstream out;
         trace::ExportRange part;
