@@ -8,33 +8,20 @@ namespace raft {
 
 Log::Log(Index baseIndex, Term baseTerm) : m_baseIndex(baseIndex), m_baseTerm(baseTerm) {}
 
-Term Log::lastTerm() const
-{
-    return m_size == 0 ? m_baseTerm : m_chunks.back()->back()->term;
-}
-
-std::optional<Term> Log::termAt(Index index) const
-{
-    if (index == m_baseIndex)
-        return m_baseTerm;
-    if (!contains(index))
-        return std::nullopt;
-    return at(index)->term;
-}
-
 const EntryPtr& Log::at(Index index) const
 {
     assert(contains(index));
-    const std::size_t position = offset(index);
-    return (*m_chunks[position / chunkSize])[position % chunkSize];
+    return stored(index);
 }
 
 Entries Log::slice(Index from, Index to) const
 {
-    Entries entries;
     if (from > to)
-        return entries;
+        return {};
     assert(contains(from) && contains(to));
+    if (offset(from) / chunkSize == offset(to) / chunkSize)
+        return Entries(&stored(from), &stored(to) + 1);
+    Entries entries;
     entries.reserve(static_cast<std::size_t>(distance(from, to)) + 1);
     const std::size_t end = offset(to) + 1;
     std::size_t position = offset(from);
@@ -52,7 +39,8 @@ Entries Log::slice(Index from, Index to) const
 void Log::append(EntryPtr entry)
 {
     assert(entry);
-    writableLastChunk().push_back(std::move(entry));
+    const bool isWritable = !m_chunks.empty() && m_chunks.back()->size() < chunkSize && m_chunks.back().use_count() == 1;
+    (isWritable ? *m_chunks.back() : writableLastChunk()).push_back(std::move(entry));
     ++m_size;
 }
 

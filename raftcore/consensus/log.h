@@ -19,14 +19,19 @@ public:
 
     Index firstIndex() const { return m_baseIndex.next(); } // also when empty
     Index lastIndex() const { return m_baseIndex + m_size; }
-    Term lastTerm() const;
+    Term lastTerm() const { return m_size == 0 ? m_baseTerm : m_chunks.back()->back()->term; }
     Index baseIndex() const { return m_baseIndex; }
     Term baseTerm() const { return m_baseTerm; }
     bool isEmpty() const { return m_size == 0; }
 
     bool contains(Index index) const { return index > m_baseIndex && index <= lastIndex(); }
     // The term of the entry at `index`; of the base for baseIndex(); nothing beyond the log.
-    std::optional<Term> termAt(Index index) const;
+    std::optional<Term> termAt(Index index) const
+    {
+        if (contains(index))
+            return stored(index)->term;
+        return index == m_baseIndex ? std::optional(m_baseTerm) : std::nullopt;
+    }
     const EntryPtr& at(Index index) const; // index must be contained
     Entries slice(Index from, Index to) const; // both ends included and contained; empty when from > to
 
@@ -43,6 +48,11 @@ private:
     std::size_t offset(Index index) const
     {
         return static_cast<std::size_t>(index.value() - m_baseIndex.value() - 1) + m_dropped;
+    }
+    const EntryPtr& stored(Index index) const
+    {
+        const std::size_t position = offset(index);
+        return (*m_chunks[position / chunkSize])[position % chunkSize];
     }
     Chunk& writableLastChunk();
 

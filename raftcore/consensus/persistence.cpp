@@ -51,6 +51,13 @@ void Raft::persist(Step& step)
     if (!m_termOrVoteChanged && !m_truncateFrom && m_firstUnwritten > last && commit <= m_savedCommit
         && !m_snapshotUnwritten && m_savedFirst == m_log.firstIndex() && m_savedForgotten == m_hasForgotten)
         return;
+    beginWrite(step, commit);
+}
+
+// This is apart from persist(), which every step calls several times, mostly with nothing to write.
+void Raft::beginWrite(Step& step, Index commit)
+{
+    const Index last = m_log.lastIndex();
     RAFT_ASSERT(m_firstUnwritten <= last.next());
     RAFT_ASSERT(m_firstUnwritten >= m_log.firstIndex());
     const WriteToken token = m_durability.begin(last, m_termOrVoteChanged, m_bytesAppended);

@@ -303,6 +303,7 @@ private:
 
     // persistence.cpp: what goes to the disk, and what waits for it
     void persist(Step& step);
+    void beginWrite(Step& step, Index commit);
     void applyCommitted(Step& step);
     void writeFinished(Step& step, WriteToken token);
     void releaseHeldReplies(Step& step);

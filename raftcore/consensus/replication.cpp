@@ -169,10 +169,12 @@ Index Raft::lastOfMessage(Index from, std::size_t& bytes) const
     bytes = 0;
     while (last < end) {
         Index batchEnd = last.next();
-        std::size_t batchBytes = encodedSize(*m_log.at(batchEnd));
-        while (m_log.at(batchEnd)->more > 0 && batchEnd < end) {
+        const Entry* entry = m_log.at(batchEnd).get();
+        std::size_t batchBytes = encodedSize(*entry);
+        while (entry->more > 0 && batchEnd < end) {
             batchEnd = batchEnd.next();
-            batchBytes += encodedSize(*m_log.at(batchEnd));
+            entry = m_log.at(batchEnd).get();
+            batchBytes += encodedSize(*entry);
         }
         if (last >= from && bytes + batchBytes > m_options.maxAppendBytes)
             break;

@@ -90,7 +90,7 @@ MUTANTS = [
      "    progress->match = reply.matchIndex;\n", "    progress->match = std::max(reply.matchIndex, progress->next.previous());\n"),
     ("every rejection counts, however old", C + "replication.cpp", "    if (!isCurrent) {", "    if (!isCurrent && reply.prevLogIndex > m_log.lastIndex()) {"),
     ("a batch is cut wherever the datagram ends", C + "replication.cpp",
-     "        while (m_log.at(batchEnd)->more > 0 && batchEnd < end) {", "        while (m_log.at(batchEnd)->more > 1'000 && batchEnd < end) {"),
+     "        while (entry->more > 0 && batchEnd < end) {", "        while (entry->more > 1'000 && batchEnd < end) {"),
     ("a leader steps back one entry at a time", C + "replication.cpp",
      "    return m_log.termAt(low) == reply.conflictTerm ? low.next() : reply.conflictIndex;", "    (void)low;\n    return reply.prevLogIndex;"),
     ("a window without an end", C + "replication.cpp",
