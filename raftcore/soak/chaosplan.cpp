@@ -11,6 +11,7 @@ namespace raft::soak {
 namespace command = cluster::command;
 namespace fault = trace::fault;
 using cluster::Command;
+using namespace std::chrono_literals;
 
 namespace {
 
@@ -40,7 +41,7 @@ constexpr std::size_t kindsInModel = 30, kinds = 34;
 
 class Planner {
 public:
-    explicit Planner(const ChaosOptions& options) : m_options(options), m_dice(options.seed, 1)
+    explicit Planner(const ChaosOptions& options, std::uint64_t key = 1) : m_options(options), m_dice(options.seed, key)
     {
         for (std::size_t k = 1; k <= options.nodes; ++k)
             m_nodes.push_back(NodeId::numbered(k));
@@ -89,7 +90,51 @@ public:
         return std::move(m_plan);
     }
 
+    std::vector<Operation> planLateTerms()
+    {
+        if (m_nodes.size() < 2 || !m_dice.oneIn(4))
+            return {};
+        for (Time now = m_dice.time(100ms, 1s); now < m_options.length; now += m_dice.time(100ms, 1s))
+            now = holdAcrossTerms(now, node());
+        std::erase_if(m_plan, [this](const Operation& each) { return each.begin >= m_options.length; });
+        return std::move(m_plan);
+    }
+
 private:
+    // Some of a leader's heartbeats are held while the leadership goes to others and returns. Then they arrive, and the
+    // replies are late too. Meanwhile the leader is cut off, so it has nothing else to go by when clients read from it.
+    // Returns the time at which all this ends.
+    Time holdAcrossTerms(Time now, const NodeId& id)
+    {
+        const auto during = [this](Time begin, Time end, const trace::Fault& of) {
+            m_plan.push_back(Operation{begin, end, command::Inflict{of}, command::HealSame{of}});
+        };
+        const auto transfer = [&](const NodeId& to) {
+            once(now, command::Transfer{to});
+            now += m_dice.time(60ms, 200ms); // enough for the election, unless other faults hinder it
+        };
+        transfer(id);
+        const Time heldFrom = now;
+        now += m_dice.time(700ms, 1500ms);
+        const std::vector<NodeId> rest = others({id});
+        const fault::PacketRule hold{.from = {id}, .to = {}, .types = {"heartbeat"}, .count = rest.size() * m_dice.between(5, 12),
+                                     .ppm = m_dice.between(400'000, 700'000), .deed = trace::PacketDeed::Hold};
+        for (std::uint64_t terms = m_dice.between(1, 3); terms > 0; --terms)
+            transfer(rest[static_cast<std::size_t>(m_dice.below(rest.size()))]);
+        transfer(id);
+
+        const Time cut = now + m_dice.time(5ms, 50ms);
+        const Time end = cut + m_dice.time(500ms, 1500ms);
+        const Duration delay = m_dice.time(150ms, 500ms);
+        during(now, cut, fault::Delay{{}, {id}, delay, delay, {}});
+        during(heldFrom, now, hold);
+        during(cut, end, fault::Cut{{id}, {}});
+        during(cut, end, fault::PacketRule{.from = {}, .to = {id}, .types = {}}); // A cut would drop the replies in flight too.
+        for (now = cut; now < end; now += m_dice.time(20ms, 100ms))
+            once(now, command::ReadState{id, "late", "get x0", m_dice.oneIn(2) ? ReadMode::Lease : ReadMode::ReadIndex});
+        return end;
+    }
+
     void drawKinds()
     {
         for (std::size_t k = 0; k < (m_options.beyondModel ? kinds : kindsInModel); ++k) {
@@ -303,6 +348,11 @@ std::vector<Operation> planChaos(const ChaosOptions& options)
 std::vector<Operation> planLostDisks(const ChaosOptions& options, std::size_t founders)
 {
     return Planner(options).planLostDisks(founders);
+}
+
+std::vector<Operation> planLateTerms(const ChaosOptions& options)
+{
+    return Planner(options, 4).planLateTerms();
 }
 
 std::vector<Operation> planClients(const ChaosOptions& options)

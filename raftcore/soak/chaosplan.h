@@ -35,6 +35,10 @@ std::vector<Operation> planChaos(const ChaosOptions& options);
 // nodes, and the plan adds the others.
 std::vector<Operation> planLostDisks(const ChaosOptions& options, std::size_t founders);
 
+// Packets that arrive several terms late, when their sender leads again, and late replies to them. The plan of
+// three seeds in four is empty.
+std::vector<Operation> planLateTerms(const ChaosOptions& options);
+
 // What the clients of a run do: streams of writes, reads of all kinds, sessions that ask again.
 std::vector<Operation> planClients(const ChaosOptions& options);
 

@@ -295,6 +295,8 @@ Case caseOf(std::uint64_t seed, const cluster::LabOptions& like, Duration length
     made.operations = planClients(options);
     std::vector<Operation> chaos = planChaos(options);
     made.operations.insert(made.operations.end(), std::make_move_iterator(chaos.begin()), std::make_move_iterator(chaos.end()));
+    for (Operation& operation : planLateTerms(options))
+        made.operations.push_back(std::move(operation));
     return made;
 }
 
@@ -309,6 +311,8 @@ Case lostDisksCaseOf(std::uint64_t seed, const cluster::LabOptions& like, Durati
                                .latePackets = like.latePackets};
     made.operations = planClients(options);
     for (Operation& operation : planLostDisks(options, made.lab.nodes))
+        made.operations.push_back(std::move(operation));
+    for (Operation& operation : like.latePackets ? planLateTerms(options) : std::vector<Operation>())
         made.operations.push_back(std::move(operation));
     return made;
 }
