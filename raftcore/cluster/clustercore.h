@@ -54,6 +54,8 @@ public:
     using Aside = std::function<void(Time at, Item item)>;
     void putAside(Aside aside) { m_aside = std::move(aside); }
     void moveTo(Time time) { m_clock.moveTo(time); }
+    bool repeatsStaleRounds() const { return m_options.replica.raft.repeatsStaleRounds; }
+    void endStaleRounds(); // and the legacy behavior, which is older
     Time now() const { return m_clock.now(); }
     std::uint64_t taken() const { return m_taken; } // as in trace::CommandGiven::after
 

@@ -92,7 +92,6 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
         raft.rules.set(rule, false);
     raft.encodedSize = &wire::encodedSize;
     raft.mayAbstain = !options.noAbstentions;
-    raft.repeatsStaleRounds = true;
     raft.legacyRecovery = options.legacyRecovery;
     raft.legacyBehavior = options.legacyBehavior;
     raft.maxAppendBytes = wire::appendBudget(codec);

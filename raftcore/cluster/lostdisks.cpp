@@ -40,7 +40,18 @@ void ClusterCore::endLegacyRecovery()
 
 void ClusterCore::endLegacyBehavior()
 {
-    m_options.replica.raft.legacyBehavior = false;
+    if (!std::exchange(m_options.replica.raft.legacyBehavior, false))
+        return;
+    for (const auto& [id, each] : m_nodes) {
+        if (each->isUp())
+            each->replica->endLegacyBehavior();
+    }
+}
+
+void ClusterCore::endStaleRounds()
+{
+    endLegacyBehavior();
+    m_options.replica.raft.repeatsStaleRounds = false;
     for (const auto& [id, each] : m_nodes) {
         if (each->isUp())
             each->replica->endLegacyBehavior();

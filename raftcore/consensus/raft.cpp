@@ -207,6 +207,7 @@ bool Raft::takeHigherTerm(Step& step, const NodeId& from, const RaftMessage& mes
 void Raft::answerStaleTerm(Step& step, const NodeId& from, const RaftMessage& message)
 {
     const why::StaleTerm reason{termOf(message), m_currentTerm};
+    // The reply bears the current term, and rounds count within a term. Round 0 is never sent, so it confirms nothing.
     const auto roundOf = [this](const auto& request) { return m_options.repeatsStaleRounds ? request.round : 0; };
     std::visit(Overloaded{
                    [&](const RequestVote& request) {

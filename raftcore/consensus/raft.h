@@ -159,9 +159,9 @@ struct RaftOptions : RaftTuning {
     // Acts as release 0.2.0 did, to replay its recordings: a recovering node blocks every membership change, and
     // a leader keeps no entries for a follower that has installed a snapshot.
     bool legacyBehavior = false;
-    // Whether the answer to a request of an earlier term repeats that request's round. If its sender leads again, it
-    // takes the round for one of the new term, and may confirm a read that is stale. Only the Lab and live
-    // clusters turn it on, so that their seeds keep their event hashes.
+    // Acts as releases up to 0.3.0 did, to replay their recordings and submissions: the reply to a request of an earlier
+    // term repeats that request's round. This is unsafe. If the sender leads again, it takes the round for one of its
+    // new term, and may confirm a stale read.
     bool repeatsStaleRounds = false;
     // After a failed assertion, the step has no effects and all later inputs are ignored. Without this the node
     // goes on, because a lesson may break a rule on purpose.
@@ -217,7 +217,8 @@ public:
     void allowLargeBatches(bool areAllowed) { m_allowsLargeBatches = areAllowed; }
     bool allowsLargeBatches() const { return m_allowsLargeBatches; }
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
-    void endLegacyBehavior() { m_options.legacyBehavior = false; }
+    // Moves on by one release: the first call ends `legacyBehavior` if it is set, and the next `repeatsStaleRounds`.
+    void endLegacyBehavior() { (m_options.legacyBehavior ? m_options.legacyBehavior : m_options.repeatsStaleRounds) = false; }
 
     // The first assertion that failed (assertions.h), or null. With the default rules, no input can cause one.
     const char* brokenInvariant() const { return m_broken; }

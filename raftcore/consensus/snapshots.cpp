@@ -250,7 +250,8 @@ void Raft::snapshotReceived(Step& step, const NodeId& from, const SnapshotReceiv
         return ignore(step, from, reply, why::StaleReply{reply.lastIncludedIndex, progress != nullptr ? progress->match : Index()});
     SnapshotTransfer& transfer = *progress->transfer;
     constexpr std::uint64_t mostPatience = 50;
-    transfer.lateBy = std::max(transfer.lateBy, std::min(round - reply.round, mostPatience));
+    if (reply.round != 0) // Round 0 answers a chunk of an earlier term, so it does not measure the link's delay.
+        transfer.lateBy = std::max(transfer.lateBy, std::min(round - reply.round, mostPatience));
     if (reply.offset > transfer.received) {
         transfer.received = reply.offset;
         transfer.next = std::max(transfer.next, transfer.received);

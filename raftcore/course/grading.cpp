@@ -119,9 +119,29 @@ Result<Submission> solve(const Assignment& assignment)
     return submissionOf(assignment, *lab.trace(), status.event, std::move(answers));
 }
 
+Result<Assignment> assignFor(const Submission& submission, scenario::Scenario exercise,
+                             const std::string& normalizedStudent)
+{
+    if (submission.freshRoundsFrom == 1)
+        return assign(std::move(exercise), submission.student, normalizedStudent);
+    exercise.cluster.freshRoundsFrom = 0;
+    Result<Assignment> assignment = assign(std::move(exercise), submission.student, normalizedStudent);
+    if (assignment) { // Whoever starts over plays under today's rules.
+        assignment->scenario.cluster.freshRoundsFrom = 1;
+        assignment->options.freshRoundsFrom = assignment->startEvent + 1;
+    }
+    return assignment;
+}
+
 Replay replay(const Assignment& assignment, const Submission& submission)
 {
-    Replay replayed{startLab(assignment), {}};
+    // The Lab acts as the student's did for as long as that ran, and continues under today's rules.
+    const std::uint64_t end =
+        std::clamp(submission.events, assignment.startEvent, assignment.startEvent + mostAttemptEvents) + 1;
+    Assignment asPlayed = assignment;
+    asPlayed.options.freshRoundsFrom =
+        submission.freshRoundsFrom == 0 ? end : std::min(submission.freshRoundsFrom, end);
+    Replay replayed{startLab(asPlayed), {}};
     cluster::Lab& lab = *replayed.lab;
     const trace::TraceStore& run = *lab.trace();
     const std::uint64_t lastAllowed = assignment.startEvent + mostAttemptEvents;
@@ -173,7 +193,7 @@ Grade grade(const scenario::Scenario& lecturersCopy, const Submission& submissio
             submission.exercise.title == lecturersCopy.title
                 ? difference
                 : ErrorText::tr("it is for another exercise, “%1”").arg(submission.exercise.title));
-    const Result<Assignment> assignment = assign(lecturersCopy, submission.student, normalized);
+    const Result<Assignment> assignment = assignFor(submission, lecturersCopy, normalized);
     if (!assignment)
         return conclude(Verdict::Damaged, assignment.error().message);
     const scenario::Exercise& exercise = assignment->exercise();

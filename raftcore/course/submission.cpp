@@ -46,6 +46,7 @@ Submission submissionOf(const Assignment& assignment, const trace::TraceStore& r
     const GoalStatus status = GoalTracker(assignment).statusAt(run, std::max(n, assignment.startEvent));
     Submission submission{
         assignment.student, studentsCopy(assignment.scenario), {}, status.event, std::move(answers)};
+    submission.freshRoundsFrom = run.header().freshRoundsFrom;
     run.forEach(assignment.startEvent + 1, status.event, [&submission](const trace::Event& event) {
         if (const auto* given = std::get_if<trace::CommandGiven>(&event.body)) {
             if (Result<cluster::Command> command = cluster::commandFromTrace(given->command))
@@ -72,6 +73,7 @@ std::string toJson(const Submission& submission)
         json.append(",").append(cluster::toJson(move.command), 1);
     }
     json.append("],\n \"events\": ").append(std::to_string(submission.events));
+    json.append(",\n \"freshRoundsFrom\": ").append(std::to_string(submission.freshRoundsFrom));
     return json.append(",\n \"exercise\": ").append(scenario::toJson(submission.exercise)).append("}\n");
 }
 
@@ -103,6 +105,10 @@ Result<Submission> submissionFromJson(std::string_view text)
         return lines->error(root, "student",
                             ErrorText::tr("should be a string of at most %1 bytes").arg(longestStudentId));
     submission.events = trace::find(root, "events")->GetUint64();
+    const Json* freshRoundsFrom = trace::find(root, "freshRoundsFrom");
+    if (freshRoundsFrom != nullptr && !freshRoundsFrom->IsUint64())
+        return invalid("freshRoundsFrom");
+    submission.freshRoundsFrom = freshRoundsFrom != nullptr ? freshRoundsFrom->GetUint64() : 0;
     for (const Json& answer : trace::find(root, "answers")->GetArray()) {
         if (!answer.IsNull() && !answer.IsUint())
             return invalid("answers");

@@ -23,7 +23,12 @@ struct Submission {
     std::vector<Move> moves;
     std::uint64_t events = 0; // the length of the run
     Answers answers;
+    std::uint64_t freshRoundsFrom = 1; // as in trace::Header: 0 in the files of releases up to 0.3.0
 };
+
+// The exercise as the student got it. For a submission of an older release, the nodes act as they did then.
+Result<Assignment> assignFor(const Submission& submission, scenario::Scenario exercise,
+                             const std::string& normalizedStudent);
 
 // The moves in a run up to event n, or up to where the goal was reached.
 Submission submissionOf(const Assignment& assignment, const trace::TraceStore& run, std::uint64_t n,

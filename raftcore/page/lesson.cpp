@@ -145,8 +145,12 @@ Result<StagedLesson> stage(const scenario::Scenario& lesson, const scenario::Tex
         Result<scenario::Run> run = scenario::run(lesson, variant);
         if (!run)
             return run.error();
-        if (!run->report.passed())
-            return Error{run->report.failures.front().message};
+        // A run that an older release saved may end differently today. It still opens, as it does in the window.
+        const bool isSavedRun = !lesson.cluster.schedule.empty();
+        for (const scenario::Failure& failure : run->report.failures) {
+            if (failure.isOfStaging || !isSavedRun)
+                return Error{failure.message};
+        }
         staged = {std::move(run->lab), std::move(run->report.moments)};
     }
     if (staged.lab->trace()->size() > mostPageEvents)

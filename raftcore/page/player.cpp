@@ -258,7 +258,9 @@ private:
     void returnTo(std::uint64_t n, Time time)
     {
         if (m_isLesson || n < events().size() || time < m_run.lab->now()) {
-            auto lab = watchedLab(optionsWithCommands());
+            cluster::LabOptions options = optionsWithCommands();
+            options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
+            auto lab = watchedLab(std::move(options));
             lab->runAgain(n);
             lab->dropPlan();
             use(std::move(lab));

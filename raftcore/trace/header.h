@@ -44,6 +44,8 @@ struct Header : RaftTuning {
     std::uint64_t recoveryFrom = 1;
     // The first event at which nodes no longer act as in release 0.2.0 (RaftOptions::legacyBehavior). 0 = never.
     std::uint64_t revisedFrom = 1;
+    // The first event at which nodes no longer repeat stale rounds (RaftOptions::repeatsStaleRounds). 0 = never.
+    std::uint64_t freshRoundsFrom = 1;
     bool noAbstentions = false; // an earlier run of this cluster ruled them out (RaftOptions::mayAbstain)
     bool latePackets = false;   // packets that cross a wipe were delivered
     std::optional<KnownFacts> known;  // none: all facts, or only terms and roles for Mode::Imported

@@ -128,6 +128,9 @@ Result<Header> headerFromJson(std::string_view line)
     header.revisedFrom = 0;
     if (find(document, "revisedFrom"))
         in.member(document, "revisedFrom", header.revisedFrom);
+    header.freshRoundsFrom = 0;
+    if (find(document, "freshRoundsFrom"))
+        in.member(document, "freshRoundsFrom", header.freshRoundsFrom);
     in.member(document, "latePackets", header.latePackets);
     in.member(document, "noAbstentions", header.noAbstentions);
     in.member(document, "rulesOff", header.rulesOff);

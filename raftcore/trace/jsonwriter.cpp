@@ -101,6 +101,8 @@ std::string toJsonLine(const Header& header)
         out.member("recoveryFrom", header.recoveryFrom);
     if (header.revisedFrom != 0)
         out.member("revisedFrom", header.revisedFrom);
+    if (header.freshRoundsFrom != 0)
+        out.member("freshRoundsFrom", header.freshRoundsFrom);
     if (header.latePackets)
         out.member("latePackets", true);
     if (header.noAbstentions)

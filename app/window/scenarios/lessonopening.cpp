@@ -203,8 +203,9 @@ void LessonController::openSubmission(const QString& path, const QString& exerci
                 const auto exercise = exercisePath.isEmpty()
                     ? submission->exercise
                     : raft::scenario::find(exercisePath.toStdString());
+                const std::string id = raft::course::normalizedId(submission->student);
                 const auto assignment =
-                    exercise ? raft::course::assign(*exercise, submission->student) : exercise.error();
+                    exercise ? raft::course::assignFor(*submission, *exercise, id) : exercise.error();
                 if (!assignment)
                     return assignment.error();
                 auto replayed =

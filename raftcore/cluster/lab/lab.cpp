@@ -18,6 +18,7 @@ trace::Header headerOf(const LabOptions& options)
     const std::vector<NodeId> nodes = numberedNodes(options.nodes);
     trace::Header header = headerOf(trace::Mode::Lab, options, nodes, nodes, clusterName(options.seed));
     header.started = options.started;
+    header.freshRoundsFrom = options.freshRoundsFrom;
     header.requestTimeout = options.requestTimeout;
     header.maxAppendBytes = options.maxAppendBytes;
     if (!options.schedule.empty())
@@ -46,6 +47,7 @@ CoreOptions Lab::coreOptions(const LabOptions& options)
     wire::Framing codec;
     codec.cluster = clusterName(options.seed);
     CoreOptions core = coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, codec);
+    core.replica.raft.repeatsStaleRounds = options.freshRoundsFrom != 1;
     if (options.maxAppendBytes != 0)
         core.replica.raft.maxAppendBytes = options.maxAppendBytes;
     if (options.requestTimeout > Duration::zero())
@@ -90,10 +92,18 @@ const Planned* Lab::due() const
     if (m_planned == m_options.schedule.size())
         return nullptr;
     const Planned& next = m_options.schedule[m_planned];
-    if (next.step)
-        return *next.step <= m_steps ? &next : nullptr;
     const std::optional<Time> item = m_core.nextTime();
+    // The step only orders a command within its instant. A run that an older release saved may take other steps today.
+    if (next.step && item && next.at == std::max(*item, now()))
+        return *next.step <= m_steps ? &next : nullptr;
     return !item || next.at <= *item ? &next : nullptr;
+}
+
+void Lab::endStaleRoundsWhenDue(std::uint64_t nextEvent)
+{
+    const std::uint64_t from = trace()->header().freshRoundsFrom;
+    if (from != 0 && nextEvent >= from)
+        m_core.endStaleRounds();
 }
 
 std::optional<Time> Lab::nextTime() const
@@ -105,6 +115,8 @@ std::optional<Time> Lab::nextTime() const
 
 bool Lab::step()
 {
+    if (m_core.repeatsStaleRounds())
+        endStaleRoundsWhenDue(trace()->size() + 1);
     if (const Planned* command = due()) {
         ++m_planned;
         m_core.moveTo(command->at);
@@ -204,6 +216,7 @@ std::unique_ptr<Lab> forkLab(LabOptions options, std::vector<Planned> schedule, 
                              const std::function<bool(double)>& progress)
 {
     options.schedule = std::move(schedule);
+    options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
     auto fork = std::make_unique<Lab>(std::move(options), std::move(observers));
     return fork->runAgain(n, progress) ? std::move(fork) : nullptr;
 }

@@ -19,6 +19,7 @@ struct LabOptions : ClusterOptions {
     std::size_t maxAppendBytes = 0; // of encoded entries in one AppendEntries; 0 = what a datagram holds
     std::string name;              // the run's, for its title; may be empty
     std::string started = trace::Header().started; // ISO 8601, for the header
+    std::uint64_t freshRoundsFrom = 1; // as in trace::Header; only the replay of an older release's data sets it
 };
 
 // Whether a Lab can be made of them; the error is for a person.
@@ -71,6 +72,7 @@ public:
 
 private:
     void forgetPlaces();
+    void endStaleRoundsWhenDue(std::uint64_t nextEvent);
     friend class Reenactor;
     struct Parts {
         LabOptions options;

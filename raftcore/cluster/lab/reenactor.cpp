@@ -114,7 +114,7 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     header.mode = trace::Mode::Lab;
     header.origin = options.origin;
     // A fork of an older recording continues as today's nodes act.
-    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom}) {
+    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom, &header.freshRoundsFrom}) {
         if (options.origin && (*from == 0 || *from > options.until))
             *from = options.until + 1;
     }
@@ -125,6 +125,7 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     parts.options.trace = options.limits;
     parts.store = std::make_shared<trace::TraceStore>(std::move(header), options.limits);
     parts.core = coreOptionsOf(parts.options, recorded.configuration, recorded.nodes, codecOf(recorded));
+    parts.core.replica.raft.repeatsStaleRounds = recorded.freshRoundsFrom != 1;
     if (recorded.requestTimeout > Duration::zero())
         parts.core.replica.requestTimeout = recorded.requestTimeout;
     if (recorded.maxAppendBytes > 0)
@@ -288,6 +289,8 @@ void Reenactor::drive(const trace::Event& event)
         if (const std::uint64_t from = m_lab->trace()->header().revisedFrom; from != 0 && event.n >= from)
             core().endLegacyBehavior();
     }
+    if (core().repeatsStaleRounds())
+        m_lab->endStaleRoundsWhenDue(event.n);
     if (!event.node.isEmpty() && core().node(event.node) == nullptr)
         return differ(event, nullptr);
     const std::optional<Time> next = core().nextTime();
@@ -343,7 +346,7 @@ std::unique_ptr<Lab> Reenactor::release()
         letGo();
     core().m_options.recordedDraw = {};
     core().endLegacyRecovery();
-    core().endLegacyBehavior();
+    core().endStaleRounds();
     m_lab->m_recorder.putAside({});
     for (trace::Event& event : std::exchange(m_made, {}))
         m_lab->m_recorder.record(event.t, event.node, std::move(event.body));

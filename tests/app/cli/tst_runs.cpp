@@ -53,6 +53,19 @@ private Q_SLOTS:
         QVERIFY(run({QStringLiteral("trace"), QStringLiteral("stats"), file}).output.contains(QLatin1String("Sessions")));
     }
 
+    // S1 replies in term 3 to a heartbeat of term 1. The reply reaches S3, which leads again and has just been replaced.
+    void aLateReplyToAnEarlierTermConfirmsNoRead()
+    {
+        const Run lab = run({"lab", "--nodes", "3", "--seed", "1", "--delay", "2ms", "--for", "2s", "--write", "set x 1@100ms,client=w,node=S3",
+                             "--rule-packet", "delay,types=heartbeat,from=S3,to=S1,count=1,delay=550ms@450ms",
+                             "--transfer", "S2@700ms", "--transfer", "S3@800ms",
+                             "--rule-packet", "delay,from=S1,to=S3,count=1,delay=240ms@1011ms",
+                             "--rule-packet", "drop,to=S3@1030ms", "--rule-packet", "drop,from=S3@1030ms",
+                             "--write", "set x 2@1230ms,client=w,node=S1", "--read", "get x@1250ms,client=r,node=S3", "--verbose"});
+        QVERIFY2(lab.code == 0 && lab.output.contains(QLatin1String("every property held")), qPrintable(lab.output.right(2'000)));
+        QVERIFY(lab.output.contains(QLatin1String("the message is from term 1, but the receiver is already in term 3")));
+    }
+
     void repeatsAreFoldedUnlessVerbose()
     {
         const QStringList lab{"lab", "--nodes", "3", "--seed", "1", "--for", "5s", "--isolate", "S2@1s"};

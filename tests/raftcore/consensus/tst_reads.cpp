@@ -62,6 +62,21 @@ private Q_SLOTS:
         QVERIFY(std::get<why::NotLeader>(refused.why).leader == S(2));
     }
 
+    // Its sender may lead again by now, and would take the round for one of its new term.
+    void theReplyToARequestOfAnEarlierTermNamesNoRound()
+    {
+        Machine machine(3);
+        machine.receive(2, append(3, 2, 0, 0));
+        AppendEntries heartbeat = append(1, 2, 0, 0);
+        heartbeat.round = 7;
+        QCOMPARE(machine.receive(2, heartbeat).sent<EntriesRejected>().at(0).second.round, 0U);
+        InstallSnapshot chunk;
+        chunk.term = Term(1);
+        chunk.leaderId = S(2);
+        chunk.round = 7;
+        QCOMPARE(machine.receive(2, chunk).sent<SnapshotReceived>().at(0).second.round, 0U);
+    }
+
     void aReadWaitsForARoundThatBeganAfterIt() // etcd: ReadOnlyOptionSafe
     {
         Machine machine = leading();

@@ -115,6 +115,16 @@ private Q_SLOTS:
         QCOMPARE(machine.only<RestoreSnapshot>().size(), std::size_t{1});
     }
 
+    void theReplyToAChunkOfAnEarlierTermDoesNotMakeTheLeaderWaitLonger()
+    {
+        Machine machine = sending();
+        for (int round = 0; round < 20; ++round)
+            machine.fire(Timer::Heartbeat);
+        machine.receive(2, SnapshotReceived{Term(2), Index(3), Term(1), 0, 0});
+        machine.fire(Timer::Heartbeat);
+        QCOMPARE(machine.sent<InstallSnapshot>().at(0).second.data.length, 20U); // the lost chunk, once more
+    }
+
     void aNewerOneTakesThePlaceOfTheOneBefore()
     {
         const SnapshotPtr old = snapshotBehind({1, 1});

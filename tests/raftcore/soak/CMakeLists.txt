@@ -2,3 +2,4 @@
 raftarium_test(soak_test SOURCES soak_test.cpp LINK raftcore_soak TIMEOUT 480)
 raftarium_test(experiments_test SOURCES experiments_test.cpp LINK raftcore_soak)
 raftarium_test(lostdisks_test SOURCES lostdisks_test.cpp LINK raftcore_soak TIMEOUT 480)
+raftarium_test(stalerounds_test SOURCES stalerounds_test.cpp LINK raftcore_soak raftcore_page TIMEOUT 240)
