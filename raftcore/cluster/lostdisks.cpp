@@ -40,8 +40,7 @@ void ClusterCore::endLegacyRecovery()
 
 void ClusterCore::endLegacyBehavior()
 {
-    if (!std::exchange(m_options.replica.raft.legacyBehavior, false))
-        return;
+    m_options.replica.raft.legacyBehavior = false;
     for (const auto& [id, each] : m_nodes) {
         if (each->isUp())
             each->replica->endLegacyBehavior();
@@ -54,7 +53,7 @@ void ClusterCore::endStaleRounds()
     m_options.replica.raft.repeatsStaleRounds = false;
     for (const auto& [id, each] : m_nodes) {
         if (each->isUp())
-            each->replica->endLegacyBehavior();
+            each->replica->endStaleRounds();
     }
 }
 

@@ -251,6 +251,7 @@ void Raft::appendNoOp(Step& step)
     auto noOp = std::make_shared<Entry>();
     noOp->term = m_currentTerm;
     noOp->type = EntryType::NoOp;
+    noOp->data = m_noOpData;
     std::get<Leader>(m_role).uncommittedBytes += encodedSize(*noOp);
     appendToLog(step, std::move(noOp));
     persist(step);

@@ -17,8 +17,8 @@ void Raft::propose(Step& step, const Propose& input)
         std::size_t bytes = 0;
         std::uint32_t more = static_cast<std::uint32_t>(proposal.entries.size());
         for (const ForwardedEntry& asked : proposal.entries) {
-            auto entry = std::make_shared<const Entry>(m_currentTerm, asked.type, asked.client, asked.serial, --more, asked.session,
-                                                       asked.acknowledged, asked.data);
+            auto entry = std::make_shared<const Entry>(
+                Entry{m_currentTerm, asked.type, asked.client, asked.serial, --more, asked.session, asked.acknowledged, asked.data});
             bytes += encodedSize(*entry);
             batch.push_back(std::move(entry));
         }

@@ -213,12 +213,17 @@ public:
     // Another node has shown that this one once had another disk. From now on it recovers, as if it had started with
     // Restored::hasForgotten.
     void beginRecovery(Time now, Effects& out);
+    // What this node's no-op entries carry from now on. Raft itself never reads it.
+    void setNoOpData(std::string data) { m_noOpData = std::move(data); }
+    // Empties the log and keeps the term and the vote. The host must know that no entry of this log can be needed for a
+    // commit: `source` has shown it a committed entry that this log lacks.
+    void discardLog(Time now, const NodeId& source, Effects& out);
     // For a host that splits a message that exceeds a datagram: a batch may then have more than `maxAppendBytes`.
     void allowLargeBatches(bool areAllowed) { m_allowsLargeBatches = areAllowed; }
     bool allowsLargeBatches() const { return m_allowsLargeBatches; }
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
-    // Moves on by one release: the first call ends `legacyBehavior` if it is set, and the next `repeatsStaleRounds`.
-    void endLegacyBehavior() { (m_options.legacyBehavior ? m_options.legacyBehavior : m_options.repeatsStaleRounds) = false; }
+    void endLegacyBehavior() { m_options.legacyBehavior = false; }
+    void endStaleRounds() { m_options.repeatsStaleRounds = false; }
 
     // The first assertion that failed (assertions.h), or null. With the default rules, no input can cause one.
     const char* brokenInvariant() const { return m_broken; }
@@ -472,6 +477,7 @@ private:
     RaftOptions m_options;
     DrawElectionTimeout m_draw;
     bool m_allowsLargeBatches = false;
+    std::string m_noOpData;
 
     // Figure 2, persistent state
     Term m_currentTerm;

@@ -33,6 +33,21 @@ void Raft::beginRecovery(Time now, Effects& out)
     finishStep(step);
 }
 
+// These are two steps, because no step of a leader may shorten its log.
+void Raft::discardLog(Time now, const NodeId& source, Effects& out)
+{
+    if (m_log.isEmpty())
+        return;
+    const why::Conflict conflict{source, m_log.firstIndex(), m_log.at(m_log.firstIndex())->term, m_currentTerm};
+    Step resigning = beginStep(now, out);
+    m_held.clear(); // these replies speak of the entries
+    becomeFollower(resigning, std::nullopt, conflict);
+    finishStep(resigning);
+    Step discarding = beginStep(now, out);
+    truncate(discarding, m_log.firstIndex(), conflict);
+    finishStep(discarding);
+}
+
 void Raft::rejoin(Step& step)
 {
     RAFT_ASSERT(m_hasForgotten);

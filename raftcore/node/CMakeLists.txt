@@ -4,6 +4,7 @@ raftarium_library(raftcore_node
     forwardhistory.cpp forwarding.cpp keyvaluemachine.cpp nodeevents.cpp ownresults.cpp replica.cpp
     replicasnapshots.cpp requests.cpp sessiontable.cpp snapshotcodec.cpp
   SOURCES
-    addressbook.cpp administrator.cpp fragments.cpp keepalive.cpp noderecorder.cpp raftnode.cpp roster.cpp
-    subscriptions.cpp udpnode.cpp udpnodepeers.cpp
+    addressbook.cpp administrator.cpp administratorleading.cpp adminorder.cpp embeddednode.cpp embeddednodehost.cpp
+    fragments.cpp keepalive.cpp marks.cpp noderecorder.cpp operatorlog.cpp peers.cpp peersreceiving.cpp raftnode.cpp
+    roster.cpp subscriptions.cpp udpnode.cpp
   LINK raftcore_consensus raftcore_wire raftcore_storage raftcore_network raftcore_trace Qt6::Core Qt6::Network)

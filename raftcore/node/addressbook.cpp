@@ -41,7 +41,7 @@ Addresses AddressBook::latest(const Log& log, Index applied) const
 ApplyResult AddressBook::apply(const Entry& entry)
 {
     if (!isAdminEntry(entry))
-        return m_machine->apply(entry);
+        return m_machine->applyAt(entryIndex(), entry);
     readAddresses(entry.data, m_addresses);
     return {};
 }

@@ -34,8 +34,14 @@ struct NodeStatus {
         UdpAddress address;
         bool isVoter = false;
     };
+    struct Follower {
+        Index matchIndex; // it holds the leader's log up to here
+        Index nextIndex;
+        bool needsSnapshot = false;
+        bool isAnswering = false; // it was heard within the maximum election timeout
+    };
 
-    bool isRunning = false; // false once its disk has failed
+    bool isRunning = false; // false once it has stopped by itself; see NodeOptions::failed
     Role role = Role::Follower;
     Term term;
     std::optional<NodeId> leader;
@@ -44,6 +50,12 @@ struct NodeStatus {
     std::map<NodeId, Member> members; // of its latest configuration, which may be uncommitted
     bool isRecovering = false; // it lost its file or is joining, and has no vote until a leader admits it
     Term lastTerm{};           // of its log
+    Index appliedIndex{};
+    std::map<NodeId, Follower> followers{}; // of a leader: the other members
+    // The state machine or a callback has held the node's thread up for an election timeout, so the rest is as old as
+    // that. After NodeOptions::maxStall, the node counts as a follower without a leader.
+    bool isStalled = false;
+    std::string identity{}; // of its cluster; empty until the first commit
 };
 
 // An IPv4 socket cannot reach an IPv6 one. A socket at QHostAddress::Any reaches both.

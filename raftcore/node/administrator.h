@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/node/addressbook.h"
+#include "raftcore/node/adminorder.h"
+#include "raftcore/node/peers.h"
 #include "raftcore/node/replica.h"
 
 #include <deque>
@@ -16,12 +17,11 @@ class Administrator {
 public:
     using Answered = std::function<void(std::uint64_t serial, const Answer&)>;
 
-    // `addresses` returns the current address of every node.
-    Administrator(Replica& replica, ReplicaHost& host, const std::string& client, Duration timeout,
-                  std::function<const Addresses&()> addresses, Answered answered);
+    Administrator(Replica& replica, ReplicaHost& host, Peers& peers, const std::string& client,
+                  Duration timeout, Answered answered);
 
-    const std::string& client() const { return m_client; }
-    void request(Time now, std::uint64_t serial, const client::AdminRequest& request);
+    bool isOwnClient(std::string_view client) const { return client.starts_with(m_client); }
+    void request(Time now, std::uint64_t serial, const AdminOrder& order);
     void abandon(); // the node stops
 
     // Called from within the replica.
@@ -36,7 +36,7 @@ public:
 private:
     struct Asked { // by this node's user
         std::uint64_t serial = 0;
-        client::AdminRequest request;
+        AdminOrder order;
         Time deadline{};
         int attempts = 0;
         std::uint64_t entrySerial = 0; // of the latest attempt
@@ -45,33 +45,60 @@ private:
         Index index{}; // of its entry, once that is committed
         std::optional<RequestRejected> rejection{};
         Time askedAt{};
+        bool isCompleted = false;
     };
-    struct Order { // to this node as the leader
-        Index index;
+    enum class Stage : std::uint8_t {
+        Queued,
+        Greeting, // the leader waits to hear from a newcomer before it makes it a member
+        Started,
+    };
+    struct Task {    // of this node as the leader
+        Index index; // zero if the leader gave it to itself
         Term term;
-        client::AdminRequest request;
-        bool isStarted = false;
+        AdminOrder order;
+        std::optional<Time> deadline{}; // for beginning it, by Peers::clock()
+        Stage stage = Stage::Queued;
+        Time beganAt{};
+        bool isCanceled = false;
+        bool isNewcomer = false;    // it adds a node that was no member
+        bool leavesLearner = false; // it was taken back after that node had become a learner
         std::optional<RequestRejected> rejection{};
     };
 
     bool isSettled() const;
-    bool isFulfilled(const client::AdminRequest& request, const NodeId& formerLeader) const;
+    bool isFulfilled(const AdminOrder& order, const NodeId& formerLeader) const;
     std::optional<Answer> outcome(Time now, const Asked& asked) const;
     bool waitsForRecovery(Time now, const Asked& asked) const;
     void ask(Time now, Asked& asked);
+    void append(Time now, std::string text, const std::string& deadline = {});
+
+    // administratorleading.cpp
+    void enqueue(Index index, const Entry& entry, const AdminOrder& order);
     void lead(Time now);
-    void start(Time now, Order& order);
-    void append(Time now, std::string text);
+    bool advance(Time now, Task& task);
+    bool awaitsGreeting(Time now, const Task& task, const NodeId& newcomer);
+    bool isExpired(const Task& task) const;
+    void refuseExpired(Time now);
+    void reportRejection(Time now);
+    std::optional<Why> reasonToTakeBack(Time now, const Task& task) const;
+    void takeBack(Time now, Task& task, Why reason);
+    void greet(Time now, Task& task, const client::AddMember& add);
+    void start(Time now, Task& task);
 
     Replica& m_replica;
     ReplicaHost& m_host;
+    Peers& m_peers;
     std::string m_client;
     Duration m_timeout;
-    std::function<const Addresses&()> m_addresses;
     Answered m_answered;
     std::uint64_t m_serial = 0;
     std::list<Asked> m_asked;
-    std::deque<Order> m_orders;
+    std::deque<Task> m_tasks;
 };
+
+// Why `add` cannot be a member at its address, beside the members of `configuration`.
+std::optional<why::BadMembers> addressConflict(const client::AddMember& add,
+                                               const Configuration& configuration,
+                                               const Addresses& addresses);
 
 } // namespace raft

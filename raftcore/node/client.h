@@ -113,6 +113,13 @@ public:
         m_channel->administer(std::move(request), [promise](const Answer& answer) { promise->set_value(decode(answer)); });
         return promise->get_future();
     }
+    // Any thread. See NodeChannel::cancelChanges().
+    std::future<Response<T>> cancelChanges()
+    {
+        auto promise = std::make_shared<std::promise<Response<T>>>();
+        m_channel->cancelChanges([promise](const Answer& answer) { promise->set_value(decode(answer)); });
+        return promise->get_future();
+    }
     // Any thread. See NodeChannel::subscribe().
     quint64 subscribe(Index from, std::function<void(Response<T>)> receiver)
     {

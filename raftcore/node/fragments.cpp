@@ -136,8 +136,11 @@ wire::Fragment FragmentSender::stamp(std::uint64_t number, Time now)
 
 void FragmentSender::transmit(Time now, const std::function<void(const wire::Fragment&)>& send)
 {
-    if (!m_queue.empty() && now - m_progressAt >= patience)
-        dropAll();
+    if (!m_queue.empty() && now - m_progressAt >= patience) {
+        forgetPieces();
+        m_queue.clear();
+        m_queuedBytes = 0;
+    }
     for (; !m_order.empty(); m_order.pop_front()) {
         const Piece* piece = unacknowledged(m_order.front());
         if (piece == nullptr)
@@ -170,13 +173,26 @@ std::optional<Time> FragmentSender::deadline() const
     return m_order.empty() ? givesUp : std::min(givesUp, repeatAt(m_pieces[m_order.front() - m_base]));
 }
 
-void FragmentSender::dropAll()
+// The pieces get new numbers, so that no late reply can acknowledge one of them.
+void FragmentSender::startOver(Time now)
+{
+    if (m_queue.empty())
+        return;
+    forgetPieces();
+    const std::uint64_t shift = m_base - m_queue.front().first;
+    for (Queued& queued : m_queue) {
+        queued.first += shift;
+        queued.end += shift;
+    }
+    m_progressAt = now;
+}
+
+void FragmentSender::forgetPieces()
 {
     m_base = m_queue.back().end;
-    m_queue.clear();
     m_pieces.clear();
     m_order.clear();
-    m_queuedBytes = m_inFlight = 0;
+    m_inFlight = 0;
     m_probes = 0;
 }
 

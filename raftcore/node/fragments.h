@@ -27,6 +27,7 @@ public:
     void push(const Message& message, std::string encoded, Time now);
 
     void acknowledge(const wire::FragmentReceived& reply, Time now);
+    void startOver(Time now); // the peer has restarted, and has lost the pieces that it acknowledged
     // Sends what is due. Call it after push() and acknowledge(), and at deadline().
     void transmit(Time now, const std::function<void(const wire::Fragment&)>& send);
     std::optional<Time> deadline() const;
@@ -56,7 +57,7 @@ private:
     wire::Fragment stamp(std::uint64_t number, Time now);
     Time repeatAt(const Piece& piece) const;
     void measure(Duration roundTrip);
-    void dropAll();
+    void forgetPieces();
 
     std::uint64_t m_stream;
     std::size_t m_pieceBytes;

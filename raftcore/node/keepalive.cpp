@@ -1,24 +1,34 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/keepalive.h"
 
-#include "raftcore/platform/descriptors.h"
+#include <utility>
 
 namespace raft {
 
-// Peers accept datagrams only from the node's own address, so the thread needs the same socket.
-KeepAlive::KeepAlive(const UdpPort& port, Duration heartbeatInterval)
-    : m_thread(&KeepAlive::run, this, platform::duplicate(static_cast<int>(port.descriptor())),
-               heartbeatInterval)
+KeepAlive::KeepAlive(const NodeOptions& options, SharedStatus& status, OperatorLog& log)
+    : m_heartbeatInterval(options.heartbeatInterval)
+    , m_noticeableStall(options.electionTimeoutMin)
+    , m_maxStall(options.maxStall)
+    , m_status(status)
+    , m_log(log)
 { }
 
-KeepAlive::~KeepAlive()
+void KeepAlive::beginInput(Time time)
 {
-    {
-        const std::scoped_lock lock(m_mutex);
-        m_isEnding = true;
+    const std::scoped_lock lock(m_mutex);
+    m_busySince = m_busySince.value_or(time);
+}
+
+bool KeepAlive::endInput()
+{
+    std::unique_lock lock(m_mutex);
+    m_busySince.reset();
+    const bool wasShown = std::exchange(m_isShown, false);
+    if (std::exchange(m_hasGivenUp, false)) {
+        lock.unlock();
+        m_log.resumed();
     }
-    m_ending.notify_one();
-    m_thread.join();
+    return wasShown;
 }
 
 void KeepAlive::sent(const NodeId& to, const UdpAddress& address, std::string_view datagram)
@@ -27,7 +37,7 @@ void KeepAlive::sent(const NodeId& to, const UdpAddress& address, std::string_vi
     Last& last = m_last[to];
     last.address = address;
     last.datagram = datagram;
-    last.sentAt = std::chrono::steady_clock::now();
+    last.sentAt = m_busySince.value_or(last.sentAt); // early enough, and it saves reading the clock
 }
 
 void KeepAlive::clear()
@@ -36,22 +46,33 @@ void KeepAlive::clear()
     m_last.clear();
 }
 
-void KeepAlive::run(int descriptor, Duration interval)
+void KeepAlive::watch(Time time, const Send& send)
 {
-    QUdpSocket socket; // this thread has no event loop, so it never reads
-    socket.setSocketDescriptor(descriptor, QAbstractSocket::BoundState, QIODevice::WriteOnly);
     std::unique_lock lock(m_mutex);
-    while (!m_ending.wait_for(lock, interval / 4, [this] { return m_isEnding; })) {
-        if (!m_isBusy.load(std::memory_order_relaxed))
-            continue;
-        const auto now = std::chrono::steady_clock::now();
-        for (auto& [peer, last] : m_last) {
-            if (now - last.sentAt < interval)
-                continue;
-            last.sentAt = now;
-            socket.writeDatagram(last.datagram.data(), std::ssize(last.datagram), last.address.host,
-                                 last.address.port);
+    if (!m_busySince)
+        return;
+    const Duration stall = time - *m_busySince;
+    const bool isTooLong = stall > m_maxStall;
+    for (auto& [peer, last] : m_last) {
+        if (!isTooLong && time - last.sentAt >= m_heartbeatInterval) {
+            last.sentAt = time;
+            send(last.datagram, last.address);
         }
+    }
+    if (stall < m_noticeableStall)
+        return;
+    m_isShown = true;
+    m_status.update([isTooLong](NodeStatus& status) {
+        status.isStalled = true;
+        if (!isTooLong)
+            return;
+        status.role = status.role == Role::Learner ? Role::Learner : Role::Follower;
+        status.leader.reset();
+        status.followers.clear();
+    });
+    if (isTooLong && !std::exchange(m_hasGivenUp, true)) {
+        lock.unlock();
+        m_log.stalled(std::max(m_maxStall, m_noticeableStall));
     }
 }
 

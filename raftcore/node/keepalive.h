@@ -1,46 +1,49 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/consensus/types.h"
-#include "raftcore/network/udpport.h"
-
-#include <atomic>
-#include <condition_variable>
-#include <map>
-#include <mutex>
-#include <thread>
+#include "raftcore/node/nodeoptions.h"
+#include "raftcore/node/operatorlog.h"
+#include "raftcore/node/sharedstatus.h"
 
 namespace raft {
 
-// Keeps up the heartbeats while the node's thread is held up, usually in the user's state machine. A thread of its own
+// Keeps up the heartbeats while the node's thread is held up, usually in the user's state machine. A second thread
 // then repeats a leader's last request to each follower, and a follower's last reply to its leader. The network may
 // duplicate any datagram, so this cannot harm safety: a repeated round confirms no read and extends no lease.
+//
+// It stops after NodeOptions::maxStall, or a leader that never returns would stay in office for ever. It has no thread,
+// clock or socket of its own, and all times are those of NodeIo::clock().
 class KeepAlive {
 public:
-    KeepAlive(const UdpPort& port, Duration heartbeatInterval);
-    ~KeepAlive();
-    Q_DISABLE_COPY_MOVE(KeepAlive)
+    using Send = std::function<void(std::string_view datagram, const UdpAddress& to)>;
 
-    // All of these belong to the node's thread.
-    void setBusy(bool isBusy) { m_isBusy.store(isBusy, std::memory_order_relaxed); }
+    KeepAlive(const NodeOptions& options, SharedStatus& status, OperatorLog& log);
+
+    // These belong to the node's thread.
+    void beginInput(Time time);
+    bool endInput(); // true if the status has shown a stall, and must be published again
     void sent(const NodeId& to, const UdpAddress& address, std::string_view datagram);
     void clear(); // the term or the leadership has ended
+
+    // These belong to the second thread, which calls watch() at this interval.
+    Duration interval() const { return m_heartbeatInterval / 4; }
+    void watch(Time time, const Send& send);
 
 private:
     struct Last {
         UdpAddress address;
         std::string datagram;
-        std::chrono::steady_clock::time_point sentAt;
+        Time sentAt{};
     };
 
-    void run(int descriptor, Duration interval);
+    const Duration m_heartbeatInterval, m_noticeableStall, m_maxStall;
+    SharedStatus& m_status;
+    OperatorLog& m_log;
 
-    std::atomic<bool> m_isBusy = false;
-    std::mutex m_mutex;
-    std::condition_variable m_ending;
-    bool m_isEnding = false;       // under m_mutex
-    std::map<NodeId, Last> m_last; // under m_mutex
-    std::thread m_thread;
+    std::mutex m_mutex; // for the rest
+    std::optional<Time> m_busySince;
+    bool m_isShown = false, m_hasGivenUp = false;
+    std::map<NodeId, Last> m_last;
 };
 
 } // namespace raft

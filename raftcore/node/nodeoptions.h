@@ -37,13 +37,21 @@ struct NodeOptions {
     std::function<std::unique_ptr<StateMachine>()> stateMachine{}; // null: a KeyValueMachine
     // Sees what the node decides, on the node's thread; null: nobody does.
     std::function<void(const Observation&)> observer{};
-    std::function<void(const std::string&)> failed{}; // the disk failed and the node stopped; on the node's thread
+    std::function<void(const std::string&)> failed{}; // the node has stopped by itself, and why; on the node's thread
     // This node is no founder: it waits until a member is sent client::AddMember. `members` then only lists addresses,
     // its own and those of the current members.
     bool joins = false;
     QString recordings{}; // a directory in which each start creates a recording, such as S1-1.raftlog; empty: none
     // The largest datagram that this node sends, from 1,024 to 65,507 bytes; 0 = 8,192 on loopback and 1,200 elsewhere.
     std::size_t datagramSize = 0;
+    // While the state machine or a callback holds the node's thread up, a second thread keeps up the heartbeats for this
+    // long. Then the others treat the node as down, and elect another leader. 0 = no heartbeats from that thread.
+    Duration maxStall{5'000'000};
+    // Gets one line for each thing that an operator should know, such as a rejected datagram. It is called on the node's
+    // thread, or on the second one during a stall, but never on both at once. Null: qWarning() gets the lines.
+    std::function<void(const std::string& line)> log{};
+    // This node has learned of a new leader, which may be itself, or has lost the one it had. On the node's thread.
+    std::function<void(std::optional<NodeId> leader, Term term)> leaderChanged{};
 
     static constexpr std::size_t maxBatchBytes = (1U << 20U) + 4'096; // 1 MiB, and room for a command around it
 };

@@ -32,6 +32,8 @@ Result<Ok> check(const NodeOptions& options)
     if (!areTimeoutsFair)
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The timeouts must satisfy: heartbeat interval < minimum "
                                                    "election timeout <= maximum election timeout."));
+    if (options.maxStall < Duration::zero())
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "maxStall must not be negative."));
     if (options.datagramSize != 0 && (options.datagramSize < wire::smallestDatagramLimit || options.datagramSize > wire::largestUdpPayload))
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The datagram size must be between 1,024 and 65,507 bytes."));
     const UdpAddress& own = options.members.at(options.id);
@@ -88,12 +90,12 @@ public:
     std::unordered_map<std::uint64_t, Waiting> waiting; // under mutex
     std::size_t waitingBytes = 0;                    // under mutex
     std::vector<ClientRequest> inbox;                // under mutex
+    bool isClosing = false;                          // under mutex; `node` is there until it is set
 
-    void emptyInbox(UdpNode& into)
+    std::vector<ClientRequest> takeInbox()
     {
         const std::lock_guard lock(mutex);
-        for (ClientRequest& request : std::exchange(inbox, {}))
-            into.request(std::move(request));
+        return std::exchange(inbox, {});
     }
 
     template <class Work>
@@ -103,7 +105,7 @@ public:
             &context,
             [this, work = std::move(work)]() mutable {
                 if (node)
-                    work(*node);
+                    work(node->logic());
             },
             Qt::QueuedConnection);
     }
@@ -147,6 +149,10 @@ NodeChannel::NodeChannel(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {
 
 NodeChannel::~NodeChannel()
 {
+    {
+        const std::lock_guard lock(m_impl->mutex);
+        m_impl->isClosing = true;
+    }
     QMetaObject::invokeMethod(
         &m_impl->context,
         [this] {
@@ -172,42 +178,47 @@ void NodeChannel::request(Body body, Done done)
     // One event carries all requests that arrive before the node gets to them.
     const std::lock_guard lock(m_impl->mutex);
     m_impl->inbox.push_back({m_impl->client, serial, std::move(body)});
-    if (m_impl->inbox.size() == 1)
-        m_impl->onNode([impl = m_impl.get()](UdpNode& node) { impl->emptyInbox(node); });
+    if (m_impl->inbox.size() == 1 && !m_impl->isClosing)
+        m_impl->node->announceRequests();
 }
 
 void NodeChannel::administer(client::AdminRequest request, Done done)
 {
     if (const std::uint64_t serial = m_impl->admit(1, 0, done))
-        m_impl->onNode([serial, request = std::move(request)](UdpNode& node) { node.administer(serial, request); });
+        m_impl->onNode([serial, order = toAdminOrder(request)](EmbeddedNode& node) { node.administer(serial, order); });
+}
+
+void NodeChannel::cancelChanges(Done done)
+{
+    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
+        m_impl->onNode([serial](EmbeddedNode& node) { node.administer(serial, CancelChanges{}); });
 }
 
 quint64 NodeChannel::subscribe(Index from, Done receiver)
 {
     const quint64 id = ++m_impl->subscribed;
-    m_impl->onNode([id, from, receiver = std::move(receiver)](UdpNode& node) { node.subscribe(id, from, receiver); });
+    m_impl->onNode([id, from, receiver = std::move(receiver)](EmbeddedNode& node) { node.subscribe(id, from, receiver); });
     return id;
 }
 
 void NodeChannel::unsubscribe(quint64 subscription)
 {
-    m_impl->onNode([subscription](UdpNode& node) { node.unsubscribe(subscription); });
+    m_impl->onNode([subscription](EmbeddedNode& node) { node.unsubscribe(subscription); });
 }
 
 NodeStatus NodeChannel::status() const
 {
-    const std::lock_guard lock(m_impl->status.mutex);
-    return m_impl->status.value;
+    return m_impl->status.get();
 }
 
 void NodeChannel::takeSnapshot()
 {
-    m_impl->onNode([](UdpNode& node) { node.takeSnapshot(); });
+    m_impl->onNode([](EmbeddedNode& node) { node.takeSnapshot(); });
 }
 
 void NodeChannel::forceRecovery()
 {
-    m_impl->onNode([](UdpNode& node) { node.forceRecovery(); });
+    m_impl->onNode([](EmbeddedNode& node) { node.forceRecovery(); });
 }
 
 quint64 NodeChannel::post(Body body)
@@ -238,7 +249,7 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
         &shared->context,
         [shared, &begun, options = std::move(options)]() mutable {
             shared->node = std::make_unique<UdpNode>(
-                std::move(options), shared->client, shared->status,
+                std::move(options), shared->client, shared->status, [shared] { return shared->takeInbox(); },
                 [shared](std::uint64_t serial, const Answer& answer) { shared->answered(serial, answer); });
             shared->node->begin([&begun](Result<Ok> result) { begun.set_value(std::move(result)); });
         },

@@ -32,6 +32,9 @@ public:
     quint64 post(Body body);
     // Any thread; `done` as in request(). Accepted once this node sees the change committed, or the new leader.
     void administer(client::AdminRequest request, Done done);
+    // Any thread; `done` as in request(). Ends the admin requests that the leader has not begun, and an AddMember whose
+    // node is still catching up. Accepted once that is done, also if there was nothing to cancel.
+    void cancelChanges(Done done);
 
     // Any thread. `receiver` gets the committed entries from `from` on, in order and once each, on the node's thread.
     // Its last call is a rejection: the node stopped, unsubscribe() was called, or a snapshot replaced the next entry.

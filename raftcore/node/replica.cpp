@@ -94,6 +94,12 @@ void Replica::beginRecovery(Time now, ReplicaHost& host)
     feed(now, LoseLease{}, host); // carries out the effects
 }
 
+void Replica::discardLog(Time now, const NodeId& source, ReplicaHost& host)
+{
+    m_raft.discardLog(now, source, m_effects);
+    feed(now, LoseLease{}, host); // carries out the effects
+}
+
 void Replica::snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host) { feed(now, SnapshotMade{std::move(snapshot)}, host); }
 
 // ---------------------------------------------------------------- effects
@@ -144,7 +150,7 @@ void Replica::apply(const Apply& committed, ReplicaHost& host)
     ApplyResult result;
     auto standing = SessionTable::Standing::New;
     if (entry.type == EntryType::Command && entry.session.isZero())
-        result = m_machine->apply(entry);
+        result = m_machine->applyAt(committed.index, entry);
     else if (entry.type == EntryType::Command)
         result = applyInSession(committed.index, entry, standing);
     else if (entry.type == EntryType::Session)
@@ -167,7 +173,7 @@ ApplyResult Replica::applyInSession(Index index, const Entry& entry, SessionTabl
         standing = SessionTable::Standing::New;
     if (standing != SessionTable::Standing::New)
         return {};
-    ApplyResult result = m_machine->apply(entry);
+    ApplyResult result = m_machine->applyAt(index, entry);
     m_sessions.keep(index, entry, result.text);
     return result;
 }

@@ -22,6 +22,8 @@ struct ReplicaOptions {
     // No client uses a serial twice outside a session. A forwarded batch that is applied here is then answered even if
     // the leader's reply is lost.
     bool hasUniqueSerials = false;
+    // A leader appends no client's entry before it knows of a commit. It needs Rule::NoOpAtTermStart.
+    bool waitsForFirstCommit = false;
 };
 
 // One server: consensus, state machine and client requests; a disk, a socket and a clock are the host's. It is
@@ -61,10 +63,13 @@ public:
     void forgetLeader(Time now, ReplicaHost& host);
     void forceRecovery(Time now, ReplicaHost& host); // see Raft::forceRecovery
     void beginRecovery(Time now, ReplicaHost& host); // see Raft::beginRecovery
+    void discardLog(Time now, const NodeId& source, ReplicaHost& host); // see Raft::discardLog
+    void setNoOpData(std::string data) { m_raft.setNoOpData(std::move(data)); }
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
     void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
     void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
+    void endStaleRounds() { m_raft.endStaleRounds(); }
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
     void expireRequests(Time now, ReplicaHost& host);

@@ -187,6 +187,8 @@ void Replica::dispatch(Time now, ReplicaHost& host)
             refuse(it, why::NotLeader{leader.value_or(NodeId())}, host);
         } else if (range != nullptr && (leads || range->to <= m_raft.commitIndex())) {
             answerRange(it, host);
+        } else if (leads && isThroughLog(pending) && m_options.waitsForFirstCommit && m_raft.commitIndex().isZero()) {
+            m_waiting.push_back(id);
         } else if (leads && isThroughLog(pending)) {
             pending.stage = Stage::Proposed;
             pending.leader = m_raft.id();

@@ -11,6 +11,11 @@
 
 namespace raft {
 
+std::string randomId(std::uint64_t random)
+{
+    return QByteArray::number(static_cast<qulonglong>(random), 16).rightJustified(16, '0').toStdString();
+}
+
 namespace {
 
 std::string namesOf(const std::vector<NodeId>& nodes)
@@ -19,6 +24,46 @@ std::string namesOf(const std::vector<NodeId>& nodes)
     for (const NodeId& node : nodes)
         names.append(names.empty() ? "" : " ").append(node.view());
     return names;
+}
+
+constexpr std::string_view proposalLead = "identity ";
+constexpr char upgradeSign = 'u'; // begins the identity of a cluster that is older than its identity
+
+// Empty if the sender knows none. A sender that states no disk is of a release without identities.
+std::string_view identityOf(const wire::Envelope& envelope)
+{
+    const bool isNamed =
+        envelope.diskState != wire::DiskState::Unstated && envelope.identity != wire::noIdentity;
+    return isNamed ? std::string_view(envelope.identity) : std::string_view();
+}
+
+std::string_view proposedBy(const Entry& entry)
+{
+    const bool isProposal = entry.type == EntryType::NoOp && entry.data.starts_with(proposalLead);
+    return isProposal ? std::string_view(entry.data).substr(proposalLead.size()) : std::string_view();
+}
+
+bool anyEntry(const Log& log, const std::function<bool(const Entry&)>& matches)
+{
+    for (Index index = log.firstIndex(); log.contains(index); index = index.next()) {
+        if (matches(*log.at(index)))
+            return true;
+    }
+    return false;
+}
+
+// A leader takes no request before its identity is committed. So the logs of a new cluster hold nothing of value
+// until then, and such a node can still become part of another cluster.
+bool isBlank(const Raft& raft)
+{
+    return raft.commitIndex().isZero()
+        && !anyEntry(raft.log(), [](const Entry& entry) { return entry.type != EntryType::NoOp; });
+}
+
+// No other node can have given an identity to a cluster in which this one is the only voter.
+bool isAlone(const Raft& raft)
+{
+    return raft.configuration().voters == std::vector{raft.id()} && !raft.configuration().isJoint();
 }
 
 // A file without notes does not list its founders, but it may contradict those given.
@@ -61,11 +106,37 @@ std::string Roster::firstNotes(const std::vector<NodeId>& founders)
     return roster.notes();
 }
 
-// Three lines: "founders S1 S2", "disks S1 d41f first S2 07aa replaced", and "upgraded" or nothing.
+// One fact a line: "founders S1 S2", "disks S1 d41f first S2 07aa replaced", and then those that apply.
 std::string Roster::notes() const
 {
     return "founders " + namesOf(m_founders) + "\ndisks " + wire::toString(records())
-        + (m_isUpgraded ? "\nupgraded" : "");
+        + (m_isUpgraded ? "\nupgraded" : "") + (m_identity.empty() ? "" : "\nidentity " + m_identity)
+        + (m_joinedFounders == 0 ? "" : "\njoined " + std::to_string(m_joinedFounders)) + m_marks.notes();
+}
+
+void Roster::readNotes(const std::string& notes)
+{
+    m_isUpgraded = notes.empty();
+    std::istringstream lines(notes);
+    for (std::string line; std::getline(lines, line);) {
+        std::istringstream words(line);
+        std::string kind, rest;
+        words >> kind;
+        m_isUpgraded = m_isUpgraded || kind == "upgraded";
+        while (kind == "founders" && words >> rest)
+            m_founders.emplace_back(rest);
+        if (kind == "identity")
+            words >> m_identity;
+        if (kind == "joined")
+            words >> m_joinedFounders;
+        if (!std::getline(words >> std::ws, rest))
+            continue;
+        m_marks.readNote(kind, rest);
+        if (const auto records = kind == "disks" ? wire::diskRecordsFromString(rest) : std::nullopt) {
+            for (const wire::DiskRecord& record : *records)
+                learn(record);
+        }
+    }
 }
 
 Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
@@ -73,21 +144,7 @@ Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
 {
     Roster roster;
     roster.m_self = self;
-    roster.m_isUpgraded = notes.empty();
-    std::istringstream lines(notes);
-    for (std::string line; std::getline(lines, line);) {
-        std::istringstream words(line);
-        std::string kind, rest;
-        words >> kind;
-        roster.m_isUpgraded = roster.m_isUpgraded || kind == "upgraded";
-        while (kind == "founders" && words >> rest)
-            roster.m_founders.emplace_back(rest);
-        if (kind == "disks" && std::getline(words, rest)) {
-            for (const auto& record :
-                 wire::diskRecordsFromString(rest).value_or(std::vector<wire::DiskRecord>()))
-                roster.learn(record);
-        }
-    }
+    roster.readNotes(notes);
     const QString given = QString::fromStdString(namesOf(founders));
     if (notes.empty()) {
         if (!founders.empty() && !couldBeFounders(founders, restored)) {
@@ -108,8 +165,13 @@ Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
     }
     roster.learn({self, disk, wire::DiskState::First});
     if (restored.hasForgotten)
-        roster.markReplaced();
+        roster.replaceOwnDisk(roster.own().disk);
     return roster;
+}
+
+std::uint64_t Roster::foundersSum() const
+{
+    return m_founders.empty() ? m_joinedFounders : crc32(namesOf(m_founders));
 }
 
 std::vector<wire::DiskRecord> Roster::records() const
@@ -121,6 +183,112 @@ std::vector<wire::DiskRecord> Roster::records() const
     return all;
 }
 
+// ---------------------------------------------------------------- the identity
+
+std::string Roster::proposal(std::string_view random, bool hasPast)
+{
+    return std::string(proposalLead).append(hasPast ? 1 : 0, upgradeSign).append(random);
+}
+
+void Roster::applied(const Entry& noOp)
+{
+    if (const std::string_view proposed = proposedBy(noOp); m_identity.empty() && wire::isIdentity(proposed))
+        adopt(std::string(proposed));
+}
+
+void Roster::adopt(std::string identity)
+{
+    m_identity = std::move(identity);
+    m_hasChanged = true;
+}
+
+bool Roster::sharesIdentity(const wire::Envelope& envelope, const Log& log)
+{
+    const std::string_view theirs = identityOf(envelope);
+    if (m_identity.empty() && !theirs.empty()
+        && anyEntry(log, [theirs](const Entry& entry) { return proposedBy(entry) == theirs; }))
+        adopt(std::string(theirs));
+    return theirs.empty() || theirs == m_identity;
+}
+
+bool Roster::isForeign(const wire::Envelope& envelope, const Raft& raft) const
+{
+    const std::string_view theirs = identityOf(envelope);
+    return !theirs.empty() && theirs != m_identity && (!m_identity.empty() || isAlone(raft));
+}
+
+// A member of an earlier release drops a proposal with its log, so a cluster can get a second identity while it is
+// upgraded. Unlike the nodes of two clusters, its members know each other's disks, or that of a member of 0.2.0.
+bool Roster::isNamedTwice(const wire::Envelope& envelope, const wire::Disks& disks) const
+{
+    return std::ranges::any_of(disks.records, [&](const wire::DiskRecord& record) {
+        if (!knows(record.node, record.disk))
+            return false;
+        if (record.node == m_self)
+            return knows(envelope.src, envelope.disk);
+        return record.state == wire::DiskState::Unstated
+            || m_disks.at(record.node).state == wire::DiskState::Unstated;
+    });
+}
+
+Roster::Kinship Roster::meet(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft)
+{
+    const std::string_view theirs = identityOf(envelope);
+    if (sharesIdentity(envelope, raft.log()) && !theirs.empty())
+        return Kinship::SameCluster;
+    const auto anyRecord = [&disks](const auto& matches) {
+        return std::ranges::any_of(disks.records, matches);
+    };
+    const bool isKnown = knows(envelope.src, envelope.disk);
+    if (!theirs.empty() && !m_identity.empty()) {
+        if (!isNamedTwice(envelope, disks))
+            return Kinship::OtherCluster;
+        if (m_identity < theirs) // Both take the smaller one.
+            return Kinship::Undecided;
+        adopt(std::string(theirs));
+        return Kinship::SameCluster;
+    }
+    if (disks.refuses && theirs.empty() && !m_identity.empty())
+        return Kinship::OtherCluster;
+    const bool hasMet =
+        isKnown || anyRecord([this](const auto& record) { return knows(record.node, record.disk); });
+    // Other founders would give a new node other majorities. A member that has always had them stays a member.
+    const bool foundersDiffer = disks.founders != 0 && foundersSum() != 0 && disks.founders != foundersSum();
+    if (foundersDiffer && (!hasMet || raft.log().lastIndex().isZero()))
+        return Kinship::OtherFounders;
+    if (!theirs.empty())
+        return join(envelope, disks, raft, hasMet);
+    if (m_identity.empty() || isKnown)
+        return Kinship::SameCluster;
+    // An unknown file without an identity is new, or older than the cluster. Then it knows another disk of this node.
+    if (anyRecord([this](const auto& record) { return showsOwnLoss(record); }))
+        return Kinship::OtherCluster;
+    return envelope.identity == wire::noIdentity ? Kinship::Undecided : Kinship::SameCluster;
+}
+
+// This node has no identity, and its log lacks the sender's.
+Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft,
+                             bool hasMet)
+{
+    const bool wasBlank = isBlank(raft);
+    // A file without notes knows no disk. It cannot belong to a cluster that was founded with its identity.
+    const bool mayHaveMissedUpgrade =
+        m_isUpgraded && envelope.identity.front() == upgradeSign && !raft.configuration().voters.empty();
+    if (!wasBlank && (isAlone(raft) || (!hasMet && !mayHaveMissedUpgrade)))
+        return Kinship::OtherCluster;
+    adopt(envelope.identity);
+    if (m_founders.empty())
+        m_joinedFounders = disks.founders;
+    if (!wasBlank)
+        return Kinship::SameCluster;
+    // The nodes that it has met so far may be about to found another cluster.
+    std::erase_if(m_disks, [this](const auto& record) { return record.first != m_self; });
+    m_marks.forgetOthers();
+    return Kinship::SameAfterDiscard;
+}
+
+// ---------------------------------------------------------------- the disks
+
 namespace {
 
 // A node that claims nothing could not be told to recover, so it is believed, as are nodes that say that they recovered.
@@ -131,6 +299,12 @@ bool contradicts(const wire::DiskRecord& claim, const wire::DiskRecord& known)
 }
 
 } // namespace
+
+bool Roster::knows(const NodeId& member, const std::string& disk) const
+{
+    const auto known = m_disks.find(member);
+    return known != m_disks.end() && known->second.disk == disk;
+}
 
 bool Roster::trusts(const wire::DiskRecord& claim)
 {
@@ -155,9 +329,9 @@ bool Roster::showsOwnLoss(const wire::DiskRecord& record) const
     return record.node == m_self && contradicts(own(), record);
 }
 
-void Roster::markReplaced()
+void Roster::replaceOwnDisk(std::string disk)
 {
-    m_disks.at(m_self).state = wire::DiskState::Replaced;
+    m_disks.at(m_self) = {m_self, std::move(disk), wire::DiskState::Replaced};
     m_hasChanged = true;
 }
 
@@ -167,9 +341,9 @@ bool Roster::takesFragments(const NodeId& member) const
     return known == m_disks.end() ? !m_isUpgraded : known->second.state != wire::DiskState::Unstated;
 }
 
-std::optional<std::string> Roster::takeNotes()
+bool Roster::takeChange()
 {
-    return std::exchange(m_hasChanged, false) ? std::optional(notes()) : std::nullopt;
+    return std::exchange(m_hasChanged, false);
 }
 
 } // namespace raft

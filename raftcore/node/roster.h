@@ -3,18 +3,30 @@
 
 #include "raftcore/consensus/raft.h"
 #include "raftcore/consensus/result.h"
-#include "raftcore/wire/link.h"
+#include "raftcore/node/marks.h"
 
 #include <map>
 
 namespace raft {
 
-// What an embedded node keeps in its file about the members: who founded the cluster, and which disk each one has.
+// What an embedded node keeps in its file about its cluster: its identity, its founders, and each member's disk.
+//
+// Raft takes two entries with the same index and term to be equal, which holds only within one cluster. So a leader
+// without an identity proposes a random one in its no-op entry, and the first that is committed becomes the cluster's.
+// Nodes with different identities do not take each other's messages.
 //
 // A node cannot tell a replaced disk from its first, but the others can. They ignore a known member that claims another
 // first disk, and tell it so. It then recovers, and from then on calls its disk replaced, which everyone accepts.
 class Roster {
 public:
+    enum class Kinship : std::uint8_t {
+        SameCluster,
+        SameAfterDiscard, // this node has joined the sender's cluster, and must discard its own no-op entries
+        Undecided,        // the sender must act first, when it has read this node's Disks
+        OtherCluster,
+        OtherFounders,
+    };
+
     // The notes for a new file. A node that joins has no founders.
     static std::string firstNotes(const std::vector<NodeId>& founders);
     // Fails if `founders` are not those of the file.
@@ -23,26 +35,50 @@ public:
                                const std::string& disk);
 
     const std::vector<NodeId>& founders() const { return m_founders; }
+    std::uint64_t foundersSum() const; // see wire::Disks::founders
     const wire::DiskRecord& own() const { return m_disks.at(m_self); }
     std::vector<wire::DiskRecord> records() const;
+    Marks& marks() { return m_marks; }
 
+    const std::string& identity() const { return m_identity; } // empty: not known yet
+    // The data of a no-op entry that proposes an identity. `hasPast`: the log had entries before the proposal.
+    static std::string proposal(std::string_view random, bool hasPast);
+    void applied(const Entry& noOp);
+    // Whether the sender names the same identity, or one of the two knows none. An identity that is named by a sender
+    // is committed, so this node takes it if its own log holds that proposal.
+    bool sharesIdentity(const wire::Envelope& envelope, const Log& log);
+    // Whether the sender names an identity that cannot be this node's, as far as an envelope shows.
+    bool isForeign(const wire::Envelope& envelope, const Raft& raft) const;
+    // Decides whether the sender is of this node's cluster. This node may take the sender's identity.
+    Kinship meet(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft);
+
+    bool knows(const NodeId& member, const std::string& disk) const;
     bool trusts(const wire::DiskRecord& claim); // what a sender says of itself; remembered if it is trusted
     void learn(const wire::DiskRecord& record); // what a sender says of a third node
     bool showsOwnLoss(const wire::DiskRecord& record) const;
-    void markReplaced();
+    void replaceOwnDisk(std::string disk);
     // Whether a member understands link messages. One that was never heard does, unless the cluster is older than they are.
     bool takesFragments(const NodeId& member) const;
 
-    std::optional<std::string> takeNotes(); // to be stored, if they have changed
+    std::string notes() const;
+    bool takeChange(); // whether the notes must be stored before the next write; marks can wait
 
 private:
-    std::string notes() const;
+    void readNotes(const std::string& notes);
+    void adopt(std::string identity);
+    bool isNamedTwice(const wire::Envelope& envelope, const wire::Disks& disks) const;
+    Kinship join(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft, bool hasMet);
 
     NodeId m_self;
     std::vector<NodeId> m_founders;
-    bool m_isUpgraded = false; // the file was made without notes
+    std::uint64_t m_joinedFounders = 0; // of a node that is no founder: the sum that it learned
+    bool m_isUpgraded = false;          // the file was made without notes
+    std::string m_identity;
     std::map<NodeId, wire::DiskRecord> m_disks;
+    Marks m_marks;
     bool m_hasChanged = true;
 };
+
+std::string randomId(std::uint64_t random); // of a disk or a cluster: 16 hexadecimal digits
 
 } // namespace raft

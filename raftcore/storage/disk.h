@@ -60,8 +60,9 @@ public:
     virtual bool isOpen() const = 0;           // opened, and not yet closed, abandoned or failed
 
     virtual void write(Persist persist) = 0;
-    // Replaces a text that the node keeps beside Raft's state. It becomes durable in order with the writes.
-    virtual void setNotes(const std::string& /*notes*/) { }
+    // Replaces a text that the node keeps beside Raft's state. It becomes durable in order with the writes, and then
+    // `stored` is called. A disk that keeps no notes calls it at once.
+    virtual void setNotes(const std::string& /*notes*/, const std::function<void()>& stored) { stored(); }
     // Writes a snapshot's data between other writes, so that the write that later names it is short.
     virtual void stage(const SnapshotPtr& /*snapshot*/, const std::function<void()>& staged) { staged(); }
     virtual void close() = 0;   // after everything that was handed over is durable and reported

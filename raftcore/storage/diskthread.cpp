@@ -42,9 +42,9 @@ void DiskThread::write(Persist persist)
     give(std::move(persist));
 }
 
-void DiskThread::setNotes(std::string notes)
+void DiskThread::setNotes(std::string notes, std::function<void()> stored)
 {
-    give(Notes{std::move(notes)});
+    give(Notes{std::move(notes), std::move(stored)});
 }
 
 void DiskThread::stage(SnapshotPtr snapshot, std::function<void()> staged)
@@ -147,9 +147,8 @@ void DiskThread::run()
             carryOut(file, *open);
         } else if (const auto* batch = std::get_if<Batch>(&work)) {
             carryOut(file, *batch);
-        } else if (const auto* notes = std::get_if<Notes>(&work)) {
-            if (const auto written = m_usable ? file.setNotes(notes->text) : Ok{}; !written)
-                fail(file, WriteToken(), written.error());
+        } else if (auto* notes = std::get_if<Notes>(&work)) {
+            carryOut(file, *notes);
         } else if (auto* stage = std::get_if<Stage>(&work)) {
             file.stage(std::move(stage->snapshot));
             m_staged = std::move(stage->staged);
@@ -162,8 +161,17 @@ void DiskThread::run()
         if (hasSlices())
             writeSlice(file);
         if (m_staged && !file.isStaging())
-            notify(Staged{m_run, std::exchange(m_staged, nullptr)});
+            notify(Stored{m_run, std::exchange(m_staged, nullptr)});
     }
+}
+
+void DiskThread::carryOut(SqliteFile& file, Notes& notes)
+{
+    if (!m_usable)
+        return;
+    if (const auto written = file.setNotes(notes.text); !written)
+        return fail(file, WriteToken(), written.error());
+    notify(Stored{m_run, std::move(notes.stored)});
 }
 
 void DiskThread::writeSlice(SqliteFile& file)

@@ -32,11 +32,11 @@ public:
         Disk::Opened opened;
         Result<Contents> contents;
     };
-    struct Staged {
+    struct Stored { // a staged snapshot, or notes
         std::uint64_t run = 0;
-        std::function<void()> staged;
+        std::function<void()> then;
     };
-    using Notice = std::variant<Finished, Failed, OpenDone, Staged>;
+    using Notice = std::variant<Finished, Failed, OpenDone, Stored>;
 
     // `wake` is called on this thread when the first notice after takeNotices() is there.
     DiskThread(SqliteFileOptions options, std::shared_ptr<Volume> volume, std::function<void()> wake);
@@ -46,7 +46,7 @@ public:
     void open(std::uint64_t run, Disk::Opened opened);
     Result<Contents> openAndWait(std::uint64_t run);
     void write(Persist persist);
-    void setNotes(std::string notes);
+    void setNotes(std::string notes, std::function<void()> stored);
     void stage(SnapshotPtr snapshot, std::function<void()> staged);
     void close();
     void abandon();
@@ -73,6 +73,7 @@ private:
     };
     struct Notes {
         std::string text;
+        std::function<void()> stored;
     };
     struct Stage {
         SnapshotPtr snapshot;
@@ -91,6 +92,7 @@ private:
     void notify(Notice notice);
     void carryOut(SqliteFile& file, Open& open);
     void carryOut(SqliteFile& file, const Batch& batch);
+    void carryOut(SqliteFile& file, Notes& notes);
     void wipeFile(SqliteFile& file, bool hasForgotten);
     Result<Ok> writeBatch(SqliteFile& file, const Batch& batch);
     QString path() const;

@@ -46,10 +46,10 @@ void SqliteDisk::write(Persist persist)
         m_thread->write(std::move(persist));
 }
 
-void SqliteDisk::setNotes(const std::string& notes)
+void SqliteDisk::setNotes(const std::string& notes, const std::function<void()>& stored)
 {
     if (m_open)
-        m_thread->setNotes(notes);
+        m_thread->setNotes(notes, stored);
 }
 
 void SqliteDisk::stage(const SnapshotPtr& snapshot, const std::function<void()>& staged)
@@ -118,9 +118,9 @@ void SqliteDisk::deliver()
                                   if (handle.failed)
                                       handle.failed(done.token, done.error);
                               },
-                              [this](DiskThread::Staged& done) {
+                              [this](DiskThread::Stored& done) {
                                   if (done.run == m_run)
-                                      done.staged();
+                                      done.then();
                               },
                               [this](DiskThread::OpenDone& done) {
                                   if (done.run != m_run)

@@ -25,7 +25,7 @@ public:
     void openLater(Opened opened) override;
     bool isOpen() const override { return m_open; }
     void write(Persist persist) override;
-    void setNotes(const std::string& notes) override;
+    void setNotes(const std::string& notes, const std::function<void()>& stored) override;
     void stage(const SnapshotPtr& snapshot, const std::function<void()>& staged) override;
     void close() override;
     void abandon() override;

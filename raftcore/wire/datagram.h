@@ -32,6 +32,9 @@ enum class DiskState : std::uint8_t {
     Replaced, // the node is recovering on this disk, or has recovered on it
 };
 
+inline constexpr std::string_view noIdentity = "none"; // the sender has not learned its cluster's identity yet
+inline constexpr std::size_t largestIdentitySize = 17;
+
 // What stands around every message.
 struct Envelope {
     NodeId src, dest;
@@ -41,6 +44,7 @@ struct Envelope {
     Incarnation incarnation;  // how often the sender was started on that disk
     std::uint64_t cookie = 0; // a random number that all nodes of one run share; keeps strays out
     DiskState diskState = DiskState::Unstated;
+    std::string identity{};   // of the sender's cluster, or `noIdentity`; empty from a node that knows no identities
     friend bool operator==(const Envelope&, const Envelope&) = default;
 };
 
@@ -52,5 +56,6 @@ struct Datagram {
 
 // A cluster id or disk id: 1 to 40 printable ASCII characters without quotes, backslashes or blanks.
 bool isName(std::string_view text);
+inline bool isIdentity(std::string_view text) { return text.size() <= largestIdentitySize && isName(text); }
 
 } // namespace raft::wire

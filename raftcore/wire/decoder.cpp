@@ -62,6 +62,11 @@ std::optional<Rejection> readEnvelope(const Parsed& parsed, const CodecOptions& 
             in.refuse(Cause::BadEnvelope, R"("disk_state" is not "first" or "replaced")");
         out.diskState = state.value_or(DiskState::Unstated);
     }
+    if (in.has(RootKey::Identity)) {
+        out.identity = in.text(RootKey::Identity);
+        if (!isIdentity(out.identity))
+            in.refuse(Cause::BadEnvelope, "\"identity\" is " + printable(out.identity) + ", not a cluster's");
+    }
     in.need(RootKey::Body, ValueKind::Object, "an object");
     return in.rejection();
 }

@@ -30,7 +30,17 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
         out = FragmentReceived{in.number(BodyKey::Stream), in.number(BodyKey::Number),
                                in.number(BodyKey::Next), in.number(BodyKey::Round)};
     } else if (auto records = diskRecordsFromString(in.text(BodyKey::Known))) {
-        out = Disks{std::move(*records)};
+        Disks disks{std::move(*records), in.numberOr0(BodyKey::Clock), in.flagOrFalse(BodyKey::Asks),
+                    in.flagOrFalse(BodyKey::Refuses), in.numberOr0(BodyKey::Founders)};
+        if (in.has(BodyKey::Mark))
+            disks.mark = markFromString(in.text(BodyKey::Mark));
+        if (in.has(BodyKey::Seen))
+            disks.seen = sightingFromString(in.text(BodyKey::Seen));
+        if (in.has(BodyKey::Mark) && !disks.mark)
+            in.refuse(Cause::BadField, R"("mark" is not three numbers)");
+        if (in.has(BodyKey::Seen) && !disks.seen)
+            in.refuse(Cause::BadField, R"("seen" is not a disk, its mark and its former disks)");
+        out = std::move(disks);
     } else {
         in.refuse(Cause::BadField, R"("known" is not a list of nodes, disks and states)");
     }

@@ -200,7 +200,22 @@ public:
         number(R"(,"next":)", m.next);
         number(R"(,"round":)", m.round);
     }
-    void operator()(const Disks& m) { m_out.append(R"({"type":"disks","known":")").append(toString(m.records)).append(1, '"'); }
+    void operator()(const Disks& m)
+    {
+        m_out.append(R"({"type":"disks","known":")").append(toString(m.records)).append(1, '"');
+        if (m.clock != 0)
+            number(R"(,"clock":)", m.clock);
+        if (m.asks)
+            flag(R"(,"asks":)", true);
+        if (m.refuses)
+            flag(R"(,"refuses":)", true);
+        if (m.founders != 0)
+            number(R"(,"founders":)", m.founders);
+        if (m.mark)
+            m_out.append(R"(,"mark":")").append(toString(*m.mark)).append(1, '"');
+        if (m.seen)
+            m_out.append(R"(,"seen":")").append(toString(*m.seen)).append(1, '"');
+    }
 
     void entry(const Entry& e)
     {
@@ -292,7 +307,11 @@ bool appendDatagram(std::string& out, const Envelope& envelope, const Body& body
     // The budgets need no room for this: it has at most 24 bytes, and our disk ids are that much below the longest.
     if (envelope.diskState != DiskState::Unstated)
         out.append(R"(,"disk_state":")").append(toString(envelope.diskState)).append(1, '"');
-    return writer.ok() && isName(envelope.cluster) && isName(envelope.disk);
+    // Nor for these 31 bytes: they allow 16 digits for each term, index, round and start count, and no run gets near that.
+    if (!envelope.identity.empty())
+        out.append(R"(,"identity":")").append(envelope.identity).append(1, '"');
+    return writer.ok() && isName(envelope.cluster) && isName(envelope.disk)
+        && (envelope.identity.empty() || isIdentity(envelope.identity));
 }
 
 } // namespace

@@ -10,6 +10,12 @@ namespace {
 
 constexpr std::array<std::string_view, 3> diskStateNames{"unstated", "first", "replaced"};
 
+bool readMark(std::istream& in, Mark& mark)
+{
+    return in >> mark.incarnation >> mark.start >> mark.count
+        && std::max({mark.incarnation, mark.start, mark.count}) < Term::limit;
+}
+
 } // namespace
 
 std::string_view toString(DiskState state)
@@ -47,6 +53,41 @@ std::optional<std::vector<DiskRecord>> diskRecordsFromString(std::string_view te
         records.push_back({*node, std::move(disk), *state});
     }
     return records;
+}
+
+std::string toString(const Mark& mark)
+{
+    return std::to_string(mark.incarnation) + ' ' + std::to_string(mark.start) + ' '
+        + std::to_string(mark.count);
+}
+
+std::optional<Mark> markFromString(std::string_view text)
+{
+    std::istringstream in{std::string(text)};
+    Mark mark;
+    return readMark(in, mark) && in.eof() ? std::optional(mark) : std::nullopt;
+}
+
+std::string toString(const Sighting& sighting)
+{
+    std::string text = sighting.disk + ' ' + toString(sighting.mark);
+    for (const std::string& disk : sighting.formerDisks)
+        text.append(" ").append(disk);
+    return text;
+}
+
+std::optional<Sighting> sightingFromString(std::string_view text)
+{
+    std::istringstream in{std::string(text)};
+    Sighting sighting;
+    if (!(in >> sighting.disk) || !isName(sighting.disk) || !readMark(in, sighting.mark))
+        return std::nullopt;
+    for (std::string disk; in >> disk;) {
+        if (!isName(disk) || sighting.formerDisks.size() == Sighting::maxFormerDisks)
+            return std::nullopt;
+        sighting.formerDisks.push_back(disk);
+    }
+    return sighting;
 }
 
 } // namespace raft::wire

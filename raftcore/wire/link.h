@@ -35,10 +35,33 @@ struct DiskRecord {
     friend bool operator==(const DiskRecord&, const DiskRecord&) = default;
 };
 
-// The disks with which the sender knows other members.
+// A point in the life of a node's file. A file that does not have a mark in its past is an older copy.
+struct Mark {
+    std::uint64_t incarnation = 0;
+    std::uint64_t start = 0; // a random number for each start
+    std::uint64_t count = 0; // rises about once a second while the node writes
+    friend bool operator==(const Mark&, const Mark&) = default;
+};
+
+// The newest mark that a node has heard from a member.
+struct Sighting {
+    static constexpr std::size_t maxFormerDisks = 4;
+    std::string disk;
+    Mark mark;
+    std::vector<std::string> formerDisks{}; // which the member had before, newest first
+    friend bool operator==(const Sighting&, const Sighting&) = default;
+};
+
+// What the sender knows about the members. Two nodes exchange this before they take each other's Raft messages.
 struct Disks {
     static constexpr std::size_t maxRecords = 8; // that fit the smallest datagram
     std::vector<DiskRecord> records;
+    std::uint64_t clock = 0;        // the sender's, in microseconds since it started
+    bool asks = false;              // the sender waits for the receiver's Disks
+    bool refuses = false;           // the sender takes the receiver for a node of another cluster
+    std::uint64_t founders = 0;     // the CRC-32 of their names; 0 if the sender does not know them
+    std::optional<Mark> mark{};     // the sender's own
+    std::optional<Sighting> seen{}; // of the receiver
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 
@@ -54,5 +77,11 @@ std::optional<DiskState> diskStateFromString(std::string_view text);
 // "S1 d41f first S2 07aa replaced"
 std::string toString(const std::vector<DiskRecord>& records);
 std::optional<std::vector<DiskRecord>> diskRecordsFromString(std::string_view text);
+// "3 90210 17": the incarnation, the start and the count
+std::string toString(const Mark& mark);
+std::optional<Mark> markFromString(std::string_view text);
+// "07aa 3 90210 17 d41f": the disk, its mark, and the former disks
+std::string toString(const Sighting& sighting);
+std::optional<Sighting> sightingFromString(std::string_view text);
 
 } // namespace raft::wire

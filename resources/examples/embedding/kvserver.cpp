@@ -48,6 +48,24 @@ std::string describeLog(const raft::NodeStatus& status)
         + " last_index=" + std::to_string(status.lastIndex.value());
 }
 
+// A leader adds how much of its log each follower holds.
+std::string describeProgress(const raft::NodeStatus& status)
+{
+    std::ostringstream out;
+    out << "identity=" << status.identity << " applied=" << status.appliedIndex.value();
+    for (const auto& [id, follower] : status.followers)
+        out << ' ' << id.view() << '=' << follower.matchIndex.value()
+            << (follower.isAnswering ? "" : ",silent");
+    return out.str();
+}
+
+// The library's messages name its options, and this program has its own names for them.
+void report(const std::string& message)
+{
+    QByteArray line = QByteArray::fromStdString("kvserver: " + message + '\n');
+    std::cerr << line.replace("lostFile", "--lost-file").constData();
+}
+
 // One client. It sends a command per line, and gets one line back for each, in order.
 class Connection : public QObject {
 public:
@@ -97,6 +115,8 @@ private:
             say(describe(m_node.status()));
         else if (verb == "log")
             say(describeLog(m_node.status()));
+        else if (verb == "progress")
+            say(describeProgress(m_node.status()));
         else if (verb == "get")
             channel.request(Node::encode(Read{line}), waitFor(&Connection::reply));
         else if (verb == "set" || verb == "del" || verb == "cas")
@@ -107,14 +127,14 @@ private:
             channel.administer(RemoveMember{id}, waitFor(&Connection::reply));
         else if (verb == "transfer")
             channel.administer(TransferLeader{id}, waitFor(&Connection::reply));
+        else if (verb == "cancel")
+            channel.cancelChanges(waitFor(&Connection::reply));
         else if (verb == "watch" && first.find_first_not_of("0123456789") == std::string::npos)
             m_subscription = channel.subscribe(raft::Index(QByteArray(first.c_str()).toULongLong()),
                                                waitFor(&Connection::list));
         else
-            say("commands: set KEY VALUE, get KEY, del KEY, cas KEY OLD NEW, status, log, watch INDEX, add "
-                "ID "
-                "HOST:PORT, "
-                "remove ID, transfer [ID]");
+            say("commands: set KEY VALUE, get KEY, del KEY, cas KEY OLD NEW, status, log, progress, "
+                "watch INDEX, add ID HOST:PORT, remove ID, transfer [ID], cancel");
     }
 
     // The node calls back on its own thread, so the answer is passed on to the main thread.
@@ -212,7 +232,11 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     options.joins = parser.isSet("join");
     options.lostFile = parser.isSet("lost-file");
     options.recordings = parser.value("record");
-    options.failed = [](const std::string& reason) { qFatal("%s", reason.c_str()); };
+    options.log = report;
+    options.failed = [](const std::string& reason) {
+        report(reason);
+        QMetaObject::invokeMethod(qApp, [] { QCoreApplication::exit(1); }, Qt::QueuedConnection);
+    };
     return options;
 }
 
@@ -225,8 +249,7 @@ int main(int argc, char** argv)
     const auto options = readOptions(parser);
     auto channel = options ? raft::RaftNode::spinUp(*options) : options.error();
     if (!channel) {
-        QByteArray message = QByteArray::fromStdString(channel.error().message);
-        std::cerr << "kvserver: " << message.replace("lostFile", "--lost-file").constData() << '\n';
+        report(channel.error().message);
         return 1;
     }
     Node node(std::move(*channel));

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/node/admin.h"
+#include "raftcore/node/request.h"
+
+// How admin requests and their outcomes are written in log entries.
+namespace raft {
+
+struct CancelChanges { }; // not in client::AdminRequest, because programs visit that variant
+using AdminOrder =
+    std::variant<client::AddMember, client::RemoveMember, client::TransferLeader, CancelChanges>;
+
+AdminOrder toAdminOrder(const client::AdminRequest& request);
+// "add S4 127.0.0.1:7004", "add-learner …", "remove S1", "transfer S2" or "cancel"
+std::string adminText(const AdminOrder& order);
+std::optional<AdminOrder> adminOrderOf(const std::string& text);
+
+// The leader of `term` must not begin the order after `time`, which is on that leader's clock.
+struct OrderDeadline {
+    Term term;
+    Time time{};
+};
+// It follows the entry's client name, as in "raftarium:S1-Zm9vYmFyYmE 3 9400000". Leaders of earlier releases do not
+// look there, whereas they would ignore an order with more words.
+std::string deadlineText(const OrderDeadline& deadline);
+std::optional<OrderDeadline> deadlineOf(const Entry& entry);
+
+// "refused INDEX CODE NUMBERS… =NODE TEXT", with the reason's fields as in a ForwardResult.
+std::string rejectionText(Index index, const RequestRejected& rejection);
+std::optional<RequestRejected> rejectionOf(const std::string& text, Index index);
+std::string completionText(Index index); // of a cancellation, which has no effect that shows that it is done
+
+} // namespace raft

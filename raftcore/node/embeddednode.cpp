@@ -1,0 +1,363 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/node/embeddednode.h"
+
+#include "raftcore/consensus/assertions.h"
+#include "raftcore/network/coin.h"
+#include "raftcore/node/keyvaluemachine.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft {
+
+namespace {
+
+// A node that is woken later than this was stopped or suspended. A busy machine is quicker.
+constexpr Duration maxLateness{100'000};
+
+DrawElectionTimeout drawFrom(std::uint64_t seed, const NodeId& node, Incarnation incarnation)
+{
+    const std::uint64_t key = coinKey(node) ^ (incarnation.value() * 0x9e3779b97f4a7c15U);
+    return [seed, key](std::uint64_t n, Duration min, Duration max) {
+        const auto span = static_cast<std::uint64_t>((max - min).count()) + 1;
+        const std::uint64_t coin = drawCoin(seed, CoinStream::ElectionTimeout, key, n);
+        return min + Duration(static_cast<std::int64_t>(coinBelow(coin, span)));
+    };
+}
+
+} // namespace
+
+EmbeddedNode::EmbeddedNode(NodeOptions options, Randomness randomness, NodeIo& io, SharedStatus& status)
+    : m_options(std::move(options))
+    , m_randomness(std::move(randomness))
+    , m_io(io)
+    , m_status(status)
+    , m_log(m_options.id, m_options.log)
+    , m_keepAlive(m_options, status, m_log)
+{ }
+
+// ---------------------------------------------------------------- starting and stopping
+
+std::vector<NodeId> EmbeddedNode::founders() const
+{
+    std::vector<NodeId> founders;
+    for (const auto& [id, address] : m_options.members) {
+        if (!m_options.joins)
+            founders.push_back(id);
+    }
+    return founders;
+}
+
+std::string EmbeddedNode::firstNotes() const
+{
+    return Roster::firstNotes(founders());
+}
+
+ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders) const
+{
+    const wire::CodecOptions codec = codecOptionsOf(m_options);
+    ReplicaOptions options;
+    options.requestTimeout = m_options.requestTimeout;
+    options.maxSessions = std::max<std::uint64_t>(m_options.maxSessions, 1);
+    options.maxResultBytes = wire::resultBudget(codec);
+    options.maxBatchBytes = NodeOptions::maxBatchBytes;
+    options.hasUniqueSerials = true;    // each start has a client name of its own
+    options.waitsForFirstCommit = true; // which gives the cluster its identity
+    RaftOptions& raft = options.raft;
+    raft.id = m_options.id;
+    raft.bootstrap = Configuration::ofVoters(founders);
+    raft.electionTimeoutMin = m_options.electionTimeoutMin;
+    raft.electionTimeoutMax = m_options.electionTimeoutMax;
+    raft.heartbeatInterval = m_options.heartbeatInterval;
+    raft.maxAppendBytes = wire::appendBudget(codec);
+    raft.maxChunkBytes = wire::chunkBudget(codec);
+    raft.snapshotEntries = m_options.snapshotEntries;
+    raft.snapshotBytes = m_options.snapshotBytes;
+    raft.keptEntries = m_options.keptEntries;
+    raft.encodedSize = &wire::encodedSize;
+    raft.mayAbstain = true; // an embedded cluster changes its members only by joint consensus
+    raft.stopsWhenBroken = true;
+    raft.finishesRecoveryFirst = false; // a program may replace a member the moment it dies
+    return options;
+}
+
+std::unique_ptr<AddressBook> EmbeddedNode::makeMachine() const
+{
+    return std::make_unique<AddressBook>(m_options.stateMachine ? m_options.stateMachine()
+                                                                : std::make_unique<KeyValueMachine>());
+}
+
+Result<Ok> EmbeddedNode::start(storage::Contents contents)
+{
+    // A joiner may have the name of an earlier member, whose vote a node with an old configuration would still count.
+    // So it recovers, like a node that lost its file.
+    Restored& restored = contents.restored;
+    const bool isNewJoiner = m_options.joins && restored.log.lastIndex().isZero();
+    restored.hasForgotten = restored.hasForgotten || isNewJoiner || (m_options.lostFile && contents.isNew);
+    if (contents.isNew && contents.notes.empty()) // a disk in memory
+        contents.notes = firstNotes();
+    auto roster = Roster::open(contents.notes, restored, founders(), m_options.id, contents.diskId);
+    if (!roster)
+        return roster.error();
+    ReplicaOptions options = replicaOptions(roster->founders());
+    if (!m_options.recordings.isEmpty()) {
+        if (auto started =
+                m_recorder.start(m_options, options.raft, restored, contents.diskId, *makeMachine());
+            !started)
+            return started;
+    }
+    // A new or restored disk repeats start counts, and an answer to the earlier start may still be on its way. The
+    // numbers of requests, which are all that it names, therefore depend on more than the count.
+    const Incarnation incarnation = restored.incarnation;
+    restored.incarnation = Incarnation(incarnation.value() + crc32(m_randomness.client));
+    m_written = {WriteToken(), restored.currentTerm, restored.votedFor, restored.log.lastIndex()};
+    m_wasRecovering = restored.hasForgotten;
+    std::unique_ptr<AddressBook> machine = makeMachine();
+    const AddressBook& book = *machine;
+    ReplicaHost& host = *this;
+    const std::uint64_t timeoutSeed = m_options.seed != 0 ? m_options.seed : m_randomness.seed;
+    m_replica.emplace(std::move(options), restored, drawFrom(timeoutSeed, m_options.id, incarnation),
+                      std::move(machine));
+    if (roster->identity().empty() && !m_randomness.identity.empty())
+        m_replica->setNoOpData(Roster::proposal(m_randomness.identity, !restored.log.lastIndex().isZero()));
+    m_peers.emplace(
+        Peers::Parts{m_options, m_io, *m_replica, host, book, m_keepAlive, m_recorder, m_log, m_failure},
+        std::move(*roster), incarnation, m_randomness.seed);
+    m_administrator.emplace(*m_replica, host, *m_peers, m_randomness.client, m_options.requestTimeout,
+                            [this](std::uint64_t serial, const Answer& outcome) {
+                                answer(m_randomness.client, serial, outcome);
+                            });
+    m_lostTime = m_io.clock(); // The node's time begins now, however long the file took to open.
+    m_replica->start(readClock(), *this);
+    if (m_failure)
+        return Error{*m_failure};
+    m_peers->logChanged(); // the snapshot is restored only now
+    handle([] { });
+    return Ok{};
+}
+
+void EmbeddedNode::shutDown()
+{
+    if (m_replica && !m_isStopped)
+        stop(why::Shutdown{});
+}
+
+void EmbeddedNode::stop(Why why)
+{
+    m_isStopped = true;
+    m_failure = m_failure.value_or("");
+    m_keepAlive.clear();
+    m_keepAlive.endInput();
+    m_replica->abandonRequests(*this);
+    m_administrator->abandon();
+    publishStatus(false);
+    m_subscriptions.endAll(why::NodeStopped{});
+    m_recorder.stop(std::move(why));
+}
+
+// ---------------------------------------------------------------- around each input
+
+template <class Input>
+void EmbeddedNode::handle(const Input& input)
+{
+    if (!isAlive())
+        return;
+    readClock();
+    m_keepAlive.beginInput(m_now + m_lostTime);
+    // A lease rests on a clock that never stood still (dissertation §6.4.1).
+    if (std::exchange(m_hasLostTime, false))
+        m_replica->loseLease(m_now, *this);
+    if (isAlive())
+        input();
+    if (isAlive())
+        settle();
+    if (isAlive())
+        return;
+    // After a failed write or assertion, the state of the node is unknown. It stops and does not try again.
+    stop(why::DiskFailed{*m_failure});
+    if (m_options.failed)
+        m_options.failed(*m_failure);
+    else
+        m_log.stopped(*m_failure);
+}
+
+void EmbeddedNode::settle()
+{
+    m_administrator->proceed(readClock());
+    m_peers->serve(m_now);
+    if (!m_peers->identity().empty())
+        m_replica->setNoOpData({});
+    publishStatus(true);
+    m_recorder.flush();
+    reportChanges();
+    arm(m_subscriptions.deliver(m_replica->raft().log(), m_replica->appliedIndex()));
+    if (m_keepAlive.endInput())
+        publishStatus(true);
+}
+
+void EmbeddedNode::reportChanges()
+{
+    const Raft& raft = m_replica->raft();
+    if (m_wasRecovering && !raft.hasForgotten())
+        m_log.recovered();
+    m_wasRecovering = raft.hasForgotten();
+    if (raft.leader() == m_leader && (!m_leader || raft.currentTerm() == m_leaderTerm))
+        return;
+    m_leader = raft.leader();
+    m_leaderTerm = raft.currentTerm();
+    if (m_options.leaderChanged)
+        m_options.leaderChanged(m_leader, m_leaderTerm);
+}
+
+// ---------------------------------------------------------------- time
+
+// Late time is given away: a process that was stopped or suspended goes on where it was, so that it does not take
+// its own absence for the leader's.
+Time EmbeddedNode::readClock()
+{
+    const Time time = m_io.clock() - m_lostTime;
+    RAFT_ASSERT(time >= m_now);
+    const Time expected = std::max(m_armed.value_or(time), m_now);
+    if (time <= expected + maxLateness)
+        return m_now = time;
+    m_lostTime += time - expected;
+    m_hasLostTime = true;
+    return m_now = expected;
+}
+
+void EmbeddedNode::setDeadline(Timer timer, std::optional<Time> deadline)
+{
+    m_deadlines.at(static_cast<std::size_t>(timer)) = deadline;
+}
+
+bool EmbeddedNode::isDue(Timer timer, Time time) const
+{
+    return m_deadlines.at(static_cast<std::size_t>(timer)).value_or(Time::max()) <= time;
+}
+
+void EmbeddedNode::arm(bool atOnce)
+{
+    Time next =
+        atOnce ? m_now : std::min(m_peers->deadline(), m_administrator->deadline().value_or(Time::max()));
+    for (const std::optional<Time>& deadline : m_deadlines)
+        next = std::min(next, deadline.value_or(next));
+    m_armed = next;
+    m_io.wakeAt(next + m_lostTime);
+}
+
+void EmbeddedNode::wake()
+{
+    if (!isAlive())
+        return;
+    // If this thread was held up, what it has waited for may be in the socket by now.
+    const Time time = readClock();
+    if (isDue(Timer::Election, time)
+        || (isDue(Timer::Quorum, time) && time - m_receivedAt > m_options.heartbeatInterval))
+        m_io.receiveWaiting();
+    handle([this] {
+        for (const Timer timer :
+             {Timer::Request, Timer::Election, Timer::Heartbeat, Timer::Quorum, Timer::Transfer}) {
+            if (!isAlive() || !isDue(timer, m_now))
+                continue;
+            setDeadline(timer, std::nullopt);
+            m_recorder.record(trace::TimerFired{timer});
+            if (timer == Timer::Request)
+                m_replica->expireRequests(m_now, *this);
+            else
+                m_replica->expire(m_now, timer, *this);
+        }
+    });
+}
+
+// ---------------------------------------------------------------- inputs from the world
+
+void EmbeddedNode::receive(std::string_view datagram, const UdpAddress& from)
+{
+    handle([&] { m_peers->receive(m_receivedAt = m_now, datagram, from); });
+}
+
+void EmbeddedNode::durable(WriteToken token)
+{
+    handle([&] {
+        RAFT_ASSERT(token <= m_written.token);
+        m_recorder.record(trace::WriteDurable{token});
+        m_replica->durable(m_now, token, *this);
+    });
+}
+
+void EmbeddedNode::notesStored()
+{
+    handle([this] { m_peers->notesStored(); });
+}
+
+void EmbeddedNode::snapshotStaged(SnapshotPtr snapshot)
+{
+    handle([&] {
+        RAFT_ASSERT(m_isMakingSnapshot);
+        m_isMakingSnapshot = false;
+        m_replica->snapshotMade(m_now, std::move(snapshot), *this);
+        // If the next one has begun already, it has the entries that were asked for.
+        if (isAlive() && std::exchange(m_owesSnapshot, false))
+            m_replica->takeSnapshot(m_now, *this);
+    });
+}
+
+void EmbeddedNode::diskFailed(const std::string& error)
+{
+    handle([&] { failed(error); });
+}
+
+// ---------------------------------------------------------------- inputs from the user
+
+void EmbeddedNode::submit(std::vector<ClientRequest> requests)
+{
+    bool isTaken = false;
+    handle([&] {
+        isTaken = true;
+        if (m_recorder.isOn())
+            std::ranges::for_each(requests,
+                                  [this](ClientRequest& request) { m_recorder.requested(request); });
+        m_replica->submit(m_now, requests, *this);
+    });
+    for (std::size_t k = 0; !isTaken && k < requests.size(); ++k)
+        m_io.answer(requests[k].serial, RequestRejected{why::NodeDown{}});
+}
+
+void EmbeddedNode::administer(std::uint64_t serial, const AdminOrder& order)
+{
+    if (!isAlive())
+        return m_io.answer(serial, RequestRejected{why::NodeDown{}});
+    m_administrator->request(readClock(), serial, order);
+    handle([] { });
+}
+
+void EmbeddedNode::subscribe(std::uint64_t id, Index from, Subscriptions::Receiver receiver)
+{
+    if (!isAlive())
+        return receiver(RequestRejected{why::NodeDown{}});
+    m_subscriptions.add(id, from, std::move(receiver));
+    handle([] { });
+}
+
+void EmbeddedNode::unsubscribe(std::uint64_t id)
+{
+    handle([&] { m_subscriptions.end(id, why::Aborted{}); });
+}
+
+void EmbeddedNode::takeSnapshot()
+{
+    handle([this] {
+        m_owesSnapshot = m_isMakingSnapshot; // that one may lack the newest entries
+        m_replica->takeSnapshot(m_now, *this);
+    });
+}
+
+void EmbeddedNode::forceRecovery()
+{
+    handle([this] {
+        m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});
+        m_replica->forceRecovery(m_now, *this);
+    });
+}
+
+} // namespace raft

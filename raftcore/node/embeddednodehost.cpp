@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: MIT
+// What an embedded node does for its replica, and what it shows its user.
+#include "raftcore/node/embeddednode.h"
+
+#include "raftcore/consensus/assertions.h"
+#include "raftcore/node/nodeevents.h"
+
+#include <utility>
+
+namespace raft {
+
+// The node stops when the input is over. Until then, nothing more leaves it.
+void EmbeddedNode::failed(const std::string& error)
+{
+    m_failure = m_failure.value_or(error);
+}
+
+void EmbeddedNode::noteBroken(const char* condition)
+{
+    failed(std::string("an assertion failed in the node: ") + condition);
+}
+
+void EmbeddedNode::send(const NodeId& to, Message message)
+{
+    RAFT_ASSERT(to != m_options.id);
+    if (isAlive())
+        m_peers->send(m_now, to, std::move(message));
+}
+
+// The core checks its memory. These assertions check that the disk is told the same story, write by write.
+void EmbeddedNode::write(Persist persist)
+{
+    RAFT_ASSERT(persist.token > m_written.token);
+    RAFT_ASSERT(persist.currentTerm >= m_written.term);
+    RAFT_ASSERT(persist.currentTerm > m_written.term || !m_written.vote
+                || persist.votedFor == m_written.vote);
+    RAFT_ASSERT(persist.lastIndex >= m_written.lastIndex || persist.truncateFrom);
+    RAFT_ASSERT(persist.firstNew <= std::max(m_written.lastIndex.next(), persist.firstIndex));
+    RAFT_ASSERT(persist.firstNew + persist.entries.size() == persist.lastIndex.next());
+    RAFT_ASSERT(persist.firstIndex <= persist.snapshotIndex.next());
+    if (!isAlive())
+        return;
+    m_written = {persist.token, persist.currentTerm, persist.votedFor, persist.lastIndex};
+    if (m_recorder.isOn()) {
+        m_recorder.record(writeEvent(persist));
+        m_recorder.flush();
+    }
+    m_peers->wrote();
+    m_io.write(std::move(persist));
+}
+
+void EmbeddedNode::setTimer(Timer timer, std::optional<Time> deadline)
+{
+    setDeadline(timer, deadline);
+    if (m_recorder.isOn())
+        m_recorder.record(trace::TimerSet{
+            timer, deadline ? std::optional(*deadline - m_now + m_recorder.now()) : std::nullopt});
+}
+
+void EmbeddedNode::observe(const Observation& observation)
+{
+    const auto* appended = std::get_if<EntryAppended>(&observation);
+    if ((appended != nullptr && isAdminEntry(*appended->entry))
+        || std::holds_alternative<LogTruncated>(observation))
+        m_peers->logChanged();
+    if (std::holds_alternative<ConfigurationTaken>(observation))
+        m_publishedAddresses.reset();
+    const auto* role = std::get_if<RoleChanged>(&observation);
+    if (std::holds_alternative<TermChanged>(observation) || (role != nullptr && role->from == Role::Leader))
+        m_keepAlive.clear();
+    m_administrator->observe(observation);
+    if (m_recorder.isOn())
+        m_recorder.observe(observation, m_now);
+    if (m_options.observer)
+        m_options.observer(observation);
+}
+
+void EmbeddedNode::applied(Index index, Term term, std::uint64_t hash,
+                           const std::vector<StateChange>& changes, bool duplicate)
+{
+    if (m_recorder.isOn())
+        m_recorder.record(appliedEvent(index, term, hash, changes, duplicate));
+    const Log& log = m_replica->raft().log();
+    if (!log.contains(index))
+        return;
+    const Entry& entry = *log.at(index);
+    RAFT_ASSERT(entry.term == term);
+    if (entry.type == EntryType::NoOp)
+        m_peers->appliedNoOp(entry);
+    else if (isAdminEntry(entry))
+        m_administrator->applied(index, entry);
+}
+
+// The replica hears of a snapshot only when its data is on the disk, so that no write of entries waits for it.
+SnapshotPtr EmbeddedNode::makeSnapshot(std::function<SnapshotPtr()> make)
+{
+    RAFT_ASSERT(!m_isMakingSnapshot);
+    m_isMakingSnapshot = true;
+    if (isAlive())
+        m_io.makeSnapshot(std::move(make));
+    return nullptr;
+}
+
+void EmbeddedNode::answer(const std::string& client, std::uint64_t serial, const Answer& answer)
+{
+    if (m_administrator->isOwnClient(client))
+        return m_administrator->answer(serial, answer);
+    m_recorder.answered(serial, answer);
+    publishStatus(false); // whoever has the answer must find a status that is at least as new
+    m_io.answer(serial, answer);
+}
+
+void EmbeddedNode::publishStatus(bool withFollowers)
+{
+    if (!isAlive())
+        return m_status.update([](NodeStatus& status) { status = {}; });
+    const Raft& raft = m_replica->raft();
+    const Addresses& known = m_peers->addresses();
+    const bool haveMembersChanged = m_publishedAddresses != m_peers->addressesVersion();
+    m_publishedAddresses = m_peers->addressesVersion();
+    m_status.update([&](NodeStatus& status) {
+        status.isRunning = true;
+        status.isStalled = false;
+        status.isRecovering = raft.hasForgotten();
+        status.role = raft.role();
+        status.term = raft.currentTerm();
+        status.leader = raft.leader();
+        status.commitIndex = raft.commitIndex();
+        status.appliedIndex = m_replica->appliedIndex();
+        status.firstIndex = raft.log().firstIndex();
+        status.lastIndex = raft.log().lastIndex();
+        status.lastTerm = raft.log().lastTerm();
+        if (status.identity != m_peers->identity())
+            status.identity = m_peers->identity();
+        if (haveMembersChanged) {
+            status.members.clear();
+            for (const NodeId& id : raft.configuration().members())
+                status.members[id] = {known.contains(id) ? known.at(id) : UdpAddress(),
+                                      raft.configuration().isVoter(id)};
+        }
+        if (haveMembersChanged || status.role != Role::Leader)
+            status.followers.clear();
+        if (!withFollowers && !haveMembersChanged)
+            return;
+        for (const PeerProgress& progress : raft.progress()) {
+            if (status.members.contains(progress.peer)) {
+                status.followers[progress.peer] = {
+                    progress.match, progress.next, progress.state == ProgressState::Snapshot,
+                    progress.heardAt && m_now - *progress.heardAt <= m_options.electionTimeoutMax};
+            }
+        }
+    });
+}
+
+} // namespace raft

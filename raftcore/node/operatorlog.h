@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/types.h"
+#include "raftcore/network/udpport.h"
+#include "raftcore/wire/rejection.h"
+
+#include <QCoreApplication>
+
+#include <map>
+#include <mutex>
+
+namespace raft {
+
+// The lines that an embedded node writes for its operator. A fault that lasts is reported once a minute.
+class OperatorLog {
+    Q_DECLARE_TR_FUNCTIONS(RaftNode)
+
+public:
+    using Sink = std::function<void(const std::string&)>;
+
+    OperatorLog(const NodeId& self, Sink sink);
+
+    void write(const QString& line); // from any thread
+    void rejected(Time now, const UdpAddress& from, const wire::Rejection& rejection);
+    void wrongAddress(Time now, const NodeId& sender, const UdpAddress& from, const UdpAddress& expected);
+    void noMember(Time now, const NodeId& sender, const UdpAddress& from);
+    void otherCluster(Time now, const NodeId& sender, const UdpAddress& from);
+    void otherFounders(Time now, const NodeId& sender, const UdpAddress& from);
+    void lostDisk(Time now, const NodeId& sender);
+    void moved(Time now, const NodeId& member, const UdpAddress& to);
+    void silent(const NodeId& member, const UdpAddress& address);
+    void answersAgain(const NodeId& member);
+    void ownDiskLost(const NodeId& witness);
+    void ownDiskOutdated(const NodeId& witness);
+    void recoveryWaits(Time now);
+    void recovered();
+    void stalled(Duration limit); // from any thread
+    void resumed();
+    void stopped(const std::string& reason);
+
+    // Why a node stops that has found the leader of another cluster in the place of one of its members.
+    static std::string strayFile(const NodeId& leader);
+    static std::string strayFounders(const NodeId& leader);
+
+private:
+    bool isDue(Time now, const std::string& topic);
+
+    QString m_self;
+    std::mutex m_mutex; // for m_sink
+    Sink m_sink;
+    std::map<std::string, Time> m_writtenAt; // by topic
+};
+
+} // namespace raft

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: MIT
+// Sending, and what is done regularly.
+#include "raftcore/node/peers.h"
+
+#include "raftcore/network/coin.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft {
+
+namespace {
+
+bool isToLeader(const Message& message)
+{
+    return std::holds_alternative<EntriesAccepted>(message)
+        || std::holds_alternative<EntriesRejected>(message)
+        || std::holds_alternative<SnapshotReceived>(message);
+}
+
+} // namespace
+
+wire::CodecOptions codecOptionsOf(const NodeOptions& options)
+{
+    wire::CodecOptions codec;
+    codec.cluster = options.cluster;
+    codec.cookie = options.cookie;
+    codec.self = options.id;
+    if (!options.key.isEmpty())
+        codec.key = options.key;
+    const bool isLocal = std::ranges::all_of(
+        options.members, [](const auto& member) { return member.second.host.isLoopback(); });
+    codec.maxDatagram = isLocal ? wire::loopbackDatagram : wire::networkDatagram;
+    if (options.datagramSize != 0)
+        codec.maxDatagram = options.datagramSize;
+    return codec;
+}
+
+Peers::Peers(const Parts& parts, Roster roster, Incarnation incarnation, std::uint64_t seed)
+    : m_node(parts)
+    , m_codec(codecOptionsOf(parts.options))
+    , m_roster(std::move(roster))
+    , m_incarnation(incarnation)
+    , m_seed(seed)
+{
+    m_roster.marks().beginStart(incarnation, randomNumber());
+    if (m_node.recorder.isOn())
+        m_packets =
+            randomNumber() >> 5U; // tells this start's packets from another's, and leaves room to count
+}
+
+std::uint64_t Peers::randomNumber()
+{
+    return coinBelow(drawCoin(m_seed, CoinStream::DiskName, 0, ++m_draws), Term::limit);
+}
+
+Peers::Link& Peers::linkTo(const NodeId& peer, Time now)
+{
+    if (const auto known = m_links.find(peer); known != m_links.end())
+        return known->second;
+    return m_links.emplace(peer, Link{{randomNumber(), wire::fragmentBudget(m_codec.options())}, now})
+        .first->second;
+}
+
+const Addresses& Peers::addresses()
+{
+    if (!std::exchange(m_areAddressesStale, false))
+        return m_addresses;
+    ++m_addressesVersion;
+    m_addresses = m_node.book.latest(m_node.replica.raft().log(), m_node.replica.appliedIndex());
+    m_addresses.insert(m_node.options.members.begin(), m_node.options.members.end());
+    // A provisional address holds until the log says something new about that node.
+    std::erase_if(m_provisional, [this](const auto& each) {
+        const auto listed = m_addresses.find(each.first);
+        const std::optional<UdpAddress>& before = each.second.replaces;
+        return listed != m_addresses.end()
+            && !(before && before->isSame(listed->second.host, listed->second.port));
+    });
+    for (const auto& [id, provisional] : m_provisional)
+        m_addresses[id] = provisional.address;
+    return m_addresses;
+}
+
+// ---------------------------------------------------------------- sending
+
+wire::Envelope Peers::envelopeTo(const NodeId& peer, std::uint64_t packet) const
+{
+    const NodeOptions& options = m_node.options;
+    const wire::DiskRecord& own = m_roster.own();
+    return {options.id,      peer,      PacketId{packet, 0},
+            options.cluster, own.disk,  m_incarnation,
+            options.cookie,  own.state, identity().empty() ? std::string(wire::noIdentity) : identity()};
+}
+
+void Peers::send(Time now, const NodeId& to, Message message)
+{
+    const auto peer = addresses().find(to);
+    if (peer == m_addresses.end())
+        return;
+    // A node of 0.2.0 would give its client an empty result. An unknown outcome is at least true.
+    if (auto* result = std::get_if<ForwardResult>(&message);
+        result != nullptr && result->reason == resultTooLarge && !m_roster.takesFragments(to)) {
+        result->ok = false;
+        result->unknown = true;
+        putReason(*result, why::BadRequest{"the result is too large for this node's release"});
+    }
+    FragmentSender& fragments = linkTo(to, now).sender;
+    if (fragments.holds(message))
+        return;
+    const bool mustWait = fragments.keepOrder(message);
+    const wire::Envelope envelope = envelopeTo(to, ++m_packets);
+    if (m_node.recorder.isOn()) {
+        m_node.recorder.record(trace::PacketSent{envelope.id, to, message});
+        m_node.recorder.flush();
+    }
+    if (!m_codec.encodeAny(envelope, message, m_datagram))
+        return;
+    if (mustWait || m_datagram.size() > m_codec.options().maxDatagram)
+        return fragments.push(message, std::exchange(m_datagram, {}), now);
+    m_node.io.send(m_datagram, peer->second);
+    if (isFromLeader(message) || isToLeader(message))
+        m_node.keepAlive.sent(to, peer->second, m_datagram);
+}
+
+// Link messages are not recorded, so they take no packet number.
+void Peers::sendLink(const NodeId& to, const wire::LinkMessage& message)
+{
+    const auto peer = addresses().find(to);
+    if (peer != m_addresses.end() && m_codec.encodeAny(envelopeTo(to, 0), message, m_datagram))
+        m_node.io.send(m_datagram, peer->second);
+}
+
+void Peers::sendDisks(const NodeId& to, Time now, bool asks)
+{
+    Link& link = linkTo(to, now);
+    link.greetedAt = now;
+    const bool hasReadTheirs = link.kinship == Roster::Kinship::SameCluster;
+    wire::Disks disks;
+    disks.clock = static_cast<std::uint64_t>(std::max(clock(), Time(1)).count());
+    disks.asks = asks || !hasReadTheirs;
+    disks.refuses = link.kinship == Roster::Kinship::OtherCluster;
+    disks.founders = m_roster.foundersSum();
+    // Before this node has checked the member's sighting, a new mark would overwrite the evidence against its file.
+    disks.mark = hasReadTheirs ? m_storedMark : std::nullopt;
+    disks.seen = m_roster.marks().sightingOf(to);
+    const std::vector<wire::DiskRecord> records = m_roster.records();
+    for (auto first = records.begin(); first != records.end();) {
+        const auto end = std::ranges::next(first, wire::Disks::maxRecords, records.end());
+        disks.records.assign(first, end);
+        sendLink(to, disks);
+        first = end;
+    }
+}
+
+// ---------------------------------------------------------------- the notes
+
+void Peers::storeNotes()
+{
+    m_hasNewMarks = false;
+    m_storingMarks.emplace_back(m_roster.marks().own());
+    m_node.io.writeNotes(m_roster.notes());
+}
+
+void Peers::storeChanges(Time now)
+{
+    if (!m_roster.takeChange())
+        return;
+    storeNotes();
+    m_disksDue = std::min(m_disksDue, now + m_node.options.heartbeatInterval);
+}
+
+void Peers::notesStored()
+{
+    if (m_storingMarks.empty())
+        return m_node.host.failed(
+            "an assertion failed in the node: the disk stored notes that it was not given");
+    if (m_storingMarks.front() != m_storedMark)
+        m_disksDue = Time(); // the members hear of it at once
+    m_storedMark = m_storingMarks.front();
+    m_storingMarks.pop_front();
+}
+
+// ---------------------------------------------------------------- what is done regularly
+
+void Peers::serve(Time now)
+{
+    const Raft& raft = m_node.replica.raft();
+    if (raft.role() == Role::Leader)
+        m_leaderHeardAt = now;
+    storeChanges(now);
+    const Configuration& members = raft.configuration();
+    const auto allTakeFragments = [this](const std::vector<NodeId>& nodes) {
+        return std::ranges::all_of(nodes, [this](const NodeId& id) { return m_roster.takesFragments(id); });
+    };
+    m_node.replica.allowLargeBatches(allTakeFragments(members.voters) && allTakeFragments(members.outgoing)
+                                     && allTakeFragments(members.learners));
+    if (m_tickDue <= now)
+        tick(now);
+    if (m_disksDue <= now) {
+        m_disksDue = now + disksInterval;
+        for (const auto& [id, address] : addresses()) {
+            if (id != m_node.options.id && (members.isMember(id) || members.voters.empty()))
+                sendDisks(id, now);
+        }
+    }
+    for (auto& link : m_links)
+        link.second.sender.transmit(now, [&](const wire::Fragment& piece) { sendLink(link.first, piece); });
+}
+
+// Marks are stored only here, so that they cost one write a second, and none in an idle cluster.
+void Peers::tick(Time now)
+{
+    m_tickDue = now + disksInterval;
+    const bool hasWritten = std::exchange(m_hasWritten, false);
+    if (hasWritten)
+        m_roster.marks().advance();
+    if (hasWritten || m_hasNewMarks)
+        storeNotes();
+    const Raft& raft = m_node.replica.raft();
+    for (const NodeId& member : raft.configuration().members())
+        watchSilence(member, now);
+    const auto isGone = [&](const auto& each) { return now - linkTo(each.first, now).heardAt > maxSilence; };
+    m_areAddressesStale = std::erase_if(m_provisional, isGone) > 0 || m_areAddressesStale;
+    const Duration patience = std::max(maxSilence, 10 * m_node.options.electionTimeoutMax);
+    if (raft.hasForgotten() && !raft.configuration().voters.empty()
+        && now - m_leaderHeardAt.value_or(Time()) > patience)
+        m_node.log.recoveryWaits(now);
+}
+
+void Peers::watchSilence(const NodeId& member, Time now)
+{
+    const auto address = addresses().find(member);
+    // A follower of 0.2.0 speaks only to its leader.
+    const bool isExpected = m_roster.takesFragments(member) || m_node.replica.raft().role() == Role::Leader;
+    if (member == m_node.options.id || address == m_addresses.end() || !isExpected)
+        return;
+    Link& link = linkTo(member, now);
+    if (now - link.heardAt >= maxSilence && !std::exchange(link.isReportedSilent, true))
+        m_node.log.silent(member, address->second);
+}
+
+Time Peers::deadline() const
+{
+    Time next = std::min(m_tickDue, m_disksDue);
+    for (const auto& [peer, link] : m_links)
+        next = std::min(next, link.sender.deadline().value_or(next));
+    return next;
+}
+
+// ---------------------------------------------------------------- for the administrator
+
+void Peers::greet(const NodeId& peer, Time now)
+{
+    greetAgain(now, linkTo(peer, now), peer, true);
+}
+
+bool Peers::wasHeardSince(const NodeId& peer, Time time) const
+{
+    const auto link = m_links.find(peer);
+    return link != m_links.end() && !link->second.start.disk.empty() && link->second.heardAt >= time;
+}
+
+std::optional<Roster::Kinship> Peers::kinshipSince(const NodeId& peer, Time time) const
+{
+    const auto link = m_links.find(peer);
+    return link != m_links.end() && link->second.judgedAt >= time ? link->second.kinship : std::nullopt;
+}
+
+std::optional<Time> Peers::clockOf(const NodeId& member) const
+{
+    if (member == m_node.options.id)
+        return clock();
+    const auto link = m_links.find(member);
+    if (link == m_links.end() || !link->second.clockLead)
+        return std::nullopt;
+    return clock() + *link->second.clockLead;
+}
+
+} // namespace raft

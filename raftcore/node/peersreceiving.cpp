@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: MIT
+// A datagram must come from its sender's address, after that sender's greeting, and from a disk that is trusted.
+#include "raftcore/node/peers.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft {
+
+void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
+{
+    wire::DecodedAny decoded = m_codec.decodeAny(datagram);
+    if (const auto* rejection = std::get_if<wire::Rejection>(&decoded))
+        return m_node.log.rejected(now, from, *rejection);
+    const auto* whole = std::get_if<wire::Datagram>(&decoded);
+    auto* piece = std::get_if<wire::LinkDatagram>(&decoded);
+    const wire::Envelope& envelope = whole != nullptr ? whole->envelope : piece->envelope;
+    const auto* disks = piece != nullptr ? std::get_if<wire::Disks>(&piece->body) : nullptr;
+    if (!admits(now, envelope, whole != nullptr ? &whole->body : nullptr, from))
+        return turnAway(now, envelope, disks, from);
+
+    Link& link = linkTo(envelope.src, now);
+    link.heardAt = now;
+    if (std::exchange(link.isReportedSilent, false))
+        m_node.log.answersAgain(envelope.src);
+    if (disks != nullptr)
+        return takeDisks(now, link, envelope, *disks, from);
+    if (!isOpen(now, link, envelope)) {
+        greetAgain(now, link, envelope.src, true);
+        if (whole != nullptr && isFromLeader(whole->body))
+            stopIfStray(now, link, envelope.src);
+    } else if (!trusts(now, envelope)) {
+        greetAgain(now, link, envelope.src, false);
+    } else if (whole != nullptr) {
+        deliver(now, *whole);
+    } else if (auto* fragment = std::get_if<wire::Fragment>(&piece->body)) {
+        takeFragment(now, link, envelope.src, std::move(*fragment));
+    } else {
+        link.sender.acknowledge(std::get<wire::FragmentReceived>(piece->body), now);
+    }
+}
+
+// ---------------------------------------------------------------- the address
+
+bool Peers::hasLeader(Time now, Duration within) const
+{
+    return m_node.replica.raft().role() == Role::Leader
+        || (m_leaderHeardAt && now - *m_leaderHeardAt < within);
+}
+
+// A node that missed a membership change must still follow, or vote for, a member that it has never heard of
+// (dissertation §4.1), or knows at an earlier address. So while it hears no leader, it answers such a node at the
+// address of its datagram.
+bool Peers::admits(Time now, const wire::Envelope& envelope, const Message* body, const UdpAddress& from)
+{
+    constexpr std::size_t maxProvisional = 256; // as many as a cluster can have members
+    const auto known = addresses().find(envelope.src);
+    const bool isKnown = known != m_addresses.end();
+    if (isKnown && known->second.isSame(from.host, from.port))
+        return true;
+    const bool isRequest =
+        body != nullptr && (isFromLeader(*body) || std::holds_alternative<RequestVote>(*body));
+    if (!isRequest || hasLeader(now, m_node.options.electionTimeoutMin)
+        || m_roster.isForeign(envelope, m_node.replica.raft()) || m_provisional.size() >= maxProvisional
+        || (isKnown && !showsMove(envelope, *body)))
+        return false;
+    const auto listed = isKnown ? std::optional(known->second) : std::nullopt;
+    m_provisional.try_emplace(envelope.src, Provisional{from, listed}).first->second.address = from;
+    m_areAddressesStale = true;
+    if (isKnown)
+        m_node.log.moved(now, envelope.src, from);
+    return true;
+}
+
+// Fixed addresses keep a second process from voting under a member's id, so only these two cases count as a move. A
+// leader was elected by a majority that knows it at its address. A candidate must have joined, and hold entries that
+// this node lacks, as it does if this node has missed its addition.
+bool Peers::showsMove(const wire::Envelope& envelope, const Message& body) const
+{
+    const Raft& raft = m_node.replica.raft();
+    if (identity().empty() || envelope.identity != identity())
+        return false;
+    const auto* request = std::get_if<RequestVote>(&body);
+    if (request == nullptr)
+        return termOf(body) >= raft.currentTerm();
+    return envelope.diskState == wire::DiskState::Replaced
+        && std::pair(request->lastLogTerm, request->lastLogIndex)
+        > std::pair(raft.log().lastTerm(), raft.log().lastIndex());
+}
+
+void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks,
+                     const UdpAddress& from)
+{
+    if (m_roster.isForeign(envelope, m_node.replica.raft())) {
+        m_node.log.otherCluster(now, envelope.src, from);
+        // A leader that wants to add this node must learn why it cannot. The answer asks for none, so it ends there.
+        wire::Disks refusal;
+        refusal.refuses = true;
+        if (disks != nullptr && disks->asks
+            && m_codec.encodeAny(envelopeTo(envelope.src, 0), refusal, m_datagram))
+            m_node.io.send(m_datagram, from);
+    } else if (const auto known = addresses().find(envelope.src); known != m_addresses.end()) {
+        m_node.log.wrongAddress(now, envelope.src, from, known->second);
+    } else {
+        m_node.log.noMember(now, envelope.src, from);
+    }
+}
+
+// ---------------------------------------------------------------- the greeting
+
+void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope)
+{
+    link.start = {envelope.disk, envelope.incarnation};
+    link.metAt = now;
+    link.kinship.reset();
+    link.clockLead.reset();
+    link.sender.startOver(now);
+}
+
+bool Peers::isOpen(Time now, Link& link, const wire::Envelope& envelope)
+{
+    const bool statesDisk = envelope.diskState != wire::DiskState::Unstated;
+    const bool answersGreetings = statesDisk && !envelope.identity.empty();
+    if (!answersGreetings && !link.start.sent(envelope)) {
+        meetStart(now, link, envelope);
+        sendDisks(envelope.src, now);
+    }
+    if (!m_roster.sharesIdentity(envelope, m_node.replica.raft().log()) || !link.start.sent(envelope))
+        return false;
+    if (link.kinship || answersGreetings)
+        return link.kinship == Roster::Kinship::SameCluster;
+    // A node of 0.2.0 sends no Disks. One of 0.3.0 sends them once a second, but only to the members that it knows.
+    return !statesDisk || m_roster.knows(envelope.src, envelope.disk) || now - link.metAt > maxSilence;
+}
+
+bool Peers::trusts(Time now, const wire::Envelope& envelope)
+{
+    const bool isTrusted = m_roster.trusts({envelope.src, envelope.disk, envelope.diskState});
+    if (!isTrusted)
+        m_node.log.lostDisk(now, envelope.src);
+    return isTrusted;
+}
+
+// Two nodes that reject each other would otherwise exchange greetings as fast as they can.
+void Peers::greetAgain(Time now, const Link& link, const NodeId& peer, bool asks)
+{
+    if (!link.greetedAt || now - *link.greetedAt >= m_node.options.heartbeatInterval / 2)
+        sendDisks(peer, now, asks);
+}
+
+// A leader of another cluster counts this node as a member, and this node's own cluster has had time to elect one.
+void Peers::stopIfStray(Time now, const Link& link, const NodeId& leader)
+{
+    const Duration patience = 3 * m_node.options.electionTimeoutMax;
+    if (now < patience || hasLeader(now, patience))
+        return;
+    if (link.kinship == Roster::Kinship::OtherCluster)
+        m_node.host.failed(OperatorLog::strayFile(leader));
+    else if (link.kinship == Roster::Kinship::OtherFounders)
+        m_node.host.failed(OperatorLog::strayFounders(leader));
+}
+
+void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, const wire::Disks& disks,
+                      const UdpAddress& from)
+{
+    using enum Roster::Kinship;
+    if (!link.start.sent(envelope))
+        meetStart(now, link, envelope);
+    Roster::Kinship kinship = m_roster.meet(envelope, disks, m_node.replica.raft());
+    if (kinship == SameAfterDiscard) {
+        m_node.keepAlive.clear();
+        m_node.replica.discardLog(now, envelope.src,
+                                  m_node.host); // before the notes with the identity are written
+        for (auto& [peer, each] : m_links)
+            each.kinship.reset();
+        kinship = SameCluster;
+    }
+    const bool isNews = std::exchange(link.kinship, kinship) != kinship;
+    link.judgedAt = now;
+    if (disks.clock != 0)
+        link.clockLead = Time(static_cast<Time::rep>(disks.clock)) - clock();
+    if (kinship == OtherCluster)
+        m_node.log.otherCluster(now, envelope.src, from);
+    else if (kinship == OtherFounders)
+        m_node.log.otherFounders(now, envelope.src, from);
+
+    // Even a member that is not trusted is believed about this node's disk, or two such nodes would ignore each other
+    // for ever.
+    if (kinship == SameCluster)
+        checkOwnDisk(now, envelope.src, disks);
+    const bool isTrusted = kinship == SameCluster && trusts(now, envelope);
+    for (const wire::DiskRecord& record : disks.records) {
+        if (isTrusted && addresses().contains(record.node))
+            m_roster.learn(record);
+    }
+    if (isTrusted && disks.mark) {
+        const std::optional<wire::Sighting> before = m_roster.marks().sightingOf(envelope.src);
+        if (m_roster.marks().see(envelope.src, envelope.disk, *disks.mark)) {
+            m_hasNewMarks = true;
+            if (!before
+                || before->mark.start != disks.mark->start) // Backups are usually made between two starts.
+                storeNotes();
+        }
+    }
+    if (isNews)
+        sendDisks(envelope.src, now);
+    else if (disks.asks || (kinship == SameCluster && !isTrusted))
+        greetAgain(now, link, envelope.src, false);
+}
+
+void Peers::checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& disks)
+{
+    const bool isOutdated = disks.seen && m_roster.marks().isOutdated(m_roster.own().disk, *disks.seen);
+    if (isOutdated)
+        m_node.log.ownDiskOutdated(witness);
+    else if (std::ranges::any_of(disks.records,
+                                 [this](const auto& record) { return m_roster.showsOwnLoss(record); }))
+        m_node.log.ownDiskLost(witness);
+    else
+        return;
+    m_node.keepAlive.clear();
+    m_node.replica.beginRecovery(now, m_node.host);
+    // A new id makes void what the members remember of the old one: its marks, its start count and its requests. The
+    // disk gets this only after the write that begins the recovery.
+    m_roster.replaceOwnDisk(randomId(randomNumber()));
+    std::ranges::fill(m_storingMarks, std::nullopt);
+    m_storedMark.reset();
+}
+
+// ---------------------------------------------------------------- messages
+
+void Peers::takeFragment(Time now, Link& link, const NodeId& from, wire::Fragment fragment)
+{
+    std::vector<std::string> messages;
+    if (const auto reply = link.receiver.take(std::move(fragment), messages))
+        sendLink(from, *reply);
+    for (const std::string& message : messages) {
+        const wire::DecodedAny decoded = m_codec.decodeAny(message);
+        const auto* whole = std::get_if<wire::Datagram>(&decoded);
+        if (whole != nullptr && whole->envelope.src == from && !m_node.failure)
+            deliver(now, *whole);
+    }
+}
+
+void Peers::deliver(Time now, const wire::Datagram& datagram)
+{
+    const wire::Envelope& envelope = datagram.envelope;
+    storeChanges(
+        now); // The file must name the cluster and the sender before it holds their entries or a vote.
+    if (isFromLeader(datagram.body) && termOf(datagram.body) >= m_node.replica.raft().currentTerm())
+        m_leaderHeardAt = now;
+    if (m_node.recorder.isOn())
+        m_node.recorder.record(trace::PacketDelivered{envelope.id, envelope.src});
+    m_node.replica.receive(now, envelope.src, envelope.incarnation, datagram.body, m_node.host,
+                           envelope.disk);
+    m_areAddressesStale = m_areAddressesStale || std::holds_alternative<InstallSnapshot>(datagram.body);
+}
+
+} // namespace raft

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: MIT
+raftarium_library(test_support_simulation
+  SOURCES clients.cpp fileslips.cpp operator.cpp process.cpp slips.cpp world.cpp
+  LINK raftcore_node raftcore_check)
+raftarium_test(simulation_test SOURCES simulation_test.cpp LINK test_support_simulation TIMEOUT 300)
+foreach(seeds 1-5000 5001-10000)
+  add_test(NAME simulation_${seeds} COMMAND simulation_test noSlipLosesAWriteOrStopsTheMajority)
+  set_tests_properties(simulation_${seeds} PROPERTIES LABELS long TIMEOUT 3600
+    ENVIRONMENT "RAFTARIUM_SEEDS=${seeds};QTEST_FUNCTION_TIMEOUT=3600000")
+endforeach()

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: MIT
+#include "tests/raftcore/node/simulation/clients.h"
+
+#include "raftcore/check/linearizability.h"
+
+namespace raft::simulation {
+
+std::string outcomeOf(const Answer& answer)
+{
+    const auto* rejected = std::get_if<RequestRejected>(&answer);
+    if (rejected == nullptr)
+        return "ok";
+    const auto* members = std::get_if<why::BadMembers>(&rejected->reason);
+    return std::string(codeOf(rejected->reason)) + (members != nullptr ? ": " + members->detail : "");
+}
+
+Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
+    : m_world(world)
+    , m_members(members)
+    , m_fail(std::move(fail))
+{
+    world.applied = [this](const Host& host, Index index, const Entry& entry) {
+        const std::pair applied(entry.term, entry.data);
+        if (m_applied.try_emplace({host.cluster, index}, applied).first->second != applied)
+            m_fail(host.id().toString() + " applied another entry at index " + std::to_string(index.value()));
+    };
+    keepAsking();
+}
+
+void Clients::keepAsking()
+{
+    Dice& dice = m_world.dice;
+    m_world.at(m_world.now() + dice.between(1ms, 80ms), [this] { keepAsking(); });
+    if (!m_isBusy || m_members.empty())
+        return;
+    Host& at = *dice.pick(m_members);
+    if (dice.oneIn(2))
+        write(at, dice.oneIn(30) ? 3'000 : 0);
+    else if (!m_keys.empty())
+        ask(at, "get " + anyKey(),
+            dice.pick(std::array{ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Log}));
+}
+
+// Mostly a recent one.
+std::string Clients::anyKey()
+{
+    Dice& dice = m_world.dice;
+    return dice.oneIn(4) ? dice.pick(m_keys)
+                         : m_keys[m_keys.size() - 1 - dice.below(std::min<std::size_t>(2, m_keys.size()))];
+}
+
+// Each key gets only a few writes, so a lost one is rarely covered by a later one.
+std::shared_ptr<std::string> Clients::write(Host& at, std::size_t bytes)
+{
+    const std::string value = std::to_string(m_events) + std::string(bytes, 'v');
+    if (m_keys.empty() || ++m_writes % 4 == 0)
+        m_keys.push_back('k' + std::to_string(m_events));
+    return ask(at, "set " + m_keys.back() + ' ' + value, std::nullopt);
+}
+
+std::shared_ptr<std::string> Clients::ask(Host& at, const std::string& command, std::optional<ReadMode> mode)
+{
+    const std::uint64_t call = ++m_events;
+    check::Operation& asked = m_history[call] = *check::operationOf(command);
+    asked.node = at.id();
+    asked.called = call;
+    asked.calledAt = m_world.now();
+    auto outcome = std::make_shared<std::string>();
+    const auto answered = [this, call, outcome, isWrite = !mode](const Answer& answer) {
+        *outcome = outcomeOf(answer);
+        const auto operation = m_history.find(call);
+        if (operation == m_history.end())
+            return;
+        if (const auto* accepted = std::get_if<RequestAccepted>(&answer)) {
+            operation->second.isAnswered = true;
+            operation->second.output = accepted->result;
+            operation->second.returned = ++m_events;
+            m_acknowledged += isWrite ? 1 : 0;
+            m_hasAcknowledged = m_hasAcknowledged || isWrite;
+        } else if (!isWrite || std::get<RequestRejected>(answer).kind == RequestRejected::Class::Refused) {
+            m_history.erase(
+                operation); // If a refused write takes effect, nothing explains the read that sees it.
+        }
+    };
+    if (mode)
+        m_world.submit(at, ReadRequest{command, *mode}, answered);
+    else
+        m_world.submit(at, AppendRequest{{command}, {}, {}}, answered);
+    return outcome;
+}
+
+void Clients::readAll(Host& at)
+{
+    for (const std::string& key : std::vector(m_keys)) {
+        const auto outcome = ask(at, "get " + key, ReadMode::ReadIndex);
+        m_world.runUntil([&] { return !outcome->empty(); }, 5s);
+        if (*outcome != "ok")
+            return m_fail("the last read of " + key + " ended with '" + *outcome + "'");
+    }
+}
+
+void Clients::judge()
+{
+    std::vector<check::Operation> history;
+    history.reserve(m_history.size());
+    for (const auto& [call, operation] : m_history)
+        history.push_back(operation);
+    const check::HistoryVerdict verdict = check::judgeHistory(history);
+    if (!verdict.undecided.empty())
+        m_fail("the history of " + verdict.undecided.front() + " is too hard to judge");
+    if (verdict.holds())
+        return;
+    const check::Operation& wrong = history[verdict.offences.front().second];
+    m_fail("not linearizable: at " + std::to_string(wrong.calledAt.count() / 1'000) + " ms, "
+           + wrong.node.toString() + " read " + wrong.key + " as '" + wrong.output.substr(0, 40) + "'");
+}
+
+void Clients::forget()
+{
+    judge();
+    m_history.clear();
+    m_keys.clear();
+    m_applied.clear();
+    m_hasAcknowledged = false;
+}
+
+} // namespace raft::simulation

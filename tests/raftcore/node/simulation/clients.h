@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/check/operation.h"
+#include "tests/raftcore/node/simulation/world.h"
+
+namespace raft::simulation {
+
+// Writes and reads at any member all the time, and judges what the clients saw and what the nodes applied.
+class Clients {
+public:
+    using Fail = std::function<void(const std::string&)>;
+
+    Clients(World& world, const std::vector<Host*>& members, Fail fail);
+
+    void setBusy(bool isBusy) { m_isBusy = isBusy; }
+    // Writes once. The result is "ok" or the rejection's code, and empty until then.
+    std::shared_ptr<std::string> write(Host& at, std::size_t bytes = 0);
+    bool hasAcknowledged() const { return m_hasAcknowledged; } // a write, since forget()
+
+    void readAll(Host& at);
+    void judge();
+    void forget(); // The operator has given up the data so far.
+    std::uint64_t acknowledged() const { return m_acknowledged; }
+
+private:
+    void keepAsking();
+    std::string anyKey();
+    std::shared_ptr<std::string> ask(Host& at, const std::string& command, std::optional<ReadMode> mode);
+
+    World& m_world;
+    const std::vector<Host*>& m_members;
+    Fail m_fail;
+    bool m_isBusy = true, m_hasAcknowledged = false;
+    std::uint64_t m_events = 0, m_writes = 0, m_acknowledged = 0;
+    std::vector<std::string> m_keys;
+    std::map<std::uint64_t, check::Operation> m_history; // by call; without those that were refused
+    std::map<std::pair<int, Index>, std::pair<Term, std::string>> m_applied; // by cluster and index
+};
+
+std::string outcomeOf(const Answer& answer); // "ok", or the rejection's code and any detail
+
+} // namespace raft::simulation

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: MIT
+// Slips with files.
+#include "tests/raftcore/node/simulation/operator.h"
+
+#include <algorithm>
+
+namespace raft::simulation {
+
+// One member keeps its old file while the others are set up again. It starts after the first write, or during the
+// first election. Then the others may just as well take themselves for members that have lost their files.
+bool Operator::setUpAgain()
+{
+    if (m_members.size() < 3)
+        return false;
+    Host& stranger = *m_dice.pick(m_members);
+    const bool isEarly =
+        allAre(Release::WithoutIdentities) && m_dice.oneIn(3); // It must know all the old files.
+    for (Host* host : m_members)
+        m_world.kill(*host);
+    m_clients.forget();
+    if (stranger.release == Release::WithoutDisks || m_dice.oneIn(2))
+        stranger.release = Release::Current;
+    const Hosts others = allBut(stranger);
+    for (Host* host : others) {
+        host->file.reset();
+        host->release = Release::Current;
+    }
+    m_world.run(2s); // for late packets of the old cluster
+    found();
+    for (Host* host : others)
+        m_world.start(*host);
+    if (isEarly)
+        m_world.run(m_dice.between(100ms, 400ms));
+    else
+        await([this] { return m_clients.hasAcknowledged(); }, "the new cluster does not serve");
+    note(stranger.id().toString() + " starts with its old file.");
+    m_world.start(stranger);
+    storm(1500ms);
+    m_world.runUntil([this] { return m_clients.hasAcknowledged(); }, 3s);
+
+    Hosts strays{&stranger};
+    if (!m_clients.hasAcknowledged()) {
+        for (Host* host : m_members)
+            m_world.kill(*host);
+        m_clients.forget();
+        m_world.run(2s);
+        for (Host* host : m_members)
+            host->file.reset();
+        found();
+        for (Host* host : m_members)
+            m_world.start(*host);
+        return true;
+    }
+    Host& leader = awaitLeader();
+    for (Host* host : others) {
+        const auto isDecided = [&] {
+            return host->failure || host->status().identity == leader.status().identity;
+        };
+        await(isDecided, host->id().toString() + " neither joins the new cluster nor stops");
+        require(isEarly || !host->failure, host->id().toString() + " has stopped because of a stranger");
+        if (host->failure)
+            strays.push_back(host);
+        else
+            requireService({host});
+    }
+    if (stranger.release == Release::Current) {
+        await([&] { return stranger.failure.has_value(); }, "the node with the old file does not stop");
+        require(stranger.failure->find("cluster") != std::string::npos
+                    && stranger.failure->find(" leads") != std::string::npos,
+                "the node with the old file stops without the reason");
+    } else {
+        awaitLine(others, "belongs to another cluster");
+    }
+    for (Host* host : strays) {
+        host->options.members = leader.options.members;
+        host->options.joins = false;
+        host->cluster = m_cluster;
+        giveNewFile(*host);
+    }
+    return true;
+}
+
+bool Operator::addLoneNode()
+{
+    if (!allAre(Release::Current))
+        return false;
+    Host& lone = newJoiner();
+    const NodeOptions joining = lone.options;
+    lone.cluster = -static_cast<int>(m_ids);
+    lone.options.members = {{lone.id(), lone.address()}};
+    lone.options.joins = false;
+    lone.release =
+        m_dice.pick(std::array{Release::WithoutDisks, Release::WithoutIdentities, Release::Current});
+    m_world.start(lone);
+    for (std::size_t left = 1 + m_dice.below(5); left > 0; --left)
+        m_world.submit(lone, AppendRequest{{"set alone 1"}, {}, {}}, [](const Answer&) { });
+    m_world.run(500ms);
+    lone.options = joining;
+    if (lone.release != Release::WithoutDisks && m_dice.oneIn(3)) // It does not even know the leader.
+        lone.options.members.erase(awaitLeader().id());
+    lone.release = Release::Current;
+    restart(lone);
+    m_world.run(m_dice.between(0ms, 1s));
+    const bool isVoter = !m_dice.oneIn(3);
+    const std::string result =
+        outcome(*m_dice.pick(m_members), client::AddMember{lone.id(), lone.address(), isVoter});
+    require(result.find("start it with a new file") != std::string::npos,
+            "adding a lone node ends with '" + result + "'");
+    requireHealth();
+    m_world.kill(lone);
+    if (m_members.size() >= 5)
+        return true;
+    lone.file.reset();
+    lone.options = joining;
+    lone.cluster = m_cluster;
+    m_world.start(lone);
+    add(lone);
+    return true;
+}
+
+bool Operator::loseFile()
+{
+    Host& host = *m_dice.pick(m_members);
+    beginStorm();
+    m_world.run(m_dice.between(0ms, 1s));
+    deleteFile(host);
+    host.options.lostFile = !allAre(Release::WithoutIdentities) || m_dice.oneIn(2);
+    note(host.id().toString() + " loses its file, and starts " + (host.options.lostFile ? "with" : "without")
+         + " lostFile.");
+    m_world.start(host);
+    m_world.run(m_dice.between(0ms, 1500ms));
+    endStorm();
+    return true;
+}
+
+// This breaks an assumption, so the data is given up. But nothing may go wrong before, and the manual's remedy must work.
+bool Operator::loseMostFiles()
+{
+    if (m_members.size() < 3)
+        return false;
+    Host& survivor = *m_dice.pick(m_members);
+    for (Host* host : allBut(survivor))
+        giveNewFile(*host);
+    restart(survivor);
+    storm(1s);
+    m_world.run(2s);
+    require(leader() == nullptr, "a cluster that has lost most files elects a leader");
+    m_clients.forget();
+    note("Forced recovery at " + survivor.id().toString()
+         + ", since this does not hold: " + std::string(mostFilesAreKept));
+    m_world.forceRecovery(survivor);
+    return true;
+}
+
+// The backup is of a stopped node, or a snapshot of a running one's file system.
+bool Operator::restoreBackup()
+{
+    if (!allAre(Release::Current))
+        return false;
+    Host& host = *m_dice.pick(m_members);
+    const bool isStopped = m_dice.oneIn(2);
+    if (isStopped)
+        m_world.kill(host);
+    const File backup = *host.file;
+    note("A backup of " + host.id().toString() + (isStopped ? ", which is stopped." : ", which runs."));
+    m_world.start(host);
+    m_world.run(isStopped ? 300ms : 2500ms);
+    for (std::size_t restarts = m_dice.below(3); restarts > 0; --restarts) {
+        restart(host);
+        requireService({&host});
+    }
+    for (std::size_t times = m_dice.oneIn(4) ? 2 : 1; times > 0; --times) {
+        // The worst case: one member lacks the last writes, and the leader that has them goes away.
+        Host& behind = *m_dice.pick(allBut(host));
+        behind.side = m_members.size() > 2 ? 1 : 0;
+        m_world.run(m_dice.between(0ms, 800ms));
+        m_world.kill(host);
+        host.file = backup;
+        host.log.clear();
+        note("The backup is restored.");
+        host.side = 2;
+        for (std::size_t starts = 1 + m_dice.below(4); starts > 0; --starts) {
+            restart(host);
+            m_world.run(20ms);
+        }
+        host.side = behind.side;
+        m_world.run(m_dice.between(0ms, 1s));
+        storm(1s);
+        requireHealth();
+        awaitLine({&host}, "This node recovers");
+    }
+    return true;
+}
+
+// A node is restored at once, and then meets only a member that has not heard from it since the backup.
+bool Operator::forgetTooSoon()
+{
+    if (m_members.size() != 3 || !m_dice.oneIn(3))
+        return false;
+    Host& leader = awaitLeader();
+    Host& host = *allBut(leader).front();
+    Host& behind = *allBut(leader).back();
+    behind.side = 1;
+    const File backup = *host.file;
+    requireService({&leader});
+    m_outcome.brokenAssumption = lossIsKnown;
+    m_outcome.slips.insert("unknown-loss");
+    m_world.kill(host);
+    host.file = backup;
+    host.side = 1;
+    m_world.start(host);
+    m_world.run(2s);
+    host.side = behind.side = 0;
+    return true;
+}
+
+} // namespace raft::simulation

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: MIT
+#include "tests/raftcore/node/simulation/process.h"
+
+#include "raftcore/node/keyvaluemachine.h"
+
+#include <sstream>
+#include <utility>
+
+namespace raft::simulation {
+
+namespace {
+
+class WatchedMachine final : public KeyValueMachine {
+public:
+    using Watch = std::function<void(Index, const Entry&)>;
+    explicit WatchedMachine(Watch watch) : m_watch(std::move(watch)) { }
+
+    ApplyResult apply(const Entry& entry) override
+    {
+        m_watch(entryIndex(), entry);
+        return KeyValueMachine::apply(entry);
+    }
+
+private:
+    Watch m_watch;
+};
+
+std::string notesOf(Release release, const std::string& notes)
+{
+    if (release != Release::WithoutIdentities)
+        return release == Release::Current ? notes : "";
+    std::istringstream lines(notes);
+    std::string kept;
+    for (std::string line; std::getline(lines, line);) {
+        if (line.starts_with("founders") || line.starts_with("disks") || line == "upgraded")
+            kept += line + '\n';
+    }
+    return kept;
+}
+
+} // namespace
+
+Process::Process(World& world, Host& host)
+    : m_world(world)
+    , m_host(host)
+    , m_epoch(world.now())
+    , m_client(host.id().toString() + '-' + randomId(world.dice.next()).substr(5))
+    , m_node(
+          optionsOf(host),
+          {m_client, host.release == Release::Current ? randomId(world.dice.next()) : "", world.dice.next()},
+          *this, m_status)
+{ }
+
+NodeOptions Process::optionsOf(const Host& host)
+{
+    NodeOptions options = host.options;
+    options.log = [this](const std::string& line) {
+        m_host.log += std::to_string(ownTime().count() / 1'000) + " ms " + line + '\n';
+    };
+    options.failed = [this](const std::string& reason) { m_host.failure = reason; };
+    options.stateMachine = [this] {
+        return std::make_unique<WatchedMachine>([this](Index index, const Entry& entry) {
+            m_world.applied(m_host, index, entry);
+            stall(std::exchange(m_host.nextStall, {}));
+        });
+    };
+    return options;
+}
+
+// As SqliteFile::open() does.
+Result<Ok> Process::start()
+{
+    const bool isNew = !m_host.file;
+    if (isNew) {
+        m_host.file = {{}, randomId(m_world.dice.next()), notesOf(m_host.release, m_node.firstNotes())};
+        m_host.file->restored.incarnation = Incarnation();
+        m_host.file->restored.hasForgotten = m_host.options.lostFile || m_host.options.joins;
+    }
+    File& file = *m_host.file;
+    file.restored.incarnation = file.restored.incarnation.next();
+    return m_node.start({file.restored, file.diskId, isNew, {}, file.notes});
+}
+
+void Process::kill()
+{
+    m_isKilled = true;
+    for (std::size_t left = m_world.dice.below(m_writes.size() + 1); left > 0; --left, m_writes.pop_front())
+        m_writes.front()(*m_host.file);
+    for (const auto& [serial, answered] : std::exchange(m_waiting, {}))
+        answered(RequestRejected{why::NodeStopped{}, RequestRejected::Class::OutcomeUnknown});
+}
+
+void Process::at(Time time, std::function<void()> action)
+{
+    m_world.at(time, [self = weak_from_this(), action = std::move(action)] {
+        if (const auto process = self.lock(); process && !process->m_isKilled)
+            action();
+    });
+}
+
+// ---------------------------------------------------------------- the node's thread
+
+void Process::pause(Duration duration)
+{
+    m_busyUntil = ownTime() + duration;
+    at(m_busyUntil, [this] { resume(); });
+}
+
+void Process::stall(Duration duration)
+{
+    if (duration == 0ms)
+        return;
+    KeepAlive& keepAlive = m_node.keepAlive();
+    for (Time time = ownTime(); time < ownTime() + duration; time += keepAlive.interval()) {
+        keepAlive.watch(time - m_epoch, [&](std::string_view datagram, const UdpAddress& to) {
+            at(time, [this, bytes = std::string(datagram), to] { m_world.send(m_host, bytes, to); });
+        });
+    }
+    m_host.whileStalled = status();
+    pause(duration);
+}
+
+void Process::input(std::function<void(EmbeddedNode&)> action)
+{
+    m_inputs.push_back(std::move(action));
+    resume();
+}
+
+void Process::resume()
+{
+    while (m_busyUntil <= m_world.now() && !(m_inputs.empty() && m_socket.empty())) {
+        if (m_inputs.empty() || (!m_socket.empty() && m_world.dice.oneIn(2))) {
+            const auto [datagram, from] = std::move(m_socket.front());
+            m_socket.pop_front();
+            m_node.receive(datagram, from);
+        } else {
+            const auto action = std::move(m_inputs.front());
+            m_inputs.pop_front();
+            action(m_node);
+        }
+    }
+}
+
+void Process::wakeAt(Time time)
+{
+    const Time due = std::max(m_epoch + time, ownTime());
+    if (m_timer && *m_timer <= due)
+        return;
+    m_timer = due;
+    at(due, [this, due] {
+        if (m_timer != due)
+            return;
+        m_timer.reset();
+        input([](EmbeddedNode& node) { node.wake(); });
+    });
+}
+
+// ---------------------------------------------------------------- its socket
+
+void Process::arrive(std::string datagram, const UdpAddress& from)
+{
+    constexpr std::size_t bufferedDatagrams = 500;
+    if (m_socket.size() < bufferedDatagrams)
+        m_socket.emplace_back(std::move(datagram), from);
+    resume();
+}
+
+void Process::receiveWaiting()
+{
+    for (const auto& [datagram, from] : std::exchange(m_socket, {}))
+        m_node.receive(datagram, from);
+}
+
+void Process::send(std::string_view datagram, const UdpAddress& to)
+{
+    if (ownTime() == m_world.now())
+        m_world.send(m_host, std::string(datagram), to);
+    else
+        at(ownTime(), [this, bytes = std::string(datagram), to] { m_world.send(m_host, bytes, to); });
+}
+
+// ---------------------------------------------------------------- its disk
+
+void Process::store(std::function<void(File&)> change, std::function<void(EmbeddedNode&)> then)
+{
+    Dice& dice = m_world.dice;
+    const bool isSlow = m_world.weather.hasSlowDisks && dice.oneIn(20);
+    m_diskBusyUntil = std::max(m_diskBusyUntil, ownTime() + dice.between(100us, isSlow ? 200ms : 2ms));
+    at(ownTime(), [this, change = std::move(change)] { m_writes.push_back(change); });
+    at(m_diskBusyUntil, [this, then = std::move(then)] {
+        m_writes.front()(*m_host.file);
+        m_writes.pop_front();
+        input(then);
+    });
+}
+
+void Process::write(Persist persist)
+{
+    const WriteToken token = persist.token;
+    store([persist = std::move(persist)](File& file) { takeWrite(file.restored, persist); },
+          [token](EmbeddedNode& node) { node.durable(token); });
+}
+
+void Process::writeNotes(const std::string& notes)
+{
+    store([kept = notesOf(m_host.release, notes)](File& file) { file.notes = kept; },
+          [](EmbeddedNode& node) { node.notesStored(); });
+}
+
+void Process::makeSnapshot(std::function<SnapshotPtr()> make)
+{
+    at(ownTime() + m_world.dice.between(1ms, 100ms), [this, make = std::move(make)] {
+        input([snapshot = make()](EmbeddedNode& node) { node.snapshotStaged(snapshot); });
+    });
+}
+
+// ---------------------------------------------------------------- its user
+
+std::uint64_t Process::expect(World::Answered answered)
+{
+    m_waiting.emplace(++m_serial, std::move(answered));
+    return m_serial;
+}
+
+void Process::answer(std::uint64_t serial, const Answer& answer)
+{
+    at(ownTime(), [this, serial, answer] {
+        const auto waiting = m_waiting.extract(serial);
+        if (!waiting)
+            m_host.failure = "a request was answered twice";
+        else
+            waiting.mapped()(answer);
+    });
+}
+
+} // namespace raft::simulation

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+// RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds, and RAFTARIUM_SLIP=NAME makes only that slip. A single seed prints
+// its story.
+#include "tests/raftcore/node/simulation/operator.h"
+
+#include <QFile>
+#include <QTest>
+
+using namespace raft::simulation;
+
+class SimulationTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void noSlipLosesAWriteOrStopsTheMajority()
+    {
+        const QStringList range = qEnvironmentVariable("RAFTARIUM_SEEDS", "1-300").split('-');
+        const std::uint64_t first = range.first().toULongLong(), last = range.last().toULongLong();
+        const std::string only = qgetenv("RAFTARIUM_SLIP").toStdString();
+        const std::vector<std::string_view> slips = Operator::slipNames();
+        QVERIFY2(first >= 1 && first <= last, "RAFTARIUM_SEEDS must be FIRST-LAST");
+        QVERIFY2(only.empty() || std::ranges::count(slips, only) == 1, "RAFTARIUM_SLIP names no slip");
+        std::map<std::string_view, std::uint64_t> made;
+        std::uint64_t failed = 0, excused = 0, acknowledged = 0;
+        raft::Duration duration{};
+        for (std::uint64_t seed = first; seed <= last; ++seed) {
+            const Outcome outcome = Operator::run(seed, only);
+            if (first == last)
+                std::fputs(outcome.story.c_str(), stdout);
+            if (!outcome.failure.empty() && ++failed <= 30)
+                qInfo().nospace() << "seed " << seed << ": " << outcome.failure.c_str();
+            for (const std::string_view slip : outcome.slips)
+                ++made[slip];
+            excused += outcome.brokenAssumption.empty() ? 0U : 1U;
+            acknowledged += outcome.acknowledged;
+            duration += outcome.duration;
+        }
+        const std::uint64_t runs = last - first + 1;
+        qInfo().nospace() << failed << " of " << runs << " runs failed, and " << excused
+                          << " broke an assumption; " << acknowledged << " writes in "
+                          << duration.count() / 1'000'000 << " cluster seconds";
+        QCOMPARE(failed, 0);
+        if (runs < 300 || !only.empty())
+            return;
+        QVERIFY(excused < runs / 10);
+        for (const std::string_view slip : slips)
+            QVERIFY2(made[slip] >= runs / 100, slip.data());
+    }
+
+    void aSeedRepeatsItsRun()
+    {
+        const Outcome once = Operator::run(1), again = Operator::run(1);
+        QVERIFY(once.datagrams > 1'000);
+        QCOMPARE(again.fingerprint, once.fingerprint);
+        QVERIFY(Operator::run(2).fingerprint != once.fingerprint);
+    }
+
+    // So the assumption is needed, and the simulation can see a lost write.
+    void aLossThatNoMemberKnowsCanCostAWrite()
+    {
+        std::string excused;
+        for (std::uint64_t seed = 1; seed <= 20 && excused.empty(); ++seed)
+            excused = Operator::run(seed, "unknown-loss").excused;
+        QVERIFY2(excused.find("applied another entry") != std::string::npos, excused.c_str());
+    }
+
+    void theManualStatesTheAssumptions()
+    {
+        QFile manual(RAFTARIUM_SOURCE_DIR "/docs/embedding.md");
+        QVERIFY(manual.open(QIODevice::ReadOnly));
+        const QByteArray text = manual.readAll();
+        for (const std::string_view assumption : {mostFilesAreKept, lossIsKnown})
+            QVERIFY2(text.contains(QByteArray(assumption.data(), std::ssize(assumption))), assumption.data());
+    }
+};
+
+QTEST_GUILESS_MAIN(SimulationTest)
+#include "simulation_test.moc"

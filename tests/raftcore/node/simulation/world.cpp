@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: MIT
+#include "tests/raftcore/node/simulation/world.h"
+
+#include "raftcore/network/coin.h"
+#include "tests/raftcore/node/simulation/process.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft::simulation {
+
+namespace {
+
+// What is left of a datagram that a node of `release` writes or reads; empty if nothing is.
+std::string asIn(Release release, const std::string& datagram, const NodeOptions& sender)
+{
+    if (release == Release::Current)
+        return datagram;
+    wire::CodecOptions options = codecOptionsOf(sender);
+    options.self.reset();
+    wire::Codec codec(options);
+    wire::DecodedAny decoded = codec.decodeAny(datagram);
+    std::string bytes;
+    const auto encode = [&](auto& whole) {
+        whole.envelope.identity.clear();
+        if (release == Release::WithoutDisks)
+            whole.envelope.diskState = wire::DiskState::Unstated;
+        return codec.encodeAny(whole.envelope, whole.body, bytes) ? bytes : "";
+    };
+    if (auto* whole = std::get_if<wire::Datagram>(&decoded))
+        return encode(*whole);
+    auto& link = std::get<wire::LinkDatagram>(decoded);
+    if (auto* disks = std::get_if<wire::Disks>(&link.body))
+        *disks = {disks->records};
+    return release == Release::WithoutDisks ? "" : encode(link);
+}
+
+} // namespace
+
+std::uint64_t Dice::next()
+{
+    return drawCoin(m_seed, CoinStream::Chaos, 0, ++m_draws);
+}
+
+std::size_t Dice::below(std::size_t limit)
+{
+    return coinBelow(next(), limit);
+}
+
+Duration Dice::between(Duration least, Duration most)
+{
+    return least + Duration(below(static_cast<std::size_t>((most - least).count()) + 1));
+}
+
+NodeStatus Host::status() const
+{
+    return process ? process->status() : NodeStatus();
+}
+
+// ---------------------------------------------------------------- time
+
+void World::at(Time time, std::function<void()> action)
+{
+    m_actions.emplace(time, std::move(action)); // behind those of the same time
+}
+
+void World::run(Duration duration)
+{
+    const Time end = m_now + duration;
+    while (!m_actions.empty() && m_actions.begin()->first <= end) {
+        const auto action = m_actions.extract(m_actions.begin());
+        m_now = action.key();
+        action.mapped()();
+    }
+    m_now = end;
+}
+
+bool World::runUntil(const std::function<bool()>& isDone, Duration limit)
+{
+    for (const Time end = m_now + limit; !isDone(); run(2ms)) {
+        if (m_now >= end)
+            return false;
+    }
+    return true;
+}
+
+// ---------------------------------------------------------------- processes
+
+Host& World::addHost(NodeOptions options, Release release, int cluster)
+{
+    return hosts.emplace_back(Host{std::move(options), release, {}, cluster});
+}
+
+void World::start(Host& host)
+{
+    if (host.process)
+        return;
+    host.failure.reset();
+    host.process = std::make_shared<Process>(*this, host);
+    if (const auto started = host.process->start(); !started) {
+        host.failure = started.error().message;
+        host.process.reset();
+    }
+}
+
+void World::kill(Host& host)
+{
+    if (const auto process = std::exchange(host.process, nullptr))
+        process->kill();
+}
+
+void World::pause(Host& host, Duration duration)
+{
+    if (host.process)
+        host.process->pause(duration);
+}
+
+void World::submit(Host& host, decltype(ClientRequest::body) body, Answered answered)
+{
+    if (!host.process)
+        return answered(RequestRejected{why::NodeDown{}});
+    const ClientRequest request{host.process->client(), host.process->expect(std::move(answered)),
+                                std::move(body)};
+    host.process->input([request](EmbeddedNode& node) { node.submit({request}); });
+}
+
+void World::administer(Host& host, const AdminOrder& order, Answered answered)
+{
+    if (!host.process)
+        return answered(RequestRejected{why::NodeDown{}});
+    const std::uint64_t serial = host.process->expect(std::move(answered));
+    host.process->input([serial, order](EmbeddedNode& node) { node.administer(serial, order); });
+}
+
+void World::forceRecovery(Host& host)
+{
+    host.process->input([](EmbeddedNode& node) { node.forceRecovery(); });
+}
+
+// ---------------------------------------------------------------- the network
+
+void World::send(const Host& from, std::string datagram, const UdpAddress& to)
+{
+    ++datagrams;
+    fingerprint =
+        drawCoin(fingerprint, CoinStream::Chaos, crc32(datagram), static_cast<std::uint64_t>(m_now.count()));
+    const auto listens = [port = to.port](const Host& host) {
+        return host.process && host.address().port == port;
+    };
+    const auto receiver = std::ranges::find_if(hosts, listens);
+    const auto happens = [this](std::size_t oneIn) { return oneIn != 0 && dice.oneIn(oneIn); };
+    if (receiver == hosts.end() || receiver->side != from.side || happens(weather.lossOneIn))
+        return;
+    if (from.release != Release::Current || receiver->release != Release::Current)
+        datagram = asIn(std::min(from.release, receiver->release), datagram, from.options);
+    const Duration held = hold ? hold(from, *receiver, datagram) : 0ms;
+    for (int copies = happens(weather.duplicateOneIn) ? 2 : 1; copies > 0 && !datagram.empty(); --copies) {
+        const Duration delay = held + dice.between(50us, happens(weather.lateOneIn) ? 2s : weather.maxDelay);
+        at(m_now + delay, [this, listens, datagram, source = from.address()] {
+            if (const auto host = std::ranges::find_if(hosts, listens); host != hosts.end())
+                host->process->arrive(datagram, source);
+        });
+    }
+}
+
+} // namespace raft::simulation

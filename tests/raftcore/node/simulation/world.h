@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/node/embeddednode.h"
+
+#include <deque>
+#include <map>
+
+// Whole embedded nodes in virtual time. Everything that UdpNode does with a socket, a file and threads is done here
+// from a seed.
+namespace raft::simulation {
+
+using namespace std::chrono_literals;
+
+class Dice {
+public:
+    explicit Dice(std::uint64_t seed) : m_seed(seed) { }
+
+    std::uint64_t next();
+    std::size_t below(std::size_t limit);
+    bool oneIn(std::size_t cases) { return below(cases) == 0; }
+    Duration between(Duration least, Duration most);
+    template <class Items>
+    auto pick(const Items& items)
+    {
+        return *std::next(std::begin(items), static_cast<std::ptrdiff_t>(below(std::size(items))));
+    }
+
+private:
+    std::uint64_t m_seed, m_draws = 0;
+};
+
+// An earlier release is today's node without what that release lacked, on the wire and in its file.
+enum class Release : std::uint8_t { WithoutDisks /* 0.2.0 */, WithoutIdentities /* 0.3.0 */, Current };
+
+struct File {
+    Restored restored;
+    std::string diskId, notes;
+};
+
+class Process;
+
+// A machine on which the operator runs a node.
+struct Host {
+    NodeOptions options;
+    Release release = Release::Current;
+    std::optional<File> file{};
+    int cluster = 0; // to which the operator thinks that it belongs
+    std::shared_ptr<Process> process{};
+    std::string log{};                    // of all its starts
+    std::optional<std::string> failure{}; // of its last start
+    int side = 0;                         // of a partition
+    Duration nextStall{};                 // its state machine takes this long for the next entry
+    NodeStatus whileStalled{};            // what status() showed at the end of the last stall
+
+    const NodeId& id() const { return options.id; }
+    const UdpAddress& address() const { return options.members.at(options.id); }
+    NodeStatus status() const;
+};
+
+struct Weather {
+    std::size_t lossOneIn = 0, duplicateOneIn = 0, lateOneIn = 0; // 0: never
+    Duration maxDelay = 1ms;
+    bool hasSlowDisks = false;
+};
+
+class World {
+public:
+    using Answered = std::function<void(const Answer&)>; // a crash counts as `node-stopped`
+
+    explicit World(std::uint64_t seed) : dice(seed) { }
+
+    Time now() const { return m_now; }
+    void at(Time time, std::function<void()> action);
+    void run(Duration duration);
+    bool runUntil(const std::function<bool()>& isDone, Duration limit); // false if the limit came first
+
+    Host& addHost(NodeOptions options, Release release, int cluster);
+    void start(Host& host); // sets `failure` if the node refuses
+    void kill(Host& host);
+    void pause(Host& host, Duration duration);
+    void submit(Host& host, decltype(ClientRequest::body) body, Answered answered);
+    void administer(Host& host, const AdminOrder& order, Answered answered);
+    void forceRecovery(Host& host);
+
+    void send(const Host& from, std::string datagram, const UdpAddress& to);
+
+    Dice dice;
+    Weather weather;
+    std::deque<Host> hosts;
+    // Sees each datagram, and returns how much longer it takes.
+    std::function<Duration(const Host& from, const Host& to, std::string_view datagram)> hold;
+    std::function<void(const Host&, Index, const Entry&)> applied;
+    std::uint64_t datagrams = 0, fingerprint = 0; // of all that were sent
+
+private:
+    Time m_now{};
+    std::multimap<Time, std::function<void()>> m_actions;
+};
+
+} // namespace raft::simulation
