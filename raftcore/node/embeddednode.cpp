@@ -311,16 +311,14 @@ void EmbeddedNode::diskFailed(const std::string& error)
 
 void EmbeddedNode::submit(std::vector<ClientRequest> requests)
 {
-    bool isTaken = false;
     handle([&] {
-        isTaken = true;
         if (m_recorder.isOn())
             std::ranges::for_each(requests,
                                   [this](ClientRequest& request) { m_recorder.requested(request); });
-        m_replica->submit(m_now, requests, *this);
+        m_replica->submit(m_now, std::exchange(requests, {}), *this);
     });
-    for (std::size_t k = 0; !isTaken && k < requests.size(); ++k)
-        m_io.answer(requests[k].serial, RequestRejected{why::NodeDown{}});
+    for (const ClientRequest& untaken : requests)
+        m_io.answer(untaken.serial, RequestRejected{why::NodeDown{}});
 }
 
 void EmbeddedNode::administer(std::uint64_t serial, const AdminOrder& order)

@@ -29,9 +29,9 @@ std::uint64_t fingerprint(std::string_view bytes, std::uint64_t seed)
     return hash ^ (hash >> 29);
 }
 
-std::uint64_t pairHash(std::string_view key, std::string_view value)
+std::uint64_t keyHash(std::string_view key)
 {
-    return fingerprint(value, fingerprint(key, 0xcbf29ce484222325U));
+    return fingerprint(key, 0xcbf29ce484222325U);
 }
 
 ApplyResult failure(std::string text)
@@ -107,7 +107,7 @@ bool KeyValueMachine::restore(std::string_view snapshot)
         if (!value || key->empty() || (n > 0 && *key <= before))
             return false;
         values.emplace(*key, std::make_shared<const std::string>(*value));
-        hash += pairHash(*key, *value);
+        hash += fingerprint(*value, keyHash(*key));
         before = *key;
     }
     if (!snapshot.empty())
@@ -149,10 +149,11 @@ std::optional<std::string> KeyValueMachine::value(const std::string& key) const
 void KeyValueMachine::store(const std::string& key, std::optional<std::string> value)
 {
     const auto it = m_values.find(key);
+    const std::uint64_t ofKey = keyHash(key);
     if (it != m_values.end())
-        m_hash -= pairHash(key, *it->second);
+        m_hash -= fingerprint(*it->second, ofKey);
     if (value) {
-        m_hash += pairHash(key, *value);
+        m_hash += fingerprint(*value, ofKey);
         (it != m_values.end() ? it->second : m_values[key]) = std::make_shared<const std::string>(std::move(*value));
     } else if (it != m_values.end()) {
         m_values.erase(it);

@@ -52,7 +52,7 @@ public:
                  ReplicaHost& host, std::string_view senderDisk = {});
     void expire(Time now, Timer timer, ReplicaHost& host);
     void durable(Time now, WriteToken token, ReplicaHost& host);
-    void submit(Time now, const std::vector<ClientRequest>& requests, ReplicaHost& host); // at once: one write
+    void submit(Time now, std::vector<ClientRequest> requests, ReplicaHost& host); // at once: one write
     void setRule(Time now, Rule rule, bool on, ReplicaHost& host);
     // What a person or program that runs the cluster asks of this node. What came of it is observed.
     void transfer(Time now, const NodeId& to, ReplicaHost& host); // to nobody: to the voter that holds most of the log

@@ -10,9 +10,9 @@ namespace raft {
 
 // ---------------------------------------------------------------- a client asks
 
-void Replica::submit(Time now, const std::vector<ClientRequest>& requests, ReplicaHost& host)
+void Replica::submit(Time now, std::vector<ClientRequest> requests, ReplicaHost& host)
 {
-    for (const ClientRequest& request : requests) {
+    for (ClientRequest& request : requests) {
         if (std::optional<Why> why = reasonToRefuse(request)) {
             host.answer(request.client, request.serial,
                         RequestRejected{std::move(*why), RequestRejected::Class::Refused});
@@ -23,10 +23,10 @@ void Replica::submit(Time now, const std::vector<ClientRequest>& requests, Repli
             continue;
         }
         Pending pending;
-        pending.request = request;
         pending.entries = entriesOf(request);
         if (const auto* append = std::get_if<AppendRequest>(&request.body))
             pending.session = append->session;
+        pending.request = std::move(request);
         enter(now, std::move(pending), host);
     }
     dispatch(now, host);

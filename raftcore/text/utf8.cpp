@@ -47,14 +47,15 @@ bool isUtf8(std::string_view bytes)
     const auto* s = reinterpret_cast<const unsigned char*>(bytes.data());
     std::size_t i = 0;
     while (i < bytes.size()) {
-        std::uint64_t eight = 0;
-        if (bytes.size() - i >= sizeof eight) { // nearly everything is ASCII: eight at a time
+        for (std::uint64_t eight = 0; bytes.size() - i >= sizeof eight; i += sizeof eight) { // nearly everything is ASCII
             std::memcpy(&eight, s + i, sizeof eight);
-            if ((eight & highBits) == 0) {
-                i += sizeof eight;
-                continue;
-            }
+            if ((eight & highBits) != 0)
+                break;
         }
+        while (i < bytes.size() && s[i] < 0x80)
+            ++i;
+        if (i == bytes.size())
+            break;
         const std::size_t n = sequenceSize(s + i, bytes.size() - i);
         if (n == 0)
             return false;

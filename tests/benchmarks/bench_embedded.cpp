@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: MIT
 // Prints how many entries a second three durable embedded nodes commit. With "large" for SECONDS, it fills them with
-// 30,000 values of 7 kB instead, and prints the longest wait in milliseconds. etcd/compare.py runs it beside etcd.
+// 30,000 values of 7 kB instead, and prints the longest wait in milliseconds. With "floor", it prints the
+// microseconds that no commit can be faster than. etcd/compare.py runs it beside etcd.
 #include "raftcore/node/client.h"
 
 #include <QCoreApplication>
+#include <QFile>
 #include <QTemporaryDir>
 
 #include <atomic>
+#include <barrier>
 #include <iostream>
 #include <thread>
+
+#include <unistd.h>
 
 namespace {
 
@@ -41,6 +46,52 @@ int fillLargeState(raft::client::Client<std::string>& leader, int clients)
     return 1;
 }
 
+constexpr int floorRounds = 2'000;
+
+// The mean time of a round, while `threads` threads run `rounds` at once.
+double microsecondsPerRound(int threads, const std::function<void(int thread)>& rounds)
+{
+    const auto began = std::chrono::steady_clock::now();
+    {
+        std::vector<std::jthread> running;
+        running.reserve(static_cast<std::size_t>(threads));
+        for (int thread = 0; thread < threads; ++thread)
+            running.emplace_back(rounds, thread);
+    }
+    return std::chrono::duration<double, std::micro>(std::chrono::steady_clock::now() - began).count() / floorRounds;
+}
+
+// One round trip of a datagram between two threads, and one fsync of what a small transaction writes: with the disk
+// alone, and with as many writers as there are nodes on it.
+void printFloor(const QTemporaryDir& directory, const std::array<quint16, 2>& ports)
+{
+    const auto sync = [&](int thread) {
+        QFile file(directory.filePath(QString::number(thread)));
+        if (!file.open(QIODevice::ReadWrite | QIODevice::Unbuffered))
+            qFatal("%s", qPrintable(file.errorString()));
+        const QByteArray frames(8'240, 'x');
+        for (int round = 0; round < floorRounds; ++round) {
+            file.write(frames);
+            ::fdatasync(file.handle());
+        }
+    };
+    microsecondsPerRound(3, sync); // From here on, the files are overwritten in place, as a write-ahead log is.
+    std::barrier bound(2);
+    const double roundTrip = microsecondsPerRound(2, [&](int thread) {
+        QUdpSocket socket;
+        socket.bind(QHostAddress::LocalHost, ports.at(static_cast<std::size_t>(thread)));
+        bound.arrive_and_wait();
+        std::array<char, 300> bytes{};
+        for (int half = 0; half < 2 * floorRounds; ++half) {
+            if (half % 2 == thread)
+                socket.writeDatagram(bytes.data(), bytes.size(), QHostAddress::LocalHost, ports.at(thread == 0 ? 1 : 0));
+            else if (!socket.waitForReadyRead() || socket.readDatagram(bytes.data(), bytes.size()) < 0)
+                qFatal("%s", qPrintable(socket.errorString()));
+        }
+    });
+    std::cout << roundTrip << ' ' << microsecondsPerRound(1, sync) << ' ' << microsecondsPerRound(3, sync) << '\n';
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -50,10 +101,14 @@ int main(int argc, char** argv)
     const QCoreApplication application(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
     if (arguments.size() != 6) {
-        std::cerr << "usage: bench_embedded OUTSTANDING SECONDS|large PORT PORT PORT\n";
+        std::cerr << "usage: bench_embedded OUTSTANDING SECONDS|large|floor PORT PORT PORT\n";
         return 2;
     }
     const QTemporaryDir directory;
+    if (arguments[2] == QLatin1String("floor")) {
+        printFloor(directory, {arguments[3].toUShort(), arguments[4].toUShort()});
+        return 0;
+    }
     raft::NodeOptions options;
     for (const QString& port : arguments.mid(3))
         options.members.emplace(raft::NodeId::numbered(options.members.size() + 1),

@@ -38,6 +38,13 @@ def measure_etcd(*client):
         return measure(*client, *ports[:3])
 
 
+def print_floor(ours, request, rounds):
+    floors = [subprocess.check_output([ours, "1", "floor", *map(str, free_ports(3))]).split() for _ in range(rounds)]
+    trip, alone, shared = (statistics.median(map(float, column)) for column in zip(*floors))
+    print(f"one request takes {request:.0f} µs: {request / (trip + alone):.2f}× a round trip ({trip:.0f} µs) and an fsync"
+          f" ({alone:.0f} µs), or {request / (trip + shared):.2f}× with three fsyncs at once ({shared:.0f} µs)", flush=True)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path)
@@ -55,6 +62,8 @@ def main():
         own, peer = map(statistics.median, zip(*rounds))
         print(f"{title}: {statistics.median(ratios):.2f}× ({min(ratios):.2f} to {max(ratios):.2f});"
               f" ours {own:,.0f}{unit}, etcd {peer:,.0f}{unit}", flush=True)
+        if load[0] == 1:
+            print_floor(ours, 1e6 / own, options.rounds)
 
 
 if __name__ == "__main__":
