@@ -354,6 +354,90 @@
         <source>Start it with lostFile then, or acknowledged entries can be lost.</source>
         <translation>Starten Sie ihn dann mit lostFile, sonst können bestätigte Einträge verloren gehen.</translation>
     </message>
+    <message>
+        <source>Rejected a datagram from %1 (%2: %3).</source>
+        <translation>Datagramm von %1 abgewiesen (%2: %3).</translation>
+    </message>
+    <message>
+        <source>Give all members the same key.</source>
+        <translation>Geben Sie allen Mitgliedern denselben Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The sender has this node&apos;s address for another member.</source>
+        <translation>Der Absender hat die Adresse dieses Knotens für ein anderes Mitglied eingetragen.</translation>
+    </message>
+    <message>
+        <source>Rejected a datagram from %1 at %2, because this node knows %1 at %3.</source>
+        <translation>Datagramm von %1 unter %2 abgewiesen, denn dieser Knoten kennt %1 unter %3.</translation>
+    </message>
+    <message>
+        <source>Rejected a datagram from %1 at %2, because it is not a member yet, or was removed.</source>
+        <translation>Datagramm von %1 unter %2 abgewiesen, denn dieser Absender ist noch kein Mitglied oder wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because its file belongs to another cluster than this node&apos;s.</source>
+        <translation>%1 unter %2 abgewiesen, denn seine Datei gehört zu einem anderen Cluster als die dieses Knotens.</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because it was started with other founders than this node.</source>
+        <translation>%1 unter %2 abgewiesen, denn er wurde mit anderen Gründungsmitgliedern gestartet als dieser Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 has another file than before. It is ignored until it begins to recover.</source>
+        <translation>%1 hat eine andere Datei als zuvor und wird ignoriert, bis er mit der Wiederherstellung beginnt.</translation>
+    </message>
+    <message>
+        <source>%1 has a newer log and a new address, %2. This node answers it there.</source>
+        <translation>%1 hat ein neueres Log und eine neue Adresse, %2. Dieser Knoten antwortet ihm dort.</translation>
+    </message>
+    <message>
+        <source>%1 does not answer at %2. It may be down or cut off, or have another address or key.</source>
+        <translation>%1 antwortet unter %2 nicht. Vielleicht ist er ausgefallen oder abgeschnitten, oder er hat eine andere Adresse oder einen anderen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 answers again.</source>
+        <translation>%1 antwortet wieder.</translation>
+    </message>
+    <message>
+        <source>%1 knows this node with another file. This node recovers, and has no vote until then.</source>
+        <translation>%1 kennt diesen Knoten mit einer anderen Datei. Dieser Knoten wird wiederhergestellt und hat bis dahin keine Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 knows a later state of this node, so its file is an older copy. This node recovers, and has no vote until then.</source>
+        <translation>%1 kennt einen späteren Stand dieses Knotens, seine Datei ist also eine ältere Kopie. Dieser Knoten wird wiederhergestellt und hat bis dahin keine Stimme.</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no leader. If most members have lost their files, only a forced recovery restarts the cluster.</source>
+        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil er keinen Leader hört. Wenn die meisten Mitglieder ihre Dateien verloren haben, hilft nur eine erzwungene Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>This node has caught up and is no longer recovering.</source>
+        <translation>Dieser Knoten hat aufgeholt und ist wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>The state machine or a callback has blocked this node for more than %1 ms. The other members now treat it as down.</source>
+        <translation>Die Zustandsmaschine oder ein Callback blockiert diesen Knoten seit mehr als %1 ms. Die anderen Mitglieder behandeln ihn jetzt als ausgefallen.</translation>
+    </message>
+    <message>
+        <source>This node is no longer blocked.</source>
+        <translation>Dieser Knoten ist nicht mehr blockiert.</translation>
+    </message>
+    <message>
+        <source>This node has stopped. %1</source>
+        <translation>Dieser Knoten hat angehalten. %1</translation>
+    </message>
+    <message>
+        <source>This node&apos;s file belongs to another cluster than the one that %1 leads. To make the node a member of that cluster, move its files away and start it with lostFile.</source>
+        <translation>Die Datei dieses Knotens gehört zu einem anderen Cluster als dem, dessen Leader %1 ist. Damit der Knoten dort Mitglied wird, verschieben Sie seine Dateien und starten Sie ihn mit lostFile.</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads has other founders than this node&apos;s options name. Delete the node&apos;s files, and start it with the cluster&apos;s founders, or to join.</source>
+        <translation>Der Cluster, dessen Leader %1 ist, hat andere Gründungsmitglieder, als die Optionen dieses Knotens nennen. Löschen Sie die Dateien des Knotens und starten Sie ihn mit den Gründungsmitgliedern des Clusters oder zum Beitritt.</translation>
+    </message>
+    <message>
+        <source>maxStall must not be negative.</source>
+        <translation>maxStall darf nicht negativ sein.</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>

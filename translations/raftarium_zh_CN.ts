@@ -354,6 +354,90 @@
         <source>Start it with lostFile then, or acknowledged entries can be lost.</source>
         <translation>届时请用 lostFile 启动它，否则已确认的条目可能丢失。</translation>
     </message>
+    <message>
+        <source>Rejected a datagram from %1 (%2: %3).</source>
+        <translation>已拒绝来自 %1 的数据报（%2：%3）。</translation>
+    </message>
+    <message>
+        <source>Give all members the same key.</source>
+        <translation>请让所有成员使用同一个密钥。</translation>
+    </message>
+    <message>
+        <source>The sender has this node&apos;s address for another member.</source>
+        <translation>发送方把本节点的地址配置给了另一个成员。</translation>
+    </message>
+    <message>
+        <source>Rejected a datagram from %1 at %2, because this node knows %1 at %3.</source>
+        <translation>已拒绝 %1 从 %2 发来的数据报，因为本节点记录的 %1 的地址是 %3。</translation>
+    </message>
+    <message>
+        <source>Rejected a datagram from %1 at %2, because it is not a member yet, or was removed.</source>
+        <translation>已拒绝 %1 从 %2 发来的数据报，因为它还不是成员，或已被移除。</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because its file belongs to another cluster than this node&apos;s.</source>
+        <translation>已拒绝位于 %2 的 %1，因为它的文件与本节点的文件不属于同一个集群。</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because it was started with other founders than this node.</source>
+        <translation>已拒绝位于 %2 的 %1，因为它启动时指定的初始成员与本节点不同。</translation>
+    </message>
+    <message>
+        <source>%1 has another file than before. It is ignored until it begins to recover.</source>
+        <translation>%1 的文件与之前不同。在它开始恢复之前，本节点会忽略它。</translation>
+    </message>
+    <message>
+        <source>%1 has a newer log and a new address, %2. This node answers it there.</source>
+        <translation>%1 的日志更新，且地址已变为 %2。本节点改向该地址回复。</translation>
+    </message>
+    <message>
+        <source>%1 does not answer at %2. It may be down or cut off, or have another address or key.</source>
+        <translation>%1 在 %2 没有响应。它可能已宕机或被隔离，也可能地址或密钥不同。</translation>
+    </message>
+    <message>
+        <source>%1 answers again.</source>
+        <translation>%1 恢复了响应。</translation>
+    </message>
+    <message>
+        <source>%1 knows this node with another file. This node recovers, and has no vote until then.</source>
+        <translation>%1 记录的本节点文件与现在的不同。本节点开始恢复，完成前没有投票权。</translation>
+    </message>
+    <message>
+        <source>%1 knows a later state of this node, so its file is an older copy. This node recovers, and has no vote until then.</source>
+        <translation>%1 见过本节点更晚的状态，因此本节点的文件是旧副本。本节点开始恢复，完成前没有投票权。</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no leader. If most members have lost their files, only a forced recovery restarts the cluster.</source>
+        <translation>本节点收不到领导者的消息，无法恢复。如果多数成员丢失了文件，只有强制恢复才能让集群重新运行。</translation>
+    </message>
+    <message>
+        <source>This node has caught up and is no longer recovering.</source>
+        <translation>本节点已追上日志，恢复完成。</translation>
+    </message>
+    <message>
+        <source>The state machine or a callback has blocked this node for more than %1 ms. The other members now treat it as down.</source>
+        <translation>状态机或回调已阻塞本节点超过 %1 ms。其他成员现在将其视为宕机。</translation>
+    </message>
+    <message>
+        <source>This node is no longer blocked.</source>
+        <translation>本节点已不再阻塞。</translation>
+    </message>
+    <message>
+        <source>This node has stopped. %1</source>
+        <translation>本节点已停止。%1</translation>
+    </message>
+    <message>
+        <source>This node&apos;s file belongs to another cluster than the one that %1 leads. To make the node a member of that cluster, move its files away and start it with lostFile.</source>
+        <translation>本节点的文件不属于 %1 所领导的集群。要让本节点成为该集群的成员，请移走它的文件，再用 lostFile 启动它。</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads has other founders than this node&apos;s options name. Delete the node&apos;s files, and start it with the cluster&apos;s founders, or to join.</source>
+        <translation>%1 所领导的集群的初始成员与本节点选项中的不同。请删除本节点的文件，再用该集群的初始成员启动它，或以加入方式启动。</translation>
+    </message>
+    <message>
+        <source>maxStall must not be negative.</source>
+        <translation>maxStall 不能为负。</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>

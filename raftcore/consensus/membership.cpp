@@ -284,7 +284,21 @@ void Raft::takeConfiguration(Step& step)
     configurationActs(step, before, mightCampaign);
 }
 
-// … and the one before it acts again when it is truncated.
+void Raft::takeFounders(Time now, const Configuration& founders, Effects& out)
+{
+    Configuration& oldest = m_configurations.front().configuration;
+    if (!oldest.voters.empty())
+        return;
+    Step step = beginStep(now, out);
+    const Role before = role();
+    const bool mightCampaign = mayCampaign();
+    oldest = founders;
+    if (m_configurations.size() == 1)
+        configurationActs(step, before, mightCampaign);
+    finishStep(step);
+}
+
+// A configuration's predecessor acts again when it is truncated.
 void Raft::fallBackConfiguration(Step& step)
 {
     const Role before = role();

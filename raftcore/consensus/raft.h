@@ -215,6 +215,9 @@ public:
     void beginRecovery(Time now, Effects& out);
     // What this node's no-op entries carry from now on. Raft itself never reads it.
     void setNoOpData(std::string data) { m_noOpData = std::move(data); }
+    // A node that joins learns the configuration at index 0. Without it, it would not know the members before the first
+    // configuration entry, and its snapshots of that time would name none.
+    void takeFounders(Time now, const Configuration& founders, Effects& out);
     // Empties the log and keeps the term and the vote. The host must know that no entry of this log can be needed for a
     // commit: `source` has shown it a committed entry that this log lacks.
     void discardLog(Time now, const NodeId& source, Effects& out);

@@ -123,11 +123,13 @@ void Peers::send(Time now, const NodeId& to, Message message)
 }
 
 // Link messages are not recorded, so they take no packet number.
-void Peers::sendLink(const NodeId& to, const wire::LinkMessage& message)
+bool Peers::sendLink(const NodeId& to, const wire::LinkMessage& message)
 {
-    const auto peer = addresses().find(to);
-    if (peer != m_addresses.end() && m_codec.encodeAny(envelopeTo(to, 0), message, m_datagram))
+    if (!m_codec.encodeAny(envelopeTo(to, 0), message, m_datagram))
+        return false;
+    if (const auto peer = addresses().find(to); peer != m_addresses.end())
         m_node.io.send(m_datagram, peer->second);
+    return true;
 }
 
 void Peers::sendDisks(const NodeId& to, Time now, bool asks)
@@ -139,16 +141,20 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
     disks.clock = static_cast<std::uint64_t>(std::max(clock(), Time(1)).count());
     disks.asks = asks || !hasReadTheirs;
     disks.refuses = link.kinship == Roster::Kinship::OtherCluster;
-    disks.founders = m_roster.foundersSum();
+    if (m_roster.clusterFounders().size() <= wire::Disks::maxFounders)
+        disks.founders = m_roster.clusterFounders();
     // Before this node has checked the member's sighting, a new mark would overwrite the evidence against its file.
     disks.mark = hasReadTheirs ? m_storedMark : std::nullopt;
     disks.seen = m_roster.marks().sightingOf(to);
     const std::vector<wire::DiskRecord> records = m_roster.records();
-    for (auto first = records.begin(); first != records.end();) {
-        const auto end = std::ranges::next(first, wire::Disks::maxRecords, records.end());
+    std::size_t perDatagram = wire::Disks::maxRecords;
+    for (auto first = records.begin(); first != records.end() && perDatagram > 0;) {
+        const auto end = std::ranges::next(first, static_cast<std::ptrdiff_t>(perDatagram), records.end());
         disks.records.assign(first, end);
-        sendLink(to, disks);
-        first = end;
+        if (sendLink(to, disks))
+            first = end;
+        else
+            perDatagram /= 2; // The names are long, and the datagrams small.
     }
 }
 
@@ -188,6 +194,8 @@ void Peers::serve(Time now)
     if (raft.role() == Role::Leader)
         m_leaderHeardAt = now;
     storeChanges(now);
+    if (!m_roster.clusterFounders().empty() && !std::exchange(m_hasFounders, true))
+        m_node.replica.takeFounders(now, Configuration::ofVoters(m_roster.clusterFounders()), m_node.host);
     const Configuration& members = raft.configuration();
     const auto allTakeFragments = [this](const std::vector<NodeId>& nodes) {
         return std::ranges::all_of(nodes, [this](const NodeId& id) { return m_roster.takesFragments(id); });

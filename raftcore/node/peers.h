@@ -93,7 +93,7 @@ private:
     std::uint64_t randomNumber();
     Link& linkTo(const NodeId& peer, Time now);
     wire::Envelope envelopeTo(const NodeId& peer, std::uint64_t packet) const;
-    void sendLink(const NodeId& to, const wire::LinkMessage& message);
+    bool sendLink(const NodeId& to, const wire::LinkMessage& message); // false if it does not fit a datagram
     void sendDisks(const NodeId& to, Time now, bool asks = false);
     void storeNotes();
     void storeChanges(Time now);
@@ -119,6 +119,7 @@ private:
     Parts m_node;
     wire::Codec m_codec;
     Roster m_roster;
+    bool m_hasFounders = false; // the replica has been told
     Incarnation m_incarnation;
     std::uint64_t m_seed, m_draws = 0, m_packets = 0;
     std::string m_datagram; // kept for its memory

@@ -193,6 +193,8 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         if (isTrusted && addresses().contains(record.node))
             m_roster.learn(record);
     }
+    if (isTrusted && envelope.identity == identity())
+        m_roster.learnFounders(disks.founders);
     if (isTrusted && disks.mark) {
         const std::optional<wire::Sighting> before = m_roster.marks().sightingOf(envelope.src);
         if (m_roster.marks().see(envelope.src, envelope.disk, *disks.mark)) {

@@ -100,6 +100,12 @@ void Replica::discardLog(Time now, const NodeId& source, ReplicaHost& host)
     feed(now, LoseLease{}, host); // carries out the effects
 }
 
+void Replica::takeFounders(Time now, const Configuration& founders, ReplicaHost& host)
+{
+    m_raft.takeFounders(now, founders, m_effects);
+    feed(now, LoseLease{}, host); // carries out the effects
+}
+
 void Replica::snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host) { feed(now, SnapshotMade{std::move(snapshot)}, host); }
 
 // ---------------------------------------------------------------- effects

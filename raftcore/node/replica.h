@@ -64,6 +64,7 @@ public:
     void forceRecovery(Time now, ReplicaHost& host); // see Raft::forceRecovery
     void beginRecovery(Time now, ReplicaHost& host); // see Raft::beginRecovery
     void discardLog(Time now, const NodeId& source, ReplicaHost& host); // see Raft::discardLog
+    void takeFounders(Time now, const Configuration& founders, ReplicaHost& host); // see Raft::takeFounders
     void setNoOpData(std::string data) { m_raft.setNoOpData(std::move(data)); }
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }

@@ -18,14 +18,6 @@ std::string randomId(std::uint64_t random)
 
 namespace {
 
-std::string namesOf(const std::vector<NodeId>& nodes)
-{
-    std::string names;
-    for (const NodeId& node : nodes)
-        names.append(names.empty() ? "" : " ").append(node.view());
-    return names;
-}
-
 constexpr std::string_view proposalLead = "identity ";
 constexpr char upgradeSign = 'u'; // begins the identity of a cluster that is older than its identity
 
@@ -109,9 +101,9 @@ std::string Roster::firstNotes(const std::vector<NodeId>& founders)
 // One fact a line: "founders S1 S2", "disks S1 d41f first S2 07aa replaced", and then those that apply.
 std::string Roster::notes() const
 {
-    return "founders " + namesOf(m_founders) + "\ndisks " + wire::toString(records())
+    return "founders " + wire::toString(m_founders) + "\ndisks " + wire::toString(records())
         + (m_isUpgraded ? "\nupgraded" : "") + (m_identity.empty() ? "" : "\nidentity " + m_identity)
-        + (m_joinedFounders == 0 ? "" : "\njoined " + std::to_string(m_joinedFounders)) + m_marks.notes();
+        + (m_joinedFounders.empty() ? "" : "\njoined " + wire::toString(m_joinedFounders)) + m_marks.notes();
 }
 
 void Roster::readNotes(const std::string& notes)
@@ -123,14 +115,12 @@ void Roster::readNotes(const std::string& notes)
         std::string kind, rest;
         words >> kind;
         m_isUpgraded = m_isUpgraded || kind == "upgraded";
-        while (kind == "founders" && words >> rest)
-            m_founders.emplace_back(rest);
+        std::getline(words >> std::ws, rest);
+        if (kind == "founders" || kind == "joined")
+            (kind == "founders" ? m_founders : m_joinedFounders) =
+                wire::nodesFromString(rest).value_or(std::vector<NodeId>());
         if (kind == "identity")
-            words >> m_identity;
-        if (kind == "joined")
-            words >> m_joinedFounders;
-        if (!std::getline(words >> std::ws, rest))
-            continue;
+            m_identity = rest;
         m_marks.readNote(kind, rest);
         if (const auto records = kind == "disks" ? wire::diskRecordsFromString(rest) : std::nullopt) {
             for (const wire::DiskRecord& record : *records)
@@ -145,7 +135,7 @@ Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
     Roster roster;
     roster.m_self = self;
     roster.readNotes(notes);
-    const QString given = QString::fromStdString(namesOf(founders));
+    const QString given = QString::fromStdString(wire::toString(founders));
     if (notes.empty()) {
         if (!founders.empty() && !couldBeFounders(founders, restored)) {
             return otherFounders(
@@ -161,7 +151,7 @@ Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
         return otherFounders(
             QCoreApplication::translate("RaftNode",
                                         "The node's file names the founders %1, but the options name %2.")
-                .arg(QString::fromStdString(namesOf(roster.m_founders)), given));
+                .arg(QString::fromStdString(wire::toString(roster.m_founders)), given));
     }
     roster.learn({self, disk, wire::DiskState::First});
     if (restored.hasForgotten)
@@ -169,9 +159,12 @@ Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
     return roster;
 }
 
-std::uint64_t Roster::foundersSum() const
+void Roster::learnFounders(const std::vector<NodeId>& founders)
 {
-    return m_founders.empty() ? m_joinedFounders : crc32(namesOf(m_founders));
+    if (!clusterFounders().empty() || founders.empty())
+        return;
+    m_joinedFounders = founders;
+    m_hasChanged = true;
 }
 
 std::vector<wire::DiskRecord> Roster::records() const
@@ -253,11 +246,12 @@ Roster::Kinship Roster::meet(const wire::Envelope& envelope, const wire::Disks& 
     const bool hasMet =
         isKnown || anyRecord([this](const auto& record) { return knows(record.node, record.disk); });
     // Other founders would give a new node other majorities. A member that has always had them stays a member.
-    const bool foundersDiffer = disks.founders != 0 && foundersSum() != 0 && disks.founders != foundersSum();
+    const bool foundersDiffer =
+        !disks.founders.empty() && !clusterFounders().empty() && disks.founders != clusterFounders();
     if (foundersDiffer && (!hasMet || raft.log().lastIndex().isZero()))
         return Kinship::OtherFounders;
     if (!theirs.empty())
-        return join(envelope, disks, raft, hasMet);
+        return join(envelope, raft, hasMet);
     if (m_identity.empty() || isKnown)
         return Kinship::SameCluster;
     // An unknown file without an identity is new, or older than the cluster. Then it knows another disk of this node.
@@ -267,8 +261,7 @@ Roster::Kinship Roster::meet(const wire::Envelope& envelope, const wire::Disks& 
 }
 
 // This node has no identity, and its log lacks the sender's.
-Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft,
-                             bool hasMet)
+Roster::Kinship Roster::join(const wire::Envelope& envelope, const Raft& raft, bool hasMet)
 {
     const bool wasBlank = isBlank(raft);
     // A file without notes knows no disk. It cannot belong to a cluster that was founded with its identity.
@@ -277,8 +270,6 @@ Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& 
     if (!wasBlank && (isAlone(raft) || (!hasMet && !mayHaveMissedUpgrade)))
         return Kinship::OtherCluster;
     adopt(envelope.identity);
-    if (m_founders.empty())
-        m_joinedFounders = disks.founders;
     if (!wasBlank)
         return Kinship::SameCluster;
     // The nodes that it has met so far may be about to found another cluster.

@@ -35,7 +35,12 @@ public:
                                const std::string& disk);
 
     const std::vector<NodeId>& founders() const { return m_founders; }
-    std::uint64_t foundersSum() const; // see wire::Disks::founders
+    // A node that joins learns them from a member that has the identity.
+    const std::vector<NodeId>& clusterFounders() const
+    {
+        return m_founders.empty() ? m_joinedFounders : m_founders;
+    }
+    void learnFounders(const std::vector<NodeId>& founders);
     const wire::DiskRecord& own() const { return m_disks.at(m_self); }
     std::vector<wire::DiskRecord> records() const;
     Marks& marks() { return m_marks; }
@@ -67,12 +72,12 @@ private:
     void readNotes(const std::string& notes);
     void adopt(std::string identity);
     bool isNamedTwice(const wire::Envelope& envelope, const wire::Disks& disks) const;
-    Kinship join(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft, bool hasMet);
+    Kinship join(const wire::Envelope& envelope, const Raft& raft, bool hasMet);
 
     NodeId m_self;
     std::vector<NodeId> m_founders;
-    std::uint64_t m_joinedFounders = 0; // of a node that is no founder: the sum that it learned
-    bool m_isUpgraded = false;          // the file was made without notes
+    std::vector<NodeId> m_joinedFounders;
+    bool m_isUpgraded = false; // the file was made without notes
     std::string m_identity;
     std::map<NodeId, wire::DiskRecord> m_disks;
     Marks m_marks;

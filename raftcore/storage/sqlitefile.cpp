@@ -31,6 +31,11 @@ Result<Ok> removeFiles(std::initializer_list<QString> paths)
     return removed;
 }
 
+Error brokenInvariant(const QString& path, const char* invariant)
+{
+    return message::cannotUse(path, QLatin1String("an assertion failed: ") + QLatin1String(invariant));
+}
+
 } // namespace
 
 SqliteFile::SqliteFile(SqliteFileOptions options) : m_options(std::move(options)) { }
@@ -326,6 +331,11 @@ Result<Ok> SqliteFile::writeRows(std::span<const Persist> batch, schema::State& 
     std::size_t bytes = 0;
     const Snapshot* snapshot = nullptr; // only the newest of a batch is worth writing
     for (const Persist& persist : batch) {
+        // A file that went back in time would pass every check at the next start, so it is not written.
+        if (persist.currentTerm < state.currentTerm)
+            return brokenInvariant(m_options.path, "a write must not lower the term");
+        if (persist.snapshot && persist.snapshot->index < (snapshot != nullptr ? snapshot->index : state.snapshotIndex))
+            return brokenInvariant(m_options.path, "a snapshot must not replace a newer one");
         if (const auto done = writeLog(persist, state, bytes); !done)
             return done.error();
         if (persist.snapshot)

@@ -47,7 +47,8 @@ bool isUtf8(std::string_view bytes)
     const auto* s = reinterpret_cast<const unsigned char*>(bytes.data());
     std::size_t i = 0;
     while (i < bytes.size()) {
-        for (std::uint64_t eight = 0; bytes.size() - i >= sizeof eight; i += sizeof eight) { // nearly everything is ASCII
+        for (std::uint64_t eight = 0; bytes.size() - i >= sizeof eight;
+             i += sizeof eight) { // nearly everything is ASCII
             std::memcpy(&eight, s + i, sizeof eight);
             if ((eight & highBits) != 0)
                 break;

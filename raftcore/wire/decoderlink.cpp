@@ -31,7 +31,11 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
                                in.number(BodyKey::Next), in.number(BodyKey::Round)};
     } else if (auto records = diskRecordsFromString(in.text(BodyKey::Known))) {
         Disks disks{std::move(*records), in.numberOr0(BodyKey::Clock), in.flagOrFalse(BodyKey::Asks),
-                    in.flagOrFalse(BodyKey::Refuses), in.numberOr0(BodyKey::Founders)};
+                    in.flagOrFalse(BodyKey::Refuses)};
+        if (auto founders = nodesFromString(in.has(BodyKey::Founders) ? in.text(BodyKey::Founders) : ""))
+            disks.founders = std::move(*founders);
+        else
+            in.refuse(Cause::BadField, R"("founders" is not a list of nodes)");
         if (in.has(BodyKey::Mark))
             disks.mark = markFromString(in.text(BodyKey::Mark));
         if (in.has(BodyKey::Seen))

@@ -209,8 +209,8 @@ public:
             flag(R"(,"asks":)", true);
         if (m.refuses)
             flag(R"(,"refuses":)", true);
-        if (m.founders != 0)
-            number(R"(,"founders":)", m.founders);
+        if (!m.founders.empty())
+            m_out.append(R"(,"founders":")").append(toString(m.founders)).append(1, '"');
         if (m.mark)
             m_out.append(R"(,"mark":")").append(toString(*m.mark)).append(1, '"');
         if (m.seen)

@@ -55,6 +55,27 @@ std::optional<std::vector<DiskRecord>> diskRecordsFromString(std::string_view te
     return records;
 }
 
+std::string toString(const std::vector<NodeId>& nodes)
+{
+    std::string names;
+    for (const NodeId& node : nodes)
+        names.append(names.empty() ? "" : " ").append(node.view());
+    return names;
+}
+
+std::optional<std::vector<NodeId>> nodesFromString(std::string_view text)
+{
+    std::vector<NodeId> nodes;
+    std::istringstream in{std::string(text)};
+    for (std::string name; in >> name;) {
+        const auto node = NodeId::parse(name);
+        if (!node)
+            return std::nullopt;
+        nodes.push_back(*node);
+    }
+    return nodes;
+}
+
 std::string toString(const Mark& mark)
 {
     return std::to_string(mark.incarnation) + ' ' + std::to_string(mark.start) + ' '

@@ -54,12 +54,13 @@ struct Sighting {
 
 // What the sender knows about the members. Two nodes exchange this before they take each other's Raft messages.
 struct Disks {
-    static constexpr std::size_t maxRecords = 8; // that fit the smallest datagram
+    static constexpr std::size_t maxRecords = 8;
+    static constexpr std::size_t maxFounders = 9; // so that some records still fit the smallest datagram
     std::vector<DiskRecord> records;
     std::uint64_t clock = 0;        // the sender's, in microseconds since it started
     bool asks = false;              // the sender waits for the receiver's Disks
     bool refuses = false;           // the sender takes the receiver for a node of another cluster
-    std::uint64_t founders = 0;     // the CRC-32 of their names; 0 if the sender does not know them
+    std::vector<NodeId> founders{}; // empty if the sender does not know them, or there are too many
     std::optional<Mark> mark{};     // the sender's own
     std::optional<Sighting> seen{}; // of the receiver
     friend bool operator==(const Disks&, const Disks&) = default;
@@ -77,6 +78,9 @@ std::optional<DiskState> diskStateFromString(std::string_view text);
 // "S1 d41f first S2 07aa replaced"
 std::string toString(const std::vector<DiskRecord>& records);
 std::optional<std::vector<DiskRecord>> diskRecordsFromString(std::string_view text);
+// "S1 S2"
+std::string toString(const std::vector<NodeId>& nodes);
+std::optional<std::vector<NodeId>> nodesFromString(std::string_view text);
 // "3 90210 17": the incarnation, the start and the count
 std::string toString(const Mark& mark);
 std::optional<Mark> markFromString(std::string_view text);

@@ -58,7 +58,8 @@ double microsecondsPerRound(int threads, const std::function<void(int thread)>& 
         for (int thread = 0; thread < threads; ++thread)
             running.emplace_back(rounds, thread);
     }
-    return std::chrono::duration<double, std::micro>(std::chrono::steady_clock::now() - began).count() / floorRounds;
+    return std::chrono::duration<double, std::micro>(std::chrono::steady_clock::now() - began).count()
+        / floorRounds;
 }
 
 // One round trip of a datagram between two threads, and one fsync of what a small transaction writes: with the disk
@@ -75,7 +76,8 @@ void printFloor(const QTemporaryDir& directory, const std::array<quint16, 2>& po
             ::fdatasync(file.handle());
         }
     };
-    microsecondsPerRound(3, sync); // From here on, the files are overwritten in place, as a write-ahead log is.
+    microsecondsPerRound(3,
+                         sync); // From here on, the files are overwritten in place, as a write-ahead log is.
     std::barrier bound(2);
     const double roundTrip = microsecondsPerRound(2, [&](int thread) {
         QUdpSocket socket;
@@ -84,12 +86,14 @@ void printFloor(const QTemporaryDir& directory, const std::array<quint16, 2>& po
         std::array<char, 300> bytes{};
         for (int half = 0; half < 2 * floorRounds; ++half) {
             if (half % 2 == thread)
-                socket.writeDatagram(bytes.data(), bytes.size(), QHostAddress::LocalHost, ports.at(thread == 0 ? 1 : 0));
+                socket.writeDatagram(bytes.data(), bytes.size(), QHostAddress::LocalHost,
+                                     ports.at(thread == 0 ? 1 : 0));
             else if (!socket.waitForReadyRead() || socket.readDatagram(bytes.data(), bytes.size()) < 0)
                 qFatal("%s", qPrintable(socket.errorString()));
         }
     });
-    std::cout << roundTrip << ' ' << microsecondsPerRound(1, sync) << ' ' << microsecondsPerRound(3, sync) << '\n';
+    std::cout << roundTrip << ' ' << microsecondsPerRound(1, sync) << ' ' << microsecondsPerRound(3, sync)
+              << '\n';
 }
 
 } // namespace

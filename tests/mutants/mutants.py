@@ -19,6 +19,7 @@ import tempfile
 import time
 
 C = "raftcore/consensus/"
+N = "raftcore/node/"
 
 # (what is wrong with it, file, text, its replacement)
 MUTANTS = [
@@ -173,6 +174,30 @@ MUTANTS = [
     ("nothing is kept for a follower after its snapshot", C + "replication.cpp", "        keepEntriesFor(*progress);\n", ""),
     ("entries are kept for a follower without a bound", C + "replication.cpp",
      "        limitKeptEntries(step, progress);\n", "        (void)progress;\n"),
+    ("a node of another cluster is taken for a member", N + "roster.cpp",
+     "    if (sharesIdentity(envelope, raft.log()) && !theirs.empty())\n", "    if (!m_identity.empty() && !theirs.empty())\n"),
+    ("a file from before identities joins any cluster", N + "roster.cpp",
+     "if (!wasBlank && (isAlone(raft) || (!hasMet && !mayHaveMissedUpgrade)))", "if (false)"),
+    ("a node with other founders is taken for a member", N + "roster.cpp", "if (foundersDiffer && (", "if (false && ("),
+    ("a node with a file of another cluster runs on", N + "peersreceiving.cpp",
+     "            stopIfStray(now, link, envelope.src);\n", "            (void)link;\n"),
+    ("a node that ran alone can be added", N + "administratorleading.cpp",
+     "kinship = m_peers.kinshipSince(add->id, task.beganAt);", "kinship;"),
+    ("a blocked leader is kept alive for ever", N + "keepalive.cpp", "if (!isTooLong && time", "if (time"),
+    ("a slow step is not bridged", N + "keepalive.cpp", "            send(last.datagram, last.address);\n", ""),
+    ("a restored file goes unnoticed", N + "peersreceiving.cpp", "const bool isOutdated = disks.seen &&", "const bool isOutdated = false &&"),
+    ("a restored file keeps the id of its disk", N + "peersreceiving.cpp", "randomId(randomNumber())", "m_roster.own().disk"),
+    ("a wrong key is not reported", N + "peersreceiving.cpp", "return m_node.log.rejected(now, from, *rejection);", "return;"),
+    ("a wrong address is not reported", N + "peersreceiving.cpp",
+     "        m_node.log.wrongAddress(now, envelope.src, from, known->second);\n", ""),
+    ("a member that missed a new address is stranded", N + "peersreceiving.cpp", "(isKnown && !showsMove(envelope, *body))", "isKnown"),
+    ("a node that joins never learns the founders", N + "peersreceiving.cpp",
+     "m_roster.learnFounders(disks.founders);", "(void)disks;"),
+    ("a mistyped add blocks other changes", N + "administratorleading.cpp", "if (isSilent && ", "if (false && "),
+    ("a pending change cannot be canceled", N + "administratorleading.cpp", "    if (task.isCanceled)\n        return why::Aborted{};\n", ""),
+    ("a request starts after it has timed out", N + "administratorleading.cpp",
+     "return task.deadline && m_peers.clock() > *task.deadline;", "return false;"),
+    ("fragments wait for a follower that has restarted", N + "peersreceiving.cpp", "    link.sender.startOver(now);\n", ""),
 ]
 
 CONSENSUS = ["elections", "electionrestriction", "replication", "commitment", "persistence", "durability", "datagrams", "figures",
@@ -207,6 +232,9 @@ def quietly(command, seconds, cwd):
 def judges(path):
     """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
     stem = os.path.splitext(os.path.basename(path))[0]
+    if path.startswith(N) and stem != "sessiontable":
+        yield "simulation_test", "simulation_test", ["noSlipLosesAWriteOrStopsTheMajority"], 600
+        return
     if path.startswith(C):
         for name in sorted(CONSENSUS, key=lambda each: not each.startswith(stem)):
             yield f"tst_consensus_{name}", f"tst_consensus_{name}", [], 60

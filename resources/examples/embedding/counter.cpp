@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A state machine and an entry type of your own: a replicated counter.
-#include "raftcore/node/client.h"
+#include "raftcore/node/clientsession.h"
 
 #include <QCoreApplication>
 #include <charconv>
@@ -22,7 +22,7 @@ public:
     raft::ApplyResult apply(const raft::Entry& entry) override
     {
         m_total += Amount::deserialize(entry.data).value_or(0); // a question changes nothing
-        return {query("total"), contents()};
+        return {query("total"), {}};
     }
     bool isQuestion(std::string_view text) const override { return text == "total"; }
     std::string query(std::string_view) const override { return std::to_string(m_total); }
@@ -33,9 +33,6 @@ public:
         m_total = total.value_or(m_total);
         return total.has_value();
     }
-    std::vector<raft::StateChange> contents() const override { return {{"total", query("total")}}; }
-    std::uint64_t hash() const override { return m_total; }
-    std::unique_ptr<raft::StateMachine> clone() const override { return std::make_unique<Counter>(*this); }
 
 private:
     std::uint64_t m_total = 0;
@@ -52,7 +49,14 @@ int main(int argc, char** argv)
     if (!channel)
         qFatal("%s", channel.error().message.c_str());
     Client<std::uint64_t, Amount> node(std::move(*channel));
-    for (const auto& request :
-         {Request<std::uint64_t>(AppendEntries<std::uint64_t>{{2, 40}}), {Read{"total"}}})
-        std::cout << std::get<Accepted<std::uint64_t>>(node.send(request).get()).result << '\n';
+
+    auto opened = Session<std::uint64_t, Amount>::open(node);
+    auto* session = std::get_if<0>(&opened);
+    if (session == nullptr)
+        return 1;
+    std::uint64_t serial = 0;
+    session->append(node, {2, 40}, &serial).wait();
+    const auto retried = session->retry(node, serial, {2, 40}).get(); // as after a timeout; it adds nothing
+    std::cout << std::get<Accepted<std::uint64_t>>(retried).result << '\n';
+    std::cout << std::get<Accepted<std::uint64_t>>(node.send(Read{"total"}).get()).result << '\n';
 }

@@ -2,7 +2,7 @@
 // An operator's mistakes with files and options must not lose a write.
 #include "tests/raftcore/node/members.h"
 
-#include "raftcore/storage/sqliteconnection.h"
+#include "raftcore/storage/sqlitefile.h"
 
 using namespace raft;
 using namespace raft::test;
@@ -135,6 +135,85 @@ private Q_SLOTS:
         IS(cluster.ask(s2, addsFirst ? add : remove), "ok");
         IS(cluster.ask(s2, addsFirst ? remove : add), "ok");
         IS(cluster.append(s4, "set x 1"), "ok");
+    }
+
+    void aFileOfAnEarlierClusterStopsItsNode()
+    {
+        Members cluster;
+        getAcquainted(cluster);
+        const std::string identity = cluster.nodes.at(s3).status().identity;
+        cluster.nodes.clear();
+        for (const NodeId& id : {s1, s2}) {
+            cluster.deleteFilesOf(id);
+            cluster.start(id);
+        }
+        IS(cluster.append(s1, "set x new"), "ok");
+        cluster.start(s3);
+        QVERIFY(!identity.empty() && cluster.nodes.at(s3).status().identity == identity);
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("file belongs to another cluster than the one that"),
+                                 patienceMs);
+        QVERIFY(!cluster.nodes.at(s3).status().isRunning);
+        IS(resultOf(cluster.nodes.at(s3).send(client::Read{"get x"}).get()), "node-down");
+        IS(cluster.result(s2, client::Read{"get x"}), "new");
+        QVERIFY(cluster.nodes.at(s2).status().identity != identity);
+    }
+
+    void aNodeThatRanAloneIsNotAdded()
+    {
+        Members cluster;
+        IS(cluster.append(s1, "set x ours"), "ok");
+        NodeOptions alone = cluster.optionsOf(s4);
+        alone.members = {{s4, cluster.addresses[s4]}};
+        alone.joins = false;
+        cluster.start(alone);
+        IS(cluster.append(s4, "set x its"), "ok");
+        cluster.nodes.erase(s4);
+        cluster.start(s4);
+        IS(cluster.ask(s2, client::AddMember{s4, cluster.addresses[s4]}), "bad-members");
+        QTRY_VERIFY_WITH_TIMEOUT(!cluster.nodes.at(s2).status().members.contains(s4), patienceMs);
+    }
+
+    void aRestoredBackupRecovers()
+    {
+        Members cluster;
+        IS(cluster.append(s3, "set x old"), "ok");
+        cluster.nodes.erase(s3);
+        const QString file = cluster.optionsOf(s3).file, backup = cluster.place.filePath("backup");
+        QVERIFY(QFile::copy(file, backup));
+        cluster.start(s3);
+        getAcquainted(cluster);
+        cluster.deleteFilesOf(s3);
+        QVERIFY(QFile::copy(backup, file));
+        cluster.start(s3);
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("its file is an older copy"), patienceMs);
+        IS(cluster.append(s3, "set x new"), "ok");
+        QTRY_VERIFY_WITH_TIMEOUT(!cluster.nodes.at(s3).status().isRecovering, patienceMs);
+    }
+
+    // The notes are cut down to what release 0.3.0 writes, and a snapshot takes the place of the proposal.
+    void aClusterWithoutAnIdentityGainsOne()
+    {
+        Members cluster;
+        getAcquainted(cluster);
+        for (auto& [id, node] : cluster.nodes) {
+            node.channel().takeSnapshot();
+            QTRY_VERIFY_WITH_TIMEOUT(node.status().firstIndex > Index(2), patienceMs);
+        }
+        getAcquainted(cluster); // so the snapshots are durable
+        cluster.nodes.clear();
+        for (const NodeId& id : {s1, s2, s3}) {
+            storage::SqliteFile file({cluster.optionsOf(id).file, id, "raft"});
+            const std::string notes = file.open()->notes;
+            QVERIFY(file.setNotes(notes.substr(0, notes.find("\nidentity"))));
+        }
+        cluster.start(s1);
+        QVERIFY(cluster.nodes.at(s1).status().identity.empty());
+        cluster.start(s2);
+        IS(cluster.result(s1, client::Read{"get x"}), "old");
+        cluster.start(s3);
+        IS(cluster.append(s3, "set x new"), "ok");
+        QVERIFY(cluster.nodes.at(s3).status().identity.starts_with('u'));
+        QCOMPARE(cluster.nodes.at(s3).status().identity, cluster.nodes.at(s1).status().identity);
     }
 
     void otherFoundersAreRefused()

@@ -130,6 +130,22 @@ private Q_SLOTS:
         IS(cluster.verdict(), "complete");
     }
 
+    void aBlockedLeaderIsReplaced()
+    {
+        Members cluster([](NodeOptions& options) { options.maxStall = 500ms; });
+        std::promise<void> gate; // Its end releases the callback, so it must go before the cluster.
+        IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
+        Texts& blocked = cluster.nodes.at(s1);
+        blocked.send(Append{{"set x 1"}}, [open = gate.get_future().share()](const Reply&) { open.wait(); });
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S1: The state machine or a callback has blocked"),
+                                 patienceMs);
+        QVERIFY(blocked.status().isStalled && blocked.status().role == Role::Follower);
+        IS(cluster.append(s2, "set x 2"), "ok");
+        gate.set_value();
+        IS(cluster.result(s1, client::Read{"get x"}), "2");
+        QVERIFY(cluster.hasLogged("S1: This node is no longer blocked."));
+    }
+
     void writesGoOnWhileASnapshotIsMade()
     {
         std::promise<void> gate;

@@ -117,6 +117,56 @@ private Q_SLOTS:
         QVERIFY(!cluster.nodes.at(s2).status().members.contains(s4));
     }
 
+    void aMistypedAddressCanBeCanceled()
+    {
+        Members cluster(
+            [](NodeOptions& options) { options.requestTimeout = std::chrono::milliseconds(patienceMs); });
+        IS(cluster.append(s1, "a"), "ok");
+        UdpPort deaf;
+        auto adding =
+            cluster.nodes.at(s1).administer(client::AddMember{s4, *deaf.bind(QHostAddress::LocalHost, 0)});
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.nodes.at(s2).status().members.contains(s4), patienceMs);
+        IS(settled([&] { return cluster.nodes.at(s2).cancelChanges(); }), "ok");
+        IS(codeOf(adding.get()), "aborted");
+        QVERIFY(!cluster.nodes.at(s2).status().members.contains(s4));
+        cluster.start(s4);
+        IS(cluster.ask(s3, client::AddMember{s4, cluster.addresses[s4]}), "ok");
+        IS(cluster.verdict(), "complete");
+    }
+
+    void aWrongKeyIsLogged()
+    {
+        Members cluster([](NodeOptions& options) { options.key = options.id == s3 ? "wrong" : "right"; });
+        const std::string line =
+            ": Rejected a datagram from " + cluster.addresses[s3].toString().toStdString() + " (bad-mac";
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("S1" + line) && cluster.hasLogged("S2" + line),
+                                 patienceMs);
+    }
+
+    void theUserLearnsOfLeadersAndProgress()
+    {
+        std::atomic<std::uint64_t> termOfS2 = 0;
+        Members cluster([&](NodeOptions& options) {
+            if (options.id == s1)
+                options.leaderChanged = [&](std::optional<NodeId> leader, Term term) {
+                    termOfS2 = leader == s2 ? term.value() : 0;
+                };
+        });
+        IS(cluster.ask(s3, client::TransferLeader{s2}), "ok");
+        Texts& leader = cluster.nodes.at(s2);
+        QTRY_VERIFY_WITH_TIMEOUT(termOfS2 == leader.status().term.value(), patienceMs);
+        const Reply written = leader.send(Append{{"set x 1"}}).get();
+        IS(codeOf(written), "ok");
+        const Index index = std::get<0>(written).lastIndex;
+        QVERIFY(leader.status().appliedIndex >= index);
+        QTRY_VERIFY_WITH_TIMEOUT(leader.status().followers[s3].matchIndex >= index, patienceMs);
+        QVERIFY(leader.status().followers.size() == 2 && cluster.nodes.at(s1).status().followers.empty());
+        cluster.nodes.erase(s3);
+        QTRY_VERIFY_WITH_TIMEOUT(!leader.status().followers[s3].isAnswering, patienceMs);
+        cluster.nodes.erase(s2);
+        QTRY_VERIFY_WITH_TIMEOUT(termOfS2 == 0, patienceMs);
+    }
+
     void addressesSurviveRestarts_data()
     {
         QTest::addColumn<bool>("compacts");

@@ -205,6 +205,38 @@ private Q_SLOTS:
             }
         }
     }
+
+    // The budgets have no room of their own for the identity, so this takes counts that only a run of years reaches.
+    void theIdentityAndTheGreetingFitTheSmallestDatagram()
+    {
+        const std::string longest(wire::largestNameSize, 'x'), disk(16, 'd');
+        const NodeId a("aaaaaaaaaaaaaaa"), b("bbbbbbbbbbbbbbb");
+        constexpr std::uint64_t random = Term::limit - 1, count = 999'999'999'999;
+        const wire::DiskRecord record{a, disk, wire::DiskState::Replaced};
+        const wire::Envelope envelope{
+            a, b, {}, longest, disk, Incarnation(count), random, record.state, 'u' + disk};
+        wire::Codec codec({longest, random, QByteArray("key"), wire::smallestDatagramLimit, b, {}});
+        const wire::Mark mark{count, random, count};
+        const wire::Disks greeting{{2, record},
+                                   random,
+                                   true,
+                                   true,
+                                   {wire::Disks::maxFounders, a},
+                                   mark,
+                                   wire::Sighting{disk, mark, {wire::Sighting::maxFormerDisks, disk}}};
+        const std::string data(wire::fragmentBudget(codec.options()), '\xff');
+        for (const wire::LinkMessage& message :
+             {wire::LinkMessage(greeting), {wire::Fragment{random, count, count, true, data, count}}}) {
+            std::string text;
+            QVERIFY(codec.encodeAny(envelope, message, text));
+            const auto decoded = std::get<wire::LinkDatagram>(codec.decodeAny(text));
+            QVERIFY(decoded.envelope == envelope && decoded.body == message);
+        }
+        for (const char* text : {"", "1 2", "1 2 3 4", "1 2 x", "-1 2 3"})
+            QVERIFY2(!wire::markFromString(text), text);
+        for (const char* text : {"", "d41f 1 2", "d41f 1 2 3 a b c d e", "\" 1 2 3"})
+            QVERIFY2(!wire::sightingFromString(text), text);
+    }
 };
 
 QTEST_GUILESS_MAIN(FragmentsTest)

@@ -11,6 +11,8 @@
 #include <QDeadlineTimer>
 #include <QTemporaryDir>
 
+#include <mutex>
+
 #define IS(actual, expected) QCOMPARE(QString::fromStdString(actual), QString(expected))
 
 namespace raft::test {
@@ -49,6 +51,8 @@ inline std::string resultOf(const Reply& reply)
 struct Members {
     QTemporaryDir place;
     std::map<NodeId, UdpAddress> addresses;
+    mutable std::mutex mutex;
+    mutable std::string lines; // of all logs, and why nodes stopped; under the mutex
     std::map<NodeId, Texts> nodes;
 
     std::function<void(NodeOptions&)> adjust;
@@ -68,9 +72,19 @@ struct Members {
             options.members.erase(s4);
         options.file = place.filePath(QString::fromStdString(id.toString() + ".db"));
         options.recordings = place.path();
+        options.log = options.failed = [this](const std::string& line) {
+            const std::scoped_lock lock(mutex);
+            lines += line + '\n';
+        };
         if (adjust)
             adjust(options);
         return options;
+    }
+
+    bool hasLogged(std::string_view part) const
+    {
+        const std::scoped_lock lock(mutex);
+        return lines.find(part) != std::string::npos;
     }
 
     void start(const NodeId& id) { start(optionsOf(id)); }

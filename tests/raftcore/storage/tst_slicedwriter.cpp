@@ -79,6 +79,24 @@ class SlicedWriterTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aWriteThatGoesBackInTimeIsRefused()
+    {
+        for (const bool lowersTerm : {true, false}) {
+            SlicedFile disk;
+            QVERIFY(disk.file.open() && disk.write({"a"}));
+            const SnapshotPtr older = disk.snapshot(0);
+            QVERIFY(disk.write({"b"}) && disk.write({}, disk.snapshot(0)));
+            Persist persist = disk.model.write(Term(1), {});
+            if (lowersTerm)
+                persist.currentTerm = Term();
+            else
+                persist.snapshot = older;
+            const Result<Ok> written = disk.file.write({&persist, 1});
+            QVERIFY(!written && written.error().message.find("an assertion failed") != std::string::npos);
+            QVERIFY(disk.check() != 0);
+        }
+    }
+
     void theFileIsWholeAfterEverySlice()
     {
         SlicedFile disk;

@@ -125,6 +125,8 @@ bool Operator::loseFile()
     m_world.run(m_dice.between(0ms, 1s));
     deleteFile(host);
     host.options.lostFile = !allAre(Release::WithoutIdentities) || m_dice.oneIn(2);
+    if (allAre(Release::Current) && m_dice.oneIn(4))
+        host.options.joins = true; // which is not meant for a member, but must do no harm
     note(host.id().toString() + " loses its file, and starts " + (host.options.lostFile ? "with" : "without")
          + " lostFile.");
     m_world.start(host);
@@ -139,8 +141,15 @@ bool Operator::loseMostFiles()
     if (m_members.size() < 3)
         return false;
     Host& survivor = *m_dice.pick(m_members);
+    const File backup = *survivor.file;
+    const bool restoresCluster = m_dice.oneIn(2);
+    m_world.run(1s);
+    for (Host* host : restoresCluster ? m_members : Hosts())
+        m_world.kill(*host);
     for (Host* host : allBut(survivor))
         giveNewFile(*host);
+    if (restoresCluster)
+        survivor.file = backup;
     restart(survivor);
     storm(1s);
     m_world.run(2s);

@@ -194,6 +194,8 @@ Host& Operator::newJoiner(NodeId id)
     NodeOptions options = m_common;
     options.id = id.isEmpty() ? NodeId::numbered(++m_ids) : id;
     options.joins = true;
+    if (m_dice.oneIn(4))
+        options.snapshotEntries = 20;
     for (const Host* member : m_members)
         options.members[member->id()] = member->address();
     options.members[options.id] = newAddress();

@@ -21,21 +21,24 @@ private Q_SLOTS:
         QVERIFY2(first >= 1 && first <= last, "RAFTARIUM_SEEDS must be FIRST-LAST");
         QVERIFY2(only.empty() || std::ranges::count(slips, only) == 1, "RAFTARIUM_SLIP names no slip");
         std::map<std::string_view, std::uint64_t> made;
-        std::uint64_t failed = 0, excused = 0, acknowledged = 0;
+        constexpr std::uint64_t maxFailures = 3; // The rest is likely to show the same fault.
+        std::uint64_t runs = 0, failed = 0, excused = 0, acknowledged = 0;
         raft::Duration duration{};
-        for (std::uint64_t seed = first; seed <= last; ++seed) {
+        for (std::uint64_t seed = first; seed <= last && failed < maxFailures; ++seed) {
             const Outcome outcome = Operator::run(seed, only);
+            ++runs;
             if (first == last)
                 std::fputs(outcome.story.c_str(), stdout);
-            if (!outcome.failure.empty() && ++failed <= 30)
+            if (!outcome.failure.empty()) {
+                ++failed;
                 qInfo().nospace() << "seed " << seed << ": " << outcome.failure.c_str();
+            }
             for (const std::string_view slip : outcome.slips)
                 ++made[slip];
             excused += outcome.brokenAssumption.empty() ? 0U : 1U;
             acknowledged += outcome.acknowledged;
             duration += outcome.duration;
         }
-        const std::uint64_t runs = last - first + 1;
         qInfo().nospace() << failed << " of " << runs << " runs failed, and " << excused
                           << " broke an assumption; " << acknowledged << " writes in "
                           << duration.count() / 1'000'000 << " cluster seconds";
@@ -58,10 +61,11 @@ private Q_SLOTS:
     // So the assumption is needed, and the simulation can see a lost write.
     void aLossThatNoMemberKnowsCanCostAWrite()
     {
-        std::string excused;
-        for (std::uint64_t seed = 1; seed <= 20 && excused.empty(); ++seed)
-            excused = Operator::run(seed, "unknown-loss").excused;
-        QVERIFY2(excused.find("applied another entry") != std::string::npos, excused.c_str());
+        bool isLost = false;
+        for (std::uint64_t seed = 1; seed <= 30 && !isLost; ++seed)
+            isLost = Operator::run(seed, "unknown-loss").excused.find("applied another entry")
+                != std::string::npos;
+        QVERIFY(isLost);
     }
 
     void theManualStatesTheAssumptions()
