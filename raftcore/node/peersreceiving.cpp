@@ -13,7 +13,7 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
     if (const auto* rejection = std::get_if<wire::Rejection>(&decoded))
         return m_node.log.rejected(now, from, *rejection);
     const auto* whole = std::get_if<wire::Datagram>(&decoded);
-    auto* piece = std::get_if<wire::LinkDatagram>(&decoded);
+    auto* piece = whole != nullptr ? nullptr : &std::get<wire::LinkDatagram>(decoded);
     const wire::Envelope& envelope = whole != nullptr ? whole->envelope : piece->envelope;
     const auto* disks = piece != nullptr ? std::get_if<wire::Disks>(&piece->body) : nullptr;
     if (!admits(now, envelope, whole != nullptr ? &whole->body : nullptr, from))

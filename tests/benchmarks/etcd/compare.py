@@ -41,8 +41,9 @@ def measure_etcd(*client):
 def print_floor(ours, request, rounds):
     floors = [subprocess.check_output([ours, "1", "floor", *map(str, free_ports(3))]).split() for _ in range(rounds)]
     trip, alone, shared = (statistics.median(map(float, column)) for column in zip(*floors))
-    print(f"one request takes {request:.0f} µs: {request / (trip + alone):.2f}× a round trip ({trip:.0f} µs) and an fsync"
-          f" ({alone:.0f} µs), or {request / (trip + shared):.2f}× with three fsyncs at once ({shared:.0f} µs)", flush=True)
+    print(f"one request takes {request:.0f} µs: {request / (trip + alone):.2f}× a round trip ({trip:.0f} µs)"
+          f" and an fsync ({alone:.0f} µs), or {request / (trip + shared):.2f}×"
+          f" with three fsyncs at once ({shared:.0f} µs)", flush=True)
 
 
 def main():

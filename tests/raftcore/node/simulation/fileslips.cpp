@@ -212,6 +212,7 @@ bool Operator::forgetTooSoon()
     behind.side = 1;
     const File backup = *host.file;
     requireService({&leader});
+    m_world.run(500ms);
     m_outcome.brokenAssumption = lossIsKnown;
     m_outcome.slips.insert("unknown-loss");
     m_world.kill(host);

@@ -47,7 +47,7 @@ private Q_SLOTS:
             return;
         QVERIFY(excused < runs / 10);
         for (const std::string_view slip : slips)
-            QVERIFY2(made[slip] >= runs / 100, slip.data());
+            QVERIFY2(made[slip] >= runs / 100, std::string(slip).c_str());
     }
 
     void aSeedRepeatsItsRun()
@@ -74,7 +74,8 @@ private Q_SLOTS:
         QVERIFY(manual.open(QIODevice::ReadOnly));
         const QByteArray text = manual.readAll();
         for (const std::string_view assumption : {mostFilesAreKept, lossIsKnown})
-            QVERIFY2(text.contains(QByteArray(assumption.data(), std::ssize(assumption))), assumption.data());
+            QVERIFY2(text.toStdString().find(assumption) != std::string::npos,
+                     std::string(assumption).c_str());
     }
 };
 
