@@ -438,6 +438,22 @@
         <source>maxStall must not be negative.</source>
         <translation>maxStall darf nicht negativ sein.</translation>
     </message>
+    <message>
+        <source>Forced recovery with this node&apos;s log, which ends at index %1 in term %2. Entries that only other nodes have will be lost.</source>
+        <translation>Erzwungene Wiederherstellung mit dem Log dieses Knotens, das bei Index %1 in Term %2 endet. Einträge, die nur andere Knoten haben, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>This node cannot force a recovery, because it has not joined a cluster yet.</source>
+        <translation>Dieser Knoten kann keine Wiederherstellung erzwingen, weil er noch keinem Cluster beigetreten ist.</translation>
+    </message>
+    <message>
+        <source>This node has been removed from the cluster. Stop it.</source>
+        <translation>Dieser Knoten wurde aus dem Cluster entfernt. Beenden Sie ihn.</translation>
+    </message>
+    <message>
+        <source>The leader %1 has another entry at index %2 than this node has committed, as after a forced recovery at a node with an older log. Move this node&apos;s files away and start it with lostFile.</source>
+        <translation>Der Leader %1 hat bei Index %2 einen anderen Eintrag, als dieser Knoten committet hat, wie nach einer erzwungenen Wiederherstellung auf einem Knoten mit älterem Log. Verschieben Sie die Dateien dieses Knotens und starten Sie ihn mit lostFile.</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>

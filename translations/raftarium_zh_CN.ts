@@ -438,6 +438,22 @@
         <source>maxStall must not be negative.</source>
         <translation>maxStall 不能为负。</translation>
     </message>
+    <message>
+        <source>Forced recovery with this node&apos;s log, which ends at index %1 in term %2. Entries that only other nodes have will be lost.</source>
+        <translation>正在用本节点的日志强制恢复，该日志止于任期 %2 的索引 %1。只有其他节点才有的条目将会丢失。</translation>
+    </message>
+    <message>
+        <source>This node cannot force a recovery, because it has not joined a cluster yet.</source>
+        <translation>本节点尚未加入集群，无法强制恢复。</translation>
+    </message>
+    <message>
+        <source>This node has been removed from the cluster. Stop it.</source>
+        <translation>本节点已被移出集群。请停止它。</translation>
+    </message>
+    <message>
+        <source>The leader %1 has another entry at index %2 than this node has committed, as after a forced recovery at a node with an older log. Move this node&apos;s files away and start it with lostFile.</source>
+        <translation>领导者 %1 在索引 %2 处的条目与本节点已提交的不同，这通常是因为在日志较旧的节点上执行了强制恢复。请移走本节点的文件，再用 lostFile 启动它。</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>

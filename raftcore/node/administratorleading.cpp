@@ -6,6 +6,22 @@
 
 namespace raft {
 
+namespace {
+
+Configuration targetOf(const AdminOrder& order, Configuration members)
+{
+    const auto* add = std::get_if<client::AddMember>(&order);
+    const auto* remove = std::get_if<client::RemoveMember>(&order);
+    const NodeId id = add != nullptr ? add->id : remove != nullptr ? remove->id : NodeId();
+    std::erase(members.voters, id);
+    std::erase(members.learners, id);
+    if (add != nullptr)
+        (add->isVoter ? members.voters : members.learners).push_back(id);
+    return members;
+}
+
+} // namespace
+
 std::optional<why::BadMembers> addressConflict(const client::AddMember& add,
                                                const Configuration& configuration, const Addresses& addresses)
 {
@@ -84,6 +100,13 @@ bool Administrator::advance(Time now, Task& task)
     } else if (std::holds_alternative<CancelChanges>(task.order)) {
         append(now, completionText(task.index));
         m_tasks.pop_front();
+    } else if (task.stage == Stage::Queued && !keepsMajority(now, task.order)) {
+        // A new leader has not heard from every follower yet.
+        task.doubtedAt = task.doubtedAt.value_or(now);
+        if (now - *task.doubtedAt < m_replica.raft().options().electionTimeoutMax)
+            return false;
+        task.rejection = {why::BadMembers{"too few of the remaining voters answer to form a majority"},
+                          Refused};
     } else if (task.stage == Stage::Queued && add != nullptr) {
         greet(now, task, *add);
     } else if (task.stage == Stage::Queued) {
@@ -108,6 +131,23 @@ bool Administrator::awaitsGreeting(Time now, const Task& task, const NodeId& new
         return false;
     m_peers.greet(newcomer, now);
     return true;
+}
+
+// A change that takes a vote away cannot be taken back, and stops the cluster unless the rest can commit it.
+bool Administrator::keepsMajority(Time now, const AdminOrder& order) const
+{
+    const Raft& raft = m_replica.raft();
+    const Configuration target = targetOf(order, raft.configuration());
+    if (target.voters.empty() || target.voters.size() >= raft.configuration().voters.size())
+        return true;
+    const std::vector<PeerProgress> followers = raft.progress();
+    const auto answers = [&](const NodeId& id) {
+        const auto follower = std::ranges::find(followers, id, &PeerProgress::peer);
+        return id == raft.id()
+            || (follower != followers.end() && follower->heardAt
+                && now - *follower->heardAt <= raft.options().electionTimeoutMax);
+    };
+    return quorumState(target, answers) == QuorumState::Won;
 }
 
 bool Administrator::isExpired(const Task& task) const
@@ -207,15 +247,8 @@ void Administrator::start(Time now, Task& task)
     task.stage = Stage::Started;
     if (const auto* transfer = std::get_if<client::TransferLeader>(&task.order))
         return m_replica.transfer(now, transfer->to, m_host);
-    Configuration target = m_replica.raft().configuration();
-    const auto* add = std::get_if<client::AddMember>(&task.order);
-    const NodeId id = add != nullptr ? add->id : std::get<client::RemoveMember>(task.order).id;
-    std::erase(target.voters, id);
-    std::erase(target.learners, id);
-    if (add != nullptr)
-        (add->isVoter ? target.voters : target.learners).push_back(id);
     // Always joint: after a single-server change, abstentions would be unsafe (docs/recovery.md).
-    m_replica.changeMembers(now, {std::move(target), true}, m_host);
+    m_replica.changeMembers(now, {targetOf(task.order, m_replica.raft().configuration()), true}, m_host);
 }
 
 } // namespace raft

@@ -129,8 +129,10 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
                             });
     m_lostTime = m_io.clock(); // The node's time begins now, however long the file took to open.
     m_replica->start(readClock(), *this);
-    if (m_failure)
+    if (m_failure) {
+        stop(why::DiskFailed{*m_failure});
         return Error{*m_failure};
+    }
     m_peers->logChanged(); // the snapshot is restored only now
     handle([] { });
     return Ok{};
@@ -145,7 +147,6 @@ void EmbeddedNode::shutDown()
 void EmbeddedNode::stop(Why why)
 {
     m_isStopped = true;
-    m_failure = m_failure.value_or("");
     m_keepAlive.clear();
     m_keepAlive.endInput();
     m_replica->abandonRequests(*this);
@@ -160,12 +161,12 @@ void EmbeddedNode::stop(Why why)
 template <class Input>
 void EmbeddedNode::handle(const Input& input)
 {
-    if (!isAlive())
+    if (!m_replica || m_isStopped)
         return;
     readClock();
     m_keepAlive.beginInput(m_now + m_lostTime);
     // A lease rests on a clock that never stood still (dissertation §6.4.1).
-    if (std::exchange(m_hasLostTime, false))
+    if (std::exchange(m_hasLostTime, false) && isAlive())
         m_replica->loseLease(m_now, *this);
     if (isAlive())
         input();
@@ -201,6 +202,12 @@ void EmbeddedNode::reportChanges()
     if (m_wasRecovering && !raft.hasForgotten())
         m_log.recovered();
     m_wasRecovering = raft.hasForgotten();
+    // A node that is catching up passes through the configurations before its own.
+    if (!raft.hasForgotten() && raft.configurationIndex() <= raft.commitIndex()) {
+        const bool isMember = raft.configuration().isMember(m_options.id);
+        if (std::exchange(m_wasMember, isMember) && !isMember)
+            m_log.removed();
+    }
     if (raft.leader() == m_leader && (!m_leader || raft.currentTerm() == m_leaderTerm))
         return;
     m_leader = raft.leader();
@@ -353,6 +360,11 @@ void EmbeddedNode::takeSnapshot()
 void EmbeddedNode::forceRecovery()
 {
     handle([this] {
+        const Raft& raft = m_replica->raft();
+        if (raft.configuration().voters.empty())
+            return m_log.cannotForce();
+        m_log.forced(raft.log().lastTerm(), raft.log().lastIndex());
+        m_wasRecovering = false; // It has not caught up.
         m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});
         m_replica->forceRecovery(m_now, *this);
     });

@@ -67,7 +67,7 @@ private:
     std::vector<NodeId> founders() const;
     ReplicaOptions replicaOptions(const std::vector<NodeId>& founders) const;
     std::unique_ptr<AddressBook> makeMachine() const;
-    bool isAlive() const { return m_replica && !m_failure; }
+    bool isAlive() const { return m_replica && !m_failure && !m_isStopped; }
     template <class Input>
     void handle(const Input& input); // if the node is alive
     void settle();
@@ -105,7 +105,7 @@ private:
     // What the user was last told.
     std::optional<NodeId> m_leader;
     Term m_leaderTerm;
-    bool m_wasRecovering = false;
+    bool m_wasRecovering = false, m_wasMember = false;
     std::optional<std::uint64_t> m_publishedAddresses; // their version; none: the members have changed
 
     // The node's time is the clock's, less what readClock() has given away.

@@ -130,6 +130,25 @@ void OperatorLog::recovered()
     write(tr("This node has caught up and is no longer recovering."));
 }
 
+void OperatorLog::forced(Term lastTerm, Index lastIndex)
+{
+    write(tr("Forced recovery with this node's log, which ends at index %1 in term %2. Entries that only "
+             "other nodes "
+             "have will be lost.")
+              .arg(lastIndex.value())
+              .arg(lastTerm.value()));
+}
+
+void OperatorLog::cannotForce()
+{
+    write(tr("This node cannot force a recovery, because it has not joined a cluster yet."));
+}
+
+void OperatorLog::removed()
+{
+    write(tr("This node has been removed from the cluster. Stop it."));
+}
+
 void OperatorLog::stalled(Duration limit)
 {
     write(tr("The state machine or a callback has blocked this node for more than %1 ms. The other members "
@@ -154,6 +173,15 @@ std::string OperatorLog::strayFile(const NodeId& leader)
               "member of "
               "that cluster, move its files away and start it with lostFile.")
         .arg(nameOf(leader))
+        .toStdString();
+}
+
+std::string OperatorLog::strayEntries(const NodeId& leader, Index first)
+{
+    return tr("The leader %1 has another entry at index %2 than this node has committed, as after a forced "
+              "recovery "
+              "at a node with an older log. Move this node's files away and start it with lostFile.")
+        .arg(nameOf(leader), QString::number(first.value()))
         .toStdString();
 }
 

@@ -35,6 +35,9 @@ public:
     void ownDiskOutdated(const NodeId& witness);
     void recoveryWaits(Time now);
     void recovered();
+    void forced(Term lastTerm, Index lastIndex);
+    void cannotForce();
+    void removed();
     void stalled(Duration limit); // from any thread
     void resumed();
     void stopped(const std::string& reason);
@@ -42,6 +45,8 @@ public:
     // Why a node stops that has found the leader of another cluster in the place of one of its members.
     static std::string strayFile(const NodeId& leader);
     static std::string strayFounders(const NodeId& leader);
+    static std::string strayEntries(const NodeId& leader,
+                                    Index first); // which a forced recovery has given up
 
 private:
     bool isDue(Time now, const std::string& topic);

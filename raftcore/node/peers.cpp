@@ -230,8 +230,13 @@ void Peers::tick(Time now)
     const auto isGone = [&](const auto& each) { return now - linkTo(each.first, now).heardAt > maxSilence; };
     m_areAddressesStale = std::erase_if(m_provisional, isGone) > 0 || m_areAddressesStale;
     const Duration patience = std::max(maxSilence, 10 * m_node.options.electionTimeoutMax);
-    if (raft.hasForgotten() && !raft.configuration().voters.empty()
-        && now - m_leaderHeardAt.value_or(Time()) > patience)
+    // While most voters are away, or refuse this node, a forced recovery would be the wrong advice.
+    const auto isThere = [&](const NodeId& id) {
+        return id == m_node.options.id || kinshipSince(id, now - maxSilence) == Roster::Kinship::SameCluster;
+    };
+    if (raft.hasForgotten() && now - m_leaderHeardAt.value_or(Time()) > patience
+        && raft.configuration().isVoter(m_node.options.id)
+        && quorumState(raft.configuration(), isThere) == QuorumState::Won)
         m_node.log.recoveryWaits(now);
 }
 

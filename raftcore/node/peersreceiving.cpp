@@ -7,6 +7,27 @@
 
 namespace raft {
 
+namespace {
+
+// The first committed entry of this node that the leader's request contradicts. Raft does not look at committed entries
+// again, and rightly so, unless a forced recovery has given them up. The node would then keep another state unnoticed.
+std::optional<Index> contradictedCommit(const Raft& raft, const Message& message)
+{
+    const auto* request = std::get_if<AppendEntries>(&message);
+    if (request == nullptr || request->term < raft.currentTerm())
+        return std::nullopt;
+    Index index = request->prevLogIndex;
+    for (std::size_t next = 0; index <= raft.commitIndex() && next <= request->entries.size(); ++next) {
+        const Term term = next == 0 ? request->prevLogTerm : request->entries[next - 1]->term;
+        if (raft.log().termAt(index).value_or(term) != term)
+            return index;
+        index = index.next();
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
 void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
 {
     wire::DecodedAny decoded = m_codec.decodeAny(datagram);
@@ -247,6 +268,8 @@ void Peers::takeFragment(Time now, Link& link, const NodeId& from, wire::Fragmen
 void Peers::deliver(Time now, const wire::Datagram& datagram)
 {
     const wire::Envelope& envelope = datagram.envelope;
+    if (const std::optional<Index> lost = contradictedCommit(m_node.replica.raft(), datagram.body))
+        return m_node.host.failed(OperatorLog::strayEntries(envelope.src, *lost));
     storeChanges(
         now); // The file must name the cluster and the sender before it holds their entries or a vote.
     if (isFromLeader(datagram.body) && termOf(datagram.body) >= m_node.replica.raft().currentTerm())

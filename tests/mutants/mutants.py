@@ -197,6 +197,8 @@ MUTANTS = [
     ("a pending change cannot be canceled", N + "administratorleading.cpp", "    if (task.isCanceled)\n        return why::Aborted{};\n", ""),
     ("a request starts after it has timed out", N + "administratorleading.cpp",
      "return task.deadline && m_peers.clock() > *task.deadline;", "return false;"),
+    ("a needed voter can be removed", N + "administratorleading.cpp", " && !keepsMajority(now, task.order)", " && false"),
+    ("a node keeps entries that a forced recovery gave up", N + "peersreceiving.cpp", "            return index;\n", "            break;\n"),
     ("fragments wait for a follower that has restarted", N + "peersreceiving.cpp", "    link.sender.startOver(now);\n", ""),
 ]
 

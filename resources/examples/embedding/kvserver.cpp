@@ -111,7 +111,9 @@ private:
         std::istringstream(line) >> verb >> first >> second;
         const raft::NodeId id(first);
         raft::NodeChannel& channel = m_node.channel();
-        if (verb == "status")
+        if ((verb == "add" || verb == "remove" || verb == "transfer") && id.view() != first)
+            say("refused bad-members: an id has at most 15 characters");
+        else if (verb == "status")
             say(describe(m_node.status()));
         else if (verb == "log")
             say(describeLog(m_node.status()));
@@ -221,7 +223,8 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
         options.datagramSize = std::max(parser.value("datagram-size").toUInt(), 1U);
     if (QFile key(parser.value("key")); parser.isSet("key")) {
         if (!key.open(QIODevice::ReadOnly))
-            return raft::Error{"cannot read the key: " + key.errorString().toStdString()};
+            return raft::Error{"cannot read the key in " + key.fileName().toStdString() + ": "
+                               + key.errorString().toStdString()};
         options.key = key.readAll().trimmed();
         if (options.key.isEmpty())
             return raft::Error{"the key file is empty"};

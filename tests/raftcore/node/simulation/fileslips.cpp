@@ -161,6 +161,39 @@ bool Operator::loseMostFiles()
     return true;
 }
 
+// The recovery is forced at a node that lacks writes. The member that has applied them must not go on unnoticed.
+bool Operator::forceWrongNode()
+{
+    if (m_members.size() != 3 || !allAre(Release::Current))
+        return false;
+    Host& lost = awaitLeader();
+    Host& better = *allBut(lost).front();
+    Host& behind = *allBut(lost).back();
+    if (better.options.snapshotEntries < 100) // Entries in a snapshot cannot be compared.
+        return false;
+    m_world.kill(behind);
+    requireService({&lost, &better});
+    m_world.run(200ms);
+    m_clients.setBusy(false);
+    better.side = 1; // Otherwise it might win the election.
+    giveNewFile(lost);
+    m_world.start(behind);
+    m_world.run(3500ms);
+    m_clients.forget();
+    m_world.forceRecovery(behind);
+    awaitLine({&behind}, "Forced recovery with this node's log");
+    await([&] { return behind.status().role == Role::Leader && !lost.status().isRecovering; },
+          "a forced recovery fails");
+    m_clients.setBusy(true);
+    m_world.run(m_dice.between(0ms, 1s));
+    better.side = 0;
+    await([&] { return better.failure.has_value(); }, "a node with entries that were given up does not stop");
+    require(better.failure->find("forced recovery") != std::string::npos,
+            "a node with lost entries stops without the reason");
+    giveNewFile(better);
+    return true;
+}
+
 // The backup is of a stopped node, or a snapshot of a running one's file system.
 bool Operator::restoreBackup()
 {

@@ -12,6 +12,7 @@ std::vector<Operator::Slip> Operator::slips()
             {"lone-node", &Operator::addLoneNode},
             {"lost-file", &Operator::loseFile},
             {"most-files-lost", &Operator::loseMostFiles},
+            {"wrong-recovery", &Operator::forceWrongNode},
             {"backup", &Operator::restoreBackup},
             {"unknown-loss", &Operator::forgetTooSoon},
             {"blocked-leader", &Operator::blockLeader},
@@ -20,6 +21,7 @@ std::vector<Operator::Slip> Operator::slips()
             {"wrong-founders", &Operator::giveWrongFounders},
             {"reused-id", &Operator::reuseId},
             {"replacement", &Operator::replaceMember},
+            {"wrong-removal", &Operator::removeWrongMember},
             {"mistyped-add", &Operator::mistypeAdd},
             {"late-order", &Operator::delayOrder},
             {"large-entry", &Operator::restartAmidEntry},
@@ -333,6 +335,8 @@ void Operator::remove(Host& host)
     Hosts connected = m_members;
     std::erase_if(connected, [](const Host* member) { return member->side != 0; });
     insist(connected, client::RemoveMember{host.id()});
+    if (host.release == Release::Current && m_dice.oneIn(2))
+        awaitLine({&host}, "has been removed");
     m_world.kill(host);
 }
 

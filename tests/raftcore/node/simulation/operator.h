@@ -79,6 +79,7 @@ private:
     bool addLoneNode();
     bool loseFile();
     bool loseMostFiles();
+    bool forceWrongNode();
     bool restoreBackup();
     bool forgetTooSoon();
     // slips.cpp
@@ -89,6 +90,7 @@ private:
     bool giveWrongFounders();
     bool reuseId();
     bool replaceMember();
+    bool removeWrongMember();
     bool mistypeAdd();
     bool delayOrder();
     bool restartAmidEntry();

@@ -175,6 +175,23 @@ bool Operator::reuseId()
     return true;
 }
 
+// One member is down, and the operator removes another one.
+bool Operator::removeWrongMember()
+{
+    if (m_members.size() != 3 || !allAre(Release::Current))
+        return false;
+    Host& down = *m_dice.pick(allBut(awaitLeader()));
+    m_world.kill(down);
+    m_world.run(m_dice.between(400ms, 1s));
+    const Hosts others = allBut(down);
+    const std::string result = outcome(*m_dice.pick(others), client::RemoveMember{m_dice.pick(others)->id()});
+    require(result.find("too few of the remaining voters") != std::string::npos,
+            "removing a needed voter ends with '" + result + "'");
+    requireService(others);
+    m_world.start(down);
+    return true;
+}
+
 bool Operator::mistypeAdd()
 {
     if (!allAre(Release::Current))
