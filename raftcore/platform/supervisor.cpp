@@ -39,6 +39,9 @@ bool hasEnded(pid_t program)
 {
     for (siginfo_t ended{}; ::waitid(P_ALL, 0, &ended, WEXITED | WNOHANG | WNOWAIT) == 0 && ended.si_pid != 0;
          ended = {}) {
+        // macOS also reports a child that is only stopped. It adopts none, so that is the paused program.
+        if (ended.si_code != CLD_EXITED && ended.si_code != CLD_KILLED && ended.si_code != CLD_DUMPED)
+            return false;
         if (ended.si_pid == program)
             return true;
         ::waitpid(ended.si_pid, nullptr, 0);

@@ -5,11 +5,16 @@
 #include "tests/support/supervisingmain.h"
 
 #include <csignal>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 using raft::platform::Supervision;
 Q_DECLARE_METATYPE(Supervision::Reach)
 
 namespace {
+
+const char* const reportsStopsVariable = "RAFTARIUM_TEST_WAITID_REPORTS_STOPS";
 
 // 'R', 'S', 'T' for stopped, and so on. A process that is gone counts as a zombie.
 char stateOf(qint64 process)
@@ -23,6 +28,10 @@ char stateOf(qint64 process)
 struct Supervised {
     Supervised(Supervision::Reach reach, const QString& script) : supervision(std::in_place, reach)
     {
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        if (reach == Supervision::Reach::ProcessGroup)
+            environment.insert(reportsStopsVariable, "1");
+        process.setProcessEnvironment(environment);
         if (raft::outside::startSupervised(process, *supervision, {"/bin/sh", "-c", script})
             && process.waitForReadyRead())
             descendant = process.readLine().trimmed().toLongLong();
@@ -36,6 +45,14 @@ struct Supervised {
 const char* const waitsForItsChild = "sleep 60 & echo $!; wait";
 
 } // namespace
+
+// This replaces the C library's function. In a supervisor that has the variable, it behaves as on macOS.
+// NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): the library uses reserved names
+extern "C" int waitid(idtype_t type, id_t id, siginfo_t* info, int options)
+{
+    static const int added = qEnvironmentVariableIsSet(reportsStopsVariable) ? WSTOPPED : 0;
+    return static_cast<int>(::syscall(SYS_waitid, type, id, info, options | added, nullptr));
+}
 
 // Each test also runs without Linux's extras, which is how the supervisor works on macOS.
 class SupervisorTest : public QObject {
