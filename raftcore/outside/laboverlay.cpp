@@ -8,6 +8,7 @@
 #include <QDir>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QProcess>
 
 #include <set>
 
@@ -149,38 +150,35 @@ Result<Ok> writeOverlay(const Sources& overlay, const QString& path)
 }
 
 // A variable hides the value that "go env -w" saved under its name, so we must carry that value over.
-QString goSetting(const QProcessEnvironment& environment, const QString& name)
+// Only Go knows where it saves these values on each system.
+QString goSetting(const Child::Setup& setup, const QString& name)
 {
-    QString value = environment.value(name);
-    QString path = environment.value(QStringLiteral("GOENV"));
-    if (!value.isEmpty() || path == u"off")
+    constexpr int timeoutMs = 10'000; // Go answers within milliseconds. This limit only ends one that hangs.
+    if (QString value = setup.environment.value(name); !value.isEmpty())
         return value;
-    if (path.isEmpty()) {
-        const QString configuration = environment.value(QStringLiteral("XDG_CONFIG_HOME"));
-        path = configuration.isEmpty()
-            ? environment.value(QStringLiteral("HOME")) + QStringLiteral("/.config")
-            : configuration;
-        path += QStringLiteral("/go/env");
-    }
-    QFile file(path);
-    const QString saved = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-    for (const QString& line : saved.split(u'\n')) {
-        if (line.startsWith(name + u'='))
-            value = line.mid(name.size() + 1).trimmed();
-    }
-    return value;
+    QProcessEnvironment environment = setup.environment;
+    // Otherwise Go may first download the version that a go.mod asks for.
+    environment.insert(QStringLiteral("GOTOOLCHAIN"), QStringLiteral("local"));
+    const QString& program = setup.command.first();
+    QProcess go;
+    go.setProcessEnvironment(environment);
+    go.setWorkingDirectory(setup.directory);
+    go.start(program.endsWith(u"/go") ? program : QStringLiteral("go"), {QStringLiteral("env"), name});
+    return go.waitForFinished(timeoutMs) && go.exitCode() == 0
+        ? QString::fromUtf8(go.readAllStandardOutput()).trimmed()
+        : QString();
 }
 
 // Labs up to 2020 have no go.mod. They import either "labrpc" from the GOPATH, or "../labrpc".
-void useOldLayout(const QDir& source, QProcessEnvironment& environment)
+void useOldLayout(const QDir& source, Child::Setup& setup)
 {
-    environment.insert(QStringLiteral("GO111MODULE"), QStringLiteral("off"));
+    setup.environment.insert(QStringLiteral("GO111MODULE"), QStringLiteral("off"));
     for (const auto& [path, text] : sourcesIn(source.filePath(QStringLiteral("raft")))) {
         if (!text.contains(linePattern(QStringLiteral(R"(^(import)?\s*"labrpc")"))))
             continue;
         const QString name = QStringLiteral("GOPATH"), root = QFileInfo(source.path()).path();
-        const QString others = goSetting(environment, name);
-        environment.insert(name, others.isEmpty() ? root : root + u':' + others);
+        const QString others = goSetting(setup, name);
+        setup.environment.insert(name, others.isEmpty() ? root : root + u':' + others);
         return;
     }
 }
@@ -243,13 +241,12 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     // GOFLAGS also reaches Go through make or a script. Cached tests would not run, and vet cannot read overlays.
     const QString flags = QStringLiteral("GOFLAGS");
     setup.environment.insert(
-        flags,
-        QStringLiteral("-count=1 %1 -overlay=%2 -vet=off").arg(goSetting(setup.environment, flags), file));
+        flags, QStringLiteral("-count=1 %1 -overlay=%2 -vet=off").arg(goSetting(setup, flags), file));
     setup.environment.insert(QStringLiteral("GOTMPDIR"), scratch);
     setup.environment.insert(QStringLiteral("PWD"), directory.path()); // Go prefers it to the real path
     if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()
         && !directory.exists(QStringLiteral("go.mod")))
-        useOldLayout(source, setup.environment);
+        useOldLayout(source, setup);
     return lab;
 }
 

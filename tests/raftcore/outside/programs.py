@@ -153,6 +153,18 @@ class Tap(Case):
             subprocess.run(["go", "env", "-w", f"GOFLAGS=-run={test} -count=2"], env=self.env, check=True)
             self.assertEqual(self.cli(0, "tap").stdout.count(test + ": time"), 2)
 
+    def test_go_is_asked_for_its_saved_flags(self):
+        """This Go saves them where the one of macOS does."""
+        go = self.root / "bin/go"
+        go.parent.mkdir()
+        go.write_text('#!/bin/sh\nGOENV="$SAVED" exec "$REAL_GO" "$@"\n')
+        go.chmod(0o755)
+        self.env.pop("GOFLAGS", None)
+        self.env.update(SAVED=str(self.root / "Library/Application Support/go/env"), REAL_GO=shutil.which("go"),
+                        PATH=f"{go.parent}:{self.env['PATH']}")
+        subprocess.run([go, "env", "-w", "GOFLAGS=-run=TestCommands -count=2"], env=self.env, check=True)
+        self.assertEqual(self.cli(0, "tap").stdout.count("TestCommands: time"), 2)
+
     def test_until_failure(self):
         self.assertIn("Runs: 2", self.tap(0, "Commands", "--until-failure", "--max-runs", "2").stdout)
         self.assertIn("Run 2 of 100 failed", self.tap(1, "Commands|Flaky", "--until-failure").stderr)
