@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 # They stand among the C library's headers, which the compiler must not see.
-LIBRARY_HEADERS = ("blake2.h", "gif_lib.h", "protozero", "sqlite3.h", "zconf.h", "zlib.h")
+LIBRARY_HEADERS = ("blake2.h", "gif_lib.h", "protozero", "sqlite3.h", "zconf.h", "zip.h", "zipconf.h", "zlib.h")
 
 
 def compiles(entry, zig, folder):
