@@ -4,7 +4,7 @@ project(Raftarium VERSION 0.3.0 DESCRIPTION "A desktop program in which a real R
 
 set(RAFTARIUM_WERROR OFF CACHE STRING "Treat compiler warnings as errors: ON, OFF, or AUTO (only with GCC 12)")
 option(RAFTARIUM_PROGRAMS "Build the window and the command line, and not only the libraries" ${PROJECT_IS_TOP_LEVEL})
-option(RAFTARIUM_WEB "Build the engine for web pages, which needs Clang 22" OFF)
+option(RAFTARIUM_WEB "Build the engine for web pages, which needs Clang" OFF)
 option(RAFTARIUM_ENGINE "Build the engine even if Qt is missing" OFF)
 option(RAFTARIUM_INSTALL "Add install rules" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})

@@ -6,12 +6,19 @@ qt_add_resources(app_page player PREFIX /page BASE ${PROJECT_SOURCE_DIR}/resourc
 
 # The programs look for the engine when they export a page, so they are the same with it and without.
 set(engine ${PROJECT_BINARY_DIR}/share/raftarium/engine.wasm)
-find_program(RAFTARIUM_CLANG clang++-22)
+include(${PROJECT_SOURCE_DIR}/resources/cmake/clang.cmake)
+if(RAFTARIUM_WEB AND NOT RAFTARIUM_CLANG)
+  set_property(CACHE RAFTARIUM_WEB PROPERTY VALUE OFF) # so that the next build without the engine works
+  message(FATAL_ERROR "The engine for web pages needs Clang 18 to 22, with lld, wasi-libc, and libc++ and compiler-rt "
+    "for wasm32. resources/page/debian-packages.txt names Debian's packages. If your compiler is not called "
+    "clang++-VERSION, set RAFTARIUM_CLANG to its path.")
+endif()
 if(RAFTARIUM_WEB OR (RAFTARIUM_TESTS AND RAFTARIUM_CLANG)) # Without Clang, the tests that need the engine fail.
   include(ExternalProject)
   set(cross_build ${PROJECT_BINARY_DIR}/webassembly)
   ExternalProject_Add(webassembly SOURCE_DIR ${PROJECT_SOURCE_DIR} BINARY_DIR ${cross_build}
     CMAKE_ARGS --preset webassembly -B ${cross_build} -DRAFTARIUM_WERROR=${RAFTARIUM_WERROR} -DRAFTARIUM_TESTS=${RAFTARIUM_TESTS}
+      -DRAFTARIUM_CLANG=${RAFTARIUM_CLANG}
     INSTALL_COMMAND ${CMAKE_COMMAND} -E copy ${cross_build}/bin/engine.wasm ${engine}
     BUILD_ALWAYS ON LOG_CONFIGURE ON LOG_BUILD ON LOG_OUTPUT_ON_FAILURE ON)
   add_dependencies(raftarium-cli webassembly)

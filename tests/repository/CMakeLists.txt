@@ -15,6 +15,7 @@ repository_test(rules-have-teeth ${CMAKE_CURRENT_SOURCE_DIR}/repository_rules_te
 repository_test(scenario-schema ${CMAKE_CURRENT_SOURCE_DIR}/scenario_schema.py ${PROJECT_SOURCE_DIR})
 repository_test(documented-tests ${CMAKE_CURRENT_SOURCE_DIR}/documented_tests.py ${PROJECT_SOURCE_DIR})
 repository_test(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py)
+repository_test(other-systems ${CMAKE_CURRENT_SOURCE_DIR}/other_systems_test.py ${RAFTARIUM_RAPIDJSON})
 repository_test(lint-has-teeth ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 if(NOT RAFTARIUM_SANITIZE)
   # It starts first and has the lowest priority, so it uses the cores while other tests wait for their timers.
