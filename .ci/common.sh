@@ -19,7 +19,29 @@ quietly() {
     return 1
 }
 
-listed_packages() { sed 's/#.*//' "${package_lists[@]}" | tr -s '[:space:]' '\n' | sed '/^$/d'; }
+# The versions of Clang that build the engine for web pages, as in resources/cmake/clang.cmake. The lists name the first.
+clang_versions=(22 21 20 19 18)
+# ./run sets this to take another version where the first is missing. The linters of ./test need the first.
+accepts_any_clang=no
+
+# Prints the newest version whose libraries for WebAssembly are installed, or else known to apt, or else nothing.
+available_clang() {
+    local version
+    for version in "${clang_versions[@]}"; do
+        [[ $(dpkg-query -W -f '${db:Status-Abbrev}' "libc++-$version-dev-wasm32" 2>/dev/null) != ii* ]] ||
+            { echo "$version"; return; }
+    done
+    for version in "${clang_versions[@]}"; do
+        [[ ! $(apt-cache show "libclang-rt-$version-dev-wasm32" 2>/dev/null) ]] || { echo "$version"; return; }
+    done
+}
+
+listed_packages() {
+    local listed=${clang_versions[0]} chosen=
+    [[ $accepts_any_clang == no ]] || chosen=$(available_clang)
+    sed 's/#.*//' "${package_lists[@]}" | tr -s '[:space:]' '\n' |
+        sed -E -e '/^$/d' -e "s/-$listed(-|\$)/-${chosen:-$listed}\\1/"
+}
 
 is_macos() { [[ $OSTYPE == darwin* || $(uname 2>/dev/null) == Darwin ]]; }
 
@@ -51,7 +73,7 @@ install_missing() {
             say "This system has no apt, so please install these yourself, with their development files:" \
                 "  a C++20 compiler (GCC 12 or newer), CMake 3.25 or newer, Ninja" \
                 "  Qt 6.4 or newer: Base, Svg, Charts and the Linguist tools" \
-                "  SQLite, zlib, libb2, giflib, RapidJSON, protozero" \
+                "  SQLite, zlib, libb2, giflib, libzip, RapidJSON, protozero" \
                 "If they are outside the usual paths, set CMAKE_PREFIX_PATH. Debian calls the packages:" \
                 "  $(listed_packages | tr -d '?' | tr '\n' ' ')" ""
         return
@@ -76,6 +98,9 @@ install_missing() {
     # A failing update is not the end: the packages may be at hand already. The install tells.
     quietly "$top/build/apt-update.log" "${as_root[@]}" apt-get "${options[@]}" update ||
         say "Going on with the package index that is here."
+    [[ $accepts_any_clang == no || $(available_clang) ]] ||
+        fail "The engine for web pages needs Clang (one of ${clang_versions[*]}), and apt knows none of these." \
+            "Add Debian's security archive or Ubuntu's universe to its sources. Plain ./run needs no Clang."
     missing=($(missing_packages)) # The new index may know more of the optional ones.
     quietly "$top/build/apt-install.log" "${as_root[@]}" apt-get "${options[@]}" "${install[@]:1:3}" "${missing[@]}" || exit 1
 }

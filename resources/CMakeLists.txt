@@ -30,6 +30,7 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME raftarium-cli)
 install(FILES raftarium.lua DESTINATION ${data}/raftarium)
 install(FILES ${PROJECT_BINARY_DIR}/share/raftarium/engine.wasm DESTINATION share/raftarium OPTIONAL) # see app/page
 install(PROGRAMS examples/maelstrom_node.py DESTINATION ${data}/doc/raftarium/examples)
+install(DIRECTORY examples/gradescope DESTINATION ${data}/doc/raftarium/examples USE_SOURCE_PERMISSIONS)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${data}/doc/raftarium)
 
 if(PROJECT_IS_TOP_LEVEL)

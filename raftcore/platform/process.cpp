@@ -13,6 +13,9 @@
 #ifdef __APPLE__
 #include <filesystem>
 #include <mach-o/dyld.h>
+#else
+#include <fstream>
+#include <sys/auxv.h>
 #endif
 
 namespace raft::platform {
@@ -107,17 +110,30 @@ bool processExists(std::int64_t id)
     return ::kill(static_cast<pid_t>(id), 0) == 0 || errno == EPERM;
 }
 
-std::string ownExecutable()
+std::vector<std::string> ownCommand()
 {
 #ifdef __APPLE__
     std::array<char, 4'096> path{};
     std::uint32_t size = path.size();
     std::error_code error;
-    return ::_NSGetExecutablePath(path.data(), &size) == 0
-        ? std::filesystem::absolute(path.data(), error).string()
-        : std::string();
+    return {::_NSGetExecutablePath(path.data(), &size) == 0
+                ? std::filesystem::absolute(path.data(), error).string()
+                : std::string()};
 #else
-    return "/proc/self/exe"; // This still works after an upgrade has replaced the file.
+    // This path still works after an upgrade has replaced the file.
+    const std::string executable = "/proc/self/exe";
+    // The portable archive runs "LOADER --library-path FOLDER PROGRAM". The executable is then the loader, which
+    // needs the same words again. AT_BASE is the address of a loader that the kernel added, so it is 0 there.
+    if (::getauxval(AT_BASE) == 0) {
+        std::vector<std::string> words(4);
+        std::ifstream line("/proc/self/cmdline");
+        for (std::string& word : words)
+            std::getline(line, word, '\0');
+        words.front() = executable;
+        if (words[1] == "--library-path")
+            return words;
+    }
+    return {executable};
 #endif
 }
 

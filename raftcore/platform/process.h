@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <string>
+#include <vector>
 
 // This process, its terminal and its signals.
 namespace raft::platform {
@@ -21,7 +22,8 @@ int watchSignals(std::initializer_list<int> signalNumbers);
 const char* signalName(int number); // "KILL"; null for an uncommon one
 
 bool processExists(std::int64_t id);
-std::string ownExecutable();
+// The command that starts this program once more, without arguments.
+std::vector<std::string> ownCommand();
 void startSession(); // It is safe between fork and exec.
 // Runs the program arguments[0] in place of this one, and returns only if that fails. The list ends with null.
 void execute(char** arguments);

@@ -121,8 +121,11 @@ Supervision::~Supervision()
 
 std::vector<std::string> Supervision::command() const
 {
-    return {ownExecutable(), std::string(guardOption), std::to_string(m_pipe.front()),
-            std::string(m_reach == Reach::AllDescendants ? allDescendants : "group")};
+    std::vector<std::string> words = ownCommand();
+    words.emplace_back(guardOption);
+    words.push_back(std::to_string(m_pipe.front()));
+    words.emplace_back(m_reach == Reach::AllDescendants ? allDescendants : "group");
+    return words;
 }
 
 void Supervision::handOver() const

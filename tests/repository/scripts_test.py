@@ -3,6 +3,7 @@
 """./run and ./test on machines of all kinds: what they install, what they ask for, and when they are silent.
 dpkg-query, apt-get, sudo and id are played by small scripts; nothing is installed."""
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -96,6 +97,45 @@ class ScriptsTest(unittest.TestCase):
         done = self.install()
         self.assertEqual(done.returncode, 0)
         self.assertIn("cmake ninja-build zlib1g-dev", done.stderr)
+        self.assertIn("libzip", done.stderr)
+
+    def run_with_clang(self, option, known, installed=None):
+        """Runs ./run as root up to its first call of CMake, where apt knows these versions of Clang."""
+        shutil.copy(TOP / "run", self.top / "run")
+        shutil.copy(TOP / "resources/page/debian-packages.txt", self.top / "resources/page")
+        (self.top / "calls").write_text("")
+        self.play("id", "echo 0")
+        self.play("dpkg-query", f'case "$*" in *c++-{installed}-dev*) echo "ii ";; esac')
+        self.play("apt-cache", f'for version in {known}; do case $2 in *-$version-*) echo "Package: $2";; esac; done')
+        self.play("cmake", f'echo cmake >> {self.top}/calls; exit 1')
+        return subprocess.run([str(self.bin / "bash"), str(self.top / "run"), option], env={"PATH": str(self.bin)},
+                              text=True, capture_output=True, check=False)
+
+    def test_web_takes_the_installed_clang_or_the_newest_that_apt_knows(self):
+        for known, installed, chosen in (("19 22", None, 22), ("17 18 20", None, 20), ("19 22", 19, 19)):
+            self.run_with_clang("--web", known, installed)
+            self.assertIn(f" clang-{chosen} lld-{chosen} libc++-{chosen}-dev-wasm32 ", self.calls())
+            self.assertEqual(set(re.findall(r"-(\d+)\b", self.calls())), {str(chosen)})
+
+    def test_only_the_engine_needs_clang(self):
+        for option in ("--web", "--portable"):
+            self.assertIn("needs Clang (one of 22 ", self.run_with_clang(option, "14").stderr)
+            self.assertNotIn(" install ", self.calls())
+        self.run_with_clang("--build-only", "14")
+        self.assertTrue(self.calls().endswith("recommends cmake ninja-build zlib1g-dev\ncmake\n"), self.calls())
+
+    def test_portable_builds_only_the_command_line_and_packs_it(self):
+        shutil.copy(TOP / "run", self.top / "run")
+        (self.top / "resources/packaging").mkdir()
+        self.play("../resources/packaging/portable.sh", 'echo "$2/archive"')
+        self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
+        self.play("cmake", f'echo "cmake $*" >> {self.top}/calls')
+        self.play("nproc", "echo 1")
+        done = subprocess.run([str(self.bin / "bash"), str(self.top / "run"), "--portable"], text=True,
+                              env={"PATH": str(self.bin)}, capture_output=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("/build/packages/archive\n", done.stderr)
+        self.assertRegex(self.calls(), "-DRAFTARIUM_WEB=ON\n.* --target raftarium-cli -- --quiet\n$")
 
     def test_an_optional_package_is_installed_where_apt_knows_it(self):
         (self.top / "resources/debian-packages.txt").write_text("cmake\nplugins?\n")

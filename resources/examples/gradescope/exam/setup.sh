@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: MIT
+# Gradescope runs this once, when it builds the autograder. Zip these files, without a folder around them:
+#   setup.sh, run_autograder
+#   raftarium-cli-*.tar.gz   from ./run --portable
+#   src/                     the MIT 6.5840 lab as you handed it out, with labrpc and raft or raft1
+#   items/                   optional: the items to stage in place of the shipped ones
+set -euo pipefail
+cd "${AUTOGRADER:-/autograder}/source"
+tar -xzf raftarium-cli-*.tar.gz
+# If your lab needs a newer Go than the system has, install that one here.
+if ! command -v go >/dev/null; then
+    apt-get update
+    DEBIAN_FRONTEND=noninteractive apt-get install -y golang-go
+fi
+# A lab that this Go cannot compile stops the build, before any student meets it.
+cd src/raft1 2>/dev/null || cd src/raft
+go build .
