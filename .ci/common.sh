@@ -4,6 +4,7 @@
 # macOS has bash 3.2, which lacks associative arrays, and in which an empty array counts as unset.
 
 package_lists=("$top/resources/debian-packages.txt")
+homebrew_packages=(cmake ninja ccache qt giflib libb2 libzip protozero rapidjson)
 
 say() { printf '%s\n' "$@" >&2; } # one argument a line
 fail() { say "$@"; exit 1; }
@@ -64,7 +65,7 @@ install_missing() {
     if is_macos; then
         [[ -e $top/build/build.ninja ]] ||
             say "On macOS, install Apple's compiler and the libraries first:" "" "    xcode-select --install" \
-                "    brew install cmake ninja ccache qt giflib libb2 libzip protozero rapidjson" ""
+                "    brew install ${homebrew_packages[*]}" ""
         command -v cmake >/dev/null || exit 1
         return
     fi

@@ -18,6 +18,7 @@ repository_test(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py)
 repository_test(other-systems ${CMAKE_CURRENT_SOURCE_DIR}/other_systems_test.py ${RAFTARIUM_RAPIDJSON})
 repository_test(lint-has-teeth ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 if(NOT RAFTARIUM_SANITIZE)
+  repository_test(workflows ${CMAKE_CURRENT_SOURCE_DIR}/workflows_test.py $<TARGET_FILE_DIR:raftarium-cli>)
   # It starts first and has the lowest priority, so it uses the cores while other tests wait for their timers.
   add_test(NAME repository-lint COMMAND nice -n 19 ${Python3_EXECUTABLE} -B .ci/lint.py ${CMAKE_BINARY_DIR})
   set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COST 1000 TIMEOUT 2400)

@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: MIT
+"""Runs the scripts that GitHub's workflows call. Small scripts play Homebrew and GitHub's command line.
+
+usage: workflows_test.py FOLDER_OF_THE_PROGRAMS [TEST ...]
+"""
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
+BIN = Path(sys.argv.pop(1)).resolve()
+
+
+class Workflows(unittest.TestCase):
+    def setUp(self):
+        self.place = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name in ("brew", "gh"):
+            (self.place / name).write_text('#!/bin/sh\nprintf "%s\\n" "$@"\n')
+            (self.place / name).chmod(0o755)
+
+    def script(self, name, *arguments, code=0):
+        done = subprocess.run([SOURCE / ".ci" / name, *arguments], cwd=self.place, encoding="utf-8", check=False,
+                              env={**os.environ, "PATH": f"{self.place}:{os.environ['PATH']}"},
+                              stdin=subprocess.DEVNULL, capture_output=True)
+        self.assertEqual(done.returncode, code, done.stdout[-4000:] + done.stderr[-4000:])
+        return done
+
+    def test_steps_call_only_our_scripts(self):
+        text = "".join(file.read_text() for file in (SOURCE / ".github/workflows").iterdir())
+        commands = re.findall(r"^[ -]*run: (.*)", text, re.M)
+        self.assertIn(".ci/run", commands)
+        for command in commands:
+            self.assertRegex(command, r"^(\./|\.ci/)[^;&|{]+$")
+            self.assertTrue(os.access(SOURCE / command.split()[0], os.X_OK), command)
+
+    def test_the_short_run(self):
+        self.assertIn("The short run passed.", self.script("smoke", BIN).stderr)
+        self.script("smoke", self.place, code=127)
+
+    def test_the_site_has_the_course_and_needs_the_engine(self):
+        self.script("site", BIN, "my site")
+        self.assertIn("<html", (self.place / "my site/index.html").read_text(encoding="utf-8"))
+        self.assertIn("./run --web", self.script("site", "elsewhere", "my site", code=1).stderr)
+
+    def test_homebrew_installs_the_libraries(self):
+        self.assertLessEqual({"install", "qt", "libzip", "rapidjson"}, set(self.script("homebrew").stdout.split()))
+
+    def test_a_release_is_a_draft_whose_tag_is_the_version(self):
+        files = ["./raftarium-cli-1.2.3-linux-x86_64.tar.gz", "./raftarium_1.2.3_amd64.deb"]
+        for name in files:
+            (self.place / name).touch()
+        words = self.script("release", "v1.2.3", ".").stdout.splitlines()
+        self.assertEqual((words[:3], words[-3:]), (["release", "create", "--draft"], ["v1.2.3", *files]))
+        self.assertEqual(self.script("release", "v1.2.4", ".", code=1).stdout, "")
+
+
+if __name__ == "__main__":
+    unittest.main()
