@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-# Mirrors the tree: tests/raftcore/consensus tests raftcore/consensus, and so on.
+# Most folders are named after what they test: tests/raftcore/consensus tests raftcore/consensus.
 if(RAFTARIUM_UNITY)
   precompiled_headers(test_headers_core raftcore/precompiled.h Qt6::Core)
   precompiled_headers(test_headers_gui ui/precompiled.h Qt6::Widgets)
