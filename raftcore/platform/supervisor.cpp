@@ -39,6 +39,9 @@ bool hasEnded(pid_t program)
 {
     for (siginfo_t ended{}; ::waitid(P_ALL, 0, &ended, WEXITED | WNOHANG | WNOWAIT) == 0 && ended.si_pid != 0;
          ended = {}) {
+        // macOS also reports a child that is only stopped. It adopts none, so that is the paused program.
+        if (ended.si_code != CLD_EXITED && ended.si_code != CLD_KILLED && ended.si_code != CLD_DUMPED)
+            return false;
         if (ended.si_pid == program)
             return true;
         ::waitpid(ended.si_pid, nullptr, 0);
@@ -118,8 +121,11 @@ Supervision::~Supervision()
 
 std::vector<std::string> Supervision::command() const
 {
-    return {ownExecutable(), std::string(guardOption), std::to_string(m_pipe.front()),
-            std::string(m_reach == Reach::AllDescendants ? allDescendants : "group")};
+    std::vector<std::string> words = ownCommand();
+    words.emplace_back(guardOption);
+    words.push_back(std::to_string(m_pipe.front()));
+    words.emplace_back(m_reach == Reach::AllDescendants ? allDescendants : "group");
+    return words;
 }
 
 void Supervision::handOver() const
