@@ -391,8 +391,8 @@
         <translation>%1 hat ein neueres Log und eine neue Adresse, %2. Dieser Knoten antwortet ihm dort.</translation>
     </message>
     <message>
-        <source>%1 does not answer at %2. It may be down or cut off, or have another address or key.</source>
-        <translation>%1 antwortet unter %2 nicht. Vielleicht ist er ausgefallen oder abgeschnitten, oder er hat eine andere Adresse oder einen anderen Schlüssel.</translation>
+        <source>%1 does not answer at %2. It may be down or cut off, have another address or key, or not know this node as a member.</source>
+        <translation>%1 antwortet unter %2 nicht. Vielleicht ist er ausgefallen oder abgeschnitten, hat eine andere Adresse oder einen anderen Schlüssel oder kennt diesen Knoten nicht als Mitglied.</translation>
     </message>
     <message>
         <source>%1 answers again.</source>
@@ -439,8 +439,8 @@
         <translation>maxStall darf nicht negativ sein.</translation>
     </message>
     <message>
-        <source>Forced recovery with this node&apos;s log, which ends at index %1 in term %2. Entries that only other nodes have will be lost.</source>
-        <translation>Erzwungene Wiederherstellung mit dem Log dieses Knotens, das bei Index %1 in Term %2 endet. Einträge, die nur andere Knoten haben, gehen verloren.</translation>
+        <source>Forced recovery with this node&apos;s log, which ends at index %1 in term %2. If this node is elected, entries that only other nodes have are lost.</source>
+        <translation>Erzwungene Wiederherstellung mit dem Log dieses Knotens, das bei Index %1 in Term %2 endet. Wird dieser Knoten gewählt, gehen Einträge verloren, die nur andere Knoten haben.</translation>
     </message>
     <message>
         <source>This node cannot force a recovery, because it has not joined a cluster yet.</source>

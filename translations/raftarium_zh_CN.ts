@@ -391,8 +391,8 @@
         <translation>%1 的日志更新，且地址已变为 %2。本节点改向该地址回复。</translation>
     </message>
     <message>
-        <source>%1 does not answer at %2. It may be down or cut off, or have another address or key.</source>
-        <translation>%1 在 %2 没有响应。它可能已宕机或被隔离，也可能地址或密钥不同。</translation>
+        <source>%1 does not answer at %2. It may be down or cut off, have another address or key, or not know this node as a member.</source>
+        <translation>%1 在 %2 没有响应。它可能已宕机或被隔离，也可能地址或密钥不同，或不认为本节点是成员。</translation>
     </message>
     <message>
         <source>%1 answers again.</source>
@@ -439,8 +439,8 @@
         <translation>maxStall 不能为负。</translation>
     </message>
     <message>
-        <source>Forced recovery with this node&apos;s log, which ends at index %1 in term %2. Entries that only other nodes have will be lost.</source>
-        <translation>正在用本节点的日志强制恢复，该日志止于任期 %2 的索引 %1。只有其他节点才有的条目将会丢失。</translation>
+        <source>Forced recovery with this node&apos;s log, which ends at index %1 in term %2. If this node is elected, entries that only other nodes have are lost.</source>
+        <translation>正在用本节点的日志强制恢复，该日志止于任期 %2 的索引 %1。如果本节点当选，只有其他节点才有的条目将会丢失。</translation>
     </message>
     <message>
         <source>This node cannot force a recovery, because it has not joined a cluster yet.</source>

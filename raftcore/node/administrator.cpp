@@ -21,6 +21,13 @@ void Administrator::request(Time now, std::uint64_t serial, const AdminOrder& or
     if (!adminOrderOf(adminText(order)))
         return m_answered(serial,
                           RequestRejected{why::BadMembers{"the node id or the address is not valid"}});
+    // The leader would act on the order, but this node would never hear of the outcome.
+    const Raft& raft = m_replica.raft();
+    if (isSettled() && !raft.hasForgotten() && !raft.configuration().voters.empty()
+        && !raft.configuration().isMember(raft.id())
+        && adminText(order) != adminText(client::RemoveMember{raft.id()}))
+        return m_answered(serial,
+                          RequestRejected{why::BadMembers{"this node has been removed; ask a member"}});
     m_asked.push_back({serial, order, now + m_timeout});
 }
 

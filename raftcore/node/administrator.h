@@ -59,7 +59,7 @@ private:
         std::optional<Time> deadline{}; // for beginning it, by Peers::clock()
         Stage stage = Stage::Queued;
         Time beganAt{};
-        std::optional<Time> doubtedAt{}; // since then, too few of the remaining voters have answered
+        std::optional<Time> dueAt{}; // when its turn came
         bool isCanceled = false;
         bool isNewcomer = false;    // it adds a node that was no member
         bool leavesLearner = false; // it was taken back after that node had become a learner
@@ -78,7 +78,7 @@ private:
     void lead(Time now);
     bool advance(Time now, Task& task);
     bool awaitsGreeting(Time now, const Task& task, const NodeId& newcomer);
-    bool keepsMajority(Time now, const AdminOrder& order) const;
+    bool keepsMajority(const Task& task) const;
     bool isExpired(const Task& task) const;
     void refuseExpired(Time now);
     void reportRejection(Time now);

@@ -91,6 +91,8 @@ bool Administrator::advance(Time now, Task& task)
 {
     using enum RequestRejected::Class;
     const auto* add = std::get_if<client::AddMember>(&task.order);
+    if (!task.dueAt && isSettled())
+        task.dueAt = now;
     if (task.stage != Stage::Started && isExpired(task)) {
         task.rejection = {why::TimedOut{m_timeout}, Refused};
     } else if (task.stage != Stage::Started && task.isCanceled) {
@@ -100,10 +102,8 @@ bool Administrator::advance(Time now, Task& task)
     } else if (std::holds_alternative<CancelChanges>(task.order)) {
         append(now, completionText(task.index));
         m_tasks.pop_front();
-    } else if (task.stage == Stage::Queued && !keepsMajority(now, task.order)) {
-        // A new leader has not heard from every follower yet.
-        task.doubtedAt = task.doubtedAt.value_or(now);
-        if (now - *task.doubtedAt < m_replica.raft().options().electionTimeoutMax)
+    } else if (task.stage == Stage::Queued && !keepsMajority(task)) {
+        if (now - *task.dueAt < m_replica.raft().options().electionTimeoutMax)
             return false;
         task.rejection = {why::BadMembers{"too few of the remaining voters answer to form a majority"},
                           Refused};
@@ -134,18 +134,17 @@ bool Administrator::awaitsGreeting(Time now, const Task& task, const NodeId& new
 }
 
 // A change that takes a vote away cannot be taken back, and stops the cluster unless the rest can commit it.
-bool Administrator::keepsMajority(Time now, const AdminOrder& order) const
+// Only new answers count, because a member may have died a moment ago.
+bool Administrator::keepsMajority(const Task& task) const
 {
     const Raft& raft = m_replica.raft();
-    const Configuration target = targetOf(order, raft.configuration());
+    const Configuration target = targetOf(task.order, raft.configuration());
     if (target.voters.empty() || target.voters.size() >= raft.configuration().voters.size())
         return true;
     const std::vector<PeerProgress> followers = raft.progress();
     const auto answers = [&](const NodeId& id) {
         const auto follower = std::ranges::find(followers, id, &PeerProgress::peer);
-        return id == raft.id()
-            || (follower != followers.end() && follower->heardAt
-                && now - *follower->heardAt <= raft.options().electionTimeoutMax);
+        return id == raft.id() || (follower != followers.end() && follower->heardAt > task.dueAt);
     };
     return quorumState(target, answers) == QuorumState::Won;
 }

@@ -94,7 +94,8 @@ void OperatorLog::moved(Time now, const NodeId& member, const UdpAddress& to)
 
 void OperatorLog::silent(const NodeId& member, const UdpAddress& address)
 {
-    write(tr("%1 does not answer at %2. It may be down or cut off, or have another address or key.")
+    write(tr("%1 does not answer at %2. It may be down or cut off, have another address or key, or not know "
+             "this node as a member.")
               .arg(nameOf(member), address.toString()));
 }
 
@@ -112,8 +113,7 @@ void OperatorLog::ownDiskLost(const NodeId& witness)
 void OperatorLog::ownDiskOutdated(const NodeId& witness)
 {
     write(tr("%1 knows a later state of this node, so its file is an older copy. This node recovers, and has "
-             "no vote "
-             "until then.")
+             "no vote until then.")
               .arg(nameOf(witness)));
 }
 
@@ -121,8 +121,7 @@ void OperatorLog::recoveryWaits(Time now)
 {
     if (isDue(now, "recovery"))
         write(tr("This node cannot recover, because it hears no leader. If most members have lost their "
-                 "files, only a "
-                 "forced recovery restarts the cluster."));
+                 "files, only a forced recovery restarts the cluster."));
 }
 
 void OperatorLog::recovered()
@@ -132,9 +131,8 @@ void OperatorLog::recovered()
 
 void OperatorLog::forced(Term lastTerm, Index lastIndex)
 {
-    write(tr("Forced recovery with this node's log, which ends at index %1 in term %2. Entries that only "
-             "other nodes "
-             "have will be lost.")
+    write(tr("Forced recovery with this node's log, which ends at index %1 in term %2. If this node is "
+             "elected, entries that only other nodes have are lost.")
               .arg(lastIndex.value())
               .arg(lastTerm.value()));
 }
@@ -152,8 +150,7 @@ void OperatorLog::removed()
 void OperatorLog::stalled(Duration limit)
 {
     write(tr("The state machine or a callback has blocked this node for more than %1 ms. The other members "
-             "now treat "
-             "it as down.")
+             "now treat it as down.")
               .arg(std::chrono::duration_cast<std::chrono::milliseconds>(limit).count()));
 }
 
@@ -170,8 +167,7 @@ void OperatorLog::stopped(const std::string& reason)
 std::string OperatorLog::strayFile(const NodeId& leader)
 {
     return tr("This node's file belongs to another cluster than the one that %1 leads. To make the node a "
-              "member of "
-              "that cluster, move its files away and start it with lostFile.")
+              "member of that cluster, move its files away and start it with lostFile.")
         .arg(nameOf(leader))
         .toStdString();
 }
@@ -179,8 +175,7 @@ std::string OperatorLog::strayFile(const NodeId& leader)
 std::string OperatorLog::strayEntries(const NodeId& leader, Index first)
 {
     return tr("The leader %1 has another entry at index %2 than this node has committed, as after a forced "
-              "recovery "
-              "at a node with an older log. Move this node's files away and start it with lostFile.")
+              "recovery at a node with an older log. Move this node's files away and start it with lostFile.")
         .arg(nameOf(leader), QString::number(first.value()))
         .toStdString();
 }
@@ -188,8 +183,7 @@ std::string OperatorLog::strayEntries(const NodeId& leader, Index first)
 std::string OperatorLog::strayFounders(const NodeId& leader)
 {
     return tr("The cluster that %1 leads has other founders than this node's options name. Delete the node's "
-              "files, "
-              "and start it with the cluster's founders, or to join.")
+              "files, and start it with the cluster's founders, or to join.")
         .arg(nameOf(leader))
         .toStdString();
 }

@@ -245,7 +245,8 @@ void Peers::watchSilence(const NodeId& member, Time now)
     const auto address = addresses().find(member);
     // A follower of 0.2.0 speaks only to its leader.
     const bool isExpected = m_roster.takesFragments(member) || m_node.replica.raft().role() == Role::Leader;
-    if (member == m_node.options.id || address == m_addresses.end() || !isExpected)
+    const bool isMember = m_node.replica.raft().configuration().isMember(m_node.options.id);
+    if (!isMember || member == m_node.options.id || address == m_addresses.end() || !isExpected)
         return;
     Link& link = linkTo(member, now);
     if (now - link.heardAt >= maxSilence && !std::exchange(link.isReportedSilent, true))

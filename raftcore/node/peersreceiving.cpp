@@ -13,15 +13,25 @@ namespace {
 // again, and rightly so, unless a forced recovery has given them up. The node would then keep another state unnoticed.
 std::optional<Index> contradictedCommit(const Raft& raft, const Message& message)
 {
-    const auto* request = std::get_if<AppendEntries>(&message);
-    if (request == nullptr || request->term < raft.currentTerm())
+    if (termOf(message) < raft.currentTerm())
         return std::nullopt;
-    Index index = request->prevLogIndex;
-    for (std::size_t next = 0; index <= raft.commitIndex() && next <= request->entries.size(); ++next) {
-        const Term term = next == 0 ? request->prevLogTerm : request->entries[next - 1]->term;
-        if (raft.log().termAt(index).value_or(term) != term)
-            return index;
-        index = index.next();
+    // A snapshot has no terms, but none of its entries is of a later term than the last committed one.
+    const auto contradicts = [&raft](Index index, Term term) {
+        return index <= raft.commitIndex()
+            && (raft.log().termAt(index).value_or(term) != term
+                || term > raft.log().termAt(raft.commitIndex()));
+    };
+    if (const auto* chunk = std::get_if<InstallSnapshot>(&message))
+        return contradicts(chunk->lastIncludedIndex, chunk->lastIncludedTerm)
+            ? std::optional(chunk->lastIncludedIndex)
+            : std::nullopt;
+    const auto* request = std::get_if<AppendEntries>(&message);
+    for (std::size_t k = 0; request != nullptr && k <= request->entries.size()
+         && request->prevLogIndex + k <= raft.commitIndex();
+         ++k) {
+        if (contradicts(request->prevLogIndex + k,
+                        k == 0 ? request->prevLogTerm : request->entries[k - 1]->term))
+            return request->prevLogIndex + k;
     }
     return std::nullopt;
 }

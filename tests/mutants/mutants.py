@@ -197,8 +197,9 @@ MUTANTS = [
     ("a pending change cannot be canceled", N + "administratorleading.cpp", "    if (task.isCanceled)\n        return why::Aborted{};\n", ""),
     ("a request starts after it has timed out", N + "administratorleading.cpp",
      "return task.deadline && m_peers.clock() > *task.deadline;", "return false;"),
-    ("a needed voter can be removed", N + "administratorleading.cpp", " && !keepsMajority(now, task.order)", " && false"),
-    ("a node keeps entries that a forced recovery gave up", N + "peersreceiving.cpp", "            return index;\n", "            break;\n"),
+    ("a needed voter can be removed", N + "administratorleading.cpp", " && !keepsMajority(task)", " && false"),
+    ("a node keeps entries that a forced recovery gave up", N + "peersreceiving.cpp",
+     "            return request->prevLogIndex + k;\n", "            break;\n"),
     ("fragments wait for a follower that has restarted", N + "peersreceiving.cpp", "    link.sender.startOver(now);\n", ""),
 ]
 

@@ -169,8 +169,6 @@ bool Operator::forceWrongNode()
     Host& lost = awaitLeader();
     Host& better = *allBut(lost).front();
     Host& behind = *allBut(lost).back();
-    if (better.options.snapshotEntries < 100) // Entries in a snapshot cannot be compared.
-        return false;
     m_world.kill(behind);
     requireService({&lost, &better});
     m_world.run(200ms);
@@ -185,7 +183,9 @@ bool Operator::forceWrongNode()
     await([&] { return behind.status().role == Role::Leader && !lost.status().isRecovering; },
           "a forced recovery fails");
     m_clients.setBusy(true);
-    m_world.run(m_dice.between(0ms, 1s));
+    if (m_common.snapshotEntries
+        > 1'000) // A snapshot of the leader would replace the lost entries, or hide them.
+        m_world.run(m_dice.between(0ms, 1s));
     better.side = 0;
     await([&] { return better.failure.has_value(); }, "a node with entries that were given up does not stop");
     require(better.failure->find("forced recovery") != std::string::npos,

@@ -335,8 +335,11 @@ void Operator::remove(Host& host)
     Hosts connected = m_members;
     std::erase_if(connected, [](const Host* member) { return member->side != 0; });
     insist(connected, client::RemoveMember{host.id()});
-    if (host.release == Release::Current && m_dice.oneIn(2))
+    if (host.release == Release::Current && m_dice.oneIn(2)) {
         awaitLine({&host}, "has been removed");
+        require(outcome(host, client::RemoveMember{connected.front()->id()}).starts_with("bad-members"),
+                "a removed node takes orders");
+    }
     m_world.kill(host);
 }
 

@@ -182,7 +182,7 @@ bool Operator::removeWrongMember()
         return false;
     Host& down = *m_dice.pick(allBut(awaitLeader()));
     m_world.kill(down);
-    m_world.run(m_dice.between(400ms, 1s));
+    m_world.run(m_dice.between(2ms, 600ms));
     const Hosts others = allBut(down);
     const std::string result = outcome(*m_dice.pick(others), client::RemoveMember{m_dice.pick(others)->id()});
     require(result.find("too few of the remaining voters") != std::string::npos,
