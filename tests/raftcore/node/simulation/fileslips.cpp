@@ -183,11 +183,16 @@ bool Operator::forceWrongNode()
     await([&] { return behind.status().role == Role::Leader && !lost.status().isRecovering; },
           "a forced recovery fails");
     m_clients.setBusy(true);
-    if (m_common.snapshotEntries
-        > 1'000) // A snapshot of the leader would replace the lost entries, or hide them.
-        m_world.run(m_dice.between(0ms, 1s));
+    m_world.run(m_dice.between(0ms, 1s));
+    const Index applied = better.status().appliedIndex;
     better.side = 0;
-    await([&] { return better.failure.has_value(); }, "a node with entries that were given up does not stop");
+    const auto isReplaced = [&] {
+        return better.status().firstIndex > applied.next();
+    }; // by the leader's snapshot
+    await([&] { return better.failure || isReplaced(); },
+          "a node with entries that were given up does not stop");
+    if (!better.failure)
+        return true;
     require(better.failure->find("forced recovery") != std::string::npos,
             "a node with lost entries stops without the reason");
     giveNewFile(better);
