@@ -286,8 +286,14 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
         m_leaderHeardAt = now;
     if (m_node.recorder.isOn())
         m_node.recorder.record(trace::PacketDelivered{envelope.id, envelope.src});
-    m_node.replica.receive(now, envelope.src, envelope.incarnation, datagram.body, m_node.host,
-                           envelope.disk);
+    // After a forced recovery, a follower may have committed more than its leader holds. Raft would ignore its replies for good, and
+    // never send it the entries from which it learns that.
+    std::optional<Message> limited;
+    if (const auto* reply = std::get_if<EntriesAccepted>(&datagram.body);
+        reply != nullptr && reply->matchIndex > m_node.replica.raft().log().lastIndex())
+        std::get<EntriesAccepted>(limited.emplace(*reply)).matchIndex = reply->prevLogIndex;
+    m_node.replica.receive(now, envelope.src, envelope.incarnation, limited ? *limited : datagram.body,
+                           m_node.host, envelope.disk);
     m_areAddressesStale = m_areAddressesStale || std::holds_alternative<InstallSnapshot>(datagram.body);
 }
 

@@ -200,6 +200,8 @@ MUTANTS = [
     ("a needed voter can be removed", N + "administratorleading.cpp", " && !keepsMajority(task)", " && false"),
     ("a node keeps entries that a forced recovery gave up", N + "peersreceiving.cpp",
      "            return request->prevLogIndex + k;\n", "            break;\n"),
+    ("a leader ignores a follower with more commits", N + "peersreceiving.cpp",
+     "limited ? *limited : datagram.body", "datagram.body"),
     ("fragments wait for a follower that has restarted", N + "peersreceiving.cpp", "    link.sender.startOver(now);\n", ""),
 ]
 

@@ -34,11 +34,18 @@ void Clients::keepAsking()
     if (!m_isBusy || m_members.empty())
         return;
     Host& at = *dice.pick(m_members);
-    if (dice.oneIn(2))
+    if (m_keys.empty() || dice.oneIn(2)) {
         write(at, dice.oneIn(30) ? 3'000 : 0);
-    else if (!m_keys.empty())
-        ask(at, "get " + anyKey(),
-            dice.pick(std::array{ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Log}));
+        return;
+    }
+    // The search for an order takes exponential time in the number of concurrent operations on a key.
+    constexpr std::ptrdiff_t maxConcurrent = 10;
+    const std::string key = anyKey();
+    const auto isOpen = [&key](const auto& each) {
+        return !each.second.isAnswered && each.second.key == key;
+    };
+    if (std::ranges::count_if(m_history, isOpen) < maxConcurrent)
+        ask(at, "get " + key, dice.pick(std::array{ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Log}));
 }
 
 // Mostly a recent one.

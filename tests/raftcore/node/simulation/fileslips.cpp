@@ -182,7 +182,8 @@ bool Operator::forceWrongNode()
     awaitLine({&behind}, "Forced recovery with this node's log");
     await([&] { return behind.status().role == Role::Leader && !lost.status().isRecovering; },
           "a forced recovery fails");
-    m_clients.setBusy(true);
+    std::erase(m_members, &better); // Until it stops, its clients may see the entries that were given up.
+    m_clients.setBusy(m_dice.oneIn(2));
     m_world.run(m_dice.between(0ms, 1s));
     const Index applied = better.status().appliedIndex;
     better.side = 0;
@@ -191,6 +192,8 @@ bool Operator::forceWrongNode()
     }; // by the leader's snapshot
     await([&] { return better.failure || isReplaced(); },
           "a node with entries that were given up does not stop");
+    m_members.push_back(&better);
+    m_clients.setBusy(true);
     if (!better.failure)
         return true;
     require(better.failure->find("forced recovery") != std::string::npos,
