@@ -251,7 +251,7 @@ Roster::Kinship Roster::meet(const wire::Envelope& envelope, const wire::Disks& 
     if (foundersDiffer && (!hasMet || raft.log().lastIndex().isZero()))
         return Kinship::OtherFounders;
     if (!theirs.empty())
-        return join(envelope, raft, hasMet);
+        return join(envelope, disks, raft, hasMet);
     if (m_identity.empty() || isKnown)
         return Kinship::SameCluster;
     // An unknown file without an identity is new, or older than the cluster. Then it knows another disk of this node.
@@ -261,12 +261,15 @@ Roster::Kinship Roster::meet(const wire::Envelope& envelope, const wire::Disks& 
 }
 
 // This node has no identity, and its log lacks the sender's.
-Roster::Kinship Roster::join(const wire::Envelope& envelope, const Raft& raft, bool hasMet)
+Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft,
+                             bool hasMet)
 {
     const bool wasBlank = isBlank(raft);
-    // A file without notes knows no disk. It cannot belong to a cluster that was founded with its identity.
-    const bool mayHaveMissedUpgrade =
-        m_isUpgraded && envelope.identity.front() == upgradeSign && !raft.configuration().voters.empty();
+    // A file without notes knows no disk. It can belong only to a cluster that is older than its identity, or that has
+    // a member of 0.2.0.
+    const bool hasOldMembers = envelope.identity.front() == upgradeSign
+        || std::ranges::count(disks.records, wire::DiskState::Unstated, &wire::DiskRecord::state) > 0;
+    const bool mayHaveMissedUpgrade = m_isUpgraded && hasOldMembers && !raft.configuration().voters.empty();
     if (!wasBlank && (isAlone(raft) || (!hasMet && !mayHaveMissedUpgrade)))
         return Kinship::OtherCluster;
     adopt(envelope.identity);

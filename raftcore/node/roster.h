@@ -72,7 +72,7 @@ private:
     void readNotes(const std::string& notes);
     void adopt(std::string identity);
     bool isNamedTwice(const wire::Envelope& envelope, const wire::Disks& disks) const;
-    Kinship join(const wire::Envelope& envelope, const Raft& raft, bool hasMet);
+    Kinship join(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft, bool hasMet);
 
     NodeId m_self;
     std::vector<NodeId> m_founders;
