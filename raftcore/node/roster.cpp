@@ -252,6 +252,10 @@ Roster::Kinship Roster::meet(const wire::Envelope& envelope, const wire::Disks& 
         return Kinship::OtherFounders;
     if (!theirs.empty())
         return join(envelope, disks, raft, hasMet);
+    // An upgraded member of 0.2.0 must first see the record that shows it as one; see join().
+    if (isKnown && !m_identity.empty() && envelope.identity == wire::noIdentity
+        && m_disks.at(envelope.src).state == wire::DiskState::Unstated)
+        return Kinship::Undecided;
     if (m_identity.empty() || isKnown)
         return Kinship::SameCluster;
     // An unknown file without an identity is new, or older than the cluster. Then it knows another disk of this node.
@@ -265,12 +269,12 @@ Roster::Kinship Roster::join(const wire::Envelope& envelope, const wire::Disks& 
                              bool hasMet)
 {
     const bool wasBlank = isBlank(raft);
-    // A file without notes knows no disk. It can belong only to a cluster that is older than its identity, or that has
-    // a member of 0.2.0.
+    // A file of 0.2.0 knew no disks, so those that it has met since prove nothing. It can belong only to a cluster that
+    // is older than its identity, or that has a member of 0.2.0.
     const bool hasOldMembers = envelope.identity.front() == upgradeSign
         || std::ranges::count(disks.records, wire::DiskState::Unstated, &wire::DiskRecord::state) > 0;
-    const bool mayHaveMissedUpgrade = m_isUpgraded && hasOldMembers && !raft.configuration().voters.empty();
-    if (!wasBlank && (isAlone(raft) || (!hasMet && !mayHaveMissedUpgrade)))
+    const bool belongs = m_isUpgraded ? hasOldMembers && !raft.configuration().voters.empty() : hasMet;
+    if (!wasBlank && (isAlone(raft) || !belongs))
         return Kinship::OtherCluster;
     adopt(envelope.identity);
     if (!wasBlank)

@@ -177,7 +177,7 @@ MUTANTS = [
     ("a node of another cluster is taken for a member", N + "roster.cpp",
      "    if (sharesIdentity(envelope, raft.log()) && !theirs.empty())\n", "    if (!m_identity.empty() && !theirs.empty())\n"),
     ("a file from before identities joins any cluster", N + "roster.cpp",
-     "if (!wasBlank && (isAlone(raft) || (!hasMet && !mayHaveMissedUpgrade)))", "if (false)"),
+     "if (!wasBlank && (isAlone(raft) || !belongs))", "if (false)"),
     ("a node with other founders is taken for a member", N + "roster.cpp", "if (foundersDiffer && (", "if (false && ("),
     ("a node with a file of another cluster runs on", N + "peersreceiving.cpp",
      "            stopIfStray(now, link, envelope.src);\n", "            (void)link;\n"),
