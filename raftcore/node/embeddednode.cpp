@@ -188,6 +188,9 @@ void EmbeddedNode::settle()
     m_peers->serve(m_now);
     if (!m_peers->identity().empty())
         m_replica->setNoOpData({});
+    else if (!m_randomness.identity.empty() && !m_replica->raft().commitIndex().isZero())
+        m_replica->setNoOpData(
+            Roster::proposal(m_randomness.identity, true)); // It has joined an older cluster.
     publishStatus(true);
     m_recorder.flush();
     reportChanges();

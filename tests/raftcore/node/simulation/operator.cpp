@@ -78,7 +78,9 @@ void Operator::play(std::string_view only)
     const bool isMixed = m_dice.oneIn(2);
     for (std::size_t left = m_dice.pick(std::array<std::size_t, 6>{2, 3, 3, 3, 4, 5}); left > 0; --left) {
         Host& host = newJoiner();
-        host.release = isMixed && m_dice.oneIn(2) ? Release::Current : oldest;
+        // docs/upgrading.md rules out founding a cluster with both 0.2.0 and today's release.
+        const Release next = oldest == Release::WithoutDisks ? Release::WithoutIdentities : Release::Current;
+        host.release = isMixed && m_dice.oneIn(2) ? next : oldest;
         m_members.push_back(&host);
     }
     found();
