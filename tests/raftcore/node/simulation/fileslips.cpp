@@ -18,7 +18,8 @@ bool Operator::setUpAgain()
     for (Host* host : m_members)
         m_world.kill(*host);
     m_clients.forget();
-    if (stranger.release == Release::WithoutDisks || m_dice.oneIn(2))
+    // docs/embedding.md assumes that no old node of an earlier release runs while a cluster is founded.
+    if (stranger.release == Release::WithoutDisks || m_dice.oneIn(2) || isEarly)
         stranger.release = Release::Current;
     const Hosts others = allBut(stranger);
     for (Host* host : others) {
