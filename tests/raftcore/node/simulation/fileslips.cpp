@@ -18,8 +18,7 @@ bool Operator::setUpAgain()
     for (Host* host : m_members)
         m_world.kill(*host);
     m_clients.forget();
-    // docs/embedding.md assumes that no old node of an earlier release runs while a cluster is founded.
-    if (stranger.release == Release::WithoutDisks || m_dice.oneIn(2) || isEarly)
+    if (stranger.release == Release::WithoutDisks || m_dice.oneIn(2))
         stranger.release = Release::Current;
     const Hosts others = allBut(stranger);
     for (Host* host : others) {
@@ -35,6 +34,13 @@ bool Operator::setUpAgain()
     else
         await([this] { return m_clients.hasAcknowledged(); }, "the new cluster does not serve");
     note(stranger.id().toString() + " starts with its old file.");
+    // A node of 0.3.0 gives itself away only to those members whose old disks it knows.
+    const auto isKnown = [&](const Host* host) {
+        const std::string& notes = stranger.file->notes;
+        return notes.find(' ' + host->id().toString() + ' ', notes.find("disks")) != std::string::npos;
+    };
+    if (stranger.release != Release::Current && !std::ranges::all_of(others, isKnown))
+        m_outcome.brokenAssumption = lossIsKnown;
     m_world.start(stranger);
     storm(1500ms);
     m_world.runUntil([this] { return m_clients.hasAcknowledged(); }, 3s);
