@@ -76,6 +76,13 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
     std::vector<Command> commands;
     for (const Timed& timed : schedule)
         commands.push_back(timed.make(state));
+    for (const Command& command : commands) {
+        const auto* add = std::get_if<raft::cluster::command::AddNode>(&command);
+        if (add != nullptr && raft::cluster::isSelector(raft::cluster::exactName(add->node, {})))
+            return error(Tr::tr("“%1” is a selector, so it cannot be the name of a new node. Choose a name such as S%2.")
+                             .arg(QString::fromStdString(add->node.toString()))
+                             .arg(nodes.size() + 1));
+    }
     std::vector<Command> all = commands;
     all.insert(all.end(), plannedCommands.begin(), plannedCommands.end());
     const std::vector<NodeId> known = withAdded(nodes, all);

@@ -35,9 +35,32 @@ public:
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override
     {
-        if (watched == widget() && event->type() == QEvent::LayoutRequest)
+        if (watched == widget() && event->type() == QEvent::LayoutRequest) {
             updateGeometry();
+            fit();
+        }
         return QScrollArea::eventFilter(watched, event);
+    }
+    void leaveEvent(QEvent*) override { fit(); }
+    void resizeEvent(QResizeEvent* event) override
+    {
+        QScrollArea::resizeEvent(event);
+        fit();
+    }
+
+    // Contents that shrink would scroll back or lose the scroll bar, so they keep their height under the pointer.
+    int heldHeight() const
+    {
+        return underMouse() && verticalScrollBar()->maximum() > 0 ? widget()->height() : 0;
+    }
+
+private:
+    virtual void fit()
+    {
+        const int held = heldHeight();
+        widget()->setMinimumHeight(held > 0 ? std::max(held, widget()->minimumSizeHint().height()) : 0);
+        widget()->setMaximumWidth(width()
+                                  - verticalScrollBar()->sizeHint().width()); // with or without the bar
     }
 };
 
@@ -47,24 +70,12 @@ class Shallow : public Column {
 public:
     Shallow(QWidget* content, QWidget* parent) : Column(content, parent) { setWidgetResizable(false); }
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override
-    {
-        if (watched == widget() && event->type() == QEvent::LayoutRequest)
-            fit();
-        return Column::eventFilter(watched, event);
-    }
-    void resizeEvent(QResizeEvent* event) override
-    {
-        Column::resizeEvent(event);
-        fit();
-    }
-
 private:
-    void fit()
+    void fit() override
     {
-        widget()->resize(viewport()->width(),
-                         std::max(viewport()->height(), widget()->minimumSizeHint().height()));
+        widget()->resize(
+            viewport()->width(),
+            std::max({viewport()->height(), widget()->minimumSizeHint().height(), heldHeight()}));
     }
 };
 

@@ -136,7 +136,19 @@ QMenu* ActionRegistry::createContextMenu(const QStringList& ids, const ActionTar
         }
         connect(entry, &QAction::triggered, this, [this, id, value = target.value] { trigger(id, value); });
     }
+    prune(menu);
     return menu;
+}
+
+void ActionRegistry::prune(QMenu* menu) const
+{
+    if (!m_areMenusBrief || !m_areMenusBrief())
+        return;
+    for (QAction* entry : menu->actions()) {
+        const QMenu* inner = QMenu::menuInAction(entry);
+        if (!entry->isEnabled() || (inner && inner->isEmpty()))
+            menu->removeAction(entry); // QMenu hides the separators that are left over.
+    }
 }
 
 ActionButton* ActionRegistry::createButton(const QString& id, QWidget* parent)

@@ -76,6 +76,9 @@ public:
     /// A menu of these actions on one target; an empty id is a separator. Forbidden ones stand there, greyed, with
     /// the reason beside them. The caller deletes it (or sets WA_DeleteOnClose).
     QMenu* createContextMenu(const QStringList& ids, const ActionTarget& target, QWidget* parent);
+    /// While `isBrief` says so, prune() takes the forbidden entries out of a context menu.
+    void setMenusBrief(std::function<bool()> isBrief) { m_areMenusBrief = std::move(isBrief); }
+    void prune(QMenu* menu) const;
     /// A button with the shortcut's letter faint behind the text: "Append  A".
     ActionButton* createButton(const QString& id, QWidget* parent);
     /// Makes all shortcuts work in a window. Keys without Ctrl or Alt stay with whoever is typing, and Space with
@@ -131,6 +134,7 @@ private:
     QHash<QString, Item*> m_byId;
     std::function<std::optional<ActionTarget>()> m_currentTarget;
     std::function<QList<ActionTarget>()> m_allTargets;
+    std::function<bool()> m_areMenusBrief;
     std::vector<QPointer<QMenu>> m_menus;
     std::vector<QPointer<QWidget>> m_windows;
 };

@@ -66,6 +66,8 @@ PaletteCatalog PaletteCatalog::of(ActionRegistry& registry)
         command.shortcut = registry.shortcutText(id);
         if (!spec.englishTitle.isEmpty() && spec.englishTitle != command.title)
             command.phrases << spec.englishTitle;
+        if (spec.titleFor) // what a node's menu calls it: "Cut links to S3"
+            command.phrases << spec.titleFor(QStringLiteral("node"));
         command.nodes = spec.titleFor ? PaletteCommand::Nodes::Required : PaletteCommand::Nodes::None;
         command.isSwitch = static_cast<bool>(spec.checked);
         command.checked = spec.checked && spec.checked();

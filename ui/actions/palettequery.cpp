@@ -183,6 +183,10 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
             choices >>= 1U;
         }
         if (isArgument && token.nodes) {
+            if (!hasSides && isOneOf(separator, "| <-> -> > →")) // Only links and groups have sides.
+                reading.words << separator;
+            const bool isRepeated =
+                !hasSides && mentions.contains(*token.nodes); // as if it were a link's other end
             if (mentions.isEmpty() || (hasSides && !separator.isEmpty()))
                 arguments.sides.emplace_back();
             arguments.sides.last() += *token.nodes;
@@ -191,8 +195,9 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
                 arguments.emptySelector = token.text;
             const int selectorScore = token.text == u"all" ? allNodesScore : ambiguousScore;
             const int nodeScore = token.isName ? argumentScore : selectorScore;
-            reading.score +=
-                hasSides || mentions.isEmpty() ? nodeScore : std::min(nodeScore, secondNodeScore);
+            if (!isRepeated)
+                reading.score +=
+                    hasSides || mentions.isEmpty() ? nodeScore : std::min(nodeScore, secondNodeScore);
             mentions << *token.nodes;
             separator.clear();
         } else if (isArgument && !arguments.on) {

@@ -142,6 +142,7 @@ void ClusterView::showPacketMenu(const PacketRef& packet, QPoint global)
     add(tr("Swap with the next packet"), "packets.overtake", What::Reorder);
     addPacketActions(menu, m_actions, this);
     addWhy(menu, packet);
+    m_actions.prune(menu);
     menu->popup(global);
 }
 
@@ -159,6 +160,7 @@ void ClusterView::showLinkMenu(const LinkRef& link, QPoint global)
     connect(addEntry(menu, held ? tr("Release %1 → %2").arg(from, to) : tr("Hold %1 → %2").arg(from, to), m_actions, "links.hold"), &QAction::triggered, this,
             give(command::HoldLink{link.from, link.to, !held}));
     addWhy(menu, link);
+    m_actions.prune(menu);
     menu->popup(global);
 }
 

@@ -17,6 +17,7 @@
 #include "ui/theme/thememanager.h"
 
 #include <QEvent>
+#include <QGridLayout>
 #include <QLabel>
 #include <QLocale>
 #include <QPushButton>
@@ -73,7 +74,7 @@ QString noFaultsText(const Session& session)
     if (!session.header().knows(raft::trace::Known::Faults))
         return FaultsPanel::tr("Unknown. This run does not record its faults.");
     if (canTryAnything(session))
-        return FaultsPanel::tr("None. Cut a link below, or press L to kill the leader.");
+        return FaultsPanel::tr("None. Cut a link above, or press L to kill the leader.");
     if (session.hasCluster() || !session.header().knows(raft::trace::Known::Inputs))
         return FaultsPanel::tr("There are no active faults.");
     return FaultsPanel::tr("None. To inject faults into a recording, fork it with Ctrl+B.");
@@ -104,6 +105,24 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry&
     setKind(m_scenarios, "link");
     connect(m_scenarios, &QPushButton::clicked, this, [this] { m_actions.trigger(QStringLiteral("cluster.scenarios")); });
     layout->addWidget(m_scenarios, 0, Qt::AlignLeft);
+    // What grows and shrinks comes last, so that no control moves when it is used.
+    m_linksHeading = addHeading(layout);
+    m_matrix = new LinkMatrix(session, themes, this);
+    layout->addWidget(m_matrix);
+    layout->addSpacing(8);
+    m_networkHeading = addHeading(layout);
+    auto* knobs = new QGridLayout;
+    knobs->setColumnStretch(1, 1);
+    layout->addLayout(knobs);
+    m_delay = {.name = [] { return tr("Delay"); }, .words = timeWords, .step = aMillisecond};
+    m_jitter = {.name = [] { return tr("Jitter"); }, .words = [](std::int64_t us) { return QStringLiteral("± ") + timeWords(us); }, .step = aMillisecond};
+    m_loss = {.name = [] { return tr("Loss"); }, .words = percentWords, .step = onePercent};
+    m_duplicates = {.name = [] { return tr("Duplicates"); }, .words = percentWords, .step = onePercent};
+    makeKnob(m_delay, knobs, mostDelayMs, [this] { sendDelay(); });
+    makeKnob(m_jitter, knobs, mostJitterMs, [this] { sendDelay(); });
+    makeKnob(m_loss, knobs, mostLossPercent, [this] { sendLoss(); });
+    makeKnob(m_duplicates, knobs, mostDuplicatesPercent, [this] { sendDuplicates(); });
+    layout->addSpacing(8);
     m_addHeading = addHeading(layout);
     m_form = new FaultForm(session, themes, this);
     layout->addWidget(m_form);
@@ -117,20 +136,6 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry&
     list->setContentsMargins(0, 0, 0, 0);
     list->setSpacing(4);
     layout->addWidget(m_wrong);
-    layout->addSpacing(8);
-    m_linksHeading = addHeading(layout);
-    m_matrix = new LinkMatrix(session, themes, this);
-    layout->addWidget(m_matrix);
-    layout->addSpacing(8);
-    m_networkHeading = addHeading(layout);
-    m_delay = {.name = [] { return tr("Delay"); }, .words = timeWords, .step = aMillisecond};
-    m_jitter = {.name = [] { return tr("Jitter"); }, .words = [](std::int64_t us) { return QStringLiteral("± ") + timeWords(us); }, .step = aMillisecond};
-    m_loss = {.name = [] { return tr("Loss"); }, .words = percentWords, .step = onePercent};
-    m_duplicates = {.name = [] { return tr("Duplicates"); }, .words = percentWords, .step = onePercent};
-    makeKnob(m_delay, layout, mostDelayMs, [this] { sendDelay(); });
-    makeKnob(m_jitter, layout, mostJitterMs, [this] { sendDelay(); });
-    makeKnob(m_loss, layout, mostLossPercent, [this] { sendLoss(); });
-    makeKnob(m_duplicates, layout, mostDuplicatesPercent, [this] { sendDuplicates(); });
     layout->addSpacing(8);
     m_sums = new QLabel(this);
     m_sums->setWordWrap(true);
@@ -160,7 +165,7 @@ QLabel* FaultsPanel::addHeading(QVBoxLayout* layout)
     return heading;
 }
 
-void FaultsPanel::makeKnob(Knob& knob, QVBoxLayout* layout, int most, std::function<void()> send)
+void FaultsPanel::makeKnob(Knob& knob, QGridLayout* grid, int most, std::function<void()> send)
 {
     knob.title = new QLabel(this);
     knob.value = new QLabel(this);
@@ -169,11 +174,10 @@ void FaultsPanel::makeKnob(Knob& knob, QVBoxLayout* layout, int most, std::funct
     knob.slider->setPageStep(std::max(1, most / 10));
     knob.title->setBuddy(knob.slider);
     knob.value->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    auto* row = new QHBoxLayout;
-    row->addWidget(knob.title);
-    row->addWidget(knob.value, 1);
-    layout->addLayout(row);
-    layout->addWidget(knob.slider);
+    const int row = grid->count() / 3;
+    grid->addWidget(knob.title, row, 0);
+    grid->addWidget(knob.slider, row, 1);
+    grid->addWidget(knob.value, row, 2);
     connect(knob.slider, &QSlider::valueChanged, this, [this, &knob, send](int now) {
         if (m_settling)
             return;
@@ -286,6 +290,14 @@ void FaultsPanel::refreshFaults()
         now.emplace_back(active.id, active.fault);
     m_nothingWrong->setText(noFaultsText(m_session));
     std::vector<faults::Failure> failures = faults::failuresIn(m_session.state());
+    // A healed fault keeps its place under the pointer, so that a second click does not heal the next one.
+    const auto isShown = [this](const auto& each) { return std::find(m_shownFaults.begin(), m_shownFaults.end(), each) != m_shownFaults.end(); };
+    if (m_wrong->underMouse() && failures == m_shownFailures && std::all_of(now.begin(), now.end(), isShown)) {
+        for (std::size_t k = 0; k < m_shownFaults.size(); ++k)
+            m_wrong->layout()->itemAt(static_cast<int>(k))->widget()->setEnabled(std::find(now.begin(), now.end(), m_shownFaults[k]) != now.end());
+        if (!m_shownFaults.empty())
+            return;
+    }
     const bool isAnythingWrong = !now.empty() || !failures.empty();
     m_nothingWrong->setVisible(!isAnythingWrong);
     m_wrong->setVisible(isAnythingWrong);
@@ -348,6 +360,12 @@ void FaultsPanel::showEvent(QShowEvent* event)
     refresh();
 }
 
+void FaultsPanel::leaveEvent(QEvent* event)
+{
+    QWidget::leaveEvent(event);
+    refresh();
+}
+
 void FaultsPanel::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
@@ -360,7 +378,7 @@ void FaultsPanel::refreshHint()
     const QString words = !m_session.isOpen() ? tr("Press Ctrl+E to open a lesson.")
         : isLimited                           ? tr("Not every command is available in this run. Press Ctrl+K to see which are.")
                                               : hintFor(m_session.state(), m_session.hasCluster());
-    if (m_hint->text() != words)
+    if (m_hint->text() != words && !underMouse()) // Another number of lines would move everything below.
         m_hint->setText(words);
 }
 
@@ -375,6 +393,7 @@ void FaultsPanel::dress()
     const Theme& theme = m_themes.theme();
     for (const Knob* knob : {&m_delay, &m_jitter, &m_loss, &m_duplicates}) {
         knob->value->setFont(theme.font(FontRole::MonoSmall));
+        knob->value->setMinimumWidth(knob->value->fontMetrics().horizontalAdvance(m_jitter.words(mostJitterMs * aMillisecond)));
         QPalette palette = knob->value->palette();
         palette.setColor(QPalette::WindowText, theme.color(ColorRole::TextMuted));
         knob->value->setPalette(palette);

@@ -9,6 +9,7 @@
 #include <functional>
 #include <vector>
 
+class QGridLayout;
 class QLabel;
 class QPushButton;
 class QSlider;
@@ -22,8 +23,8 @@ class LinkMatrix;
 class Session;
 class ThemeManager;
 
-// What to try, and what a person can do to the world: the network's sliders, the matrix of links, what is wrong now, and
-// more faults.
+// What to try, and what a person can do to the world: the matrix of links, the network's sliders, more faults, and what
+// is wrong now.
 class FaultsPanel : public QWidget {
     Q_OBJECT
 
@@ -35,6 +36,7 @@ public:
 protected:
     void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
+    void leaveEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
@@ -48,7 +50,7 @@ private:
         std::int64_t amount = 0; // as it is, whatever the slider can show: microseconds, or of a million
     };
 
-    void makeKnob(Knob& knob, QVBoxLayout* layout, int most, std::function<void()> send);
+    void makeKnob(Knob& knob, QGridLayout* grid, int most, std::function<void()> send);
     QLabel* addHeading(QVBoxLayout* layout);
     template <class T>
     void mendAll(); // takes away what acts on all links

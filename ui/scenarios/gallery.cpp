@@ -251,6 +251,17 @@ void Gallery::drawBadge(QPainter& painter, const QRectF& card, const Offer& offe
     painter.setFont(theme.font(FontRole::BodyStrong));
     painter.setPen(theme.color(offer.isDone ? ColorRole::Good : ColorRole::TextMuted));
     painter.drawText(card.adjusted(inset, inset / 2, 0, 0), offer.isDone ? offer.place + QStringLiteral(" ✓") : offer.place);
+    if (!offer.isExercise)
+        return;
+    painter.setFont(theme.font(FontRole::Small));
+    const QString word = ScenarioList::exerciseWord();
+    QRectF badge(QPointF(), painter.fontMetrics().size(Qt::TextSingleLine, word) + QSizeF(inset, inset / 4));
+    badge.moveTopRight(card.topRight() + QPointF(-inset / 2, inset / 2));
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme.color(ColorRole::Accent));
+    painter.drawRoundedRect(badge, badge.height() / 2, badge.height() / 2);
+    painter.setPen(theme.color(ColorRole::AccentText));
+    painter.drawText(badge, Qt::AlignCenter, word);
 }
 
 void Gallery::drawWords(QPainter& painter, const QRectF& room, const Offer& offer, const Preview& preview) const

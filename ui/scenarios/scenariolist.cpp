@@ -13,6 +13,8 @@ namespace {
 QString wordsOf(const Offer& offer)
 {
     QStringList words{QString::number(offer.number), offer.place, offer.chapter, offer.id.section(QLatin1Char('/'), -1), offer.title, offer.about, offer.question, offer.moral, (offer.sections + offer.dissertation).join(QLatin1Char(' '))};
+    if (offer.isExercise) // in English too, and in the plural
+        words << ScenarioList::exerciseWord() << QStringLiteral("exercises");
     for (const Variant& variant : offer.variants)
         words << variant.title << variant.about << variant.rulesOff.join(QLatin1Char(' '));
     return words.join(QLatin1Char('\n'));
@@ -113,6 +115,8 @@ QVariant ScenarioList::data(const QModelIndex& index, int role) const
         return {};
     if (role == Qt::DisplayRole)
         return offer->place.isEmpty() ? offer->title : tr("%1  %2", "number and title of a scenario").arg(offer->place, offer->title);
+    if (role == Qt::AccessibleDescriptionRole && offer->isExercise)
+        return QString(exerciseWord() + QLatin1Char('\n') + offer->about);
     if (role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole)
         return offer->about;
     return {};

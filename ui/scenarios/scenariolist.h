@@ -15,6 +15,8 @@ class ScenarioList : public QAbstractListModel {
 public:
     explicit ScenarioList(std::vector<Offer> offers, QObject* parent = nullptr);
 
+    static QString exerciseWord() { return tr("Exercise"); }
+
     void setOffers(std::vector<Offer> offers); // those that have the words that were searched for
 
     void search(const QString& words);

@@ -231,7 +231,10 @@ void TransportBar::showTime()
         return;
     }
     const QString clock = clockText();
-    const bool hasTimings = m_session.header().knows(raft::trace::Known::Timers);
+    // A lesson that starts each election itself sets the timeouts to a minute, which says nothing about Raft.
+    const bool isScripted = m_session.header().mode == raft::trace::Mode::Lab
+        && m_session.state().tuning.electionTimeoutMin >= std::chrono::minutes(1);
+    const bool hasTimings = m_session.header().knows(raft::trace::Known::Timers) && !isScripted;
     const QString full = hasTimings ? tr("%1 · %2", "timings, instant").arg(configText(), clock) : clock;
     const QFontMetrics metrics(m_time->font());
     QString shown = tr("%1 s").arg(secondsText(m_session.playhead()));

@@ -63,6 +63,7 @@ LessonController::~LessonController()
 {
     const QSignalBlocker blocker(m_context.session);
     m_context.session.setCommandPolicy({});
+    m_context.actions.setMenusBrief({});
     delete m_presenter;
 }
 
@@ -238,6 +239,7 @@ void LessonController::arrange()
          [this](const auto& commands) {
              return m_exercise->rejects(commands) || m_lesson->takeTurn(commands);
          }});
+    m_context.actions.setMenusBrief([this] { return m_exercise->isShown(); });
     arrangePanels();
     m_context.actions.refresh();
     Q_EMIT changed();
