@@ -8,7 +8,7 @@ option(RAFTARIUM_WEB "Build the engine for web pages, which needs Clang" OFF)
 option(RAFTARIUM_ENGINE "Build the engine even if Qt is missing" OFF)
 option(RAFTARIUM_INSTALL "Add install rules" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
-option(RAFTARIUM_BENCHMARKS "Build tests/benchmarks" ON)
+option(RAFTARIUM_BENCHMARKS "Add the target benchmarks" ON)
 option(RAFTARIUM_UNITY "Compile each library as one unit, and the headers that all need once" ON)
 option(RAFTARIUM_FUZZERS "Build the libFuzzer targets (needs clang)" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers, as in -fsanitize=…, for example address,undefined")
@@ -211,42 +211,6 @@ function(raftarium_program name)
   target_link_libraries(${name} PRIVATE raftarium_warnings ${arg_LINK})
   target_compile_definitions(${name} PRIVATE QT_NO_CAST_FROM_ASCII QT_NO_KEYWORDS QT_NO_FOREACH
     RAFTARIUM_VERSION="${PROJECT_VERSION}")
-endfunction()
-
-# Tests exercise optimized libraries; optimizing the tests themselves would only take time. They are stripped, too.
-set(RAFTARIUM_TEST_OPTIONS -O0 $<$<CONFIG:RelWithDebInfo>:-g0>)
-
-# raftarium_test(name SOURCES … LINK … [LABELS …] [TIMEOUT seconds] [GUI])
-# A Qt Test program that ctest runs. GUI tests run on Qt's offscreen platform.
-function(raftarium_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "GUI" "TIMEOUT" "SOURCES;LINK;LABELS")
-  add_executable(${name} ${arg_SOURCES})
-  set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  make_own_mocs(${name})
-  target_compile_options(${name} PRIVATE ${RAFTARIUM_TEST_OPTIONS})
-  if(RAFTARIUM_UNITY AND arg_GUI)
-    use_precompiled_headers(${name} test_headers_gui)
-  elseif(RAFTARIUM_UNITY)
-    use_precompiled_headers(${name} test_headers_core)
-  endif()
-  # Each would carry the libraries' debug information once more: five gigabytes, and most of the time of linking.
-  # Debug in the preset dev.
-  target_link_options(${name} PRIVATE $<$<CONFIG:RelWithDebInfo>:LINKER:--strip-debug>)
-  target_link_libraries(${name} PRIVATE raftarium_warnings Qt6::Test ${arg_LINK})
-  target_compile_definitions(${name} PRIVATE QT_NO_KEYWORDS QT_NO_FOREACH
-    RAFTARIUM_SOURCE_DIR="${PROJECT_SOURCE_DIR}" RAFTARIUM_BINARY_DIR="${CMAKE_BINARY_DIR}")
-  add_test(NAME ${name} COMMAND ${name})
-  if(NOT arg_TIMEOUT)
-    set(arg_TIMEOUT 120)
-  endif()
-  if(RAFTARIUM_SANITIZE) # The Lab runs about ten times slower.
-    math(EXPR arg_TIMEOUT "${arg_TIMEOUT} * 5")
-  endif()
-  set_tests_properties(${name} PROPERTIES TIMEOUT ${arg_TIMEOUT} ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
-  if(arg_LABELS)
-    set_tests_properties(${name} PROPERTIES LABELS "${arg_LABELS}")
-  endif()
 endfunction()
 
 if(PROJECT_IS_TOP_LEVEL OR RAFTARIUM_INSTALL)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Runs the linters on every file that .ci/unlinted.txt does not list, or on the files that are named.
 
-usage: lint.py BUILD_DIRECTORY [FILE ...]
+usage: lint.py [--deep] BUILD_DIRECTORY [FILE ...]
 """
 import hashlib
 import json
@@ -17,7 +17,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 CLANG_TIDY = "clang-tidy-22"  # skips system headers, where older versions spend most of their time
-SHALLOW_ANALYSIS = ("-Xclang", "-analyzer-config", "-Xclang", "mode=shallow")
+# How many states the analyzer visits in one function. Most functions have fewer than the first limit, and the few
+# others take most of the time. The second limit, for --deep, is Clang's own for its shallow mode.
+QUICK_STATES, DEEP_STATES = 10_000, 75_000
 CLANG = "clang++-22"
 CLANG_FORMAT = "clang-format-22"
 FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
@@ -81,13 +83,13 @@ def passes(command: list[str]) -> bool:
 
 
 def precompiled(read: list[Path], flags: list[str], build: Path, made: set[Path]) -> list[str]:
-    """The flags that spare a source which uses Qt from reading its headers, and the trace's, again."""
-    has_widgets = "-DQT_WIDGETS_LIB" in flags
-    if "-DQT_CORE_LIB" not in flags or Path("raftcore/trace/event.h") not in read:
+    """The flags that spare a source from reading the trace's headers again, and Qt's if it uses them."""
+    if Path("raftcore/trace/event.h") not in read:
         return []
-    header = Path("ui" if has_widgets else "raftcore") / "precompiled.h"
+    header = Path("ui/precompiled.h" if "-DQT_WIDGETS_LIB" in flags
+                  else "raftcore/precompiled.h" if "-DQT_CORE_LIB" in flags else "raftcore/trace/clusterstate.h")
     macros = [flag for flag in flags if flag in ("-DQT_NO_CAST_FROM_ASCII", "-DQT_NO_KEYWORDS", "-DQT_NO_FOREACH")]
-    result = build / "lint" / f"{header.parent}{''.join(macros)}.pch"
+    result = build / "lint" / f"{header.parent.name}{''.join(macros)}.pch"
     with PRECOMPILING:
         if result not in made:
             others = [flag for flag in flags if not flag.startswith("-D")]
@@ -97,7 +99,7 @@ def precompiled(read: list[Path], flags: list[str], build: Path, made: set[Path]
     return ["-include-pch", str(result)]
 
 
-def tidy_passes(files: list[Path], build: Path) -> bool:
+def tidy_passes(files: list[Path], build: Path, states: int) -> bool:
     """Sources that are compiled as one unit are checked as one, because most of the time goes into their headers.
     A header is checked with a new source that includes it, or else by itself. Clean results are remembered."""
     compiled = compilations(build)
@@ -120,7 +122,9 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         only = json.dumps([{"name": f"/{each}"} for each in read if each in files])
         command = [CLANG_TIDY, "--quiet", "--warnings-as-errors=*", "--config-file=.clang-tidy", "--header-filter=.*",
                    f"--line-filter={only}", str(file),
-                   "--", "-xc++", "-w", "-Wno-everything", *SHALLOW_ANALYSIS, *compiled[nearest].flags]
+                   "--", "-xc++", "-w", "-Wno-everything",
+                   "-Xclang", "-analyzer-config", "-Xclang", f"mode=shallow,max-nodes={states}",
+                   *compiled[nearest].flags]
         digest = hashlib.sha256(repr(command).encode())
         for each in [Path(".clang-tidy"), *read]:
             digest.update(each.read_bytes())
@@ -133,7 +137,7 @@ def tidy_passes(files: list[Path], build: Path) -> bool:
         return all(list(pool.map(check, sorted(units.values(), key=len, reverse=True))))
 
 
-def main(build: Path, named: list[str]) -> int:
+def main(build: Path, named: list[str], is_deep: bool) -> int:
     files = [Path(name) for name in named] or new_files()
     cpp, python, shell, scripts, go = ([file for file in files if language_of(file) == each]
                                        for each in ("c++", "python", "shell", "js", "go"))
@@ -149,12 +153,13 @@ def main(build: Path, named: list[str]) -> int:
         (["gofmt", "-d"], go),  # the tap's test runs go vet, because the shim compiles only inside a lab
     ]
     results = [passes([*command, *map(str, inputs)]) for command, inputs in checks if inputs]
-    is_clean = tidy_passes(cpp, build) and all(results)
+    is_clean = tidy_passes(cpp, build, DEEP_STATES if is_deep else QUICK_STATES) and all(results)
     print(f"Lint: {len(files)} files, {'clean' if is_clean else 'FAILED'}")
     return 0 if is_clean else 1
 
 
 if __name__ == "__main__":
-    if len(sys.argv) < 2:
+    arguments = [each for each in sys.argv[1:] if each != "--deep"]
+    if not arguments:
         sys.exit(__doc__)
-    sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))
+    sys.exit(main(Path(arguments[0]), arguments[1:], "--deep" in sys.argv))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What a frame of the logs costs: laying out and painting what is seen, and the strip of all logs under it.
+#include "tests/support/testclass.h"
 #include "tests/ui/logs/longlogs.h"
 #include "ui/logs/logspainter.h"
 #include "ui/logs/minimap.h"
@@ -7,6 +8,8 @@
 
 #include <QPainter>
 #include <QtTest>
+
+namespace bench_logs {
 
 using namespace raft;
 using namespace ui::logs;
@@ -64,5 +67,8 @@ private:
     trace::ClusterState m_state;
 };
 
-QTEST_MAIN(BenchLogs)
+RAFTARIUM_TEST(BenchLogs, QApplication)
+
+} // namespace bench_logs
+
 #include "bench_logs.moc"

@@ -2,6 +2,7 @@
 // What a frame of the cluster picture costs: building the geometry and painting it. Prints each measure beside its target;
 // one that is missed by more than half is a failure.
 #include "raftcore/trace/clusterstate.h"
+#include "tests/support/testclass.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/theme/theme.h"
 
@@ -11,6 +12,8 @@
 #include <algorithm>
 #include <cstdio>
 #include <ctime>
+
+namespace bench_picture {
 
 using namespace raft;
 using namespace raft::trace;
@@ -116,5 +119,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(BenchPicture)
+RAFTARIUM_TEST(BenchPicture, QApplication)
+
+} // namespace bench_picture
+
 #include "bench_picture.moc"

@@ -234,6 +234,12 @@ def quietly(command, seconds, cwd):
         return -1
 
 
+def class_in(file):
+    """What the program of a folder's tests calls the test in this file."""
+    with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", file), encoding="utf-8") as source:
+        return re.findall(r"^RAFTARIUM_TEST\((\w+),", source.read(), re.MULTILINE)
+
+
 def judges(path):
     """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
     stem = os.path.splitext(os.path.basename(path))[0]
@@ -242,8 +248,9 @@ def judges(path):
         return
     if path.startswith(C):
         for name in sorted(CONSENSUS, key=lambda each: not each.startswith(stem)):
-            yield f"tst_consensus_{name}", f"tst_consensus_{name}", [], 60
-    yield "sessions_test", "sessions_test", [], 120
+            test = class_in(f"raftcore/consensus/tst_{name}.cpp")
+            yield f"tst_consensus_{name}", "test_raftcore_consensus" if test else f"tst_consensus_{name}", test, 60
+    yield "sessions_test", "test_raftcore_node", class_in("raftcore/node/sessions_test.cpp"), 120
     for nodes in ("3", "5"):
         yield f"soak of {nodes}", "raftarium-cli", ["soak", "--nodes", nodes, "--seeds", "24", "--for", "20s", "--no-shrink", "--quiet"], 600
 

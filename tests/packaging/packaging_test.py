@@ -3,6 +3,7 @@
 
 usage: packaging_test.py BUILD_DIRECTORY [TEST ...]
 """
+import os
 import subprocess
 import sys
 import tempfile
@@ -48,8 +49,10 @@ class Library(Case):
         self.consume("find_package", f"-DCMAKE_PREFIX_PATH={prefix}", "-DCOMPONENTS=consensus", has_qt=False)
 
     def test_a_subproject_leaves_its_parent_alone(self):
+        launcher = f"-DCMAKE_CXX_COMPILER_LAUNCHER={sys.executable};{SOURCE}/tests/packaging/reuse_objects.py;{BUILD}"
+        options = [] if os.environ.get("RAFTARIUM_COMPILE_ALL") else [launcher]
         for how, has_qt in (("add_subdirectory", True), ("FetchContent", True), ("FetchContent", False)):
-            self.consume(how, has_qt=has_qt)
+            self.consume(how, *options, has_qt=has_qt)
             self.assertIn("\nCMAKE_BUILD_TYPE:STRING=\n", (self.place / "build/CMakeCache.txt").read_text())
             self.assertEqual({folder.name for folder in (self.place / "build/raftarium").iterdir()}
                              & {"raftcore", "app", "ui", "tests"}, {"raftcore"})

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: MIT
 # The repository itself: who may use whom, what every file carries, how ./run and ./test behave.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 get_target_property(qt_includes Qt6::Core INTERFACE_INCLUDE_DIRECTORIES)
 list(FILTER qt_includes EXCLUDE REGEX "/QtCore$|/mkspecs/") # the folder above all modules is left
 
 function(repository_test name)
-  add_test(NAME repository-${name} COMMAND Python3::Interpreter -B ${ARGN})
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "NEEDS")
+  add_test(NAME repository-${name} COMMAND Python3::Interpreter -B ${arg_UNPARSED_ARGUMENTS})
+  test_needs(repository-${name} ${arg_NEEDS})
   set_tests_properties(repository-${name} PROPERTIES TIMEOUT 180)
 endfunction()
 
@@ -18,10 +19,13 @@ repository_test(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts_test.py)
 repository_test(other-systems ${CMAKE_CURRENT_SOURCE_DIR}/other_systems_test.py ${RAFTARIUM_RAPIDJSON})
 repository_test(lint-has-teeth ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 if(NOT RAFTARIUM_SANITIZE)
-  repository_test(workflows ${CMAKE_CURRENT_SOURCE_DIR}/workflows_test.py $<TARGET_FILE_DIR:raftarium-cli>)
+  repository_test(workflows ${CMAKE_CURRENT_SOURCE_DIR}/workflows_test.py $<TARGET_FILE_DIR:raftarium-cli> NEEDS raftarium raftarium-cli)
   # It starts first and has the lowest priority, so it uses the cores while other tests wait for their timers.
   add_test(NAME repository-lint COMMAND nice -n 19 ${Python3_EXECUTABLE} -B .ci/lint.py ${CMAKE_BINARY_DIR})
   set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COST 1000 TIMEOUT 2400)
+  add_test(NAME repository-lint-long COMMAND nice -n 19 ${Python3_EXECUTABLE} -B .ci/lint.py --deep ${CMAKE_BINARY_DIR})
+  set_tests_properties(repository-lint-long PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} LABELS long TIMEOUT 3600)
+  set_tests_properties(repository-lint repository-lint-long PROPERTIES RESOURCE_LOCK lint)
 endif()
 repository_test(cli-links-no-widgets ${CMAKE_CURRENT_SOURCE_DIR}/linked_libraries.py
-  $<TARGET_FILE:raftarium-cli> Core Network)
+  $<TARGET_FILE:raftarium-cli> Core Network NEEDS raftarium-cli)

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: MIT
 # Every language is complete: nothing missing, nothing unfinished, no placeholder lost.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 add_test(NAME translations-complete
   COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/translations_check.py $<TARGET_FILE:Qt6::lupdate> ${PROJECT_SOURCE_DIR})
@@ -16,3 +15,6 @@ add_test(NAME translations-of-scenarios
 add_test(NAME translations-of-scenarios-check-has-teeth
   COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/scenario_texts_test.py)
 set_tests_properties(translations-of-scenarios translations-of-scenarios-check-has-teeth PROPERTIES TIMEOUT 60)
+foreach(test complete check-has-teeth of-scenarios of-scenarios-check-has-teeth)
+  test_needs(translations-${test})
+endforeach()

@@ -10,7 +10,6 @@ endif()
 raftarium_program(native_transcript SOURCES transcript.cpp nativemain.cpp LINK raftarium_engine raftcore_text)
 target_compile_options(native_transcript PRIVATE ${RAFTARIUM_TEST_OPTIONS})
 set(cross_build ${PROJECT_BINARY_DIR}/webassembly)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME webassembly_lessons COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/lessons_test.py
   $<TARGET_FILE:native_transcript> ${cross_build}/bin/transcript.wasm ${PROJECT_BINARY_DIR}/translations)
 set_tests_properties(webassembly_lessons PROPERTIES TIMEOUT 300)

@@ -43,6 +43,7 @@ std::optional<FuzzyMatch> matchWord(const QString& word, const QString& text)
     const auto cell = [&](qsizetype letter, qsizetype place) -> Cell& {
         return table[static_cast<std::size_t>(letter * places + place)];
     };
+    qsizetype steps = 0;
     for (qsizetype i = 0; i < letters; ++i) {
         const QChar wanted = word.at(i).toCaseFolded();
         for (qsizetype j = i; j < places; ++j) {
@@ -53,7 +54,7 @@ std::optional<FuzzyMatch> matchWord(const QString& word, const QString& text)
                 cell(i, j).score = own - std::min(static_cast<int>(j) * gapCost, largestGapCost);
                 continue;
             }
-            for (qsizetype k = i - 1; k < j; ++k) {
+            for (qsizetype k = i - 1; k < j; ++k, ++steps) {
                 const Cell& before = cell(i - 1, k);
                 if (before.score == impossible)
                     continue;
@@ -72,7 +73,7 @@ std::optional<FuzzyMatch> matchWord(const QString& word, const QString& text)
     }
     if (end < 0)
         return std::nullopt;
-    FuzzyMatch match{cell(letters - 1, end).score, {}};
+    FuzzyMatch match{cell(letters - 1, end).score, {}, steps};
     for (qsizetype i = letters - 1; i >= 0; --i) {
         match.positions.prepend(static_cast<int>(end));
         end = cell(i, end).from;
@@ -92,6 +93,7 @@ std::optional<FuzzyMatch> fuzzyMatch(const QString& query, const QString& text)
             return std::nullopt;
         whole.score += match->score;
         whole.positions += match->positions;
+        whole.steps += match->steps;
     }
     std::sort(whole.positions.begin(), whole.positions.end());
     whole.positions.erase(std::unique(whole.positions.begin(), whole.positions.end()), whole.positions.end());

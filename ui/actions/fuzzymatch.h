@@ -11,6 +11,7 @@ namespace ui {
 struct FuzzyMatch {
     int score = 0;        ///< higher is better; comparable between texts for one query
     QList<int> positions; ///< of the matched characters, ascending
+    qsizetype steps = 0;  ///< the work of the search: how many pairs of places it compared
 
     friend bool operator==(const FuzzyMatch&, const FuzzyMatch&) = default;
 };

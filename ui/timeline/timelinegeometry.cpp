@@ -94,13 +94,15 @@ std::vector<BandShape> layOutBands(const NodeLife& node, const Range& range, Tim
         }
         // Goes on with the stretch that holds the next pixel; the highest standing in this one is shown.
         const std::size_t next = std::max(at + 1, Timeline::spanAt(node, timeAt(left + 1, range, frame)));
+        const std::size_t read = std::min(next - at, mostMerged);
         const Span& shown = *std::max_element(node.spans.begin() + static_cast<std::ptrdiff_t>(at),
-                                              node.spans.begin() + static_cast<std::ptrdiff_t>(std::min(next, at + mostMerged)),
+                                              node.spans.begin() + static_cast<std::ptrdiff_t>(at + read),
                                               [](const Span& a, const Span& b) { return a.standing < b.standing; });
         if (!bands.empty() && bands.back().merged && bands.back().term == shown.term && bands.back().standing == shown.standing)
             bands.back().rect.setRight(left + 1);
         else
-            bands.push_back({QRectF(left, top, 1, height), shown.term, shown.standing, true});
+            bands.push_back({QRectF(left, top, 1, height), shown.term, shown.standing, true, 0});
+        bands.back().spansRead += read;
         at = next;
     }
     return bands;

@@ -53,6 +53,7 @@ struct BandShape {
     raft::Term term;
     Standing standing = Standing::Down;
     bool merged = false; // several stretches in less than a pixel
+    std::size_t spansRead = 1; // the work that this band took
 };
 
 struct RowShape {

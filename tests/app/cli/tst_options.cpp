@@ -5,6 +5,9 @@
 #include "app/cli/liveoptions.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/commands/commandfields.h"
+#include "tests/support/testclass.h"
+
+namespace tst_options {
 
 namespace command = raft::cluster::command;
 namespace fault = raft::trace::fault;
@@ -360,5 +363,8 @@ private:
     raft::Time m_at{};
 };
 
-QTEST_GUILESS_MAIN(LiveOptionsTest)
+RAFTARIUM_TEST(LiveOptionsTest, QCoreApplication)
+
+} // namespace tst_options
+
 #include "tst_options.moc"

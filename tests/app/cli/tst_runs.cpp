@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
+
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
+
+namespace tst_runs {
 
 // The program as a person runs it, over real sockets.
 class CommandLineTest : public QObject {
@@ -261,6 +265,7 @@ private Q_SLOTS:
         const QStringList lab{"lab", "--for", "1s", "--quiet"}, live{"live", "--for", "1s", "--quiet"};
         for (const QStringList& command : {lab, live}) {
             for (const QStringList& wrong : {QStringList{"--cut", "S1->S9@500ms"}, QStringList{"--kill", "S9@500ms"},
+                                             QStringList{"--add", "leader@500ms"}, QStringList{"--add", "Follower-2@500ms"},
                                              QStringList{"--rule-packet", "drop,types=foo@500ms"}}) {
                 const Run refused = run(command + wrong);
                 QCOMPARE(refused.code, 2);
@@ -323,5 +328,8 @@ private:
     QTemporaryDir m_directory;
 };
 
-QTEST_GUILESS_MAIN(CommandLineTest)
+RAFTARIUM_TEST(CommandLineTest, QCoreApplication)
+
+} // namespace tst_runs
+
 #include "tst_runs.moc"

@@ -2,6 +2,9 @@
 #include <QtTest>
 
 #include "tests/app/files/filefixture.h"
+#include "tests/support/testclass.h"
+
+namespace tst_filecommands {
 
 using namespace filetest;
 
@@ -262,5 +265,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(FileCommandsTest)
+RAFTARIUM_TEST(FileCommandsTest, QCoreApplication)
+
+} // namespace tst_filecommands
+
 #include "tst_filecommands.moc"

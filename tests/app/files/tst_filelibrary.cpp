@@ -7,10 +7,13 @@
 #include "raftcore/files/terminaltext.h"
 #include "raftcore/text/language.h"
 #include "tests/app/files/filefixture.h"
+#include "tests/support/testclass.h"
 
 #include <csignal>
 #include <sys/resource.h>
 #include <unistd.h>
+
+namespace tst_filelibrary {
 
 using namespace filetest;
 using namespace raft::files;
@@ -170,5 +173,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(FileLibraryTest)
+RAFTARIUM_TEST(FileLibraryTest, QCoreApplication)
+
+} // namespace tst_filelibrary
+
 #include "tst_filelibrary.moc"

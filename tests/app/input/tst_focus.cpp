@@ -3,13 +3,21 @@
 
 #include "app/window/topbar.h"
 #include "tests/app/input/labwindow.h"
+#include "tests/support/testclass.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/faults/linkmatrix.h"
 
 #include <QAbstractItemView>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QSlider>
 #include <QSpinBox>
+
+namespace tst_focus {
 
 class FocusTest : public QObject {
     Q_OBJECT
@@ -70,6 +78,19 @@ class FocusTest : public QObject {
             m_lab->window.session().follow();
             m_lab->window.session().pause();
         }
+    }
+
+    // Until the panels show the effects of all commands so far.
+    void settle()
+    {
+        ui::Session& session = m_lab->window.session();
+        const std::uint64_t before = session.trace()->size();
+        session.submit(
+            raft::cluster::command::Step{}); // It follows the other commands, and always leaves an event.
+        QVERIFY(LabWindow::eventually([&] { return session.state().n > before && !session.isWaiting(); }));
+        Q_EMIT session.refreshed();
+        for (int depth = 0; depth < 5; ++depth) // A request for a new layout climbs one widget in each round.
+            QCoreApplication::sendPostedEvents();
     }
 
 private Q_SLOTS:
@@ -145,6 +166,66 @@ private Q_SLOTS:
         }
     }
 
+    void noControlMovesWhenItIsUsed_data()
+    {
+        QTest::addColumn<QString>("panel");
+        for (const char* panel : {"faults", "members", "tuning", "rules", "clients", "packets"})
+            QTest::newRow(panel) << QString(panel);
+    }
+
+    void noControlMovesWhenItIsUsed()
+    {
+        QFETCH(QString, panel);
+        m_lab->window.actions().trigger(QStringLiteral("view.workspace.faults"));
+        QDockWidget* dock = m_lab->showPanel(panel);
+        auto* area = dock->findChild<QScrollArea*>();
+        const QList<QWidget*> children = area->widget()->findChildren<QWidget*>();
+        const QList<QPointer<QWidget>> controls(children.begin(), children.end());
+        QStringList moved;
+        int used = 0;
+        for (const QPointer<QWidget>& control : controls) {
+            const bool isControl = qobject_cast<QAbstractButton*>(control) || qobject_cast<QSlider*>(control)
+                || qobject_cast<QAbstractSpinBox*>(control) || qobject_cast<ui::LinkMatrix*>(control);
+            const auto* button = qobject_cast<QPushButton*>(control);
+            if (!isControl || !control->isVisible() || !control->isEnabled()
+                || (button
+                    && (button->menu() || button->property("kind") == "link"
+                        || button->text().endsWith(u'…'))))
+                continue;
+            area->ensureWidgetVisible(control);
+            const QPoint before = control->mapToGlobal(QPoint());
+            const QPoint inside(qobject_cast<QCheckBox*>(control) ? 8 : control->width() * 2 / 5,
+                                control->height() * 3 / 4);
+            QTest::mouseMove(m_lab->window.windowHandle(), control->mapTo(&m_lab->window, inside));
+            if (auto* box = qobject_cast<QAbstractSpinBox*>(control))
+                box->stepBy(100);
+            else
+                QTest::mouseClick(control, Qt::LeftButton, {}, inside);
+            settle();
+            ++used;
+            if (control && control->isVisible() && control->mapToGlobal(QPoint()) != before)
+                moved << control->metaObject()->className() + control->accessibleName()
+                        + control->property("text").toString();
+            if (QWidget* popup = QApplication::activePopupWidget())
+                popup->close();
+        }
+        QVERIFY(used > 0);
+        QVERIFY2(moved.isEmpty(), qPrintable(moved.join("; ")));
+    }
+
+    void theMatrixAndTheSlidersAreAboveTheFold()
+    {
+        m_lab->window.actions().trigger(QStringLiteral("view.workspace.faults"));
+        const QDockWidget* dock = m_lab->showPanel(QStringLiteral("faults"));
+        settle();
+        QList<QWidget*> controls{dock->findChild<ui::LinkMatrix*>()};
+        for (QSlider* slider : dock->findChildren<QSlider*>())
+            controls << slider;
+        QCOMPARE(controls.size(), 5);
+        for (const QWidget* control : controls)
+            QCOMPARE(control->visibleRegion().boundingRect(), control->rect());
+    }
+
     void escapeLeavesAFloatingPanel()
     {
         QDockWidget* dock = m_lab->showPanel(QStringLiteral("events"));
@@ -158,5 +239,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(FocusTest)
+RAFTARIUM_TEST(FocusTest, QApplication)
+
+} // namespace tst_focus
+
 #include "tst_focus.moc"

@@ -6,10 +6,14 @@
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/input/labwindow.h"
+#include "tests/support/testclass.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/actions/palettemodel.h"
 
 #include <QLineEdit>
+#include <QMenu>
+
+namespace tst_palette {
 
 namespace fault = raft::trace::fault;
 using namespace std::chrono_literals;
@@ -79,6 +83,21 @@ private Q_SLOTS:
     void cleanup() { m_lab.reset(); }
 
     void ordinaryQueriesPutTheRightActionFirst() { QCOMPARE(hitRate(), 1.0); }
+
+    void anActionIsFoundByItsTitleInANodesMenu()
+    {
+        ui::ActionRegistry& actions = m_lab->window.actions();
+        QStringList misses;
+        for (const QString& id : actions.ids()) {
+            if (!actions.spec(id)->titleFor || !actions.spec(id)->inPalette || actions.reason(id, "S2"))
+                continue;
+            const QString title = actions.title(id, {"S2", "S2"});
+            if (const ui::PaletteRow row = first(title); row.id != id || row.isGuess)
+                misses << title + " finds " + row.id;
+        }
+        QVERIFY2(misses.isEmpty(), qPrintable(misses.join("; ")));
+        QCOMPARE(first("cut links to s3").title, QStringLiteral("Cut links to S3"));
+    }
 
     void englishWordsWorkInOtherLanguages()
     {
@@ -183,6 +202,24 @@ private Q_SLOTS:
         QVERIFY(enter("kill s2 for 1s") && becomesActive(fault::Down{NodeId("S2")}));
     }
 
+    void anExercisesMenuHasOnlyWhatCanBeDone()
+    {
+        const auto entries = [this] {
+            const std::unique_ptr<QMenu> menu(m_lab->window.actions().createContextMenu(
+                {"node.kill", "node.start", "", "node.wipe"}, {"S2", "S2"}, nullptr));
+            QStringList ids;
+            for (const QAction* each : menu->actions()) {
+                if (!each->isSeparator())
+                    ids << each->objectName();
+            }
+            return ids;
+        };
+        QVERIFY(entries().contains("node.wipe"));
+        m_lab->window.open(
+            {QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/exercises/e01-choose-the-leader.json")});
+        QVERIFY(LabWindow::eventually([&] { return entries() == QStringList{"node.kill"}; }));
+    }
+
     void returnAsksForMissingArguments()
     {
         QVERIFY(!enter("delay"));
@@ -199,13 +236,32 @@ private Q_SLOTS:
     void returnNeverRunsAGuessOrAnInvalidValue()
     {
         m_lab->window.session().select(ui::NodeRef{NodeId("S1")});
-        for (const char* query :
-             {"kl", "klldr", "kill s9", "kill node 9", "kill candidate", "restart s2", "kill leadr",
-              "do not kill", "loss 200%", "delay -5ms", "delay 5%", "delay nan", "cut s1 s1",
-              "cut s1 s2 every 1s", "election timeout 300-100ms", "speed 0", "(["})
+        for (const char* query : {"kl",
+                                  "klldr",
+                                  "kill s9",
+                                  "kill node 9",
+                                  "kill candidate",
+                                  "restart s2",
+                                  "kill leadr",
+                                  "do not kill",
+                                  "loss 200%",
+                                  "delay -5ms",
+                                  "delay 5%",
+                                  "delay nan",
+                                  "cut s1 s1",
+                                  "cut s3 -> leader",
+                                  "cut leader s3",
+                                  "disconnect s3 from leader",
+                                  "cut s1 s2 every 1s",
+                                  "election timeout 300-100ms",
+                                  "speed 0",
+                                  "(["})
             QVERIFY2(!enter(query), query);
     }
 };
 
-QTEST_MAIN(PaletteTest)
+RAFTARIUM_TEST(PaletteTest, QApplication)
+
+} // namespace tst_palette
+
 #include "tst_palette.moc"

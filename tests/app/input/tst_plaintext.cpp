@@ -4,6 +4,7 @@
 #include "app/window/topbar.h"
 #include "tests/app/input/labwindow.h"
 #include "tests/app/window/answers.h"
+#include "tests/support/testclass.h"
 #include "ui/actions/commandpalette.h"
 
 #include <QAbstractButton>
@@ -14,6 +15,8 @@
 #include <QLineEdit>
 #include <QTextDocument>
 #include <QToolTip>
+
+namespace tst_plaintext {
 
 // Sends one awkward string through the fields that users fill, and reads the window as a user would see it.
 class PlainTextTest : public QObject {
@@ -195,5 +198,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(PlainTextTest)
+RAFTARIUM_TEST(PlainTextTest, QApplication)
+
+} // namespace tst_plaintext
+
 #include "tst_plaintext.moc"

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: MIT
 # The first Python on the PATH may be one that does not see the system's packages.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(python ${Python3_EXECUTABLE})
 execute_process(COMMAND ${python} -c "import selenium" RESULT_VARIABLE lacks_selenium ERROR_QUIET)
 if(lacks_selenium AND EXISTS /usr/bin/python3)
@@ -9,4 +8,5 @@ endif()
 foreach(name page engine grade)
   add_test(NAME ${name}_test COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:raftarium-cli>)
   set_tests_properties(${name}_test PROPERTIES TIMEOUT 600)
+  test_needs(${name}_test raftarium raftarium-cli)
 endforeach()

@@ -4,6 +4,9 @@
 #include "app/support/keyfile.h"
 
 #include "tests/app/files/filefixture.h"
+#include "tests/support/testclass.h"
+
+namespace tst_keyfile {
 
 class KeyFileTest : public QObject {
     Q_OBJECT
@@ -59,5 +62,8 @@ private:
     QTemporaryDir m_directory;
 };
 
-QTEST_GUILESS_MAIN(KeyFileTest)
+RAFTARIUM_TEST(KeyFileTest, QCoreApplication)
+
+} // namespace tst_keyfile
+
 #include "tst_keyfile.moc"

@@ -3,6 +3,9 @@
 
 #include "app/support/recording.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
+
+namespace tst_recording {
 
 class RecordingTest : public QObject {
     Q_OBJECT
@@ -53,5 +56,8 @@ private:
     std::shared_ptr<raft::trace::TraceStore> trace;
 };
 
-QTEST_GUILESS_MAIN(RecordingTest)
+RAFTARIUM_TEST(RecordingTest, QCoreApplication)
+
+} // namespace tst_recording
+
 #include "tst_recording.moc"

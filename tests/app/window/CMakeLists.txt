@@ -5,9 +5,7 @@ endforeach()
 
 raftarium_test(app_window_window SOURCES tst_window.cpp LINK app_window raftarium_translations GUI)
 
-raftarium_test(app_window_program SOURCES tst_program.cpp)
-target_compile_definitions(app_window_program PRIVATE RAFTARIUM_PROGRAM="$<TARGET_FILE:raftarium>")
-add_dependencies(app_window_program raftarium)
+raftarium_test(app_window_program SOURCES tst_program.cpp NEEDS raftarium DEFINES RAFTARIUM_PROGRAM="$<TARGET_FILE:raftarium>")
 
 # The program itself holds its languages: a test that links them would not notice their absence.
 add_test(NAME app_window_languages COMMAND raftarium --help)
@@ -16,9 +14,10 @@ set_tests_properties(app_window_languages PROPERTIES
 
 raftarium_test(app_window_tour_steps SOURCES tst_tour.cpp LINK app_window_tour raftcore_cluster)
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(first_steps Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps.py $<TARGET_FILE:raftarium>)
 add_test(NAME app_window_first_steps COMMAND ${first_steps})
 add_test(NAME app_window_first_steps_long COMMAND ${first_steps} --hesitate 30)
 set_tests_properties(app_window_first_steps PROPERTIES TIMEOUT 600)
 set_tests_properties(app_window_first_steps_long PROPERTIES LABELS long TIMEOUT 1200)
+test_needs(app_window_languages raftarium)
+test_needs(app_window_first_steps raftarium)

@@ -3,8 +3,11 @@
 
 #include "app/window/complaint.h"
 #include "raftcore/trace/file.h"
+#include "tests/support/testclass.h"
 
 #include <QTemporaryDir>
+
+namespace tst_complaints {
 
 using namespace app;
 
@@ -38,5 +41,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ComplaintsTest)
+RAFTARIUM_TEST(ComplaintsTest, QApplication)
+
+} // namespace tst_complaints
+
 #include "tst_complaints.moc"

@@ -3,6 +3,7 @@
 
 #include "app/window/experiments/experimentsdialog.h"
 #include "app/window/experiments/experimentwords.h"
+#include "tests/support/testclass.h"
 #include "ui/charts/curveschart.h"
 #include "ui/charts/curvespane.h"
 #include "ui/theme/thememanager.h"
@@ -15,6 +16,8 @@
 #include <QTableWidget>
 #include <QTemporaryDir>
 #include <QTimer>
+
+namespace tst_experiments {
 
 using namespace raft;
 using app::ExperimentRunner;
@@ -189,5 +192,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(WindowExperimentsTest)
+RAFTARIUM_TEST(WindowExperimentsTest, QApplication)
+
+} // namespace tst_experiments
+
 #include "tst_experiments.moc"

@@ -3,6 +3,7 @@
 
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/forker.h"
+#include "tests/support/testclass.h"
 #include "ui/session/session.h"
 
 #include <QDir>
@@ -12,6 +13,8 @@
 #include <algorithm>
 #include <csignal>
 #include <sys/resource.h>
+
+namespace tst_forks {
 
 using namespace raft;
 using app::ClusterKeeper;
@@ -251,5 +254,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(WindowForksTest)
+RAFTARIUM_TEST(WindowForksTest, QApplication)
+
+} // namespace tst_forks
+
 #include "tst_forks.moc"

@@ -4,6 +4,7 @@
 #include "app/window/languages.h"
 #include "app/window/mainwindow.h"
 #include "app/window/scenarios/scenariocatalog.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/accessible/nameless.h"
 #include "ui/dialogs/newclusterdialog.h"
 #include "ui/dialogs/preferencesdialog.h"
@@ -14,6 +15,8 @@
 #include <QSet>
 #include <QSettings>
 #include <QTemporaryDir>
+
+namespace tst_names {
 
 // The controls that the Tab key never comes to, though they say that it does.
 static QStringList missedByTab(QWidget& window)
@@ -135,5 +138,8 @@ private:
     QTemporaryDir settings;
 };
 
-QTEST_MAIN(NamesTest)
+RAFTARIUM_TEST(NamesTest, QApplication)
+
+} // namespace tst_names
+
 #include "tst_names.moc"

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
+
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include <QDir>
 #include <QProcess>
 #include <QTemporaryDir>
+
+namespace tst_program {
 
 // The program from outside, as a desktop or a shell sees it.
 class ProgramTest : public QObject {
@@ -68,5 +72,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(ProgramTest)
+RAFTARIUM_TEST(ProgramTest, QCoreApplication)
+
+} // namespace tst_program
+
 #include "tst_program.moc"

@@ -14,7 +14,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/trace/merge.h"
 #include "tests/app/window/answers.h"
-#include "tests/support/supervisingmain.h"
+#include "tests/support/testclass.h"
 #include "ui/branches/commanddifference.h"
 #include "ui/dialogs/whatifdialog.h"
 #include "ui/events/headline.h"
@@ -30,6 +30,8 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStatusBar>
+
+namespace tst_runs {
 
 using namespace std::chrono_literals;
 using raft::NodeId;
@@ -416,9 +418,8 @@ private Q_SLOTS:
 
     void aNodeThatIsRestartedWhilePausedIsUp()
     {
-        app::StartOptions options = *parse(QStringLiteral("--nodes 3"));
-        options.cluster.startPaused = true;
-        m_window->start(options);
+        // Without --paused, the tour would start the cluster after the first fault.
+        m_window->start(*parse(QStringLiteral("--nodes 3 --paused")));
         EVENTUALLY(left().isOpen() && left().state().nodes.size() == 3 && isUp(left(), "S2"));
         left().submit(command::KillNode{NodeId("S2")});
         EVENTUALLY(!isUp(left(), "S2"));
@@ -442,5 +443,8 @@ private Q_SLOTS:
     }
 };
 
-SUPERVISING_TEST_MAIN(RunsTest, QApplication)
+RAFTARIUM_TEST(RunsTest, QApplication)
+
+} // namespace tst_runs
+
 #include "tst_runs.moc"

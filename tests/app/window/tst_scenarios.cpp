@@ -7,6 +7,7 @@
 #include "raftcore/narration/citation.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
+#include "tests/support/testclass.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
@@ -19,6 +20,8 @@
 #include <QStatusBar>
 
 #include <set>
+
+namespace tst_scenarios {
 
 using namespace raft::scenario;
 using app::StoryTeller;
@@ -398,5 +401,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(WindowScenariosTest)
+RAFTARIUM_TEST(WindowScenariosTest, QApplication)
+
+} // namespace tst_scenarios
+
 #include "tst_scenarios.moc"

@@ -4,12 +4,15 @@
 #include "app/window/mainwindow.h"
 #include "app/window/startoptions.h"
 #include "app/window/tour/tourbar.h"
+#include "tests/support/testclass.h"
 #include "ui/rules/rulesetbox.h"
 #include "ui/timeline/timelineview.h"
 
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QToolButton>
+
+namespace tst_start {
 
 namespace {
 
@@ -174,5 +177,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(StartTest)
+RAFTARIUM_TEST(StartTest, QApplication)
+
+} // namespace tst_start
+
 #include "tst_start.moc"

@@ -5,8 +5,11 @@
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/trace/history.h"
+#include "tests/support/testclass.h"
 
 #include <random>
+
+namespace tst_tour {
 
 using namespace raft;
 using namespace std::chrono_literals;
@@ -169,5 +172,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TourTest)
+RAFTARIUM_TEST(TourTest, QCoreApplication)
+
+} // namespace tst_tour
+
 #include "tst_tour.moc"

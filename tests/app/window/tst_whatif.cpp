@@ -3,8 +3,11 @@
 
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/whatif.h"
+#include "tests/support/testclass.h"
 #include "ui/branches/firstdecision.h"
 #include "ui/session/session.h"
+
+namespace tst_whatif {
 
 using namespace raft;
 using namespace app;
@@ -180,5 +183,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(WhatIfTest)
+RAFTARIUM_TEST(WhatIfTest, QApplication)
+
+} // namespace tst_whatif
+
 #include "tst_whatif.moc"

@@ -9,6 +9,7 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "tests/app/window/answers.h"
+#include "tests/support/testclass.h"
 #include "ui/cluster/clusterview.h"
 
 #include <QAbstractButton>
@@ -23,6 +24,8 @@
 #include <QTemporaryDir>
 #include <QToolBar>
 #include <QToolButton>
+
+namespace tst_window {
 
 namespace command = raft::cluster::command;
 
@@ -553,5 +556,8 @@ private:
     QTemporaryDir settings;
 };
 
-QTEST_MAIN(WindowTest)
+RAFTARIUM_TEST(WindowTest, QApplication)
+
+} // namespace tst_window
+
 #include "tst_window.moc"

@@ -3,10 +3,13 @@
 
 #include "raftcore/check/history.h"
 #include "tests/raftcore/check/judge.h"
+#include "tests/support/testclass.h"
 
 #include <algorithm>
 #include <numeric>
 #include <random>
+
+namespace tst_linearizability {
 
 using namespace raft;
 using namespace raft::check;
@@ -396,5 +399,8 @@ void LinearizabilityTest::aRetryOutsideOfASessionIsAnother()
     QCOMPARE(told(historyOf(t)), QStringLiteral("a4 x %1-0 \na4 x %2-%3 ok").arg(first).arg(second).arg(done));
 }
 
-QTEST_GUILESS_MAIN(LinearizabilityTest)
+RAFTARIUM_TEST(LinearizabilityTest, QCoreApplication)
+
+} // namespace tst_linearizability
+
 #include "tst_linearizability.moc"

@@ -6,6 +6,9 @@
 #include "raftcore/check/recoverywatch.h"
 #include "tests/raftcore/check/judge.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
+
+namespace tst_liveness {
 
 using namespace raft;
 using namespace raft::check;
@@ -368,5 +371,8 @@ void LivenessTest::equalRunsAreEqualAndTheFirstDifferenceIsFound()
              QStringLiteral("determinism/runs-differ  term 0 index 0 events 5001"));
 }
 
-QTEST_GUILESS_MAIN(LivenessTest)
+RAFTARIUM_TEST(LivenessTest, QCoreApplication)
+
+} // namespace tst_liveness
+
 #include "tst_liveness.moc"

@@ -4,6 +4,9 @@
 #include "raftcore/check/assumptions.h"
 #include "raftcore/check/verdict.h"
 #include "tests/raftcore/check/judge.h"
+#include "tests/support/testclass.h"
+
+namespace tst_monitor_clients {
 
 using namespace raft;
 using namespace raft::test;
@@ -551,5 +554,8 @@ void MonitorClientsTest::theVerdictTellsBugsFromBrokenAssumptions()
     QCOMPARE(verdict.excused() + 1, verdict.violations.size());
 }
 
-QTEST_GUILESS_MAIN(MonitorClientsTest)
+RAFTARIUM_TEST(MonitorClientsTest, QCoreApplication)
+
+} // namespace tst_monitor_clients
+
 #include "tst_monitor_clients.moc"

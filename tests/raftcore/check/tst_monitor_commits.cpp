@@ -2,6 +2,9 @@
 #include <QTest> // first: moc cannot read <array>, which comes next, on its own
 
 #include "tests/raftcore/check/replicated.h"
+#include "tests/support/testclass.h"
+
+namespace tst_monitor_commits {
 
 using namespace raft;
 using namespace raft::test;
@@ -383,5 +386,8 @@ void MonitorCommitsTest::entriesAcceptedBeforeTheyAreDurable()
     QCOMPARE(verdictOn(t), finding("order/accepted-before-durable", "S3,S1", 1, 1, {appended, sent}));
 }
 
-QTEST_GUILESS_MAIN(MonitorCommitsTest)
+RAFTARIUM_TEST(MonitorCommitsTest, QCoreApplication)
+
+} // namespace tst_monitor_commits
+
 #include "tst_monitor_commits.moc"

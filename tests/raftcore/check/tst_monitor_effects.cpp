@@ -2,6 +2,9 @@
 #include <QTest> // first: moc cannot read <array>, which comes next, on its own
 
 #include "tests/raftcore/check/replicated.h"
+#include "tests/support/testclass.h"
+
+namespace tst_monitor_effects {
 
 using namespace raft;
 using namespace raft::test;
@@ -418,5 +421,8 @@ void MonitorEffectsTest::aRetryInASessionTakesEffectOnce()
     QCOMPARE(verdictOn(t), finding("exactly once/took-effect-twice", "S1", 1, 2, {once, twice}));
 }
 
-QTEST_GUILESS_MAIN(MonitorEffectsTest)
+RAFTARIUM_TEST(MonitorEffectsTest, QCoreApplication)
+
+} // namespace tst_monitor_effects
+
 #include "tst_monitor_effects.moc"

@@ -2,6 +2,9 @@
 #include <QTest> // first: moc cannot read <array>, which comes next, on its own
 
 #include "tests/raftcore/check/judge.h"
+#include "tests/support/testclass.h"
+
+namespace tst_monitor_elections {
 
 using namespace raft;
 using namespace raft::test;
@@ -489,5 +492,8 @@ void MonitorElectionsTest::aChangeBeforeAnEntryOfTheLeadersTerm()
              qPrintable(verdictOn(t)));
 }
 
-QTEST_GUILESS_MAIN(MonitorElectionsTest)
+RAFTARIUM_TEST(MonitorElectionsTest, QCoreApplication)
+
+} // namespace tst_monitor_elections
+
 #include "tst_monitor_elections.moc"

@@ -2,6 +2,9 @@
 #include <QTest> // first: moc cannot read <array>, which comes next, on its own
 
 #include "tests/raftcore/check/judge.h"
+#include "tests/support/testclass.h"
+
+namespace tst_monitor_logs {
 
 using namespace raft;
 using namespace raft::test;
@@ -258,5 +261,8 @@ void MonitorLogsTest::loadedLogsMustMatch()
              qPrintable(verdict));
 }
 
-QTEST_GUILESS_MAIN(MonitorLogsTest)
+RAFTARIUM_TEST(MonitorLogsTest, QCoreApplication)
+
+} // namespace tst_monitor_logs
+
 #include "tst_monitor_logs.moc"

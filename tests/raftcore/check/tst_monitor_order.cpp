@@ -2,8 +2,11 @@
 #include <QTest> // first: moc cannot read <array>, which comes next, on its own
 
 #include "tests/raftcore/check/judge.h"
+#include "tests/support/testclass.h"
 
 #include <random>
+
+namespace tst_monitor_order {
 
 using namespace raft;
 using namespace raft::test;
@@ -328,5 +331,8 @@ void MonitorOrderTest::strangeTracesNeverCrash()
     QVERIFY(complaints > 100);
 }
 
-QTEST_GUILESS_MAIN(MonitorOrderTest)
+RAFTARIUM_TEST(MonitorOrderTest, QCoreApplication)
+
+} // namespace tst_monitor_order
+
 #include "tst_monitor_order.moc"

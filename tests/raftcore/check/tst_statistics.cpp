@@ -4,6 +4,9 @@
 #include "raftcore/check/intervalset.h"
 #include "raftcore/index/indexer.h"
 #include "tests/raftcore/check/judge.h"
+#include "tests/support/testclass.h"
+
+namespace tst_statistics {
 
 using namespace raft;
 using namespace raft::test;
@@ -108,5 +111,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(StatisticsTest)
+RAFTARIUM_TEST(StatisticsTest, QCoreApplication)
+
+} // namespace tst_statistics
+
 #include "tst_statistics.moc"

@@ -4,6 +4,9 @@
 #include "raftcore/check/verdict.h"
 #include "tests/raftcore/check/judge.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
+
+namespace tst_verdict {
 
 using namespace raft;
 using namespace raft::test;
@@ -50,5 +53,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(VerdictTest)
+RAFTARIUM_TEST(VerdictTest, QCoreApplication)
+
+} // namespace tst_verdict
+
 #include "tst_verdict.moc"

@@ -6,6 +6,9 @@
 #include "raftcore/cluster/packets/packetorder.h"
 #include "tests/raftcore/cluster/labscene.h"
 #include "tests/raftcore/cluster/tracewaiter.h"
+#include "tests/support/testclass.h"
+
+namespace breakpoint_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -412,5 +415,8 @@ void BreakpointTest::inManualModeNothingIsDeliveredButByHand()
     QVERIFY(endsOf(*lab.trace(), state.n + 1).size() > 10);
 }
 
-QTEST_GUILESS_MAIN(BreakpointTest)
+RAFTARIUM_TEST(BreakpointTest, QCoreApplication)
+
+} // namespace breakpoint_test
+
 #include "breakpoint_test.moc"

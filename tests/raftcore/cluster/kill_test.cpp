@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/cluster/tracewaiter.h"
+#include "tests/support/testclass.h"
 
 #include <QElapsedTimer>
 #include <QProcess>
@@ -10,6 +11,8 @@
 
 #include <map>
 #include <random>
+
+namespace kill_test {
 
 using namespace raft;
 using namespace raft::test;
@@ -82,5 +85,8 @@ void KillTest::killingTheWholeProcessFiftyTimesLosesNothingAcknowledged()
     QCOMPARE(violations(*made.value()->trace()), QString());
 }
 
-QTEST_GUILESS_MAIN(KillTest)
+RAFTARIUM_TEST(KillTest, QCoreApplication)
+
+} // namespace kill_test
+
 #include "kill_test.moc"

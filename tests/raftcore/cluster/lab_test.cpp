@@ -4,8 +4,11 @@
 #include "tests/raftcore/cluster/labscene.h"
 
 #include "raftcore/trace/jsontext.h"
+#include "tests/support/testclass.h"
 
 #include <set>
+
+namespace lab_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -190,5 +193,8 @@ void LabTest::everyCompilerMakesTheSameRun()
     QCOMPARE(QString::fromStdString(trace::toHex16(lab.trace()->hash())), QString::fromLatin1(golden));
 }
 
-QTEST_GUILESS_MAIN(LabTest)
+RAFTARIUM_TEST(LabTest, QCoreApplication)
+
+} // namespace lab_test
+
 #include "lab_test.moc"

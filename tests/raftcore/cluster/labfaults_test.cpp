@@ -2,8 +2,11 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
 
 #include <set>
+
+namespace labfaults_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -588,5 +591,8 @@ void LabFaultsTest::senselessFaultsAreRefused()
     QVERIFY(lab.core().faults().all().empty());
 }
 
-QTEST_GUILESS_MAIN(LabFaultsTest)
+RAFTARIUM_TEST(LabFaultsTest, QCoreApplication)
+
+} // namespace labfaults_test
+
 #include "labfaults_test.moc"

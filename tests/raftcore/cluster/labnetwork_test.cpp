@@ -2,8 +2,11 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
 
 #include <set>
+
+namespace labnetwork_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -98,8 +101,6 @@ LabOptions quiet()
 }
 
 } // namespace
-
-Q_DECLARE_METATYPE(std::shared_ptr<raft::trace::Fault>)
 
 class LabNetworkTest : public QObject {
     Q_OBJECT
@@ -329,5 +330,8 @@ void LabNetworkTest::whatMakesNoSenseIsRefused()
     QVERIFY(lab.core().faults().all().empty());
 }
 
-QTEST_GUILESS_MAIN(LabNetworkTest)
+RAFTARIUM_TEST(LabNetworkTest, QCoreApplication)
+
+} // namespace labnetwork_test
+
 #include "labnetwork_test.moc"

@@ -3,8 +3,11 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "tests/raftcore/cluster/livescene.h"
+#include "tests/support/testclass.h"
 
 #include <set>
+
+namespace liveclients_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -312,5 +315,8 @@ void LiveClientsTest::timersAndLimitsAreThoseOfEveryNodeAlsoOfThoseThatWerePause
     QCOMPARE(scene.violations(), QString());
 }
 
-QTEST_GUILESS_MAIN(LiveClientsTest)
+RAFTARIUM_TEST(LiveClientsTest, QCoreApplication)
+
+} // namespace liveclients_test
+
 #include "liveclients_test.moc"

@@ -3,15 +3,17 @@
 
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/cluster/tracewaiter.h"
+#include "tests/support/testclass.h"
 
 #include <QDir>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QTemporaryDir>
 
 #include <algorithm>
 #include <map>
 #include <set>
+
+namespace livecluster_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -51,8 +53,6 @@ private Q_SLOTS:
 
 void LiveClusterTest::teachingClusterElectsALeaderWithinTwoSeconds()
 {
-    QElapsedTimer clock;
-    clock.start();
     auto made = makeCluster(LiveOptions{});
     QVERIFY2(made, made ? "" : made.error().message.c_str());
     LiveCluster& cluster = *made.value();
@@ -60,7 +60,9 @@ void LiveClusterTest::teachingClusterElectsALeaderWithinTwoSeconds()
     QVERIFY(waiter.waitForLeader());
     // 2 s on a machine that is not busy with other things; cluster time is what the program controls.
     QVERIFY2(waiter.match().t < Time(80'000), qPrintable(QString::number(waiter.match().t.count())));
-    QVERIFY2(clock.elapsed() < 6'000, qPrintable(QString::number(clock.elapsed())));
+    const auto time = std::chrono::duration<double>(waiter.match().t).count();
+    QVERIFY(time / cluster.clock().rate <= 2);
+    QVERIFY2(waiter.match().n < 200, qPrintable(QString::number(waiter.match().n))); // the work of one election
     QCOMPARE(violations(*cluster.trace()), QString());
     QVERIFY(cluster.clock().rate < 0.05 && !cluster.clock().paused);
 }
@@ -408,5 +410,8 @@ void LiveClusterTest::nonsenseInOptionsIsRefused()
     QVERIFY(nowhere.error().message.find("0.0.0.0") != std::string::npos);
 }
 
-QTEST_GUILESS_MAIN(LiveClusterTest)
+RAFTARIUM_TEST(LiveClusterTest, QCoreApplication)
+
+} // namespace livecluster_test
+
 #include "livecluster_test.moc"

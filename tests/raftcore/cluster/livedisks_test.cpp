@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/lab/replay.h"
 #include "tests/raftcore/cluster/tracewaiter.h"
+#include "tests/support/testclass.h"
 
 #include <QDir>
 #include <QFile>
@@ -10,6 +11,8 @@
 
 #include <algorithm>
 #include <atomic>
+
+namespace livedisks_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -243,5 +246,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(LiveDisksTest)
+RAFTARIUM_TEST(LiveDisksTest, QCoreApplication)
+
+} // namespace livedisks_test
+
 #include "livedisks_test.moc"

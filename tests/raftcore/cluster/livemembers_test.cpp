@@ -3,8 +3,11 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "tests/raftcore/cluster/livescene.h"
+#include "tests/support/testclass.h"
 
 #include <QTemporaryDir>
+
+namespace livemembers_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -290,5 +293,8 @@ void LiveMembersTest::whatTheLeaderCannotDoIsRefusedWithTheReason()
     QCOMPARE(scene.violations(), QString());
 }
 
-QTEST_GUILESS_MAIN(LiveMembersTest)
+RAFTARIUM_TEST(LiveMembersTest, QCoreApplication)
+
+} // namespace livemembers_test
+
 #include "livemembers_test.moc"

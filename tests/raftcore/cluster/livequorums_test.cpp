@@ -3,6 +3,9 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "tests/raftcore/cluster/livescene.h"
+#include "tests/support/testclass.h"
+
+namespace livequorums_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -106,5 +109,8 @@ void LiveQuorumsTest::aLeaderThatWaitsForTooMuchRefusesMoreAndSaysWhy()
     QCOMPARE(scene.violations(), QString());
 }
 
-QTEST_GUILESS_MAIN(LiveQuorumsTest)
+RAFTARIUM_TEST(LiveQuorumsTest, QCoreApplication)
+
+} // namespace livequorums_test
+
 #include "livequorums_test.moc"

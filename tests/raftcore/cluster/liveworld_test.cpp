@@ -5,10 +5,13 @@
 #include "raftcore/cluster/live/liveworld.h"
 #include "raftcore/cluster/live/walldriver.h"
 #include "raftcore/storage/memorydisk.h"
+#include "tests/support/testclass.h"
 
 #include <QUdpSocket>
 
 #include <set>
+
+namespace liveworld_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -240,5 +243,8 @@ void LiveWorldTest::messageThatDoesNotFitADatagramIsRefused()
     QVERIFY(!sockets.world.isCarrying());
 }
 
-QTEST_GUILESS_MAIN(LiveWorldTest)
+RAFTARIUM_TEST(LiveWorldTest, QCoreApplication)
+
+} // namespace liveworld_test
+
 #include "liveworld_test.moc"

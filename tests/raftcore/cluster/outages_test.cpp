@@ -6,6 +6,9 @@
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/runner.h"
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
+
+namespace outages_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -227,5 +230,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(OutagesTest)
+RAFTARIUM_TEST(OutagesTest, QCoreApplication)
+
+} // namespace outages_test
+
 #include "outages_test.moc"

@@ -5,8 +5,11 @@
 #include "raftcore/network/coin.h"
 #include "raftcore/trace/file.h"
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
 
 #include <QTemporaryDir>
+
+namespace rebuild_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -302,5 +305,8 @@ void RebuildTest::whatCannotBeReplayedSaysWhy()
     QVERIFY(!beyond.lab && !beyond.report.reason.empty());
 }
 
-QTEST_GUILESS_MAIN(RebuildTest)
+RAFTARIUM_TEST(RebuildTest, QCoreApplication)
+
+} // namespace rebuild_test
+
 #include "rebuild_test.moc"

@@ -6,8 +6,11 @@
 #include "raftcore/trace/file.h"
 #include "raftcore/wire/codec.h"
 #include "tests/raftcore/cluster/livescene.h"
+#include "tests/support/testclass.h"
 
 #include <QTemporaryDir>
+
+namespace replay_test {
 
 using namespace raft;
 using namespace raft::test;
@@ -448,5 +451,8 @@ void ReplayTest::soDoThoseOfAClusterThatComesBackWithSettingsPerNode()
     QCOMPARE(replayed(*store), QString());
 }
 
-QTEST_GUILESS_MAIN(ReplayTest)
+RAFTARIUM_TEST(ReplayTest, QCoreApplication)
+
+} // namespace replay_test
+
 #include "replay_test.moc"

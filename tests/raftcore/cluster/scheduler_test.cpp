@@ -4,9 +4,12 @@
 #include "raftcore/cluster/clock.h"
 #include "raftcore/cluster/publishedclock.h"
 #include "raftcore/cluster/scheduler.h"
+#include "tests/support/testclass.h"
 
 #include <atomic>
 #include <thread>
+
+namespace scheduler_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -148,5 +151,8 @@ void SchedulerTest::publishedClockIsReadWhole()
     QCOMPARE(clock.read(Wall(100s)).now.count(), 1'000'000); // not beyond what was promised
 }
 
-QTEST_GUILESS_MAIN(SchedulerTest)
+RAFTARIUM_TEST(SchedulerTest, QCoreApplication)
+
+} // namespace scheduler_test
+
 #include "scheduler_test.moc"

@@ -2,9 +2,12 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
 
 #include <algorithm>
 #include <set>
+
+namespace selectors_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -124,5 +127,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(SelectorsTest)
+RAFTARIUM_TEST(SelectorsTest, QCoreApplication)
+
+} // namespace selectors_test
+
 #include "selectors_test.moc"

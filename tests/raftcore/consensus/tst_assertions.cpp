@@ -2,6 +2,9 @@
 #include <QTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_assertions {
 
 using namespace raft;
 using namespace raft::test;
@@ -46,5 +49,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestAssertions)
+RAFTARIUM_TEST(TestAssertions, QCoreApplication)
+
+} // namespace tst_assertions
+
 #include "tst_assertions.moc"

@@ -5,6 +5,9 @@
 #include "tests/raftcore/consensus/figure2.h"
 #include "tests/support/consensus/machine.h"
 #include "tests/support/consensus/prng.h"
+#include "tests/support/testclass.h"
+
+namespace tst_basic {
 
 using namespace raft;
 using namespace raft::test;
@@ -301,5 +304,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(BasicTest)
+RAFTARIUM_TEST(BasicTest, QCoreApplication)
+
+} // namespace tst_basic
+
 #include "tst_basic.moc"

@@ -2,6 +2,9 @@
 #include <QTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_catchingup {
 
 using namespace raft;
 using namespace raft::test;
@@ -118,5 +121,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestCatchingUp)
+RAFTARIUM_TEST(TestCatchingUp, QCoreApplication)
+
+} // namespace tst_catchingup
+
 #include "tst_catchingup.moc"

@@ -2,6 +2,9 @@
 #include <QtTest/QtTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_checkquorum {
 
 using namespace raft;
 using namespace raft::test;
@@ -226,5 +229,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestCheckQuorum)
+RAFTARIUM_TEST(TestCheckQuorum, QCoreApplication)
+
+} // namespace tst_checkquorum
+
 #include "tst_checkquorum.moc"

@@ -3,13 +3,14 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_commitment {
 
 using namespace raft;
 using namespace raft::test;
 
 using Terms = std::vector<std::uint64_t>;
-Q_DECLARE_METATYPE(Terms)
-
 // §5.3 and §5.4.2: what is committed, when, and by whom.
 class TestCommitment : public QObject {
     Q_OBJECT
@@ -180,5 +181,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestCommitment)
+RAFTARIUM_TEST(TestCommitment, QCoreApplication)
+
+} // namespace tst_commitment
+
 #include "tst_commitment.moc"

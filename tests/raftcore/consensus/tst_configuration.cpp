@@ -2,8 +2,11 @@
 #include <QtTest/QtTest>
 
 #include "raftcore/consensus/configuration.h"
+#include "tests/support/testclass.h"
 
 #include <map>
+
+namespace tst_configuration {
 
 using namespace raft;
 
@@ -181,5 +184,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestConfiguration)
+RAFTARIUM_TEST(TestConfiguration, QCoreApplication)
+
+} // namespace tst_configuration
+
 #include "tst_configuration.moc"

@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_configurationacts {
 
 using namespace raft;
 using namespace raft::test;
@@ -253,5 +256,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestConfigurationActs)
+RAFTARIUM_TEST(TestConfigurationActs, QCoreApplication)
+
+} // namespace tst_configurationacts
+
 #include "tst_configurationacts.moc"

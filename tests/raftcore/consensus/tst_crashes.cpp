@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_crashes {
 
 using namespace raft;
 using namespace raft::test;
@@ -284,5 +287,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestCrashes)
+RAFTARIUM_TEST(TestCrashes, QCoreApplication)
+
+} // namespace tst_crashes
+
 #include "tst_crashes.moc"

@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_datagrams {
 
 using namespace raft;
 using namespace raft::test;
@@ -327,5 +330,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestDatagrams)
+RAFTARIUM_TEST(TestDatagrams, QCoreApplication)
+
+} // namespace tst_datagrams
+
 #include "tst_datagrams.moc"

@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_disruptions {
 
 using namespace raft;
 using namespace raft::test;
@@ -350,5 +353,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestDisruptions)
+RAFTARIUM_TEST(TestDisruptions, QCoreApplication)
+
+} // namespace tst_disruptions
+
 #include "tst_disruptions.moc"

@@ -2,6 +2,9 @@
 #include <QtTest/QtTest>
 
 #include "raftcore/consensus/durability.h"
+#include "tests/support/testclass.h"
+
+namespace tst_durability {
 
 using namespace raft;
 
@@ -88,5 +91,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestDurability)
+RAFTARIUM_TEST(TestDurability, QCoreApplication)
+
+} // namespace tst_durability
+
 #include "tst_durability.moc"

@@ -2,13 +2,14 @@
 #include <QtTest/QtTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_electionrestriction {
 
 using namespace raft;
 using namespace raft::test;
 
 using Terms = std::vector<std::uint64_t>;
-Q_DECLARE_METATYPE(Terms)
-
 // §5.4.1: only a candidate whose log is at least as up to date gets a vote.
 class TestElectionRestriction : public QObject {
     Q_OBJECT
@@ -132,5 +133,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestElectionRestriction)
+RAFTARIUM_TEST(TestElectionRestriction, QCoreApplication)
+
+} // namespace tst_electionrestriction
+
 #include "tst_electionrestriction.moc"

@@ -3,8 +3,11 @@
 
 #include "tests/support/consensus/machine.h"
 #include "tests/support/consensus/prng.h"
+#include "tests/support/testclass.h"
 
 #include <set>
+
+namespace tst_elections {
 
 using namespace raft;
 using namespace raft::test;
@@ -538,5 +541,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestElections)
+RAFTARIUM_TEST(TestElections, QCoreApplication)
+
+} // namespace tst_elections
+
 #include "tst_elections.moc"

@@ -2,6 +2,9 @@
 #include <QTest>
 
 #include "tests/raftcore/consensus/exhaustivesearch.h"
+#include "tests/support/testclass.h"
+
+namespace tst_exhaustive {
 
 using namespace raft::test;
 
@@ -46,5 +49,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestExhaustive)
+RAFTARIUM_TEST(TestExhaustive, QCoreApplication)
+
+} // namespace tst_exhaustive
+
 #include "tst_exhaustive.moc"

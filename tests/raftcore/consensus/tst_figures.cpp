@@ -3,15 +3,16 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
 
 #include <set>
+
+namespace tst_figures {
 
 using namespace raft;
 using namespace raft::test;
 
 using Terms = std::vector<std::uint64_t>;
-Q_DECLARE_METATYPE(Terms)
-
 namespace {
 
 // Figure 7: the leader for term 8, and the followers a to f.
@@ -242,5 +243,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestFigures)
+RAFTARIUM_TEST(TestFigures, QCoreApplication)
+
+} // namespace tst_figures
+
 #include "tst_figures.moc"

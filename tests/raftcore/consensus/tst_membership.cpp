@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_membership {
 
 using namespace raft;
 using namespace raft::test;
@@ -445,5 +448,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestMembership)
+RAFTARIUM_TEST(TestMembership, QCoreApplication)
+
+} // namespace tst_membership
+
 #include "tst_membership.moc"

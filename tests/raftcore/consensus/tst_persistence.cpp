@@ -2,6 +2,9 @@
 #include <QtTest/QtTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_persistence {
 
 using namespace raft;
 using namespace raft::test;
@@ -323,5 +326,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestPersistence)
+RAFTARIUM_TEST(TestPersistence, QCoreApplication)
+
+} // namespace tst_persistence
+
 #include "tst_persistence.moc"

@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_prevote {
 
 using namespace raft;
 using namespace raft::test;
@@ -461,5 +464,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestPreVote)
+RAFTARIUM_TEST(TestPreVote, QCoreApplication)
+
+} // namespace tst_prevote
+
 #include "tst_prevote.moc"

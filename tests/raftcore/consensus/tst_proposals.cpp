@@ -2,6 +2,9 @@
 #include <QtTest/QtTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_proposals {
 
 using namespace raft;
 using namespace raft::test;
@@ -140,5 +143,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestProposals)
+RAFTARIUM_TEST(TestProposals, QCoreApplication)
+
+} // namespace tst_proposals
+
 #include "tst_proposals.moc"

@@ -3,6 +3,9 @@
 
 #include "tests/raftcore/consensus/randomrun.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_randomschedules {
 
 using namespace raft;
 using namespace raft::test;
@@ -145,5 +148,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRandomSchedules)
+RAFTARIUM_TEST(TestRandomSchedules, QCoreApplication)
+
+} // namespace tst_randomschedules
+
 #include "tst_randomschedules.moc"

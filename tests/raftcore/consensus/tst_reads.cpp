@@ -2,6 +2,9 @@
 #include <QtTest/QtTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_reads {
 
 using namespace raft;
 using namespace raft::test;
@@ -401,5 +404,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestReads)
+RAFTARIUM_TEST(TestReads, QCoreApplication)
+
+} // namespace tst_reads
+
 #include "tst_reads.moc"

@@ -2,6 +2,9 @@
 #include <QTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_recoveryquorum {
 
 using namespace raft;
 using namespace raft::test;
@@ -116,5 +119,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRecoveryQuorum)
+RAFTARIUM_TEST(TestRecoveryQuorum, QCoreApplication)
+
+} // namespace tst_recoveryquorum
+
 #include "tst_recoveryquorum.moc"

@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_rejoining {
 
 using namespace raft;
 using namespace raft::test;
@@ -395,5 +398,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRejoining)
+RAFTARIUM_TEST(TestRejoining, QCoreApplication)
+
+} // namespace tst_rejoining
+
 #include "tst_rejoining.moc"

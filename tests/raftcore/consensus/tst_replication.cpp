@@ -2,13 +2,14 @@
 #include <QtTest/QtTest>
 
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_replication {
 
 using namespace raft;
 using namespace raft::test;
 
 using Terms = std::vector<std::uint64_t>;
-Q_DECLARE_METATYPE(Terms)
-
 // §5.3: log replication, both sides of it.
 class TestReplication : public QObject {
     Q_OBJECT
@@ -300,5 +301,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestReplication)
+RAFTARIUM_TEST(TestReplication, QCoreApplication)
+
+} // namespace tst_replication
+
 #include "tst_replication.moc"

@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_snapshots {
 
 using namespace raft;
 using namespace raft::test;
@@ -312,5 +315,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestSnapshots)
+RAFTARIUM_TEST(TestSnapshots, QCoreApplication)
+
+} // namespace tst_snapshots
+
 #include "tst_snapshots.moc"

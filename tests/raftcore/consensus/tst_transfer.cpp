@@ -3,6 +3,9 @@
 
 #include "tests/support/consensus/invariants.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
+
+namespace tst_transfer {
 
 using namespace raft;
 using namespace raft::test;
@@ -396,5 +399,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestTransfer)
+RAFTARIUM_TEST(TestTransfer, QCoreApplication)
+
+} // namespace tst_transfer
+
 #include "tst_transfer.moc"

@@ -3,8 +3,11 @@
 
 #include "raftcore/consensus/raft.h"
 #include "tests/support/consensus/machine.h"
+#include "tests/support/testclass.h"
 
 #include <set>
+
+namespace tst_values {
 
 using namespace raft;
 using namespace raft::test;
@@ -134,5 +137,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestValues)
+RAFTARIUM_TEST(TestValues, QCoreApplication)
+
+} // namespace tst_values
+
 #include "tst_values.moc"

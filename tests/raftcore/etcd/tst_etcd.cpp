@@ -6,7 +6,7 @@
 #include "raftcore/outside/program.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/observe/messages.h"
-#include "tests/support/supervisingmain.h"
+#include "tests/support/testclass.h"
 
 using namespace raft;
 using namespace raft::outside;
@@ -258,5 +258,5 @@ private Q_SLOTS:
     }
 };
 
-SUPERVISING_TEST_MAIN(TestEtcd, QCoreApplication)
+RAFTARIUM_TEST(TestEtcd, QCoreApplication)
 #include "tst_etcd.moc"

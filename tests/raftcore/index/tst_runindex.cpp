@@ -6,9 +6,12 @@
 #include "raftcore/index/outcome.h"
 #include "raftcore/soak/run.h"
 #include "raftcore/trace/clusterstate.h"
+#include "tests/support/testclass.h"
 
 #include <future>
 #include <random>
+
+namespace tst_runindex {
 
 using namespace raft;
 using namespace raft::index;
@@ -252,5 +255,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(RunIndexTest)
+RAFTARIUM_TEST(RunIndexTest, QCoreApplication)
+
+} // namespace tst_runindex
+
 #include "tst_runindex.moc"

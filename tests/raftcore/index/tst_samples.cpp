@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/narration/labels.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 
 #include <QTest>
+
+namespace tst_samples {
 
 using namespace raft::index;
 using namespace raft::trace;
@@ -318,5 +321,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(SamplesTest)
+RAFTARIUM_TEST(SamplesTest, QCoreApplication)
+
+} // namespace tst_samples
+
 #include "tst_samples.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/narration/labels.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 
 #include <QTest>
+
+namespace tst_timeline {
 
 using namespace raft::index;
 using namespace raft::trace;
@@ -156,5 +159,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TimelineTest)
+RAFTARIUM_TEST(TimelineTest, QCoreApplication)
+
+} // namespace tst_timeline
+
 #include "tst_timeline.moc"

@@ -2,11 +2,14 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "raftcore/network/network.h"
+#include "tests/support/testclass.h"
 
 #include <algorithm>
 #include <functional>
 #include <random>
 #include <set>
+
+namespace linkfaults_test {
 
 using namespace raft;
 
@@ -632,5 +635,8 @@ void LinkFaultsTest::sumsAgreeUnderEveryFault()
         QVERIFY(network.totals().lost[static_cast<std::size_t>(cause)] > 10);
 }
 
-QTEST_GUILESS_MAIN(LinkFaultsTest)
+RAFTARIUM_TEST(LinkFaultsTest, QCoreApplication)
+
+} // namespace linkfaults_test
+
 #include "linkfaults_test.moc"

@@ -3,10 +3,13 @@
 
 #include "raftcore/network/coin.h"
 #include "raftcore/network/network.h"
+#include "tests/support/testclass.h"
 
 #include <algorithm>
 #include <random>
 #include <set>
+
+namespace network_test {
 
 using namespace raft;
 
@@ -371,5 +374,8 @@ void NetworkTest::copyOfTheNetworkGoesOnIdentically()
     QVERIFY(first.network.totals() == second.network.totals());
 }
 
-QTEST_GUILESS_MAIN(NetworkTest)
+RAFTARIUM_TEST(NetworkTest, QCoreApplication)
+
+} // namespace network_test
+
 #include "network_test.moc"

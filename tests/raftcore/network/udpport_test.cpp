@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/network/udpport.h"
+#include "tests/support/testclass.h"
 
 #include <QTest>
 #include <QTimer>
+
+namespace udpport_test {
 
 using namespace raft;
 
@@ -87,5 +90,8 @@ void UdpPortTest::aCappedBufferThatOverflowsIsReportedOnce()
     QVERIFY2(messages[0].contains("16 KiB") && messages[0].contains("rmem_max=4194304"), qPrintable(messages[0]));
 }
 
-QTEST_GUILESS_MAIN(UdpPortTest)
+RAFTARIUM_TEST(UdpPortTest, QCoreApplication)
+
+} // namespace udpport_test
+
 #include "udpport_test.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/network/udpswitch.h"
+#include "tests/support/testclass.h"
 
 #include <QSignalSpy>
 #include <QTest>
+
+namespace udpswitch_test {
 
 using namespace raft;
 
@@ -115,5 +118,8 @@ void UdpSwitchTest::portInUseIsAnErrorThatNamesTheAddress()
     QVERIFY(QString::fromStdString(refused.error().message).contains(QString::number(address->port)));
 }
 
-QTEST_GUILESS_MAIN(UdpSwitchTest)
+RAFTARIUM_TEST(UdpSwitchTest, QCoreApplication)
+
+} // namespace udpswitch_test
+
 #include "udpswitch_test.moc"

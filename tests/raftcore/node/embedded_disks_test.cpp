@@ -3,6 +3,9 @@
 #include "tests/raftcore/node/members.h"
 
 #include "raftcore/storage/sqlitefile.h"
+#include "tests/support/testclass.h"
+
+namespace embedded_disks_test {
 
 using namespace raft;
 using namespace raft::test;
@@ -322,5 +325,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(EmbeddedDisksTest)
+RAFTARIUM_TEST(EmbeddedDisksTest, QCoreApplication)
+
+} // namespace embedded_disks_test
+
 #include "embedded_disks_test.moc"

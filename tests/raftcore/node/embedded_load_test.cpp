@@ -3,8 +3,11 @@
 #include "tests/raftcore/node/members.h"
 
 #include "raftcore/node/keyvaluemachine.h"
+#include "tests/support/testclass.h"
 
 #include <thread>
+
+namespace embedded_load_test {
 
 using namespace raft;
 using namespace raft::test;
@@ -186,5 +189,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(EmbeddedLoadTest)
+RAFTARIUM_TEST(EmbeddedLoadTest, QCoreApplication)
+
+} // namespace embedded_load_test
+
 #include "embedded_load_test.moc"

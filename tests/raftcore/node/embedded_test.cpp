@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "tests/raftcore/node/members.h"
+#include "tests/support/testclass.h"
 
 #include <QProcess>
 
 #include <mutex>
+
+namespace embedded_test {
 
 using namespace raft;
 using namespace raft::test;
@@ -248,5 +251,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(EmbeddedTest)
+RAFTARIUM_TEST(EmbeddedTest, QCoreApplication)
+
+} // namespace embedded_test
+
 #include "embedded_test.moc"

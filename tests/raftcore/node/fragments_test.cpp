@@ -3,8 +3,11 @@
 
 #include "raftcore/node/fragments.h"
 #include "raftcore/wire/codec.h"
+#include "tests/support/testclass.h"
 
 #include <random>
+
+namespace fragments_test {
 
 using namespace raft;
 using namespace std::chrono_literals;
@@ -239,5 +242,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(FragmentsTest)
+RAFTARIUM_TEST(FragmentsTest, QCoreApplication)
+
+} // namespace fragments_test
+
 #include "fragments_test.moc"

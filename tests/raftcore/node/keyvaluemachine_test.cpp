@@ -2,8 +2,11 @@
 #include <QTest>
 
 #include "raftcore/node/keyvaluemachine.h"
+#include "tests/support/testclass.h"
 
 #include <random>
+
+namespace keyvaluemachine_test {
 
 using namespace raft;
 
@@ -116,5 +119,8 @@ void KeyValueMachineTest::cloneGoesItsOwnWay()
     QVERIFY(clone->hash() != machine.hash());
 }
 
-QTEST_GUILESS_MAIN(KeyValueMachineTest)
+RAFTARIUM_TEST(KeyValueMachineTest, QCoreApplication)
+
+} // namespace keyvaluemachine_test
+
 #include "keyvaluemachine_test.moc"

@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "raftcore/node/clientsession.h"
+#include "tests/support/testclass.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -10,6 +11,8 @@
 #include <QUdpSocket>
 
 #include <thread>
+
+namespace raftnode_test {
 
 using namespace raft;
 using client::Accepted;
@@ -404,5 +407,8 @@ void RaftNodeTest::threeProcessesFormACluster()
     }
 }
 
-QTEST_GUILESS_MAIN(RaftNodeTest)
+RAFTARIUM_TEST(RaftNodeTest, QCoreApplication)
+
+} // namespace raftnode_test
+
 #include "raftnode_test.moc"

@@ -2,6 +2,9 @@
 #include <QTest>
 
 #include "tests/raftcore/node/desk.h"
+#include "tests/support/testclass.h"
+
+namespace replica_test {
 
 using namespace raft;
 
@@ -463,5 +466,8 @@ void ReplicaTest::copyGoesOnLikeTheOriginal()
     QCOMPARE(copy.machine().hash(), desk.at(1).replica->machine().hash());
 }
 
-QTEST_GUILESS_MAIN(ReplicaTest)
+RAFTARIUM_TEST(ReplicaTest, QCoreApplication)
+
+} // namespace replica_test
+
 #include "replica_test.moc"

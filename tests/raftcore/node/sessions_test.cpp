@@ -2,6 +2,9 @@
 #include "tests/raftcore/node/desk.h"
 
 #include "raftcore/node/snapshotcodec.h"
+#include "tests/support/testclass.h"
+
+namespace sessions_test {
 
 using namespace raft;
 
@@ -551,5 +554,8 @@ void SessionsTest::aReadGoesToTheNextLeaderByItself()
     QCOMPARE(desk.answer(3, 2), std::string("1"));
 }
 
-QTEST_GUILESS_MAIN(SessionsTest)
+RAFTARIUM_TEST(SessionsTest, QCoreApplication)
+
+} // namespace sessions_test
+
 #include "sessions_test.moc"

@@ -11,3 +11,5 @@ endforeach()
 set_tests_properties(outside_diagnoses PROPERTIES TIMEOUT 900 LABELS outside RUN_SERIAL ON)
 set_tests_properties(outside_diagnoses_long PROPERTIES TIMEOUT 3600 LABELS long RUN_SERIAL ON
   ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
+test_needs(outside_programs raftarium-cli)
+test_needs(outside_diagnoses raftarium-cli)

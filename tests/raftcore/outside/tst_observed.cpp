@@ -7,11 +7,14 @@
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/observe/deriver.h"
 #include "raftcore/trace/observe/messages.h"
+#include "tests/support/testclass.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRandomGenerator>
 #include <QTest>
+
+namespace tst_observed {
 
 using namespace raft;
 using namespace raft::trace;
@@ -354,5 +357,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(ObservedTest)
+RAFTARIUM_TEST(ObservedTest, QCoreApplication)
+
+} // namespace tst_observed
+
 #include "tst_observed.moc"

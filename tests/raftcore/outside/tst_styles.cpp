@@ -3,12 +3,15 @@
 // style may hide a bug.
 #include "raftcore/check/verdict.h"
 #include "raftcore/trace/observe/deriver.h"
+#include "tests/support/testclass.h"
 
 #include <QRandomGenerator>
 #include <QTest>
 
 #include <deque>
 #include <set>
+
+namespace tst_styles {
 
 using namespace raft;
 using namespace raft::trace;
@@ -350,5 +353,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(StylesTest)
+RAFTARIUM_TEST(StylesTest, QCoreApplication)
+
+} // namespace tst_styles
+
 #include "tst_styles.moc"

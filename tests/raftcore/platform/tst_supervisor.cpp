@@ -2,7 +2,7 @@
 #include <QtTest>
 
 #include "raftcore/outside/supervisor.h"
-#include "tests/support/supervisingmain.h"
+#include "tests/support/testclass.h"
 
 #include <csignal>
 #include <sys/syscall.h>
@@ -122,5 +122,5 @@ private Q_SLOTS:
     }
 };
 
-SUPERVISING_TEST_MAIN(SupervisorTest, QCoreApplication)
+RAFTARIUM_TEST(SupervisorTest, QCoreApplication)
 #include "tst_supervisor.moc"

@@ -4,6 +4,9 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/player.h"
 #include "tests/raftcore/cluster/tracewaiter.h"
+#include "tests/support/testclass.h"
+
+namespace livescenarios_test {
 
 using namespace raft;
 using namespace raft::scenario;
@@ -42,5 +45,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestLiveScenarios)
+RAFTARIUM_TEST(TestLiveScenarios, QCoreApplication)
+
+} // namespace livescenarios_test
+
 #include "livescenarios_test.moc"

@@ -3,6 +3,9 @@
 
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/runner.h"
+#include "tests/support/testclass.h"
+
+namespace scenariofeatures_test {
 
 using namespace raft;
 using namespace raft::scenario;
@@ -182,5 +185,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestScenarioFeatures)
+RAFTARIUM_TEST(TestScenarioFeatures, QCoreApplication)
+
+} // namespace scenariofeatures_test
+
 #include "scenariofeatures_test.moc"

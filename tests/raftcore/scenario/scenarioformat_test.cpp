@@ -7,6 +7,7 @@
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/player.h"
 #include "raftcore/trace/file.h"
+#include "tests/support/testclass.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -14,6 +15,8 @@
 #include <QSignalSpy>
 
 #include <set>
+
+namespace scenarioformat_test {
 
 using namespace raft;
 using namespace raft::scenario;
@@ -483,5 +486,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestScenarioFormat)
+RAFTARIUM_TEST(TestScenarioFormat, QCoreApplication)
+
+} // namespace scenarioformat_test
+
 #include "scenarioformat_test.moc"

@@ -3,6 +3,9 @@
 
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
+#include "tests/support/testclass.h"
+
+namespace scenarios_test {
 
 using namespace raft;
 using namespace raft::scenario;
@@ -214,5 +217,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestScenarios)
+RAFTARIUM_TEST(TestScenarios, QCoreApplication)
+
+} // namespace scenarios_test
+
 #include "scenarios_test.moc"

@@ -3,9 +3,12 @@
 
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/texts.h"
+#include "tests/support/testclass.h"
 
 #include <QDir>
 #include <QTemporaryDir>
+
+namespace scenariotexts_test {
 
 using namespace raft;
 using namespace raft::scenario;
@@ -142,5 +145,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestScenarioTexts)
+RAFTARIUM_TEST(TestScenarioTexts, QCoreApplication)
+
+} // namespace scenariotexts_test
+
 #include "scenariotexts_test.moc"

@@ -2,8 +2,11 @@
 #include <QTest> // first: moc 6.4 stumbles over <chrono> otherwise
 
 #include "raftcore/soak/experimentfile.h"
+#include "tests/support/testclass.h"
 
 #include <mutex>
+
+namespace experiments_test {
 
 using namespace raft;
 using namespace raft::soak;
@@ -165,5 +168,8 @@ void ExperimentsTest::aStrangersFileIsRefusedWithItsLine()
     QVERIFY2(QString::fromStdString(read.error().message).contains(where), read.error().message.c_str());
 }
 
-QTEST_GUILESS_MAIN(ExperimentsTest)
+RAFTARIUM_TEST(ExperimentsTest, QCoreApplication)
+
+} // namespace experiments_test
+
 #include "experiments_test.moc"

@@ -4,8 +4,11 @@
 #include "raftcore/soak/run.h"
 #include "raftcore/trace/file.h"
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest/QtTest>
+
+namespace lostdisks_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -386,5 +389,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(LostDisksTest)
+RAFTARIUM_TEST(LostDisksTest, QCoreApplication)
+
+} // namespace lostdisks_test
+
 #include "lostdisks_test.moc"

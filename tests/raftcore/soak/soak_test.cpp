@@ -6,6 +6,9 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/soak/asscenario.h"
 #include "raftcore/soak/shrink.h"
+#include "tests/support/testclass.h"
+
+namespace soak_test {
 
 using namespace raft;
 using namespace raft::soak;
@@ -281,5 +284,8 @@ void SoakTest::whatCannotBeLookedForIsSaid()
         QVERIFY2(parseGoal(example), example.c_str());
 }
 
-QTEST_GUILESS_MAIN(SoakTest)
+RAFTARIUM_TEST(SoakTest, QCoreApplication)
+
+} // namespace soak_test
+
 #include "soak_test.moc"

@@ -13,10 +13,13 @@
 #include "raftcore/soak/run.h"
 #include "raftcore/trace/file.h"
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
 
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
+
+namespace stalerounds_test {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -230,5 +233,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(StaleRoundsTest)
+RAFTARIUM_TEST(StaleRoundsTest, QCoreApplication)
+
+} // namespace stalerounds_test
+
 #include "stalerounds_test.moc"

@@ -3,6 +3,7 @@
 #include "diskfixture.h"
 #include "raftcore/storage/schema.h"
 #include "raftcore/storage/sqlitefile.h"
+#include "tests/support/testclass.h"
 
 #include <QDir>
 #include <QProcess>
@@ -16,6 +17,8 @@
 #include <set>
 
 #include <unistd.h>
+
+namespace tst_diskdamage {
 
 using namespace raft;
 using namespace raft::storage;
@@ -389,5 +392,8 @@ void TestDiskDamage::aFileThatIsOnlyHalfMadeIsMadeAnew()
     QVERIFY(!QFile::exists(file("S1.db.new")));
 }
 
-QTEST_GUILESS_MAIN(TestDiskDamage)
+RAFTARIUM_TEST(TestDiskDamage, QCoreApplication)
+
+} // namespace tst_diskdamage
+
 #include "tst_diskdamage.moc"

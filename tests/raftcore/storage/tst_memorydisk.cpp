@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "diskfixture.h"
 #include "raftcore/storage/memorydisk.h"
+#include "tests/support/testclass.h"
 
 #include <QTest>
+
+namespace tst_memorydisk {
 
 using namespace raft;
 using namespace raft::storage;
@@ -167,5 +170,8 @@ void TestMemoryDisk::openLaterAnswersFromTheEventLoop()
     QVERIFY(rig.disk.isOpen());
 }
 
-QTEST_GUILESS_MAIN(TestMemoryDisk)
+RAFTARIUM_TEST(TestMemoryDisk, QCoreApplication)
+
+} // namespace tst_memorydisk
+
 #include "tst_memorydisk.moc"

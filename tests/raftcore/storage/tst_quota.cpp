@@ -3,6 +3,7 @@
 
 #include "diskfixture.h"
 #include "raftcore/storage/sqlitefile.h"
+#include "tests/support/testclass.h"
 
 #include <QRegularExpression>
 #include <QScopeGuard>
@@ -10,6 +11,8 @@
 
 #include <cerrno>
 #include <sqlite3.h>
+
+namespace tst_quota {
 
 using namespace raft;
 using namespace raft::storage;
@@ -67,5 +70,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(QuotaTest)
+RAFTARIUM_TEST(QuotaTest, QCoreApplication)
+
+} // namespace tst_quota
+
 #include "tst_quota.moc"

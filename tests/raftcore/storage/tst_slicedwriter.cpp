@@ -3,8 +3,11 @@
 
 #include "raftcore/storage/sqlitefile.h"
 #include "tests/raftcore/storage/diskfixture.h"
+#include "tests/support/testclass.h"
 
 #include <QTemporaryDir>
+
+namespace tst_slicedwriter {
 
 using namespace raft;
 using namespace raft::storage;
@@ -149,5 +152,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(SlicedWriterTest)
+RAFTARIUM_TEST(SlicedWriterTest, QCoreApplication)
+
+} // namespace tst_slicedwriter
+
 #include "tst_slicedwriter.moc"

@@ -2,6 +2,7 @@
 #include "diskfixture.h"
 #include "raftcore/storage/sqlitedisk.h"
 #include "raftcore/storage/sqlitefile.h"
+#include "tests/support/testclass.h"
 
 #include <QDateTime>
 #include <QProcess>
@@ -11,6 +12,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QThread>
+
+namespace tst_sqlitedisk {
 
 using namespace raft;
 using namespace raft::storage;
@@ -504,5 +507,8 @@ void TestSqliteDisk::aLongLogIsCheckpointedAndReadBack()
     QVERIFY(same(contents->restored, model.state));
 }
 
-QTEST_GUILESS_MAIN(TestSqliteDisk)
+RAFTARIUM_TEST(TestSqliteDisk, QCoreApplication)
+
+} // namespace tst_sqlitedisk
+
 #include "tst_sqlitedisk.moc"

@@ -5,8 +5,11 @@
 #include "raftcore/trace/jsonreader.h"
 #include "raftcore/trace/store.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
+
+namespace tst_tracecodec {
 
 using namespace raft;
 using namespace raft::trace;
@@ -440,5 +443,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(CodecTest)
+RAFTARIUM_TEST(CodecTest, QCoreApplication)
+
+} // namespace tst_tracecodec
+
 #include "tst_tracecodec.moc"

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
 
 #include <set>
+
+namespace tst_tracedocs {
 
 using namespace raft;
 using namespace raft::trace;
@@ -88,5 +91,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TraceDocsTest)
+RAFTARIUM_TEST(TraceDocsTest, QCoreApplication)
+
+} // namespace tst_tracedocs
+
 #include "tst_tracedocs.moc"

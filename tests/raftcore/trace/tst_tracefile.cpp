@@ -5,8 +5,11 @@
 #include "raftcore/trace/durationtext.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsontext.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
+
+namespace tst_tracefile {
 
 using namespace raft;
 using namespace raft::trace;
@@ -345,5 +348,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(FileTest)
+RAFTARIUM_TEST(FileTest, QCoreApplication)
+
+} // namespace tst_tracefile
+
 #include "tst_tracefile.moc"

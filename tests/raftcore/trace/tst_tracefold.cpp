@@ -5,8 +5,11 @@
 
 #include "raftcore/trace/store.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
+
+namespace tst_tracefold {
 
 using namespace raft;
 using namespace raft::trace;
@@ -392,5 +395,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(FoldTest)
+RAFTARIUM_TEST(FoldTest, QCoreApplication)
+
+} // namespace tst_tracefold
+
 #include "tst_tracefold.moc"

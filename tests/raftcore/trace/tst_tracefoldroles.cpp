@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "folded.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
+
+namespace tst_tracefoldroles {
 
 using namespace raft;
 using namespace raft::trace;
@@ -295,5 +298,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(FoldRolesTest)
+RAFTARIUM_TEST(FoldRolesTest, QCoreApplication)
+
+} // namespace tst_tracefoldroles
+
 #include "tst_tracefoldroles.moc"

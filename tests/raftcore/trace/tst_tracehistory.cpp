@@ -3,11 +3,14 @@
 
 #include "raftcore/trace/history.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
 
 #include <map>
 #include <random>
+
+namespace tst_tracehistory {
 
 using namespace raft;
 using namespace raft::trace;
@@ -93,5 +96,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(HistoryTest)
+RAFTARIUM_TEST(HistoryTest, QCoreApplication)
+
+} // namespace tst_tracehistory
+
 #include "tst_tracehistory.moc"

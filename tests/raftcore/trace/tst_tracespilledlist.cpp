@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/spilledlist.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
 
@@ -7,6 +8,8 @@
 #include <fstream>
 
 #include <unistd.h>
+
+namespace tst_tracespilledlist {
 
 using raft::trace::SpilledList;
 
@@ -86,5 +89,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(SpilledListTest)
+RAFTARIUM_TEST(SpilledListTest, QCoreApplication)
+
+} // namespace tst_tracespilledlist
+
 #include "tst_tracespilledlist.moc"

@@ -2,11 +2,14 @@
 #include "tests/support/synthetictrace.h"
 
 #include "raftcore/trace/file.h"
+#include "tests/support/testclass.h"
 
 #include <QtTest>
 
 #include <filesystem>
 #include <thread>
+
+namespace tst_tracestore {
 
 using namespace raft;
 using namespace raft::trace;
@@ -181,5 +184,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(StoreTest)
+RAFTARIUM_TEST(StoreTest, QCoreApplication)
+
+} // namespace tst_tracestore
+
 #include "tst_tracestore.moc"

@@ -2,8 +2,11 @@
 #include "tests/raftcore/wire/samples.h"
 
 #include "raftcore/wire/text.h"
+#include "tests/support/testclass.h"
 
 #include <QTest>
+
+namespace tst_wire_codec {
 
 using namespace raft;
 using namespace raft::wire;
@@ -300,5 +303,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(WireCodecTest)
+RAFTARIUM_TEST(WireCodecTest, QCoreApplication)
+
+} // namespace tst_wire_codec
+
 #include "tst_wire_codec.moc"

@@ -3,6 +3,7 @@
 #include "tests/raftcore/wire/samples.h"
 
 #include "raftcore/wire/names.h"
+#include "tests/support/testclass.h"
 
 #include <QFile>
 #include <QLocale>
@@ -11,6 +12,8 @@
 #include <QTest>
 
 #include <algorithm>
+
+namespace tst_wire_protocol {
 
 using namespace raft;
 using namespace raft::wire;
@@ -180,5 +183,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(WireProtocolTest)
+RAFTARIUM_TEST(WireProtocolTest, QCoreApplication)
+
+} // namespace tst_wire_protocol
+
 #include "tst_wire_protocol.moc"

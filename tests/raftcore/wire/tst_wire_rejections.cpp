@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "tests/raftcore/wire/flaws.h"
+#include "tests/support/testclass.h"
 
 #include <QSet>
 #include <QTest>
 
 #include <algorithm>
+
+namespace tst_wire_rejections {
 
 using namespace raft;
 using namespace raft::wire;
@@ -164,5 +167,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(WireRejectionsTest)
+RAFTARIUM_TEST(WireRejectionsTest, QCoreApplication)
+
+} // namespace tst_wire_rejections
+
 #include "tst_wire_rejections.moc"

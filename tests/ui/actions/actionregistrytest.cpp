@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "tests/ui/actions/sampleactions.h"
 #include "ui/actions/actionbutton.h"
 
@@ -8,6 +9,8 @@
 #include <QMenuBar>
 #include <QSignalSpy>
 #include <QTest>
+
+namespace actionregistrytest {
 
 using namespace ui;
 
@@ -172,5 +175,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ActionRegistryTest)
+RAFTARIUM_TEST(ActionRegistryTest, QApplication)
+
+} // namespace actionregistrytest
+
 #include "actionregistrytest.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "ui/actions/commandpalette.h"
 #include "tests/ui/actions/sampleactions.h"
 #include "ui/actions/palettemodel.h"
@@ -7,6 +8,8 @@
 #include <QLineEdit>
 #include <QListView>
 #include <QTest>
+
+namespace commandpalettetest {
 
 using namespace ui;
 
@@ -161,5 +164,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(CommandPaletteTest)
+RAFTARIUM_TEST(CommandPaletteTest, QApplication)
+
+} // namespace commandpalettetest
+
 #include "commandpalettetest.moc"

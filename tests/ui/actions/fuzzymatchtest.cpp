@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "ui/actions/fuzzymatch.h"
 
-#include <QElapsedTimer>
 #include <QTest>
+
+namespace fuzzymatchtest {
 
 using namespace ui;
 
@@ -63,13 +65,14 @@ private Q_SLOTS:
 
     void longTextsTakeNoTime()
     {
-        QElapsedTimer timer;
-        timer.start();
-        for (int i = 0; i < 200; ++i)
-            QVERIFY(fuzzyMatch(QStringLiteral("aaaaaaaaaa"), QString(60, QLatin1Char('a'))));
-        QVERIFY(timer.elapsed() < 2000);
+        // Ten of sixty equal letters can be chosen in 75 billion ways.
+        const auto match = fuzzyMatch(QStringLiteral("aaaaaaaaaa"), QString(60, QLatin1Char('a')));
+        QVERIFY(match && match->steps > 0 && match->steps <= 10 * 60 * 60 / 2);
     }
 };
 
-QTEST_GUILESS_MAIN(FuzzyMatchTest)
+RAFTARIUM_TEST(FuzzyMatchTest, QCoreApplication)
+
+} // namespace fuzzymatchtest
+
 #include "fuzzymatchtest.moc"

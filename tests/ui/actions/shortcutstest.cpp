@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "tests/ui/actions/sampleactions.h"
 #include "ui/actions/shortcutoverview.h"
 
@@ -14,6 +15,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTreeWidget>
+
+namespace shortcutstest {
 
 using namespace ui;
 
@@ -198,5 +201,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ShortcutsTest)
+RAFTARIUM_TEST(ShortcutsTest, QApplication)
+
+} // namespace shortcutstest
+
 #include "shortcutstest.moc"

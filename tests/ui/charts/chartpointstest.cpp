@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "ui/charts/chartpoints.h"
 
 #include <QTest>
+
+namespace chartpointstest {
 
 using namespace ui::charts;
 using raft::NodeId;
@@ -151,5 +154,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(ChartPointsTest)
+RAFTARIUM_TEST(ChartPointsTest, QCoreApplication)
+
+} // namespace chartpointstest
+
 #include "chartpointstest.moc"

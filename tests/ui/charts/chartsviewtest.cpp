@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/text/language.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartlegend.h"
@@ -16,6 +17,8 @@
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
+
+namespace chartsviewtest {
 
 using namespace ui;
 using raft::Time;
@@ -319,5 +322,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ChartsViewTest)
+RAFTARIUM_TEST(ChartsViewTest, QApplication)
+
+} // namespace chartsviewtest
+
 #include "chartsviewtest.moc"

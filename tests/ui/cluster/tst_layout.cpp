@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/testclass.h"
 #include "ui/cluster/knownplaces.h"
 #include "ui/cluster/picture.h"
 #include "ui/cluster/sides.h"
@@ -9,6 +10,8 @@
 #include <QTemporaryDir>
 
 #include <cmath>
+
+namespace tst_layout {
 
 using namespace raft;
 using namespace raft::trace;
@@ -348,5 +351,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(LayoutTest)
+RAFTARIUM_TEST(LayoutTest, QCoreApplication)
+
+} // namespace tst_layout
+
 #include "tst_layout.moc"

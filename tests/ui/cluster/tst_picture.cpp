@@ -3,12 +3,15 @@
 
 #include "raftcore/trace/history.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/lineparting.h"
 #include "ui/cluster/picture.h"
 #include "ui/cluster/sides.h"
 
 #include <cmath>
+
+namespace tst_picture {
 
 using namespace raft;
 using namespace raft::trace;
@@ -436,5 +439,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(PictureTest)
+RAFTARIUM_TEST(PictureTest, QCoreApplication)
+
+} // namespace tst_picture
+
 #include "tst_picture.moc"

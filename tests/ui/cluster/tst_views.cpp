@@ -3,6 +3,7 @@
 
 #include "raftcore/narration/text.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterpainter.h"
@@ -22,6 +23,8 @@
 #include <QPainter>
 #include <QSignalSpy>
 #include <QToolButton>
+
+namespace tst_views {
 
 using namespace raft;
 using namespace ui;
@@ -619,5 +622,8 @@ private:
     std::shared_ptr<ui::test::FakeCluster> cluster;
 };
 
-QTEST_MAIN(ViewsTest)
+RAFTARIUM_TEST(ViewsTest, QApplication)
+
+} // namespace tst_views
+
 #include "tst_views.moc"

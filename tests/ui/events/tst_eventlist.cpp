@@ -2,12 +2,15 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/events/eventlist.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
 #include <QScrollBar>
+
+namespace tst_eventlist {
 
 using namespace raft;
 
@@ -101,5 +104,8 @@ private:
     ui::EventList list{session, themes};
 };
 
-QTEST_MAIN(EventListTest)
+RAFTARIUM_TEST(EventListTest, QApplication)
+
+} // namespace tst_eventlist
+
 #include "tst_eventlist.moc"

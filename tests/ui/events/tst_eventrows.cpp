@@ -3,7 +3,10 @@
 
 #include "raftcore/trace/clusterstate.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "ui/events/eventrows.h"
+
+namespace tst_eventrows {
 
 using namespace raft::trace;
 using namespace ui::events;
@@ -171,5 +174,8 @@ private: // NOLINT(readability-redundant-access-specifiers): it ends the slots
     std::shared_ptr<TraceStore> trace;
 };
 
-QTEST_GUILESS_MAIN(EventRowsTest)
+RAFTARIUM_TEST(EventRowsTest, QCoreApplication)
+
+} // namespace tst_eventrows
+
 #include "tst_eventrows.moc"

@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/syntheticcluster.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/events/headline.h"
@@ -9,6 +10,8 @@
 #include "ui/theme/thememanager.h"
 
 #include <QSignalSpy>
+
+namespace tst_headline {
 
 using namespace raft;
 using raft::test::TraceBuilder;
@@ -169,5 +172,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(HeadlineTest)
+RAFTARIUM_TEST(HeadlineTest, QApplication)
+
+} // namespace tst_headline
+
 #include "tst_headline.moc"

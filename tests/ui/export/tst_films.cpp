@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "ui/export/ffmpegsink.h"
 #include "ui/export/filmdialog.h"
 #include "ui/export/gifsink.h"
@@ -13,6 +14,8 @@
 #include <QPainter>
 #include <QSignalSpy>
 #include <QTemporaryDir>
+
+namespace tst_films {
 
 using namespace raft;
 using namespace ui;
@@ -293,5 +296,8 @@ private:
     QTemporaryDir folder;
 };
 
-QTEST_MAIN(ExportedFilmsTest)
+RAFTARIUM_TEST(ExportedFilmsTest, QApplication)
+
+} // namespace tst_films
+
 #include "tst_films.moc"

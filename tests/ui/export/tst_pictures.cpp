@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/charts/chartsview.h"
@@ -19,6 +20,8 @@
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QXmlStreamReader>
+
+namespace tst_pictures {
 
 using namespace raft;
 using namespace ui;
@@ -247,5 +250,8 @@ private:
     std::unique_ptr<World> world;
 };
 
-QTEST_MAIN(ExportedPicturesTest)
+RAFTARIUM_TEST(ExportedPicturesTest, QApplication)
+
+} // namespace tst_pictures
+
 #include "tst_pictures.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/testclass.h"
 #include "tests/ui/logs/longlogs.h"
 #include "ui/logs/logsgeometry.h"
+
+namespace tst_logsgeometry {
 
 using namespace raft;
 using namespace raft::trace;
@@ -184,5 +187,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(LogsGeometryTest)
+RAFTARIUM_TEST(LogsGeometryTest, QCoreApplication)
+
+} // namespace tst_logsgeometry
+
 #include "tst_logsgeometry.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/logs/logspainter.h"
@@ -13,6 +14,8 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QTemporaryDir>
+
+namespace tst_logsview {
 
 using namespace raft;
 using namespace ui;
@@ -183,5 +186,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(LogsViewTest)
+RAFTARIUM_TEST(LogsViewTest, QApplication)
+
+} // namespace tst_logsview
+
 #include "tst_logsview.moc"

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/testclass.h"
 #include "tests/ui/logs/longlogs.h"
 #include "ui/logs/minimap.h"
+
+namespace tst_minimap {
 
 using namespace raft;
 using namespace raft::trace;
@@ -145,5 +148,8 @@ private:
     ClusterState all;
 };
 
-QTEST_GUILESS_MAIN(MinimapTest)
+RAFTARIUM_TEST(MinimapTest, QCoreApplication)
+
+} // namespace tst_minimap
+
 #include "tst_minimap.moc"

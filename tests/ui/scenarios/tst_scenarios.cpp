@@ -57,6 +57,18 @@ class ScenariosTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void theWordExerciseFindsExercises()
+    {
+        auto all = offers();
+        all.back().isExercise = true;
+        ScenarioList list(all);
+        for (const char* word : {"exercise", "Exercises"}) {
+            list.search(word);
+            QCOMPARE(list.rowCount(), 1);
+            QCOMPARE(list.offerAt(0)->id, all.back().id);
+        }
+    }
+
     void theListIsSearchedInTitlesSectionsAndRulesThatAreOff()
     {
         ScenarioList list(offers());

@@ -2,10 +2,13 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/session/session.h"
 
 #include <QSignalSpy>
+
+namespace tst_session {
 
 using raft::Time;
 using ui::Session;
@@ -180,5 +183,8 @@ private:
     std::shared_ptr<FakeCluster> cluster;
 };
 
-QTEST_GUILESS_MAIN(SessionTest)
+RAFTARIUM_TEST(SessionTest, QCoreApplication)
+
+} // namespace tst_session
+
 #include "tst_session.moc"

@@ -4,10 +4,13 @@
 #include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/narration/labels.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/session/session.h"
 
 #include <QSignalSpy>
+
+namespace tst_timetravel {
 
 using namespace raft::trace;
 using raft::Time;
@@ -179,17 +182,16 @@ private Q_SLOTS:
         std::shared_ptr<LabCluster> lab = std::move(*LabCluster::create(options, {LabCluster::fastest, false, {}}));
         Session session;
         session.open(lab, lab->trace());
-        qint64 longest = 0;
-        QElapsedTimer since;
-        since.start();
-        QTimer beat; // how long the event loop is away
-        connect(&beat, &QTimer::timeout, this, [&] {
-            longest = std::max(longest, since.elapsed());
-            since.start();
+        while (lab->trace()->size() < LabCluster::lead) // The event loop stands still, so a backlog builds up.
+            QThread::msleep(5);
+        std::uint64_t folded = 0;
+        std::uint64_t largestPortion = 0;
+        connect(&session, &Session::frameChanged, &session, [&] {
+            largestPortion = std::max(largestPortion, session.state().n - std::exchange(folded, session.state().n));
         });
-        beat.start(1);
-        QTRY_VERIFY_WITH_TIMEOUT(session.state().n > 60'000, 60'000);
-        QVERIFY2(longest < 1'000, qPrintable(QString::number(longest))); // a busy machine; folding all at once takes longer
+        QTRY_VERIFY_WITH_TIMEOUT(session.state().n > LabCluster::lead, 60'000);
+        QVERIFY2(largestPortion > 0 && largestPortion < LabCluster::lead * 3 / 4, qPrintable(QString::number(largestPortion)));
+        disconnect(&session, &Session::frameChanged, &session, nullptr);
         QVERIFY(lab->trace()->size() <= session.state().n + LabCluster::lead + 10'000);
         session.pause();
         QTRY_VERIFY(lab->clock().paused);
@@ -332,5 +334,8 @@ private:
     std::shared_ptr<FakeCluster> cluster;
 };
 
-QTEST_GUILESS_MAIN(TimeTravelTest)
+RAFTARIUM_TEST(TimeTravelTest, QCoreApplication)
+
+} // namespace tst_timetravel
+
 #include "tst_timetravel.moc"

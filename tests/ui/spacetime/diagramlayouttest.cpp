@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: MIT
 // What is laid out: bounded by the pixels, and losing nothing that matters; and what lies under the pointer.
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 #include "ui/spacetime/diagrampainter.h"
 
 #include <QTest>
+
+namespace diagramlayouttest {
 
 using namespace raft::trace;
 using namespace ui;
@@ -259,5 +262,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(DiagramLayoutTest)
+RAFTARIUM_TEST(DiagramLayoutTest, QApplication)
+
+} // namespace diagramlayouttest
+
 #include "diagramlayouttest.moc"

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 // The diagram's filter, and causes and effects against "happened before" on its graph.
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 #include "ui/spacetime/cone.h"
 
 #include <QTest>
 
 #include <set>
+
+namespace filteredruntest {
 
 using namespace raft::trace;
 using namespace ui;
@@ -216,5 +219,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(FilteredRunTest)
+RAFTARIUM_TEST(FilteredRunTest, QApplication)
+
+} // namespace filteredruntest
+
 #include "filteredruntest.moc"

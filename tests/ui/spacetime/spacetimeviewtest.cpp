@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimepanel.h"
@@ -9,6 +10,8 @@
 #include <QTest>
 #include <QToolButton>
 #include <QWheelEvent>
+
+namespace spacetimeviewtest {
 
 using namespace ui;
 using namespace ui::spacetime;
@@ -277,5 +280,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(SpaceTimeViewTest)
+RAFTARIUM_TEST(SpaceTimeViewTest, QApplication)
+
+} // namespace spacetimeviewtest
+
 #include "spacetimeviewtest.moc"

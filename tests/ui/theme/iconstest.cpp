@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/thememanager.h"
 
@@ -10,6 +11,8 @@
 #include <QTest>
 
 #include <algorithm>
+
+namespace iconstest {
 
 using namespace ui;
 
@@ -151,5 +154,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(IconsTest)
+RAFTARIUM_TEST(IconsTest, QApplication)
+
+} // namespace iconstest
+
 #include "iconstest.moc"

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
+
 #include <QDirIterator>
 #include <QFile>
 #include <QRegularExpression>
 #include <QTest>
+
+namespace literalstest {
 
 /// ui/theme alone names colours: everybody else asks it for a role.
 class LiteralsTest : public QObject {
@@ -57,5 +61,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(LiteralsTest)
+RAFTARIUM_TEST(LiteralsTest, QCoreApplication)
+
+} // namespace literalstest
+
 #include "literalstest.moc"

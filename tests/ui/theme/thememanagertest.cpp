@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "ui/theme/thememanager.h"
 #include "ui/theme/kind.h"
 
@@ -14,6 +15,8 @@
 #include <QStyleOptionSlider>
 #include <QTemporaryDir>
 #include <QTest>
+
+namespace thememanagertest {
 
 using namespace ui;
 
@@ -227,5 +230,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ThemeManagerTest)
+RAFTARIUM_TEST(ThemeManagerTest, QApplication)
+
+} // namespace thememanagertest
+
 #include "thememanagertest.moc"

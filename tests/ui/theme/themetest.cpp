@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "ui/theme/theme.h"
 #include "ui/theme/stylesheet.h"
 
@@ -7,6 +8,8 @@
 
 #include <array>
 #include <cmath>
+
+namespace themetest {
 
 using namespace ui;
 
@@ -272,5 +275,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ThemeTest)
+RAFTARIUM_TEST(ThemeTest, QApplication)
+
+} // namespace themetest
+
 #include "themetest.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/testclass.h"
 #include "ui/theme/wheelguard.h"
 
 #include <QApplication>
@@ -14,6 +15,8 @@
 #include <QWheelEvent>
 
 #include <qtestspontaneevent.h>
+
+namespace wheelguardtest {
 
 namespace {
 
@@ -107,5 +110,8 @@ private:
     QLineEdit* other = nullptr;
 };
 
-QTEST_MAIN(WheelGuardTest)
+RAFTARIUM_TEST(WheelGuardTest, QApplication)
+
+} // namespace wheelguardtest
+
 #include "wheelguardtest.moc"

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/narration/labels.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/timeline/timelinegeometry.h"
 
-#include <QElapsedTimer>
 #include <QTest>
+
+namespace timelinegeometrytest {
 
 using namespace ui::timeline;
 using namespace raft::trace;
@@ -70,13 +72,14 @@ private Q_SLOTS:
     {
         const Timeline model = read(manyTerms(200'000, 50));
         const Time edge(10'000'000);
-        QElapsedTimer timer;
-        timer.start();
         const Layout layout = layOut(model, measures, {1000, 200}, wholeRun(edge), edge, 0);
         const double width = layout.frame.right - layout.frame.left;
         QVERIFY(static_cast<double>(layout.rows[0].bands.size()) <= width + 1);
         QVERIFY(layout.rows[0].bands.front().merged);
-        QVERIFY(timer.elapsed() < 500);
+        std::size_t spansRead = 0;
+        for (const BandShape& band : layout.rows[0].bands)
+            spansRead += band.spansRead;
+        QVERIFY(spansRead > 1'000 && spansRead <= model.nodes()[0].spans.size()); // none is read twice
     }
 
     void aShortLeadershipIsSeenAmongWhatIsMerged()
@@ -239,5 +242,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TimelineGeometryTest)
+RAFTARIUM_TEST(TimelineGeometryTest, QCoreApplication)
+
+} // namespace timelinegeometrytest
+
 #include "timelinegeometrytest.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -9,6 +10,8 @@
 #include <QSignalSpy>
 #include <QTest>
 #include <QWheelEvent>
+
+namespace timelineviewtest {
 
 using namespace ui;
 using namespace ui::timeline;
@@ -376,5 +379,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TimelineViewTest)
+RAFTARIUM_TEST(TimelineViewTest, QApplication)
+
+} // namespace timelineviewtest
+
 #include "timelineviewtest.moc"

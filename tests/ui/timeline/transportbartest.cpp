@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
@@ -11,6 +12,8 @@
 #include <QComboBox>
 #include <QSignalSpy>
 #include <QTest>
+
+namespace transportbartest {
 
 using namespace ui;
 using namespace ui::timeline;
@@ -258,5 +261,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TransportBarTest)
+RAFTARIUM_TEST(TransportBarTest, QApplication)
+
+} // namespace transportbartest
+
 #include "transportbartest.moc"

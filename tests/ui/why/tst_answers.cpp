@@ -7,7 +7,10 @@
 #include "raftcore/trace/history.h"
 #include "raftcore/why/questions.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
+
+namespace tst_answers {
 
 using namespace raft;
 using namespace raft::trace;
@@ -925,5 +928,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(AnswersTest)
+RAFTARIUM_TEST(AnswersTest, QCoreApplication)
+
+} // namespace tst_answers
+
 #include "tst_answers.moc"

@@ -11,6 +11,9 @@
 #include "raftcore/trace/history.h"
 #include "raftcore/why/questions.h"
 #include "tests/support/consensus/prng.h"
+#include "tests/support/testclass.h"
+
+namespace tst_causes {
 
 using namespace raft;
 using namespace std::chrono_literals;
@@ -505,5 +508,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(CausesTest)
+RAFTARIUM_TEST(CausesTest, QCoreApplication)
+
+} // namespace tst_causes
+
 #include "tst_causes.moc"

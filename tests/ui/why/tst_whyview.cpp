@@ -2,10 +2,13 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 #include "ui/why/whylink.h"
 #include "ui/why/whyview.h"
+
+namespace tst_whyview {
 
 using namespace raft;
 using namespace raft::trace;
@@ -129,5 +132,8 @@ private:
     std::unique_ptr<ui::WhyView> view;
 };
 
-QTEST_MAIN(WhyViewTest)
+RAFTARIUM_TEST(WhyViewTest, QApplication)
+
+} // namespace tst_whyview
+
 #include "tst_whyview.moc"

@@ -8,12 +8,15 @@
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/import/importer.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 
 #include <fstream>
 #include <set>
 #include <sstream>
 #include <unistd.h>
+
+namespace tst_exports {
 
 using namespace raft;
 using namespace raft::cluster;
@@ -683,5 +686,8 @@ private:
     int m_refused = 0;
 };
 
-QTEST_GUILESS_MAIN(TestExports)
+RAFTARIUM_TEST(TestExports, QCoreApplication)
+
+} // namespace tst_exports
+
 #include "tst_exports.moc"

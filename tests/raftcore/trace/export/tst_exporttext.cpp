@@ -4,9 +4,12 @@
 #include "raftcore/export/formats.h"
 #include "raftcore/trace/export/csv.h"
 #include "raftcore/trace/store.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 
 #include <sstream>
+
+namespace tst_exporttext {
 
 using namespace raft;
 using raft::test::TraceBuilder;
@@ -128,5 +131,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestExportText)
+RAFTARIUM_TEST(TestExportText, QCoreApplication)
+
+} // namespace tst_exporttext
+
 #include "tst_exporttext.moc"

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: MIT
+#include "tests/support/testclass.h"
+
+#include "raftcore/platform/supervisor.h"
+
+#include <iostream>
+#include <map>
+#include <string>
+
+namespace {
+
+std::multimap<std::string, testclass::Main>& classes()
+{
+    static std::multimap<std::string, testclass::Main> all;
+    return all;
+}
+
+} // namespace
+
+bool testclass::add(const char* name, Main main)
+{
+    classes().emplace(name, main);
+    return true;
+}
+
+int main(int count, char** arguments)
+{
+    raft::platform::superviseIfAsked(count,
+                                     arguments); // A test that starts programs is their supervisor too.
+    if (count < 2 || classes().count(arguments[1]) != 1) {
+        std::cerr << "Usage: " << arguments[0] << " CLASS [options and functions of Qt Test]\n\n"
+                  << "CLASS must name exactly one of these:\n";
+        for (const auto& each : classes())
+            std::cerr << "  " << each.first << '\n';
+        return 2;
+    }
+    const testclass::Main run = classes().find(arguments[1])->second;
+    // Qt derives the place of an application's settings from its name, and classes run at the same time.
+    std::string name = std::string(arguments[0]) + '_' + arguments[1];
+    arguments[1] = name.data();
+    return run(count - 1, arguments + 1);
+}
