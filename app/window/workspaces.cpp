@@ -11,6 +11,7 @@
 #include "ui/timeline/timelineview.h"
 
 #include <QSettings>
+#include <QTabBar>
 
 #include <algorithm>
 #include <utility>
@@ -266,6 +267,10 @@ void Workspaces::sizeDocks()
 
 void Workspaces::makeRoomBelowLogs(QDockWidget* panel)
 {
+    const QList<QTabBar*> bars = m_window.findChildren<QTabBar*>();
+    if (std::any_of(bars.begin(), bars.end(),
+                    [](const QTabBar* bar) { return bar->isVisible() && bar->underMouse(); }))
+        return; // The tab that was just clicked stays where it is.
     constexpr int leastLogsHeight = 180;
     QDockWidget* logs = dockNamed("logs");
     const int lacking = std::min(m_window.height() / 2 - panel->height(), logs->height() - leastLogsHeight);

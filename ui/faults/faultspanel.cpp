@@ -112,7 +112,7 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry&
     layout->addSpacing(8);
     m_networkHeading = addHeading(layout);
     auto* knobs = new QGridLayout;
-    knobs->setColumnStretch(1, 1);
+    knobs->setVerticalSpacing(0);
     layout->addLayout(knobs);
     m_delay = {.name = [] { return tr("Delay"); }, .words = timeWords, .step = aMillisecond};
     m_jitter = {.name = [] { return tr("Jitter"); }, .words = [](std::int64_t us) { return QStringLiteral("± ") + timeWords(us); }, .step = aMillisecond};
@@ -174,10 +174,10 @@ void FaultsPanel::makeKnob(Knob& knob, QGridLayout* grid, int most, std::functio
     knob.slider->setPageStep(std::max(1, most / 10));
     knob.title->setBuddy(knob.slider);
     knob.value->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    const int row = grid->count() / 3;
+    const int row = grid->count() / 3 * 2;
     grid->addWidget(knob.title, row, 0);
-    grid->addWidget(knob.slider, row, 1);
-    grid->addWidget(knob.value, row, 2);
+    grid->addWidget(knob.value, row, 1);
+    grid->addWidget(knob.slider, row + 1, 0, 1, 2);
     connect(knob.slider, &QSlider::valueChanged, this, [this, &knob, send](int now) {
         if (m_settling)
             return;
@@ -393,7 +393,6 @@ void FaultsPanel::dress()
     const Theme& theme = m_themes.theme();
     for (const Knob* knob : {&m_delay, &m_jitter, &m_loss, &m_duplicates}) {
         knob->value->setFont(theme.font(FontRole::MonoSmall));
-        knob->value->setMinimumWidth(knob->value->fontMetrics().horizontalAdvance(m_jitter.words(mostJitterMs * aMillisecond)));
         QPalette palette = knob->value->palette();
         palette.setColor(QPalette::WindowText, theme.color(ColorRole::TextMuted));
         knob->value->setPalette(palette);

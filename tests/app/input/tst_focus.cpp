@@ -178,6 +178,7 @@ private Q_SLOTS:
         QFETCH(QString, panel);
         m_lab->window.actions().trigger(QStringLiteral("view.workspace.faults"));
         QDockWidget* dock = m_lab->showPanel(panel);
+        settle();
         auto* area = dock->findChild<QScrollArea*>();
         const QList<QWidget*> children = area->widget()->findChildren<QWidget*>();
         const QList<QPointer<QWidget>> controls(children.begin(), children.end());
