@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/soak/experimentfile.h"
 
+#include "raftcore/files/csv.h"
 #include "raftcore/files/input.h"
 
 #include <QCoreApplication>
@@ -31,35 +32,6 @@ std::string titleOf(const Experiment& experiment)
     return std::string(experiment.group) + ",trial," + std::string(experiment.value);
 }
 
-std::string_view takeLine(std::string_view& text)
-{
-    const std::size_t end = text.find('\n');
-    std::string_view line = text.substr(0, end);
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-    return line;
-}
-
-// The cells of a row, without quotes, surrounding blanks, or empty cells at the end.
-std::vector<std::string> cellsOf(std::string_view line, char separator)
-{
-    std::vector<std::string> cells(1);
-    constexpr std::size_t maxCells = 256; // the last one takes the rest
-    bool isQuoted = false;
-    for (const char c : line) {
-        if (c == '"')
-            isQuoted = !isQuoted;
-        else if (c != separator || isQuoted)
-            cells.back() += c;
-        else if (cells.size() < maxCells)
-            cells.emplace_back();
-    }
-    for (std::string& cell : cells)
-        cell = QString::fromStdString(cell).trimmed().toStdString();
-    while (!cells.empty() && cells.back().empty())
-        cells.pop_back();
-    return cells;
-}
-
 struct Layout {
     const Experiment* experiment = nullptr;
     char separator = ',';
@@ -67,23 +39,18 @@ struct Layout {
     std::size_t width = 0;
 };
 
-// Spreadsheets choose the separator by the user's language, and people add and move columns.
-std::optional<Layout> layoutOf(std::string_view header)
+// People add and move columns.
+std::optional<Layout> layoutOf(std::vector<std::string> names, char separator = ',')
 {
-    for (const char separator : {',', ';', '\t', '|'}) {
-        if (header.find(separator) == std::string_view::npos)
-            continue;
-        std::vector<std::string> names = cellsOf(header, separator);
-        for (std::string& name : names)
-            name = QString::fromStdString(name).toLower().toStdString();
-        const auto column = [&names](std::string_view name) {
-            return static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());
-        };
-        for (const Experiment& each : experiments()) {
-            const Layout layout{&each, separator, column(each.group), column("trial"), column(each.value), names.size()};
-            if (std::max({layout.group, layout.trial, layout.value}) < layout.width)
-                return layout;
-        }
+    for (std::string& name : names)
+        name = QString::fromStdString(name).toLower().toStdString();
+    const auto column = [&names](std::string_view name) {
+        return static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());
+    };
+    for (const Experiment& each : experiments()) {
+        const Layout layout{&each, separator, column(each.group), column("trial"), column(each.value), names.size()};
+        if (std::max({layout.group, layout.trial, layout.value}) < layout.width)
+            return layout;
     }
     return std::nullopt;
 }
@@ -105,13 +72,11 @@ public:
     }
 
     // Returns what is wrong with the row, or nothing.
-    QString take(std::string_view line)
+    QString take(files::CsvRow& row)
     {
-        std::vector<std::string> cells = cellsOf(line, m_layout.separator);
-        if (cells.empty())
-            return {};
+        std::vector<std::string>& cells = row.cells;
         // A tab before an empty last cell is gone with the trailing blanks.
-        const bool mayLackValue = m_layout.separator == '\t' || static_cast<std::size_t>(std::count(line.begin(), line.end(), m_layout.separator)) >= m_layout.value;
+        const bool mayLackValue = m_layout.separator == '\t' || row.separators >= m_layout.value;
         if (cells.size() > m_layout.width || (cells.size() <= m_layout.value && !mayLackValue))
             return FileText::tr("expected a group, a trial and a number");
         cells.resize(m_layout.width);
@@ -185,21 +150,22 @@ std::string toCsv(const Experiment& experiment, const std::vector<Group>& groups
 
 Result<Measured> fromCsv(std::string_view text)
 {
-    constexpr std::uint64_t lastHeaderLine = 20; // a title or Excel's "sep=;" may come first
     const std::string clean = files::cleanText(text);
-    text = clean;
-    std::uint64_t number = 1;
-    std::optional<Layout> layout;
-    for (; !layout && number <= lastHeaderLine; ++number)
-        layout = layoutOf(takeLine(text));
-    if (!layout)
+    auto table = files::CsvReader::afterHeader(clean, [](const files::CsvRow& row) { return layoutOf(row.cells) ? 1U : 0U; });
+    if (!table)
         return error(FileText::tr("line 1: expected the column names of an experiment, such as “%1”").arg(shown(titleOf(experiments().front()))));
-    TableReader reader(*layout);
-    for (; !text.empty(); ++number) {
-        if (const QString wrong = reader.take(takeLine(text)); !wrong.isEmpty())
-            return error(FileText::tr("line %1: %2", "a number, what is wrong").arg(number).arg(wrong));
+    const Layout layout = *layoutOf(table->header().cells, table->separator());
+    TableReader reader(layout);
+    for (files::CsvRow row;;) {
+        const Result<bool> isRow = table->read(row);
+        if (!isRow)
+            return isRow.error();
+        if (!*isRow)
+            break;
+        if (const QString wrong = reader.take(row); !wrong.isEmpty())
+            return error(FileText::tr("line %1: %2", "a number, what is wrong").arg(row.line).arg(wrong));
     }
-    Measured measured{layout->experiment, reader.finish()};
+    Measured measured{layout.experiment, reader.finish()};
     if (measured.groups.empty())
         return error(FileText::tr("the table has no numbers"));
     return measured;

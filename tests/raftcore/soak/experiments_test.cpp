@@ -145,6 +145,7 @@ void ExperimentsTest::aStrangersFileIsRefusedWithItsLine_data()
     row("a short line", title + "150-155,2\n", "line 3");
     row("a long line", title + "150-155,2,3,4\n", "line 3");
     row("a word after an empty line", title + "\n150-155,2,soon\n", "line 4");
+    row("a stray quote", title + "\"150-155,2,3\n150-155,3,4\n", "line 3: a quote");
     row("a strange group", title + "7-8,1,2\n", "line 3");
     row("trial 0", title + "150-155,0,2\n", "line 3");
     row("a huge trial", title + "150-155,99999999999999999999,2\n", "line 3");
