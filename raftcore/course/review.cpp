@@ -38,7 +38,8 @@ std::vector<cluster::Command> simpleMoves(const Assignment& assignment)
 
 } // namespace
 
-std::vector<std::string> problemsOf(const scenario::Scenario& exercise, std::size_t students)
+std::vector<std::string> problemsOf(const scenario::Scenario& exercise, std::size_t students,
+                                    const std::function<bool(double)>& progress)
 {
     if (!exercise.exercise)
         return {};
@@ -57,6 +58,8 @@ std::vector<std::string> problemsOf(const scenario::Scenario& exercise, std::siz
     TextList examples;
     std::size_t failures = 0;
     for (std::size_t i = 1; exercise.exercise->seedByStudent && i <= students; ++i) {
+        if (progress && !progress(static_cast<double>(i - 1) / static_cast<double>(students)))
+            return problems;
         const std::string reason = failureFor(exercise, std::to_string(i));
         if (!reason.empty() && ++failures <= 3)
             examples.push_back(Text("%1 (%2)").arg(i, reason));

@@ -2,6 +2,7 @@
 #include "app/window/scenarios/lessondraft.h"
 
 #include "app/window/runs/clusterkeeper.h"
+#include "raftcore/course/solution.h"
 #include "raftcore/course/submission.h"
 
 #include <algorithm>
@@ -71,7 +72,7 @@ LessonDraft::Schedule withoutRefused(const LessonDraft::Schedule& given,
     LessonDraft::Schedule kept;
     for (const Planned& planned : given) {
         if (!planned.refused && isWanted(planned))
-            kept.push_back({planned.at, planned.command, planned.step});
+            kept.push_back({planned.at, planned.command, planned.step, false, planned.events});
     }
     return kept;
 }
@@ -202,8 +203,9 @@ bool LessonDraft::losesScript(const raft::cluster::LabOptions& options, const Sc
         return !step.commands.empty() || !step.expect.empty()
             || (step.until && step.until->kind != raft::scenario::Condition::Kind::Time);
     };
-    return (!lesson.variants.empty() || !exercise.solution.empty()
-            || std::ranges::any_of(lesson.steps, isScripted))
+    const bool isRecordedAgain = exercise.solution.empty()
+        || (exercise.seedByStudent && raft::course::isRecordedSolution(exercise.solution));
+    return (!lesson.variants.empty() || !isRecordedAgain || std::ranges::any_of(lesson.steps, isScripted))
         && !keepsSteps(options, given);
 }
 
@@ -263,6 +265,11 @@ Scenario LessonDraft::build(const raft::cluster::LabOptions& options, const Sche
         replaceSteps(out, run);
         task.solution.clear();
         task.solutionSchedule = solution(given);
+    }
+    if (start && task.seedByStudent && task.solution.empty() && !solution(given).empty()) {
+        task.solution =
+            raft::course::solutionByRoles(solution(given), task.goal, run, start->eventIn(run), start->at);
+        task.solutionSchedule.clear();
     }
     out.exercise = start ? std::optional(std::move(task)) : std::nullopt;
     return out;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessoneditor.h"
 
-#include "app/window/runs/backgroundwork.h"
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/savepath.h"
 #include "app/window/scenarios/lessonforms.h"
@@ -31,6 +30,7 @@ LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
     , m_context(context)
     , m_panel(new ui::scenarios::LessonBar(context.themes, context.belowPicture.parentWidget()))
     , m_list(new QListWidget(m_panel))
+    , m_checking(&context.window)
 {
     context.belowPicture.addWidget(m_panel);
     m_panel->setObjectName(QStringLiteral("lessonEditor"));
@@ -306,25 +306,50 @@ std::optional<raft::scenario::Scenario> LessonEditor::lesson()
     return std::nullopt;
 }
 
-bool LessonEditor::acceptsProblems(const raft::scenario::Scenario& checked)
+// Trying many student IDs takes seconds, so the file is saved first, and the author can go on meanwhile.
+void LessonEditor::check(const raft::scenario::Scenario& saved, const QString& path)
 {
-    QStringList problems;
-    for (const std::string& problem :
-         checked.exercise ? raft::course::problemsOf(checked) : std::vector<std::string>())
-        problems << QStringLiteral("• ") + QString::fromStdString(problem);
-    if (problems.isEmpty())
-        return true;
-    const QString text =
-        tr("The exercise has problems:\n%1\n\nSave it anyway?").arg(problems.join(QLatin1Char('\n')));
-    return QMessageBox::question(&m_context.window, tr("Lesson editor"), text,
-                                 QMessageBox::Save | QMessageBox::Cancel, QMessageBox::Cancel)
-        == QMessageBox::Save;
+    constexpr int students = 200;
+    m_checking.giveUp();
+    delete m_problems;
+    if (!saved.exercise)
+        return;
+    const bool varies = saved.exercise->seedByStudent;
+    const bool hasSolution = !saved.exercise->solution.empty() || !saved.exercise->solutionSchedule.empty();
+    const QString success = varies
+        ? tr("Saved %1. The solution works for %2 student IDs.").arg(path, QString::number(students))
+        : tr("Saved %1. The solution works.").arg(path);
+    m_checking.begin(tr("Lesson editor"), tr("Checking the solution…"),
+                     [=, this](const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
+                         return [=, this, problems = raft::course::problemsOf(saved, students, progress)] {
+                             if (!problems.empty())
+                                 showProblems(path, problems);
+                             else if (hasSolution)
+                                 m_context.say(success);
+                         };
+                     });
+}
+
+// The box is not modal, because the author may be typing by now.
+void LessonEditor::showProblems(const QString& path, const std::vector<std::string>& problems)
+{
+    QStringList lines;
+    for (const std::string& problem : problems)
+        lines << QStringLiteral("• ") + QString::fromStdString(problem);
+    m_problems = new QMessageBox(QMessageBox::Warning, tr("Lesson editor"),
+                                 tr("%1 is saved, but the exercise has problems:\n%2")
+                                     .arg(QFileInfo(path).fileName(), lines.join(QLatin1Char('\n'))),
+                                 QMessageBox::Ok, &m_context.window);
+    m_problems->setTextFormat(Qt::PlainText);
+    m_problems->setAttribute(Qt::WA_DeleteOnClose);
+    m_problems->setModal(false);
+    m_problems->show();
 }
 
 bool LessonEditor::save(bool asksForName)
 {
     const auto saved = lesson();
-    if (!saved || !acceptsProblems(*saved))
+    if (!saved)
         return false;
     QString path = QString::fromStdString(m_draft.lesson.path);
     const bool losesScript = m_draft.losesScript(m_lab->options(), m_lab->schedule());
@@ -347,6 +372,7 @@ bool LessonEditor::save(bool asksForName)
         m_saved = raft::scenario::toJson(built());
         m_hasLostScript = losesScript;
         m_context.say(tr("Saved %1.").arg(path));
+        check(*saved, path);
     } else {
         warn(tr("The file was not saved: %1").arg(QString::fromStdString(written.error().message)));
     }

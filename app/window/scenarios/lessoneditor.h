@@ -3,11 +3,13 @@
 
 #include <QObject>
 
+#include "app/window/runs/backgroundwork.h"
 #include "app/window/scenarios/lessondraft.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/files/reservation.h"
 
 class QListWidget;
+class QMessageBox;
 class QPushButton;
 
 namespace raft::cluster {
@@ -62,7 +64,8 @@ private:
     void deleteSelected();
     void seekSelected();
     void saveForStudents();
-    bool acceptsProblems(const raft::scenario::Scenario& checked);
+    void check(const raft::scenario::Scenario& saved, const QString& path);
+    void showProblems(const QString& path, const std::vector<std::string>& problems);
     void warn(const QString& text);
 
     const WindowContext& m_context;
@@ -73,6 +76,8 @@ private:
     std::shared_ptr<raft::cluster::LabCluster> m_lab; // the one shown last
     raft::files::Reservation m_file; // Neither the students' copy nor an export may replace it.
     std::string m_saved;             // as JSON
+    BackgroundWork m_checking;
+    QPointer<QMessageBox> m_problems; // of the last check
     bool m_isSuspended = false;
     bool m_hasLostScript = false; // in the saved file
 };

@@ -7,6 +7,7 @@
 #include "app/window/scenarios/lessondraft.h"
 #include "app/window/scenarios/storyteller.h"
 #include "app/window/scenarios/syllabus.h"
+#include "raftcore/course/review.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/answers.h"
@@ -408,6 +409,80 @@ private Q_SLOTS:
         const QString page = folder.filePath("course.html");
         QVERIFY(room.choose("lessons.exportCourse", {enter(page)}));
         EVENTUALLY(contentsOf(page).contains("</html>"));
+    }
+
+    void aSolutionIsRecordedByRolesAndCheckedInTheBackground()
+    {
+        Classroom room;
+        const QString path = room.folder.filePath("lost.json");
+        const auto leader = [&room] { return room.session.state().leader()->id; };
+        const auto write = [&](const char* entry) {
+            room.session.submit(command::AppendCommand{leader(), "you", {entry}, {}, {}});
+        };
+        QVERIFY(room.choose("lessons.new"));
+        EVENTUALLY(room.shows("Lesson editor"));
+        QVERIFY(room.runFor(400ms) && room.click("Student starts here"));
+        const raft::trace::Fault cut = raft::trace::fault::Partition{
+            "isolate",
+            {{leader()}, {raft::NodeId("S2"), raft::NodeId("S3"), raft::NodeId("S4"), raft::NodeId("S5")}}};
+        room.session.submit(command::Inflict{cut});
+        write("set x 3");
+        QVERIFY(room.runFor(500ms));
+        write("set x 8"); // at the new leader
+        QVERIFY(room.runFor(200ms));
+        room.session.submit(command::HealSame{cut});
+        QVERIFY(room.runFor(300ms));
+        const auto setGoal = [](int moves) {
+            return [moves](QWidget& dialog) {
+                for (QCheckBox* box : dialog.findChildren<QCheckBox*>()) {
+                    if (box->accessibleName().contains("overwritten") || box->text() == "Vary by student ID")
+                        box->setChecked(true);
+                }
+                dialog.findChild<QSpinBox*>()->setValue(moves);
+                QTest::keyClick(&dialog, Qt::Key_Return);
+            };
+        };
+        QVERIFY(room.click("Goal…", {setGoal(3)}));
+        QVERIFY(room.click("Save", {fill({{"Title", "Lost"}}), enter(path)}));
+        EVENTUALLY(room.shows("lost.json is saved, but the exercise has problems"));
+
+        // Changing it again is no reason to ask for another file name.
+        {
+            const Answers id({enter("ada")});
+            room.window.open({path});
+            EVENTUALLY(room.exercise.isOn());
+        }
+        QVERIFY(room.choose("lessons.edit"));
+        EVENTUALLY(room.shows("Lesson editor") && !room.exercise.isOn());
+        QVERIFY(room.click("Goal…", {setGoal(5)}));
+        room.session.submit(command::HealAll{});
+        QVERIFY(room.runFor(0s) && room.click("Save"));
+        QVERIFY(!room.shows("has problems") && !room.shows("works for"));
+        EVENTUALLY(room.shows("The solution works for 200 student IDs"));
+
+        const auto assignment = raft::course::assign(*scenario::load(path.toStdString()), "ada");
+        const auto solved = raft::course::solve(*assignment);
+        QVERIFY(solved && contentsOf(path).contains("\"leader\"],[\"others\"]"));
+        for (const raft::course::Move& move : solved->moves) {
+            for (const raft::NodeId& node : scenario::nodesIn(move.command))
+                QVERIFY(node.view().starts_with('S'));
+        }
+    }
+
+    void aSolutionByRolesKeepsTheNodesThatTheGoalNames()
+    {
+        const auto fixed = scenario::fromJson(R"({"scenario": 1, "title": "t", "cluster": {"seed": 4},
+            "steps": [{"until": {"time": "400ms"}}],
+            "exercise": {"goal": [{"node": "S4", "up": false}, {"leaders": 0}], "allow": ["kill"], "within": "1s",
+                "seedByStudent": true, "solutionSchedule": [{"at": "500ms", "do": "kill", "node": "S1"},
+                                                            {"at": "500ms", "do": "kill", "node": "S4"}]}})");
+        QVERIFY(raft::course::solve(*raft::course::assign(*fixed)));
+        QVERIFY(!raft::course::problemsOf(*fixed, 20).empty());
+        app::LessonDraft draft;
+        const auto lab = std::move(*draft.open(*fixed, {}));
+        const auto saved =
+            scenario::fromJson(scenario::toJson(draft.build(lab->options(), lab->schedule(), *lab->trace())));
+        QVERIFY(saved && raft::course::problemsOf(*saved, 20).empty());
     }
 
     void theSolutionOfEveryShippedExerciseShowsAsSolved()

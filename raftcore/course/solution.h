@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/scenario/scenario.h"
+
+// With another seed, another node leads and elections take longer or shorter. So where the seed varies, the commands
+// that an author gave become steps that follow the roles.
+namespace raft::course {
+
+// `given` holds the author's commands after event `start` of the run, at whose time `startTime` the student takes
+// over. Nodes that the goal names stay who they are.
+std::vector<scenario::Step> solutionByRoles(const std::vector<cluster::Planned>& given,
+                                            const std::vector<scenario::GoalPart>& goal,
+                                            const trace::TraceStore& run, std::uint64_t start,
+                                            Time startTime);
+
+// Whether the steps have nothing that solutionByRoles() could not record again.
+bool isRecordedSolution(const std::vector<scenario::Step>& steps);
+
+} // namespace raft::course
