@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/cli/course/roster.h"
+#include "app/cli/course/senders.h"
 #include "raftcore/course/submission.h"
 
 #include <QCoreApplication>
-#include <QStringList>
+#include <QVariant>
 
-#include <map>
+#include <set>
 
 // What `grade` reads and writes.
 namespace cli {
@@ -15,48 +17,83 @@ struct GradeTr {
     Q_DECLARE_TR_FUNCTIONS(cli::grade)
 };
 
+inline raft::Error gradeError(const QString& message)
+{
+    return {message.toStdString()};
+}
+
 struct GradedExercise {
     raft::scenario::Scenario scenario;
     std::vector<double> weights{}; // of the goal, and then of each question
 
+    [[nodiscard]] QString title() const { return QString::fromStdString(scenario.title); }
     [[nodiscard]] double mostPoints() const;
 };
 
 struct GradedFile {
-    std::string path; // not always UTF-8: archives from Windows have names in other encodings
-    std::optional<raft::Result<std::string>> contents{}; // of a member of an archive
+    std::string path; // not always UTF-8: folders from Windows have names in other encodings
+    std::vector<Sender> senders{};
+    std::optional<raft::Result<raft::course::Submission>> contents{}; // none: the path is a file to read
+    bool isUnsupported = false; // It may be intact, but is packed in a way that we cannot read.
+
+    bool isSubmission = false;
     std::size_t exercise = 0;
+    bool isExerciseKnown = false; // Otherwise `exercise` is only the nearest one.
     raft::course::Grade grade{};
     std::vector<double> points{}; // like the weights
-    bool isDuplicate = false;     // another file for this exercise has the same student id
-    std::string sameMovesAs{};    // the path of another student's file
+
+    std::vector<std::size_t> owners{}; // among the students; several for a group
+    QStringList warnings{};            // each says what to do
+    bool isDuplicate = false;          // another file for this exercise has the same student ID or owner
+    std::string sameMovesAs{};         // the path of another student's file
 
     [[nodiscard]] double total() const;
-};
-
-struct Student {
-    QString id, name;
-    std::map<QString, QString> cells{}; // of the roster, by column name in lower case
-    QStringList aliases{};              // everything that identifies the student
-    bool isListed = false;
-    std::vector<const GradedFile*> best{}; // for each exercise; null if there is no file
+    // If not, its 0 points say nothing about the student's work, and must not replace a grade.
+    [[nodiscard]] bool isGraded() const
+    {
+        return isSubmission && grade.verdict != raft::course::Verdict::Changed;
+    }
+    [[nodiscard]] QString result() const;
+    [[nodiscard]] QString senderLabel() const;
 };
 
 struct Gradebook {
     std::vector<GradedExercise> exercises;
     std::vector<GradedFile> files{};
     std::vector<Student> students{};
+    std::vector<CanvasAssignment> assignments{};
     bool hasRoster = false;
+    QStringList warnings{}; // that are not about one file
 };
 
 // Every file gets a row, so that a wrong upload is noticed. Folders and zip files stand for what is in them.
-std::vector<GradedFile> filesToGrade(const QStringList& arguments, const QStringList& ownFiles);
-raft::Result<std::vector<Student>> loadRoster(const std::string& path);
-// A zip file with these paths and contents.
-raft::Result<std::string> zipped(const std::vector<std::pair<std::string, std::string>>& members);
+// A damaged download is an error, because nobody knows whose files it lacks.
+raft::Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments, const QStringList& ownFiles);
+
+// Gives each graded file to its student, and compares it with those of the others.
+void findOwners(Gradebook& book);
+
+using Table = QList<QVariantList>; // The first row names the columns.
+std::string csvOf(const Table& table);
+
+struct Upload {
+    Table table;
+    std::set<std::size_t> students{}; // who have a row
+    QStringList notes{};              // what to know before importing it
+};
+Upload uploadFor(const Gradebook& book, Platform platform);
+
+// What became of the files and the students, for the uploads to these platforms.
+struct Account {
+    std::size_t graded = 0;
+    std::size_t notUploaded = 0; // files that earned points
+    QStringList summary{}, warnings{};
+};
+// Also adds to the files' warnings.
+Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms);
 
 void printGrades(const Gradebook& book);
-std::string gradesAsJson(const Gradebook& book);
+std::string gradesAsJson(const Gradebook& book, const Account& account);
 // These have the same signature, for a table of options.
 raft::Result<std::string> gradesAsCsv(const Gradebook& book);
 raft::Result<std::string> gradesForExcel(const Gradebook& book);

@@ -8,19 +8,20 @@
 #include "app/support/console.h"
 #include "app/support/progress.h"
 #include "raftcore/course/course.h"
+#include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 
 #include <QFileInfo>
 
+#include <numeric>
 #include <thread>
 
 namespace cli {
 
 using namespace Qt::StringLiterals;
 using app::Usage;
-using raft::course::normalizedId;
 
 namespace {
 
@@ -28,12 +29,14 @@ struct GradeOutput {
     const char* option;
     const char* suffix;
     raft::Result<std::string> (*write)(const Gradebook&);
+    std::optional<Platform> platform{};
 };
 
 constexpr std::array gradeOutputs{
     GradeOutput{"csv", ".csv", gradesAsCsv}, GradeOutput{"excel", ".xlsx", gradesForExcel},
-    GradeOutput{"moodle", ".csv", gradesForMoodle}, GradeOutput{"canvas", ".csv", gradesForCanvas},
-    GradeOutput{"gradescope", "results.json", gradesForGradescope}};
+    GradeOutput{"moodle", ".csv", gradesForMoodle, Platform::Moodle},
+    GradeOutput{"canvas", ".csv", gradesForCanvas, Platform::Canvas},
+    GradeOutput{"gradescope", "results.json", gradesForGradescope, Platform::Gradescope}};
 
 int cannotGrade(const std::string& reason, int code = 2)
 {
@@ -41,17 +44,32 @@ int cannotGrade(const std::string& reason, int code = 2)
     return code;
 }
 
-bool isGradeTable(const QString& path, const char* suffix)
+bool isEarlierOutput(const QString& path)
 {
-    if (path.endsWith(QLatin1String(suffix), Qt::CaseInsensitive))
-        return true;
     QFile file(path);
     const QByteArray start =
-        QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) ? file.read(64) : QByteArray();
-    constexpr std::array marks{
-        "file,student,result",    "student,name,status",      "ID number,Username,Email address",
-        "Student,ID,SIS User ID", "xl/worksheets/sheet2.xml", "{\n    \"tests\": ["};
-    return std::ranges::any_of(marks, [&start](const char* mark) { return start.contains(mark); });
+        QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) ? file.read(1 << 16) : QByteArray();
+    // Canvas's own export begins like our upload, but indents its second row.
+    constexpr std::array marks{"file,student,result", "student,name,status",
+                               "ID number,Username,Email address", "xl/worksheets/sheet2.xml",
+                               "{\n    \"tests\": ["};
+    return std::ranges::any_of(marks,
+                               [first = start.left(64)](const char* mark) { return first.contains(mark); })
+        || (start.startsWith("Student,ID,SIS User ID") && start.contains("\r\nPoints Possible,"));
+}
+
+bool isGradeTable(const QString& path, const char* suffix)
+{
+    return path.endsWith(QLatin1String(suffix), Qt::CaseInsensitive) || isEarlierOutput(path);
+}
+
+// A workbook or a class list that the lecturer made, downloaded, or saved again with changes.
+bool isLecturersTable(const QString& path)
+{
+    const QFileInfo file(path);
+    return file.isFile() && file.size() > 0 && !isEarlierOutput(path)
+        && (path.endsWith(u".xlsx", Qt::CaseInsensitive)
+            || (path.endsWith(u".csv", Qt::CaseInsensitive) && hasRosterHeader(path)));
 }
 
 // A course stands for its exercises.
@@ -60,8 +78,9 @@ raft::Result<std::vector<GradedExercise>> exercisesNamed(const QStringList& name
     std::vector<GradedExercise> exercises;
     for (const QString& name : names) {
         const std::size_t before = exercises.size();
-        if (raft::course::isCourse(name.toStdString())) {
-            const auto course = raft::course::loadCourse(name.toStdString());
+        if (const bool isOwn = raft::course::isCourse(name.toStdString()); isOwn || name == u"all") {
+            const auto course =
+                isOwn ? raft::course::loadCourse(name.toStdString()) : raft::course::shippedCourse();
             if (!course || !course->problems.empty())
                 return course ? raft::Error{course->problems.front()} : course.error();
             for (const raft::course::Chapter& chapter : course->chapters) {
@@ -111,20 +130,72 @@ raft::Result<raft::Ok> weigh(std::vector<GradedExercise>& exercises, const QStri
     return raft::Ok{};
 }
 
+// How many of its texts an exercise has kept since it was handed out.
+int likenessOf(const raft::scenario::Scenario& handedIn, const raft::scenario::Scenario& ours)
+{
+    const auto traits = [](const raft::scenario::Scenario& each) {
+        std::array<std::string, 5> texts{each.title, each.about};
+        for (const raft::scenario::GoalPart& part : each.exercise->goal)
+            texts[2] += part.that.json;
+        for (const std::string& hint : each.exercise->hints)
+            texts[3] += hint;
+        for (const raft::scenario::Question* question : raft::course::questionsOf(each))
+            texts[4] += question->text;
+        return texts;
+    };
+    const auto theirs = traits(handedIn);
+    return std::inner_product(theirs.begin(), theirs.end(), traits(ours).begin(), 0, std::plus(),
+                              [](const std::string& one, const std::string& other) {
+                                  return !one.empty() && one == other ? 1 : 0;
+                              });
+}
+
+// The exercises that a submission fits best. Titles change, so one that is the same in all that affects the grade
+// comes first. Next come those that kept their title or their preparation, by how much else they kept.
+std::vector<std::size_t> nearestExercises(const std::vector<GradedExercise>& exercises,
+                                          const raft::scenario::Scenario& handedIn, bool& isRelated)
+{
+    using raft::course::Grading;
+    std::vector<std::size_t> nearest;
+    std::tuple<bool, bool, int, bool> best;
+    for (std::size_t i = 0; i < exercises.size(); ++i) {
+        const raft::scenario::Scenario& ours = exercises[i].scenario;
+        const bool isSame = raft::course::differenceBetween(handedIn, ours).isEmpty();
+        const bool mayRegrade =
+            raft::course::differenceBetween(handedIn, ours, Grading::AgainstNewGoal).isEmpty();
+        const std::tuple fit(isSame, mayRegrade || ours.title == handedIn.title, likenessOf(handedIn, ours),
+                             mayRegrade);
+        if (fit > best)
+            nearest.clear();
+        const bool isCopy =
+            isSame && !nearest.empty() && exercises[nearest.front()].scenario.title == ours.title;
+        if (fit >= best && !isCopy) {
+            best = fit;
+            nearest.push_back(i);
+        }
+    }
+    isRelated = std::get<1>(best);
+    return nearest;
+}
+
 void gradeFile(const std::vector<GradedExercise>& exercises, raft::course::Grading how, GradedFile& file)
 {
-    const auto submission = !file.contents ? raft::course::loadSubmission(file.path)
-        : *file.contents                   ? raft::course::submissionFromJson(**file.contents)
-                                           : file.contents->error();
+    const auto submission = file.contents ? *file.contents : raft::course::loadSubmission(file.path);
+    file.isSubmission = bool(submission);
     if (submission) {
-        const auto fit = [&](const GradedExercise& each) {
-            return std::pair(
-                each.scenario.title == submission->exercise.title,
-                raft::course::differenceBetween(submission->exercise, each.scenario, how).isEmpty());
-        };
-        file.exercise =
-            static_cast<std::size_t>(std::ranges::max_element(exercises, {}, fit) - exercises.begin());
-        file.grade = raft::course::grade(exercises[file.exercise].scenario, *submission, how);
+        bool isRelated = false;
+        const std::vector<std::size_t> nearest = nearestExercises(exercises, submission->exercise, isRelated);
+        file.exercise = nearest.front();
+        if (isRelated && nearest.size() > 1) {
+            file.grade = {submission->student, raft::course::Verdict::Changed,
+                          GradeTr::tr("it was made for “%1”, which may now be “%2” or “%3”")
+                              .arg(QString::fromStdString(submission->exercise.title),
+                                   exercises[nearest[0]].title(), exercises[nearest[1]].title())
+                              .toStdString()};
+        } else {
+            file.grade = raft::course::grade(exercises[file.exercise].scenario, *submission, how);
+        }
+        file.isExerciseKnown = file.isGraded() || exercises.size() == 1 || (isRelated && nearest.size() == 1);
     } else {
         file.grade.reason = submission.error().message;
     }
@@ -154,44 +225,6 @@ void gradeFiles(Gradebook& book, raft::course::Grading how)
         worker.join();
 }
 
-// Gives each file to its student, and compares it with those of the others.
-void tally(Gradebook& book)
-{
-    std::map<std::string, std::size_t> places;
-    for (const bool isMain : {true, false}) { // One student's ID wins over another's alias.
-        for (std::size_t i = 0; i < book.students.size(); ++i) {
-            for (const QString& alias : isMain ? QStringList{book.students[i].id} : book.students[i].aliases)
-                places.emplace(normalizedId(alias.toStdString()), i);
-        }
-    }
-    std::map<std::pair<std::size_t, std::size_t>, std::vector<GradedFile*>> byStudent;
-    std::map<std::pair<std::size_t, std::string>, std::map<std::size_t, const GradedFile*>> byMoves;
-    for (GradedFile& file : book.files) {
-        const std::string id = normalizedId(file.grade.student);
-        if (id.empty())
-            continue;
-        const auto [place, isNew] = places.try_emplace(id, book.students.size());
-        if (isNew)
-            book.students.push_back({QString::fromStdString(file.grade.student), {}});
-        byStudent[{place->second, file.exercise}].push_back(&file);
-        if (!file.grade.fingerprint.empty())
-            byMoves[{file.exercise, file.grade.fingerprint}].emplace(place->second, &file);
-    }
-    for (Student& student : book.students)
-        student.best.resize(book.exercises.size());
-    for (const auto& [key, files] : byStudent) {
-        const auto [student, exercise] = key;
-        book.students[student].best[exercise] = *std::ranges::max_element(files, {}, &GradedFile::total);
-        for (GradedFile* file : files) {
-            file->isDuplicate = files.size() > 1;
-            const auto& alike = byMoves[{exercise, file->grade.fingerprint}];
-            const auto other = std::ranges::find_if(
-                alike, [&key = key](const auto& each) { return each.first != key.first; });
-            file->sameMovesAs = other != alike.end() ? other->second->path : std::string();
-        }
-    }
-}
-
 raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
 {
     const QStringList words = line.words();
@@ -202,23 +235,27 @@ raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
     if (const auto weighed = exercises ? weigh(*exercises, line.values(u"points"_s)) : exercises.error();
         !weighed)
         return weighed.error();
-    Gradebook book{std::move(*exercises), {}, {}, line.isSet(u"roster"_s)};
-    auto roster = book.hasRoster ? loadRoster(line.value(u"roster"_s).toStdString()) : std::vector<Student>();
+    auto roster = loadRoster(line.values(u"roster"_s));
     if (!roster)
         return roster.error();
-    book.students = std::move(*roster);
+    Gradebook book{std::move(*exercises),       {},
+                   std::move(roster->students), std::move(roster->assignments),
+                   line.isSet(u"roster"_s),     roster->warnings};
     for (const QString& word : words.mid(1)) {
         if (const auto readable = raft::files::checkReadable(word.toStdString()); !readable)
             return readable.error();
     }
-    QStringList ownFiles{line.value(u"roster"_s)};
+    QStringList ownFiles = line.values(u"roster"_s);
     for (const GradedExercise& exercise : book.exercises)
         ownFiles << QString::fromStdString(exercise.scenario.path);
     for (const GradeOutput& output : gradeOutputs) {
         if (const QString path = line.value(QLatin1String(output.option)); isGradeTable(path, output.suffix))
             ownFiles << path;
     }
-    book.files = filesToGrade(words.mid(1), ownFiles);
+    auto files = filesToGrade(words.mid(1), ownFiles);
+    if (!files)
+        return files.error();
+    book.files = std::move(*files);
     if (book.files.empty() && !line.isSet(u"gradescope"_s))
         return raft::Error{GradeTr::tr("there are no submissions in “%1”").arg(words[1]).toStdString()};
     return book;
@@ -246,7 +283,39 @@ int checkFiles(const app::CommandLine& line, const Gradebook& book)
         if (line.isSet(QLatin1String(output.option)))
             files.addOutput(line.value(QLatin1String(output.option)).toStdString());
     }
-    return files.check(line.isSet(u"json"_s));
+    if (const int code = files.check(line.isSet(u"json"_s)); code != 0 || isForced(line))
+        return code;
+    for (const GradeOutput& output : gradeOutputs) {
+        if (const QString path = line.value(QLatin1String(output.option)); isLecturersTable(path))
+            return cannotGrade(
+                raft::files::cannotWrite(
+                    path.toStdString(),
+                    GradeTr::tr(
+                        "that would overwrite a table of your own; choose another name, or add --force")
+                        .toStdString())
+                    .message);
+    }
+    return 0;
+}
+
+// Warnings go to standard error, so that they are seen when the tables go to a file.
+void report(Gradebook& book, const app::CommandLine& line)
+{
+    std::vector<Platform> platforms;
+    for (const GradeOutput& output : gradeOutputs) {
+        if (output.platform && line.isSet(QLatin1String(output.option)))
+            platforms.push_back(*output.platform);
+    }
+    const Account account = settleAccount(book, platforms);
+    if (line.isSet(u"json"_s)) {
+        app::console::printJson(gradesAsJson(book, account));
+    } else {
+        printGrades(book);
+        print(u'\n' + account.summary.join(u'\n') + u'\n');
+    }
+    std::fflush(stdout); // Both may go to one file.
+    for (const QString& warning : account.warnings)
+        Terminal::problem(app::console::oneLine(warning));
 }
 
 } // namespace
@@ -257,20 +326,23 @@ Usage gradeUsage()
         u"raftarium-cli grade"_s,
         u"EXERCISE FILE..."_s,
         GradeTr::tr("Grade the submissions for an exercise."),
-        GradeTr::tr(
-            "Replays each submission against the lecturer's copy of the exercise. A course stands for its "
-            "exercises, and a folder or zip file for all files in it. Each file gets a row: solved, "
-            "unsolved, forbidden, changed, damaged or over-limit.\n"
-            "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a "
-            "missing file, 3 = the table could not be written."),
+        GradeTr::tr("Replays each submission against the lecturer's copy of the exercise. A course, or “all” "
+                    "for the built-in "
+                    "one, stands for its exercises, and a folder or zip file for all files in it. Each file "
+                    "gets a row: solved, "
+                    "unsolved, forbidden, changed, damaged, unsupported or over-limit. It counts for the "
+                    "student who sent it, "
+                    "and a warning names each file whose points are not in the upload.\n"
+                    "Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a "
+                    "missing file or a damaged download, 3 = the table could not be written."),
         {{GradeTr::tr("Options"),
           {{u"exercise"_s, u"EXERCISE"_s, GradeTr::tr("Grade this exercise too. You can repeat the option.")},
            {u"points"_s, u"LIST"_s,
             GradeTr::tr("The points for the goal and for each question, such as 8,1,1. Repeat it for each "
                         "exercise. The default is 1 each.")},
            {u"roster"_s, u"CSV"_s,
-            GradeTr::tr(
-                "The class list, as CSV. Adds a table with one row per student, which --csv then writes.")},
+            GradeTr::tr("The class list, as CSV. Adds a table with one row per student, which --csv then "
+                        "writes. Repeat it for each section.")},
            {u"regrade"_s,
             {},
             GradeTr::tr("Accept submissions that were made for another goal, other limits or other allowed "
@@ -300,11 +372,8 @@ int runGrade(const QStringList& arguments)
     gradeFiles(*book,
                line.isSet(u"regrade"_s) ? raft::course::Grading::AgainstNewGoal
                                         : raft::course::Grading::AsHandedOut);
-    tally(*book);
-    if (line.isSet(u"json"_s))
-        app::console::printJson(gradesAsJson(*book));
-    else
-        printGrades(*book);
+    findOwners(*book);
+    report(*book, line);
     for (const GradeOutput& output : gradeOutputs) {
         if (!line.isSet(QLatin1String(output.option)))
             continue;

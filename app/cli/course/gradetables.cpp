@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// The grades as tables for people, scripts and learning platforms.
+// The grades as tables for people, scripts and Gradescope.
+#include "app/cli/course/archive.h"
 #include "app/cli/course/gradebook.h"
 #include "app/cli/terminal.h"
 #include "app/support/console.h"
@@ -19,8 +20,6 @@ using raft::course::Verdict;
 
 namespace {
 
-using Table = QList<QVariantList>; // The first row names the columns.
-
 QString textOf(std::string_view bytes)
 {
     return QString::fromStdString(std::string(bytes));
@@ -34,21 +33,32 @@ QString answersOf(const GradedFile& file)
     return words.join(u' ');
 }
 
+QString ownersOf(const Gradebook& book, const GradedFile& file)
+{
+    QStringList ids;
+    for (const std::size_t owner : file.owners) {
+        if (book.students[owner].isListed)
+            ids << book.students[owner].id;
+    }
+    return ids.join(u", ");
+}
+
 // Its columns are also the members in JSON. New ones go to the end.
 Table fileTable(const Gradebook& book)
 {
     Table table{{u"file"_s, u"student"_s, u"result"_s, u"goals_met"_s, u"goals"_s, u"moves"_s,
                  u"answers_right"_s, u"questions"_s, u"duplicate_id"_s, u"reason"_s, u"exercise"_s,
-                 u"points"_s, u"max_points"_s, u"answers"_s, u"same_moves_as"_s, u"hand_edited"_s}};
+                 u"points"_s, u"max_points"_s, u"answers"_s, u"same_moves_as"_s, u"hand_edited"_s,
+                 u"sender"_s, u"counts_for"_s, u"warning"_s}};
     for (const GradedFile& file : book.files) {
         const GradedExercise& exercise = book.exercises[file.exercise];
         const raft::course::Grade& grade = file.grade;
-        table.append({textOf(file.path), textOf(grade.student), textOf(toString(grade.verdict)),
-                      qulonglong{grade.partsMet}, qulonglong{exercise.scenario.exercise->goal.size()},
-                      qulonglong{grade.moves}, qulonglong{grade.rightAnswers},
-                      qulonglong{exercise.weights.size() - 1}, file.isDuplicate, textOf(grade.reason),
-                      textOf(exercise.scenario.title), file.total(), exercise.mostPoints(), answersOf(file),
-                      textOf(file.sameMovesAs), grade.isHandEdited});
+        table.append({textOf(file.path), textOf(grade.student), file.result(), qulonglong{grade.partsMet},
+                      qulonglong{exercise.scenario.exercise->goal.size()}, qulonglong{grade.moves},
+                      qulonglong{grade.rightAnswers}, qulonglong{exercise.weights.size() - 1},
+                      file.isDuplicate, textOf(grade.reason), textOf(exercise.scenario.title), file.total(),
+                      exercise.mostPoints(), answersOf(file), textOf(file.sameMovesAs), grade.isHandEdited,
+                      file.senderLabel(), ownersOf(book, file), file.warnings.join(u' ')});
     }
     return table;
 }
@@ -76,10 +86,10 @@ Table studentTable(const Gradebook& book)
                 + QVariantList{u"total"_s}};
     for (const Student& student : book.students) {
         const auto missing = std::ranges::count(student.best, nullptr);
-        const QString status = book.hasRoster && !student.isListed ? u"not-on-roster"_s
-            : missing == std::ssize(student.best)                  ? u"missing"_s
-            : missing > 0                                          ? u"incomplete"_s
-                                                                   : u"submitted"_s;
+        const QString status = !student.isListed  ? u"not-on-roster"_s
+            : missing == std::ssize(student.best) ? u"missing"_s
+            : missing > 0                         ? u"incomplete"_s
+                                                  : u"submitted"_s;
         const QVariantList points = pointsOf(student);
         const double total =
             std::accumulate(points.begin(), points.end(), 0.0,
@@ -97,18 +107,6 @@ QString cellText(const QVariant& value)
         cell, [](QChar c) { return c.category() == QChar::Other_Control || c.isNonCharacter(); },
         QLatin1Char(' '));
     return cell;
-}
-
-std::string csvOf(const Table& table)
-{
-    std::string csv;
-    for (const QVariantList& row : table) {
-        for (const QVariant& cell : row)
-            csv.append(raft::trace::csvText(cellText(cell).toStdString())).append(",");
-        csv.back() = '\r';
-        csv += '\n';
-    }
-    return csv;
 }
 
 // Excel never converts an inline string, so IDs keep their leading zeros and no text becomes a formula.
@@ -161,32 +159,19 @@ void printTable(const Table& table)
         print(cells.join(u"  "_s).trimmed() + u'\n');
 }
 
-// One unknown student makes a platform refuse the whole table, so those who are not on the roster are left out.
-Table uploadOf(const Gradebook& book, const QStringList& columns, const QString& idColumn)
-{
-    const auto hasColumn = [&book](const QString& column) {
-        return !book.students.empty() && book.students.front().cells.contains(column.toLower());
-    };
-    const bool isFromPlatform = std::ranges::any_of(
-        columns, [&](const QString& each) { return each != u"Student" && each != u"ID" && hasColumn(each); });
-    Table table{QVariantList(columns.begin(), columns.end()) + titlesOf(book)};
-    for (const Student& student : book.students) {
-        if (book.hasRoster && !student.isListed)
-            continue;
-        QVariantList row;
-        for (const QString& column : columns) {
-            const auto cell = student.cells.find(column.toLower());
-            row << (isFromPlatform && cell != student.cells.end() ? cell->second
-                        : column == u"Student"                    ? student.name
-                        : column == idColumn && !isFromPlatform   ? student.id
-                                                                  : QString());
-        }
-        table.append(row + pointsOf(student));
-    }
-    return table;
-}
-
 } // namespace
+
+std::string csvOf(const Table& table)
+{
+    std::string csv;
+    for (const QVariantList& row : table) {
+        for (const QVariant& cell : row)
+            csv.append(raft::trace::csvText(cellText(cell).toStdString())).append(",");
+        csv.back() = '\r';
+        csv += '\n';
+    }
+    return csv;
+}
 
 double GradedExercise::mostPoints() const
 {
@@ -196,6 +181,19 @@ double GradedExercise::mostPoints() const
 double GradedFile::total() const
 {
     return std::accumulate(points.begin(), points.end(), 0.0);
+}
+
+QString GradedFile::result() const
+{
+    return isUnsupported ? u"unsupported"_s : textOf(toString(grade.verdict));
+}
+
+QString GradedFile::senderLabel() const
+{
+    QStringList labels;
+    for (const Sender& sender : senders)
+        labels << sender.label();
+    return labels.join(u", ");
 }
 
 void printGrades(const Gradebook& book)
@@ -214,8 +212,7 @@ void printGrades(const Gradebook& book)
         table.append({textOf(file.path),
                       file.isDuplicate ? GradeTr::tr("%1 (duplicate)").arg(textOf(grade.student))
                                        : textOf(grade.student),
-                      textOf(toString(grade.verdict)),
-                      share(grade.partsMet, exercise.scenario.exercise->goal.size()),
+                      file.result(), share(grade.partsMet, exercise.scenario.exercise->goal.size()),
                       QString::number(grade.moves), share(grade.rightAnswers, exercise.weights.size() - 1),
                       share(file.total(), exercise.mostPoints()), notes.join(u"; "_s)});
     }
@@ -229,7 +226,7 @@ void printGrades(const Gradebook& book)
     }
 }
 
-std::string gradesAsJson(const Gradebook& book)
+std::string gradesAsJson(const Gradebook& book, const Account& account)
 {
     const Table table = studentTable(book);
     QJsonArray students;
@@ -242,7 +239,10 @@ std::string gradesAsJson(const Gradebook& book)
     return QJsonDocument(QJsonObject{{u"exercise"_s, textOf(book.exercises.front().scenario.title)},
                                      {u"exercises"_s, QJsonArray::fromVariantList(titlesOf(book))},
                                      {u"submissions"_s, objectsOf(fileTable(book))},
-                                     {u"students"_s, students}})
+                                     {u"students"_s, students},
+                                     {u"graded"_s, static_cast<qint64>(account.graded)},
+                                     {u"not_uploaded"_s, static_cast<qint64>(account.notUploaded)},
+                                     {u"warnings"_s, QJsonArray::fromStringList(account.warnings)}})
         .toJson()
         .toStdString();
 }
@@ -288,24 +288,6 @@ raft::Result<std::string> gradesForExcel(const Gradebook& book)
     });
 }
 
-// Moodle asks which column identifies the user, and which ones are grade items.
-raft::Result<std::string> gradesForMoodle(const Gradebook& book)
-{
-    return csvOf(uploadOf(book, {u"ID number"_s, u"Username"_s, u"Email address"_s}, u"ID number"_s));
-}
-
-// Canvas needs exactly these columns first, and takes the maximum from the second row.
-raft::Result<std::string> gradesForCanvas(const Gradebook& book)
-{
-    Table table = uploadOf(book, {u"Student"_s, u"ID"_s, u"SIS User ID"_s, u"SIS Login ID"_s, u"Section"_s},
-                           u"SIS User ID"_s);
-    QVariantList possible{u"Points Possible"_s, {}, {}, {}, {}};
-    for (const GradedExercise& exercise : book.exercises)
-        possible << exercise.mostPoints();
-    table.insert(1, possible);
-    return csvOf(table);
-}
-
 // Gradescope runs a grader for each student, so all files are one student's, and the best for each exercise counts.
 raft::Result<std::string> gradesForGradescope(const Gradebook& book)
 {
@@ -324,10 +306,8 @@ raft::Result<std::string> gradesForGradescope(const Gradebook& book)
                 {u"max_score"_s, exercise.weights[part]}};
             if (part == 0)
                 test.insert(u"output"_s,
-                            best != nullptr
-                                ? (textOf(toString(best->grade.verdict)) + u' ' + textOf(best->grade.reason))
-                                      .trimmed()
-                                : u"missing"_s);
+                            best != nullptr ? (best->result() + u' ' + textOf(best->grade.reason)).trimmed()
+                                            : u"missing"_s);
             else // It would give the answer away to a student who submits again.
                 test.insert(u"visibility"_s, u"after_published"_s);
             tests.append(test);

@@ -144,11 +144,11 @@ class Grading(unittest.TestCase):
         self.assertEqual(found, {
             "all.zip/Zoë Ng_17_assignsubmission_file/a.json": "solved",
             "all.zip/big.json": "the file is too large for a submission",
-            "all.zip/broken.zip": "this is not a readable zip file",
+            "all.zip/broken.zip": "this is not a readable zip file (Not a zip archive)",
             "all.zip/doejane_LATE_4_99_a.zip/../a.json": "solved",
             "all.zip/doejane_LATE_4_99_a.zip/c.zip/d.zip": "zip files may be nested 3 deep"})
-        (self.folder / "many.zip").write_bytes(zipped({str(i): "" for i in range(10_001)}))
-        self.assertIn("more than 10000 files", self.rows("e01", "many.zip")[0]["reason"])
+        (self.folder / "in/many.zip").write_bytes(zipped({str(i): "" for i in range(10_001)}))
+        self.assertIn("more than 10000 files", self.rows("e01", "in")[1]["reason"])
 
     def test_a_class_gets_points_in_tables_to_upload(self):
         self.write("in/a.json", {**json.loads(self.good), "student": "007", "answers": [None]})
@@ -165,7 +165,7 @@ class Grading(unittest.TestCase):
             ["student", "name", "status", *titles, "total"], ["007", "Zoë Ng; Jr", "submitted", "8", "4.5", "12.5"],
             ["008", "Bo Li", "missing", "", "", "0"], ["'=guest", "", "not-on-roster", "10", "", "10"]])
         self.assertEqual(self.table("m.csv"), [["ID number", "Username", "Email address", *titles],
-                                               ["007", "zoe", "", "8", "4.5"], ["008", "bo", "", "", ""]])
+                                               ["007", "zoe", "", "8", "4.5"]])
         book = openpyxl.load_workbook(self.folder / "g.xlsx")
         self.assertEqual([cell.value for cell in book["students"][2]], ["007", "Zoë Ng; Jr", "submitted", 8, 4.5, 12.5])
         self.assertEqual((book["students"]["A4"].value, book["students"]["A4"].data_type), ("=guest", "s"))
