@@ -39,6 +39,12 @@ QString enginePath()
     return QCoreApplication::applicationDirPath() + u"/../share/raftarium/engine.wasm"_s;
 }
 
+QByteArray playerFile(const char* name)
+{
+    initializePlayer();
+    return contentsOf(u":/page/"_s + QLatin1String(name));
+}
+
 // A zlib stream in base64, which browsers unpack by themselves. Qt puts the length before it.
 Value packed(const QByteArray& bytes)
 {
@@ -59,14 +65,13 @@ std::string codeOf(const Options& options)
 
 std::string document(const std::string& title, Value::Members data, const Options& options)
 {
-    initializePlayer();
-    const auto text = [](const char* name) {
-        return QString::fromUtf8(contentsOf(u":/page/"_s + QLatin1String(name)));
-    };
+    const auto text = [](const char* name) { return QString::fromUtf8(playerFile(name)); };
     const QString style = text("page.css");
+    const QString firstScript = text("start.js");
     QString script;
-    for (const char* name : {"film.js", "engine.js", "picture.js", "panels.js", "inspector.js", "commands.js",
-                             "exercise.js", "player.js", "pages.js"})
+    for (const char* name :
+         {"film.js", "engine.js", "picture.js", "panels.js", "inspector.js", "commands.js", "storage.js",
+          "sharing.js", "exercise.js", "player.js", "contents.js", "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(
@@ -75,12 +80,14 @@ std::string document(const std::string& title, Value::Members data, const Option
     data.insert(data.end(), {{"labels", raft::page::labels()}, {"language", codeOf(options)}});
     // Without "<", no text can end the element that holds the data, or open a comment in it.
     const QString json = QString::fromStdString(Value::object(data).json()).replace(u'<', u"\\u003c"_s);
+    const QString unsupported = PageTr::tr(
+        "This page needs a current browser with JavaScript. Phones often show a downloaded page without it. "
+        "Open the page at its web address, or open the file on a computer.");
     // One call fills all places, so a "%1" in a title stays as it is.
     return text("page.html")
         .arg(QString::fromStdString(codeOf(options)).replace(u'_', u'-').toHtmlEscaped(), digest(script),
-             digest(style), QString::fromStdString(title).toHtmlEscaped(), style,
-             QString(PageTr::tr("This page needs a current browser with JavaScript.")).toHtmlEscaped(), json,
-             script)
+             digest(style), QString::fromStdString(title).toHtmlEscaped(), style, unsupported.toHtmlEscaped(),
+             json, script, digest(firstScript), firstScript, QString(PageTr::tr("Loading…")).toHtmlEscaped())
         .toStdString();
 }
 
@@ -126,6 +133,10 @@ public:
             }
             chapters.emplace_back(lessons);
         }
+        const Result<Scenario> script = raft::scenario::fromJson(playerFile("opening.json").toStdString());
+        const Result<Value> opening = script ? lessonOf(*script) : script.error();
+        if (!opening)
+            return opening.error();
         Value::Members headings;
         Value::Members catalogs;
         for (const auto& [code, languages] : m_languages) {
@@ -137,7 +148,8 @@ public:
         return document(
             m_course.title.empty() ? m_firstTitle : m_course.title,
             {{"course",
-              packed(Value::object({{"chapters", chapters}, {"headings", Value::object(headings)}}))},
+              packed(Value::object(
+                  {{"chapters", chapters}, {"headings", Value::object(headings)}, {"opening", *opening}}))},
              {"engine", m_hasEngine ? packed(contentsOf(enginePath())) : Value()},
              {"catalogs", Value::object(catalogs)}},
             m_options);
@@ -160,13 +172,24 @@ private:
         return Value::object({{"title", course.title}, {"about", course.about}, {"chapters", chapters}});
     }
 
+    [[nodiscard]] Scenario publishedCopy(Scenario lesson) const
+    {
+        const bool isBuiltIn =
+            lesson.path.starts_with(':') && (m_course.path.empty() || m_course.path.starts_with(':'));
+        if (!lesson.exercise || !m_options.isPractice.value_or(isBuiltIn))
+            return raft::course::studentsCopy(std::move(lesson));
+        lesson.exercise->solution.clear();
+        lesson.exercise->solutionSchedule.clear();
+        return lesson;
+    }
+
     Result<Value> lessonOf(const Scenario& original)
     {
         if (m_options.progress
             && !m_options.progress(static_cast<double>(m_ids.size()) / static_cast<double>(m_count)))
             return raft::Error{PageTr::tr("the export was canceled")};
         m_ids << linkName(original, m_ids);
-        const Scenario lesson = raft::course::studentsCopy(original);
+        const Scenario lesson = publishedCopy(original);
         Value::Members words;
         Value::Members films;
         const std::vector<std::string> variants = lesson.variantNames();
@@ -194,6 +217,7 @@ private:
         }
         return Value::object(
             {{"id", m_ids.last().toStdString()},
+             {"title", lesson.title},
              {"words", Value::object(words)},
              {"isExercise", lesson.exercise.has_value()},
              {"varies", lesson.exercise && lesson.exercise->seedByStudent},

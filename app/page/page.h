@@ -27,6 +27,8 @@ struct Options {
     std::optional<raft::Time> from{}, to{}; // of a run; none = its beginning, its end
     std::vector<std::string> languages{};   // of the lessons' texts, the preferred one first: "de", "zh_CN"
     std::function<bool(double)> progress{}; // gets 0 … 1; false cancels
+    // Whether exercises tell which answers are right. None = only built-in ones do, and not in a lecturer's course.
+    std::optional<bool> isPractice{};
 };
 
 // Whether lessons become pages that run the Lab. Without the engine, they only play.
@@ -34,7 +36,7 @@ bool hasEngine();
 
 // A range that is too long is refused, and the error names one that fits.
 raft::Result<std::string> ofRun(const raft::trace::TraceStore& run, const Options& options = {});
-// With all variants. Of an exercise, the page has only what the students' copy has.
+// With all variants. Of homework, the page has only what the students' copy has. It never has a solution.
 raft::Result<std::string> ofLesson(const raft::scenario::Scenario& lesson, const Options& options = {});
 raft::Result<std::string> ofCourse(const raft::course::Course& course, const Options& options = {});
 

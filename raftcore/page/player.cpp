@@ -3,10 +3,9 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/ruleset.h"
-#include "raftcore/course/authoring.h"
 #include "raftcore/course/submission.h"
-#include "raftcore/files/input.h"
 #include "raftcore/narration/labels.h"
+#include "raftcore/page/attempts.h"
 #include "raftcore/page/labels.h"
 #include "raftcore/page/lesson.h"
 #include "raftcore/page/menus.h"
@@ -90,6 +89,10 @@ public:
             return Value::object({{"labels", labels()}, {"ruleSets", ruleSets()}});
         if (ask == "identify")
             return identify(request.text("file"));
+        if (ask == "relate")
+            return relate(request.list("files"), request.list("attempts"));
+        if (ask == "judge")
+            return Value(solvesItsExercise(request.text("attempt"), request.text("normalized")));
         if (ask == "lesson")
             return openLesson(request);
         if (ask == "cluster")
@@ -168,36 +171,12 @@ private:
                               {"film", m_camera->take(events().size(), m_run.lab->now()).value_or(Value())}});
     }
 
-    // A submission brings its exercise along.
-    static Result<Value> identify(const std::string& file)
-    {
-        const Result<std::string> json = files::cleanJson(file);
-        const auto lines = json ? trace::JsonLines::parse(*json) : json.error();
-        if (!lines)
-            return lines.error();
-        const bool isSubmission =
-            lines->root().IsObject() && trace::find(lines->root(), "submission") != nullptr;
-        const Result<course::Submission> attempt =
-            isSubmission ? course::submissionFromJson(*json) : course::Submission();
-        if (!attempt)
-            return attempt.error();
-        const Result<scenario::Scenario> lesson =
-            isSubmission ? attempt->exercise : scenario::fromJson(*json);
-        if (!lesson)
-            return lesson.error();
-        return Value::object({{"file", scenario::toJson(*lesson)},
-                              {"title", lesson->title},
-                              {"varies", lesson->exercise && lesson->exercise->seedByStudent},
-                              {"student", attempt->student},
-                              {"attempt", isSubmission ? *json : ""}});
-    }
-
     Result<Value> openLesson(const Request& request)
     {
         const Result<scenario::Scenario> read = scenario::fromJson(request.text("file"));
         if (!read)
             return read.error();
-        const scenario::Scenario lesson = course::studentsCopy(*read);
+        const scenario::Scenario& lesson = *read;
         const Result<scenario::Texts> texts = scenario::textsFromJson(request.text("texts"), lesson);
         const std::string variant = lesson.clusterOf(request.text("variant")) != nullptr
             ? request.text("variant")
@@ -207,16 +186,12 @@ private:
         if (!staged)
             return staged.error();
         begin(std::move(*staged), !lesson.exercise);
-        Values answers;
         const Result<course::Submission> attempt = course::submissionFromJson(request.text("attempt"));
         if (attempt && m_run.assignment
             && course::differenceBetween(attempt->exercise, lesson, course::Grading::AgainstNewGoal)
-                   .isEmpty()) {
-            use(course::replay(*m_run.assignment, *attempt).lab);
-            for (const auto& answer : attempt->answers)
-                answers.push_back(answer ? Value(*answer) : Value(-1));
-        }
-        return Value::object({{"piece", piece()}, {"answers", answers}});
+                   .isEmpty())
+            use(course::replay(*m_run.assignment, allowedPart(*attempt, *lesson.exercise)).lab);
+        return Value::object({{"piece", piece()}});
     }
 
     Result<Value> openCluster(const Request& request)
@@ -397,6 +372,7 @@ private:
                               {"message", message}});
     }
 
+    // The whole run, wherever the playhead is.
     Value handIn(const Request& request)
     {
         course::Answers answers;
@@ -407,7 +383,9 @@ private:
             course::submissionOf(*m_run.assignment, events(), events().size(), answers);
         if (!m_run.assignment->exercise().seedByStudent)
             submission.student = request.text("student");
-        return Value::object({{"file", course::toJson(submission)}});
+        return Value::object({{"file", course::toJson(submission)},
+                              {"hasMoves", !submission.moves.empty()},
+                              {"isSolved", m_tracker->statusAt(events(), events().size()).isSolved}});
     }
 
     StagedLesson m_run;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Menus, forms and gestures that give commands. The engine says which ones there are.
 /* global button, byId, go, html, labels, saveFile */
-/* exported askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster */
+/* exported askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps */
 "use strict";
 
 /**
@@ -22,22 +22,62 @@ function askFor(title, parts, action, accept) {
   const problem = html("p", "wrong");
   problem.setAttribute("role", "alert");
   const submit = html("button", "primary", action);
-  const form = html("form", "", html("h2", "", title), ...parts, problem,
-    html("div", "answers", accept ? button(labels.cancel, () => dialog.close()) : "", submit));
+  const form = html("form", "", html("h2", "", title), ...parts,
+    html("div", "answers", accept ? button(labels.cancel, () => dialog.close()) : "", submit), problem);
   form.onsubmit = event => event.preventDefault();
   submit.onclick = event => { // A sandboxed frame may not submit forms.
     event.preventDefault();
     if (!form.reportValidity()) return;
     problem.textContent = accept && accept() || "";
-    if (!problem.textContent) dialog.close();
+    if (!problem.textContent && form.isConnected) dialog.close(); // `accept` may have shown the next dialog.
   };
   dialog.setAttribute("aria-label", title);
   dialog.replaceChildren(form);
-  if (!dialog.open) dialog.showModal();
+  if (dialog.open) submit.focus();
+  else dialog.showModal();
 }
 
 function hideMenu() {
   byId("menu").hidden = true;
+}
+
+/**
+ * Puts the menu beside its opener or, where there is no room, below or above it. It never covers the opener, so a
+ * second tap there cannot choose a command.
+ * @param {HTMLElement} menu
+ * @param {Element} opener
+ */
+function placeMenu(menu, opener) {
+  const margin = 8;
+  const near = (opener.querySelector(".back") || opener).getBoundingClientRect();
+  const {clientWidth: width, clientHeight: height} = document.documentElement;
+  Object.assign(menu.style, {left: "0", top: "0", maxHeight: `${height - 2 * margin}px`});
+  const beside = opener.matches("button") ? undefined : [near.right, near.left - menu.offsetWidth]
+    .find(left => left >= 0 && left + menu.offsetWidth <= width);
+  /** @type {(wanted: number, size: number, room: number) => number} */
+  const within = (wanted, size, room) => Math.max(margin, Math.min(wanted, room - size - margin));
+  if (beside !== undefined)
+    return Object.assign(menu.style, {left: `${beside}px`, top: `${within(near.top, menu.offsetHeight, height)}px`});
+  const [below, above] = [height - near.bottom - margin, near.top - margin];
+  const isBelow = below >= Math.min(menu.offsetHeight, above);
+  menu.style.maxHeight = `${isBelow ? below : above}px`;
+  Object.assign(menu.style, {left: `${within(near.left, menu.offsetWidth, width)}px`,
+    top: `${isBelow ? near.bottom : near.top - menu.offsetHeight}px`});
+}
+
+// A browser sends the click of a tap after the finger has left, to whatever is near that place by then. This is
+// true from a tap on the picture until the next press, and the click in between is dropped.
+let isAfterTap = false;
+
+function dropClicksOfTaps() {
+  for (const type of ["pointerdown", "keydown"]) addEventListener(type, () => isAfterTap = false, true);
+  for (const type of /** @type {const} */ (["mousedown", "click"])) {
+    addEventListener(type, event => {
+      if (!isAfterTap || event.detail === 0) return;
+      event.preventDefault();
+      event.stopPropagation();
+    }, true);
+  }
 }
 
 /**
@@ -46,13 +86,11 @@ function hideMenu() {
  */
 function showMenu(items, opener) {
   const menu = byId("menu");
-  const near = (opener.querySelector(".back") || opener).getBoundingClientRect();
   for (const item of items) item.setAttribute("role", "menuitem");
   menu.replaceChildren(...items);
   menu.hidden = false;
-  const isButton = opener.matches("button");
-  menu.style.left = `${Math.max(8, Math.min(isButton ? near.left : near.right, innerWidth - menu.offsetWidth - 8))}px`;
-  menu.style.top = `${Math.max(8, Math.min(isButton ? near.bottom : near.top, innerHeight - menu.offsetHeight - 8))}px`;
+  placeMenu(menu, opener);
+  menu.scrollTop = 0;
   items[0].focus({preventScroll: true});
   menu.onclick = hideMenu;
   menu.onkeydown = event => {
@@ -157,12 +195,12 @@ const COMMANDS = {
   undo: player => player.report(player.change("undo")),
   why: player => player.askWhy(),
   more: player => showMenu([
-    button(`${labels.command}…`, () => askForCommand(player)),
+    ...player.verbs.size > 0 ? [button(`${labels.command}…`, () => askForCommand(player))] : [],
     ...player.menuItems({}),
     ...player.allows("rule") ? [button(`${labels.rules}…`, () => askForRules(player))] : [],
-    button(labels.newCluster, () => askForCluster(player.ask("words").ruleSets)),
     button(labels.open, () => byId("file").click()),
-    button(labels.save, () => saveFile("run.json", player.ask("save").file)),
+    ...player.exercise ? [] : [button(labels.newCluster, () => askForCluster(player.ask("words").ruleSets)),
+      button(labels.save, () => saveFile(labels.save, "run.json", player.ask("save").file))],
   ], byId("more")),
 };
 
@@ -188,6 +226,7 @@ function followPointer(player, down) {
     window.onpointermove = window.onpointerup = window.onpointercancel = null;
     sketch();
     if (up.type === "pointercancel") return;
+    isAfterTap = up.pointerType !== "mouse";
     if (!isDrag(up)) return player.selectElement(target);
     if (!player.isChangeable()) return;
     const nodes = [...document.querySelectorAll(".node")].map(node => {

@@ -10,6 +10,8 @@
  *
  *     words                                            the page's labels, and the rule sets
  *     identify {file}                                  a dropped file's scenario, and a submission's student
+ *     relate {files, attempts}                         which submissions belong to each exercise
+ *     judge {attempt, normalized}                      whether a submission solves its exercise
  *     lesson {file, texts, variant, student, attempt}  these open a run and return a piece of its film
  *     cluster {nodes, seed, rules}, run {link}
  *     advance {time}, give {command | verb, values},   these change it and return a piece

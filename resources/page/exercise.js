@@ -1,83 +1,144 @@
 // SPDX-License-Identifier: MIT
 // An exercise: its goal, hints and questions, and handing it in.
-/* global Engine, askFor, button, engine, filled, go, html, kept, labels, notify, saveFile, sequelOf, visit */
+/* global Engine, Notebook, askFor, button, engine, filled, go, html, kept, labels, notify, player, saveFile,
+   sequelOf, visit */
 /* exported ExercisePanel, askForStudent */
 "use strict";
 
 /**
- * @param {string} help
+ * @param {string} title
+ * @param {string[]} help
  * @param {string} action
  * @param {(student: string) => void} proceed
+ * @param {string} [fixed] the ID, if it cannot be changed here
  */
-function askForStudent(help, action, proceed) {
+function askForStudent(title, help, action, proceed, fixed) {
   const input = Object.assign(html("input", ""), {type: "text", id: "student", required: true, maxLength: 200,
-    value: kept.get("student")});
-  input.setAttribute("aria-label", labels.studentId);
+    value: fixed || kept.get("student"), readOnly: Boolean(fixed), spellcheck: false});
   input.setAttribute("autocapitalize", "off");
-  askFor(labels.studentId, [html("p", "why", help), input], action, () => {
+  const field = html("label", "field", html("span", "why", labels.studentId), input);
+  askFor(title, [...help.map(text => html("p", "", text)), field], action, () => {
     if (!Engine.normalized(input.value)) return labels.studentId;
-    kept.set("student", input.value.trim());
+    if (!fixed) kept.set("student", input.value.trim());
     proceed(input.value.trim());
   });
 }
 
 class ExercisePanel {
   /**
-   * @param {Player} player
+   * @param {Player} shown
    * @param {Lesson} lesson
    * @param {Exercise} exercise
-   * @param {{student: string, key: string, answers: number[]}} attempt
+   * @param {Notebook} notebook
    */
-  constructor(player, lesson, exercise, attempt) {
-    this.player = player;
+  constructor(shown, lesson, exercise, notebook) {
+    this.player = shown;
     this.lesson = lesson;
     this.exercise = exercise;
-    this.attempt = attempt;
-    this.isSolved = false;
-    this.keptUntil = player.film.end;
+    this.notebook = notebook;
+    this.isGuest = !notebook.belongsTo(Notebook.readersId(lesson)); // The attempt has another ID than the reader.
+    this.isSolved = false; // at the playhead
+    this.keptUntil = shown.film.end;
     this.goal = exercise.goal.map(part => html("li", "", part));
-    this.moves = html("span", "");
-    this.message = html("p", "");
-    this.message.id = "verdict";
-    const {about, captions} = player.story;
-    const actions = engine ? [
-      Object.assign(button(labels.handIn, () => this.handIn(), "primary"), {id: "hand-in"}),
-      button(labels.again, () => askFor(labels.again, [html("p", "", labels.discard)], labels.again,
-        () => this.startOver())),
-      exercise.varies ? button(`${labels.studentId}: ${attempt.student}`, () =>
-        askForStudent(labels.studentHelp, labels.start, () => visit(player.place()))) : "",
-    ] : [button(labels.download, () => saveFile(`${lesson.id}.json`, lesson.file))];
-    const sequel = sequelOf(lesson, player.story);
+    this.moves = html("span", "", exercise.moves > 0 ? filled(labels.budget, exercise.moves) : "");
+    this.message = Object.assign(html("p", ""), {id: "verdict"});
+    this.moral = html("p", "");
+    this.notes = Object.assign(html("div", ""), {id: "notes"});
+    this.questions = exercise.questions.map((question, i) => this.questionPart(question, i));
+    const {about, captions} = shown.story;
+    const sequel = sequelOf(lesson, shown.story);
     this.next = button(sequel.label, () => go(sequel.link));
+    this.actions = engine ? [Object.assign(button(labels.handIn, () => this.handIn(), "primary"), {id: "hand-in"}),
+      button(labels.again, () => this.startOver()), this.next]
+      : [button(labels.download, () => saveFile(labels.exercise, `${lesson.id}.json`, lesson.file)), this.next];
+    const changeId = () => askForStudent(labels.studentId, [labels.studentHelp], labels.start,
+      () => visit(new URLSearchParams({lesson: lesson.id})));
     this.parts = [
-      html("div", "answers actions", ...actions, this.next),
       html("p", "text", about || labels.exercise),
       html("p", "why", captions.length > 0 ? captions[captions.length - 1].text : ""),
+      this.notes,
       html("ul", "goal", ...this.goal),
       this.message,
+      this.moral,
       html("p", "why", filled(labels.allowed, exercise.allowed), " · ", this.moves),
-      ...exercise.questions.map((question, i) => this.questionPart(question, i)),
+      html("p", "", engine && exercise.varies && !this.isGuest ?
+        button(`${labels.studentId}: ${notebook.owner}`, changeId, "plain") : ""),
+      ...this.questions.map(question => question.element),
       ...exercise.hints.map((hint, i) => html("details", "", html("summary", "why", filled(labels.hint, i + 1)), hint)),
       html("p", "why", engine ? "" : labels.noEngine),
     ];
-    this.moves.textContent = exercise.moves > 0 ? filled(labels.budget, exercise.moves) : "";
+    this.refresh();
   }
 
   /**
+   * Only a practice exercise has the right answer.
    * @param {Question} question
    * @param {number} place
    */
   questionPart(question, place) {
-    const {answers} = this.attempt;
-    return html("fieldset", "", html("legend", "question", question.text), ...question.answers.map(({text}, i) => {
-      const box = Object.assign(html("input", ""),
-        {type: "radio", name: `question-${place}`, checked: answers[place] === i, disabled: !engine});
-      box.onchange = () => {
-        answers[place] = i;
-        this.keep();
-      };
-      return html("label", "", box, text);
-    }));
+    const boxes = question.answers.map(() =>
+      Object.assign(html("input", ""), {type: "radio", name: `question-${place}`, disabled: !engine}));
+    const choices = boxes.map((box, i) => html("label", "", box, question.answers[i].text));
+    const feedback = html("p", "feedback");
+    /** @param {number | null | undefined} answer */
+    const show = answer => {
+      boxes.forEach((box, i) => box.checked = i === answer);
+      choices.forEach(choice => choice.className = "");
+      feedback.replaceChildren();
+      if (question.right < 0 || typeof answer !== "number" || !question.answers[answer]) return;
+      const verdict = answer === question.right ? "right" : "wrong";
+      choices[answer].className = verdict;
+      feedback.append(html("b", verdict, labels[verdict]), " ", question.answers[answer].why, " ",
+        verdict === "right" ? question.why : "");
+    };
+    boxes.forEach((box, i) => box.onchange = () => {
+      if (!this.notebook.read().latest) this.notebook.keep(this.submission().file, false);
+      if (!this.notebook.answer(this.exercise.questions.map((_, k) => k === place ? i : null))) notify(labels.notKept);
+      show(i);
+    });
+    return {show, element: html("fieldset", "", html("legend", "question", question.text), ...choices, feedback)};
+  }
+
+  /** Shows what is in the notebook, which another tab may have changed. */
+  refresh() {
+    if (!engine) return;
+    const {answers} = this.notebook.read();
+    this.questions.forEach((question, i) => question.show(answers[i]));
+    this.drawNotes();
+  }
+
+  /** Says whose attempt this is, what is not kept, and which other attempts there are. */
+  drawNotes() {
+    const {lesson, notebook, isGuest} = this;
+    const {latest, solved} = notebook.read();
+    const {isSolved} = this.submission();
+    const [shelf] = Notebook.shelves([lesson.file]);
+    const own = new URLSearchParams({lesson: lesson.id});
+    /** @type {(text: string, label: string, action: () => unknown, look?: string) => HTMLElement} */
+    const note = (text, label, action, look = "") => html("p", look, text, " ", button(label, action, "plain"));
+    const notes = [];
+    if (!notebook.isDurable()) notes.push(html("p", "wrong", labels.notKept));
+    if (isGuest) {
+      notes.push(note(filled(labels.belongsTo, notebook.owner), filled(labels.claim, notebook.owner),
+        () => this.claim(), "wrong"));
+    }
+    if (solved && !isSolved) notes.push(note(labels.solutionKept, labels.toSolution, () => visit(this.player.place())));
+    if (solved && isSolved && latest !== solved)
+      notes.push(note("", labels.toLater, () => visit(this.player.place(), latest)));
+    for (const other of shelf.same.filter(each => !each.belongsTo(notebook.owner))) {
+      notes.push(other.belongsTo(Notebook.readersId(lesson)) ? note("", labels.toOwn, () => go(own))
+        : note("", filled(labels.toOther, other.owner),
+          () => go(new URLSearchParams({lesson: lesson.id, student: other.owner}))));
+    }
+    const similar = shelf.similar.filter(each => each.belongsTo(notebook.owner)).map(each => each.read());
+    const best = similar.find(work => work.solved) || similar[0];
+    if (best && !solved && !isSolved) {
+      notes.push(note("", labels.toSimilar, () => {
+        if (notebook.read().answers.length === 0) notebook.answer(best.answers);
+        visit(this.player.place(), best.solved || best.latest);
+      }));
+    }
+    this.notes.replaceChildren(...notes);
   }
 
   /** Shows the goal at the playhead, and returns whether it has just been reached. */
@@ -88,45 +149,77 @@ class ExercisePanel {
     const count = this.exercise.moves > 0 ? filled(labels.position, moves, this.exercise.moves) : moves;
     this.moves.textContent = filled(labels.moves, count);
     if (this.message.textContent !== message) this.message.textContent = message;
-    this.next.hidden = !isSolved;
+    this.next.classList.toggle("unused", !isSolved);
     this.message.className = isSolved ? "right" : "wrong";
     if (isSolved === this.isSolved) return false;
-    if (isSolved) this.player.markDone();
+    const {moral} = this.player.story;
+    this.moral.replaceChildren(...isSolved && moral ? [html("b", "right", labels.takeaway), " · ", moral] : []);
     if (isSolved && this.player.animation) notify(message, 2500); // On a phone, the goal may be out of view.
     return this.isSolved = isSolved;
   }
 
-  /** @param {string} student */
-  submission(student) {
-    const answers = Array.from(this.attempt.answers, answer => answer >= 0 ? String(answer) : "");
-    return this.player.ask("handIn", {student, answers}).file;
+  /**
+   * The whole run, wherever the playhead is.
+   * @param {string} [student]
+   * @returns {{file: string, isSolved: boolean, hasMoves: boolean}}
+   */
+  submission(student = this.notebook.owner) {
+    const answers = this.notebook.read().answers.map(answer => answer === null ? "" : String(answer));
+    return this.player.ask("handIn", {student, answers});
   }
 
-  keep() {
+  /** @param {boolean} [isChange] the student has given or undone a move, and has not only let time pass */
+  keep(isChange) {
     this.keptUntil = this.player.film.end;
-    if (engine) kept.set(this.attempt.key, this.submission(this.attempt.student));
+    if (!engine) return;
+    const {file, isSolved, hasMoves} = this.submission();
+    // Watching the start in a second tab must not replace the moves that were made in the first.
+    if (isChange || hasMoves || isSolved) this.notebook.keep(file, isSolved);
+    this.drawNotes();
+  }
+
+  /** The reader says that the attempt is their own, from another computer for example. */
+  claim() {
+    const {lesson, notebook} = this;
+    const {latest, solved, answers} = notebook.read();
+    kept.set("student", notebook.owner);
+    if (!lesson.varies) {
+      const own = Notebook.on(Notebook.shelves([lesson.file])[0], "");
+      if (own.write(solved ? {latest, solved} : {latest}) && own.answer(answers)) notebook.discard();
+    }
+    visit(new URLSearchParams({lesson: lesson.id}), solved || latest);
   }
 
   startOver() {
-    const place = this.player.place();
-    this.player.leave();
-    kept.set(this.attempt.key, "");
-    visit(place);
+    const {lesson, notebook, isGuest} = this;
+    this.player.pause();
+    const warning = isGuest ? filled(labels.leaveOther, notebook.owner)
+      : notebook.read().solved ? labels.discardSolution : labels.discard;
+    askFor(labels.again, [html("p", "", warning)], labels.again, () => {
+      if (!isGuest) notebook.discard();
+      visit(new URLSearchParams({lesson: lesson.id}), "");
+    });
   }
 
-  handIn() {
+  async handIn() {
+    this.player.pause();
+    if (this.submission().isSolved || !this.notebook.read().solved) return this.askToHandIn("");
+    await visit(this.player.place());
+    if (player && player.exercise) player.exercise.askToHandIn(labels.handsInSolution);
+  }
+
+  /** @param {string} remark */
+  askToHandIn(remark) {
+    const {lesson, notebook, exercise, isGuest} = this;
     this.player.seek(Infinity);
     this.player.pause();
-    /** @type {(student: string) => void} */
-    const save = student => {
-      const name = `${this.lesson.id}-${student.replace(/[^\p{L}\p{N}]+/gu, "-")}.json`;
-      saveFile(name, this.submission(student));
-      notify(filled(labels.saved, name), 10000);
-    };
-    const isAnswered = this.exercise.questions.every((_, i) => this.attempt.answers[i] >= 0);
-    const warning = [!this.isSolved && labels.unsolved, !isAnswered && labels.unanswered].filter(Boolean).join(" ");
-    if (!this.exercise.varies) askForStudent(warning, labels.handIn, save);
-    else if (warning) askFor(labels.handIn, [html("p", "", warning)], labels.handIn, () => save(this.attempt.student));
-    else save(this.attempt.student);
+    const {answers} = notebook.read();
+    const help = [this.submission().isSolved ? remark : labels.unsolved,
+      exercise.questions.every((_, i) => typeof answers[i] === "number") ? "" : labels.unanswered,
+      isGuest ? filled(labels.belongsTo, notebook.owner) : exercise.varies ? labels.fixedId : ""];
+    askForStudent(labels.handIn, help, labels.handIn, student => {
+      const name = `${lesson.id}-${student.replace(/[^\p{L}\p{N}]+/gu, "-")}.json`;
+      saveFile(labels.handIn, name, this.submission(student).file, filled(labels.upload, student));
+    }, notebook.owner);
   }
 }

@@ -1,20 +1,25 @@
 // SPDX-License-Identifier: MIT
-// The table of contents, the links that lead to a lesson or a run, and the controls.
-/* global COMMANDS, Engine, ExercisePanel, Player, askForCluster, askForStudent, button, byId, drawLegend,
-   engine:writable, followPointer, hideMenu, html, kept, labels, notify, page, picture, scrubber, setLabel, speedBox,
-   termClass, unpack */
+// The links that lead to a lesson or a run, and the controls.
+/* global COMMANDS, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf, askForStudent, byId,
+   copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, fileOfLink, followPointer, hideMenu, kept,
+   labels, notify, page, picture, scrubber, setLabel, speedBox, switchTheme, unpack */
 /* exported sequelOf */
 "use strict";
 
 const SPEEDS = [0.005, 0.01, 0.02, 0.04, 0.1, 0.2, 0.5, 1, 2, 10];
 const variantBox = /** @type {HTMLSelectElement} */ (byId("variant"));
 const languageBox = /** @type {HTMLSelectElement} */ (byId("language"));
+const scrollAreas = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("aside, #story"));
 
 /** @type {Course} */
 let course = {chapters: [], headings: {}};
 let language = page.language;
 /** @type {Player | undefined} */
 let player;
+/** @type {Opening | undefined} */
+let opening;
+/** @type {Lesson | undefined} */
+let dropped; // the last file that was opened, unless it is part of the course
 let latestLink = new URLSearchParams();
 
 /**
@@ -30,11 +35,6 @@ function sequelOf(lesson, story) {
   if (next) return {label: labels.nextLesson, link: new URLSearchParams({lesson: next.id})};
   return lessons.length > 1 || engine ? {label: labels.contents, link: new URLSearchParams({contents: ""})}
     : {label: labels.again, link: new URLSearchParams()};
-}
-
-/** @param {URLSearchParams} link */
-function addressOf(link) {
-  return `${location.href.split("#")[0]}#${link}`;
 }
 
 /**
@@ -55,57 +55,33 @@ function go(link) {
   visit(link);
 }
 
-/**
- * @param {string} number
- * @param {Heading} words
- * @param {Record<string, string>} target
- */
-function card(number, {title, about}, target) {
-  const link = html("a", "", html("small", "", number), html("b", "", title), html("p", "", about));
-  link.href = `#${new URLSearchParams(target)}`;
-  link.onclick = event => { // in a frame with srcdoc, the browser would open the surrounding page
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    go(new URLSearchParams(target));
-  };
-  return html("li", "", link);
-}
-
-function drawContents() {
-  const heading = course.headings[language];
-  const known = engine;
-  byId("chapters").replaceChildren(html("p", "", heading.about), ...known ? [
-    html("ol", "t0", card("", {title: labels.free, about: labels.freeAbout}, {nodes: "5", rules: "basic", seed: "1"})),
-    html("div", "answers", button(labels.newCluster, () => askForCluster(known.call("words").ruleSets)),
-      button(labels.open, () => byId("file").click())),
-    html("p", "", labels.dropHelp),
-  ] : [html("p", "", labels.noEngine)]);
-  course.chapters.forEach((lessons, i) => {
-    const cards = lessons.map((lesson, k) => {
-      const notes = [`${i + 1}.${k + 1}`, lesson.isExercise && labels.exercise,
-        kept.get(`done ${lesson.id}`) && `✓ ${labels.done}`];
-      return card(notes.filter(Boolean).join(" · "), lesson.words[language], {lesson: lesson.id});
-    });
-    byId("chapters").append(html("h2", "", heading.chapters[i].title), html("p", "", heading.chapters[i].about),
-      html("ol", termClass(i + 1), ...cards));
-  });
-  document.title = byId("title").textContent = heading.title || "Raftarium";
-}
-
-/** @param {Player | undefined} shown none for the table of contents */
+/** @param {Player} shown an Opening for the table of contents */
 function present(shown) {
-  player = shown;
+  opening = shown instanceof Opening ? shown : undefined;
+  player = opening ? undefined : shown;
   hideMenu();
-  byId("chapters").hidden = Boolean(shown);
-  byId("player").hidden = byId("link").hidden = byId("summary").hidden = !shown;
-  byId("contents").hidden = !shown || (course.chapters.flat().length < 2 && !engine);
-  variantBox.hidden = !shown || shown.story.variants.length < 2;
-  if (!shown) return drawContents();
-  const {story, film} = shown;
+  for (const area of [document.documentElement, ...scrollAreas]) area.scrollTop = 0;
+  holdScrolling();
+  document.body.classList.toggle("contents", !player);
+  byId("player").hidden = false;
+  byId("chapters").hidden = Boolean(player);
+  byId("link").hidden = byId("summary").hidden = !player;
+  byId("contents").hidden = !player || (course.chapters.flat().length < 2 && !engine);
+  variantBox.hidden = !player || shown.story.variants.length < 2;
+  byId("stage").classList.toggle("live", Boolean(engine && player));
+  if (opening) {
+    drawContents();
+    measureStage();
+    return opening.begin();
+  }
+  const {story, film, lesson, exercise} = shown;
   document.title = byId("title").textContent = story.title;
   byId("story").hidden = Boolean(page.recording);
   byId("commands").hidden = byId("more-keys").hidden = !engine;
-  byId("stage").classList.toggle("live", Boolean(engine));
+  byId("turn").hidden = !lesson;
+  byId("previous").hidden = byId("next").hidden = byId("position").hidden = Boolean(exercise);
+  byId("actions").replaceChildren(...exercise ? exercise.actions : []);
+  setLabel(byId("link"), exercise ? labels.exerciseLink : labels.link);
   for (const [id, verb] of Object.entries({command: "append", append: "append", killLeader: "kill",
     partition: "partition", heal: "heal-all"})) byId(id).hidden = !shown.allows(verb);
   variantBox.replaceChildren(...story.variants.map(({id, title}) => new Option(title, id)));
@@ -113,7 +89,6 @@ function present(shown) {
   const length = film.end - film.times[0];
   speedBox.value = String(shown.isLive ? 0.04 : SPEEDS.find(speed => speed >= 0.02 && length / speed <= 120e6) || 1);
   measureStage();
-  scrollTo(0, 0);
 }
 
 function measureStage() {
@@ -121,29 +96,58 @@ function measureStage() {
 }
 
 /**
+ * A browser scrolls back when content gets shorter, which would move the control that was just used. So before each
+ * click, whatever scrolls is made to keep the height that is in view.
+ */
+function holdScrolling() {
+  for (const area of scrollAreas)
+    area.style.setProperty("--held", `${area.scrollTop > 0 ? area.scrollTop + area.clientHeight : 0}px`);
+  document.body.style.minHeight = player && scrollY > 0 ? `${scrollY + innerHeight}px` : "";
+}
+
+/**
  * @param {Lesson} lesson
  * @param {string} variant
- * @returns {Promise<Player | string>} or the problem
+ * @param {string} [student]
+ * @param {string} [attempt]
+ * @returns {Promise<{piece: Piece, error?: string}>}
  */
-async function openLesson(lesson, variant) {
-  const student = lesson.varies ? kept.get("student") : "";
-  const key = `attempt ${lesson.id} ${Engine.normalized(student)}`;
-  const reply = engine ? engine.call("lesson", {file: lesson.file, texts: lesson.words[language].texts, variant,
-    student, normalized: Engine.normalized(student), attempt: kept.get(key)})
+async function stageLesson(lesson, variant, student = "", attempt = "") {
+  return engine ? engine.call("lesson", {file: lesson.file, texts: lesson.words[language].texts, variant, student,
+    normalized: Engine.normalized(student), attempt})
     : {piece: await unpack(lesson.films[Object.keys(lesson.films).includes(variant) ? variant : "standard"]).json()};
+}
+
+/**
+ * @param {Lesson} lesson
+ * @param {URLSearchParams} link
+ * @param {string} [attempt]
+ * @returns {Promise<Player | string | undefined>}
+ */
+async function openLesson(lesson, link, attempt) {
+  const [shelf = {key: "", same: [], similar: []}] = lesson.isExercise ? Notebook.shelves([lesson.file]) : [];
+  const named = link.get("student");
+  const notebook = (named && shelf.same.find(each => each.belongsTo(named))) ||
+    Notebook.on(shelf, Notebook.readersId(lesson));
+  if (lesson.varies && engine && !notebook.owner)
+    return void askForStudent(labels.studentId, [labels.studentHelp], labels.start, () => visit(link, attempt));
+  const {solved, latest} = notebook.read();
+  const reply = await stageLesson(lesson, link.get("variant") || "", lesson.varies ? notebook.owner : "",
+    attempt === undefined ? solved || latest : attempt);
   if (reply.error) return reply.error;
   const shown = new Player(reply.piece, "", lesson);
   const {exercise} = shown.story;
-  if (exercise)
-    shown.exercise = new ExercisePanel(shown, lesson, exercise, {student, key, answers: reply.answers || []});
+  if (exercise) shown.exercise = new ExercisePanel(shown, lesson, exercise, notebook);
+  if (shown.exercise && attempt) shown.exercise.keep();
   return shown;
 }
 
 /**
  * @param {URLSearchParams} link
- * @returns {Promise<Player | string | undefined>}
+ * @param {string} [attempt]
+ * @returns {Promise<Player | string | undefined>} or the problem, or nothing for the table of contents
  */
-async function playerFor(link) {
+async function playerFor(link, attempt) {
   if (page.recording) return player || new Player(await unpack(page.recording).json(), document.title);
   if (link.has("run") || link.has("nodes")) {
     if (!engine) return labels.noEngine;
@@ -153,26 +157,74 @@ async function playerFor(link) {
     return reply.error || new Player(reply, labels.free);
   }
   const lessons = course.chapters.flat();
-  /** @type {Lesson | null} */
-  const dropped = engine ? JSON.parse(kept.get("dropped") || "null") : null;
   const lesson = [...lessons, dropped].find(each => each && each.id === link.get("lesson")) ||
     (lessons.length === 1 && !link.has("contents") ? lessons[0] : undefined);
-  if (lesson && lesson.varies && engine && !kept.get("student"))
-    return void askForStudent(labels.studentHelp, labels.start, () => visit(link));
-  return lesson && openLesson(lesson, link.get("variant") || "");
+  return lesson && openLesson(lesson, link, attempt);
 }
 
-/** @param {URLSearchParams} link */
-async function visit(link) {
+/**
+ * @param {URLSearchParams} link
+ * @param {string} [attempt] at an exercise, instead of the one that is kept; empty to start anew
+ */
+async function visit(link, attempt) {
   latestLink = link;
   if (player) player.leave();
+  if (opening) opening.close();
   document.body.setAttribute("aria-busy", "true");
-  const shown = await playerFor(link);
-  document.body.removeAttribute("aria-busy");
+  let shown = await playerFor(link, attempt);
   if (link !== latestLink) return;
   if (typeof shown === "string") notify(shown, 15000);
-  present(shown instanceof Player ? shown : undefined);
-  if (shown instanceof Player) shown.follow(link);
+  if (!(shown instanceof Player))
+    shown = new Opening((await stageLesson(/** @type {Lesson} */ (course.opening), "")).piece);
+  if (link !== latestLink) return;
+  document.body.removeAttribute("aria-busy");
+  document.documentElement.classList.remove("loading");
+  byId("unsupported").hidden = true;
+  present(shown);
+  if (player) player.follow(link);
+}
+
+/**
+ * The course's own lesson, or else one for the file.
+ * @param {Found} found
+ */
+function lessonFor({file, studentsCopy, key, title, isExercise, varies, attempt}) {
+  const lessons = course.chapters.flat();
+  /** @type {{key: string, same: number[]}[]} */
+  const relations = engine && engine.call("relate", {files: lessons.map(each => each.file), attempts: [attempt]});
+  const own = lessons.find((_, i) => relations[i].key === key) || lessons.find((_, i) => relations[i].same.length > 0);
+  if (own) return own;
+  const words = {title, about: "", texts: ""};
+  const id = `file-${title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "-").slice(0, 60)}`;
+  return dropped = {id, title, file, studentsCopy, isExercise, varies, films: {},
+    words: Object.fromEntries(["en", "de", "zh_CN", language].map(code => [code, words]))};
+}
+
+/**
+ * Opens a scenario or a submission, and returns the problem if there is one. A submission with another ID than the
+ * reader's is kept apart: it changes neither that ID nor the reader's own attempt.
+ * @param {string} file
+ * @param {URLSearchParams} [address] that brought it along
+ */
+function openText(file, address) {
+  /** @type {Found} */
+  const found = engine ? engine.call("identify", {file}) : {error: labels.noEngine};
+  if (found.error) return found.error;
+  const lesson = lessonFor(found);
+  if (lesson === dropped) kept.set("dropped", JSON.stringify(dropped));
+  const link = new URLSearchParams(address);
+  link.delete("file");
+  link.set("lesson", lesson.id);
+  const student = Engine.normalized(found.student);
+  // Without an ID, an exercise that varies has a seed that no student gets.
+  const attempt = found.attempt && (student || !found.varies) ? found.attempt : undefined;
+  if (attempt) {
+    const isOwn = !student || student === Engine.normalized(kept.get("student"));
+    Notebook.receive({...found, file: lesson.file}, isOwn ? Notebook.readersId(found) : found.student);
+    if (!isOwn) link.set("student", found.student);
+  }
+  remember(link, !address);
+  visit(link, attempt);
 }
 
 /** @param {File | undefined} file */
@@ -181,32 +233,16 @@ async function openFile(file) {
   if (file.size > 4 << 20) return notify(labels.tooLarge);
   const bytes = new Uint8Array(await file.arrayBuffer());
   const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
-  const found = engine.call("identify", {file: new TextDecoder(encoding).decode(bytes)});
-  if (found.error) return notify(found.error, 15000);
-  const words = {title: found.title, about: "", texts: ""};
-  const own = course.chapters.flat().find(lesson => lesson.file === found.file);
-  const id = own ? own.id : `file-${found.title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "-").slice(0, 60)}`;
-  if (!own) {
-    kept.set("dropped", JSON.stringify({id, file: found.file, isExercise: false, varies: found.varies, films: {},
-      words: Object.fromEntries(["en", "de", "zh_CN", language].map(code => [code, words]))}));
-  }
-  if (found.attempt) {
-    if (found.student) kept.set("student", found.student);
-    kept.set(`attempt ${id} ${Engine.normalized(found.varies ? found.student : "")}`, found.attempt);
-  }
-  go(new URLSearchParams({lesson: id}));
+  const problem = openText(new TextDecoder(encoding).decode(bytes));
+  if (problem) notify(problem, 15000);
 }
 
-/** @param {Player} shown */
-async function copyLink(shown) {
-  shown.pause();
-  if (shown.isLive && !shown.report(shown.ask("link").error)) return;
-  try {
-    await navigator.clipboard.writeText(addressOf(shown.link()));
-    notify(labels.copied, 2000);
-  } catch (error) { // no clipboard here, so the reader copies it by hand
-    notify(addressOf(shown.link()), 15000);
-  }
+function followAddress() {
+  const link = new URLSearchParams(location.hash.slice(1));
+  if (!link.has("file") || page.recording) return visit(link);
+  if (!openText(fileOfLink(link), link)) return;
+  notify(engine ? labels.damagedLink : labels.noEngine, 15000);
+  visit(new URLSearchParams({contents: ""}));
 }
 
 /** @type {Record<string, (shown: Player) => unknown>} */
@@ -258,11 +294,14 @@ function connectControls() {
   languageBox.onchange = async () => {
     if (player) player.pause();
     const link = !player ? latestLink : player.exercise ? player.place() : player.link();
+    const attempt = player && player.exercise ? player.exercise.submission().file : undefined;
     kept.set("language", languageBox.value);
     await speak(languageBox.value);
-    visit(link);
+    visit(link, attempt);
   };
-  byId("theme").onclick = () => document.documentElement.classList.toggle("dark");
+  byId("theme").onclick = switchTheme;
+  byId("opening-play").onclick = () => opening && opening.togglePlay();
+  byId("stage").onclick = () => opening && engine && go(new URLSearchParams(FREE_PLAY));
   byId("stage").onpointerdown = event => player && followPointer(player, event);
   byId("stage").oncontextmenu = event => event.preventDefault();
   byId("logs").onclick = ({target}) => player && target instanceof Element &&
@@ -276,11 +315,18 @@ function connectControls() {
     openFile(event.dataTransfer.files[0]);
   });
   document.addEventListener("paste", ({clipboardData}) => {
-    const run = /#run=([\w-]*)/.exec(clipboardData ? clipboardData.getData("text") : "");
-    if (run) go(new URLSearchParams({run: run[1]}));
+    const text = clipboardData ? clipboardData.getData("text") : "";
+    const [, kind, value] = /#(run|file)=([\w-]*)/.exec(text) || [];
+    if (kind === "run") return go(new URLSearchParams({run: value}));
+    const isFile = kind || /^\s*{\s*"(submission|scenario)"/.test(text);
+    const problem = isFile && openText(kind ? fileOfLink(new URLSearchParams({file: value})) : text);
+    if (problem) notify(problem, 15000);
   });
   addEventListener("pointerdown", ({target}) => target instanceof Element && !target.closest("#menu") && hideMenu());
   addEventListener("keydown", pressKey);
+  dropClicksOfTaps();
+  addEventListener("click", holdScrolling, true);
+  addEventListener("storage", () => player && player.exercise && player.exercise.refresh());
   addEventListener("error", ({error}) => error instanceof WebAssembly.RuntimeError && notify(labels.stopped, 60000));
   new ResizeObserver(() => {
     measureStage();
@@ -304,23 +350,22 @@ async function speak(code) {
 }
 
 async function startPage() {
-  const dark = matchMedia("(prefers-color-scheme: dark)");
-  const followTheme = () => document.documentElement.classList.toggle("dark", dark.matches);
-  dark.onchange = followTheme;
-  followTheme();
-  if (!("DecompressionStream" in window)) return;
-  byId("unsupported").hidden = true;
+  const giveUp = () => document.documentElement.classList.remove("loading"); // This shows the page's own notice.
+  if (!("DecompressionStream" in window)) return giveUp();
   const loading = page.engine ? Engine.load(page.engine).catch(() => undefined) : undefined;
   if (page.course) course = await unpack(page.course).json();
   engine = await loading;
-  byId("unsupported").hidden = Boolean(engine) || !page.engine;
-  if (!byId("unsupported").hidden) return;
+  if (page.engine && !engine) return giveUp();
   languageBox.hidden = !engine;
+  byId("theme").hidden = false;
   await speak(engine && Object.keys(page.catalogs).includes(kept.get("language")) ? kept.get("language") : language);
   byId("legend-panel").toggleAttribute("open", innerWidth > 720 && innerHeight > 800);
   speedBox.append(...SPEEDS.map(speed => new Option(speed < 1 ? `1/${1 / speed}×` : `${speed}×`, String(speed))));
   connectControls();
-  const followAddress = () => visit(new URLSearchParams(location.hash.slice(1)));
+  Notebook.receiveOlder();
+  /** @type {Found | undefined} */
+  const last = engine && engine.call("identify", {file: JSON.parse(kept.get("dropped") || "{}").file});
+  if (last && !last.error) lessonFor(last);
   addEventListener("hashchange", followAddress);
   followAddress();
 }

@@ -83,7 +83,7 @@ class Player {
     this.drawn.step = -2;
     if (this.animation && !this.isTurning) this.draw();
     else this.pause();
-    if (this.exercise) this.exercise.keep();
+    if (this.exercise) this.exercise.keep(true);
   }
 
   /** @param {string | undefined} problem */
@@ -245,14 +245,15 @@ class Player {
   }
 
   markDone() {
-    if (this.lesson) kept.set(`done ${this.lesson.id}`, "1");
+    if (this.lesson) kept.set(`done ${this.lesson.id} ${this.lesson.title}`, "1");
   }
 
-  /** The link to the lesson and its variant. */
+  /** The link to the lesson and its variant, or to the attempt at an exercise. */
   place() {
     const {lesson, story: {variant, variants}} = this;
     const link = new URLSearchParams(lesson ? {lesson: lesson.id} : {});
     if (variant && variant !== variants[0].id) link.set("variant", variant);
+    if (this.exercise && this.exercise.isGuest) link.set("student", this.exercise.notebook.owner);
     return link;
   }
 
@@ -288,8 +289,11 @@ class Player {
     this.pause();
   }
 
+  /** The link for others. That of an exercise has no moves, because they would give the solution away. */
   link() {
     const link = this.place();
+    link.delete("student");
+    if (this.exercise) return link;
     if (this.isLive) return new URLSearchParams(String(this.ask("link").link || link).replace("#", ""));
     const {times, events} = this.film;
     const caption = this.captions[this.step];
@@ -314,13 +318,14 @@ class Player {
     this.pause();
   }
 
-  headline() {
+  /** @param {string} atFirst */
+  headline(atFirst) {
     const {sentences, texts} = this.film;
     for (let i = countWhile(sentences, row => row[0] <= this.frame) - 1; i >= 0; --i) {
       const [, subject, rest, weight] = sentences[i];
       if (weight > 0 && this.time > 0) return `${texts[subject]} ${texts[rest]}.`.replace(/^./, x => x.toUpperCase());
     }
-    return labels.begin;
+    return atFirst;
   }
 
   drawStory() {
@@ -331,7 +336,8 @@ class Player {
     const variant = story.variants.find(each => each.id === story.variant);
     /** @type {HTMLElement[]} */
     const parts = exercise ? exercise.parts
-      : isOwn ? [html("p", "text", this.headline()), html("p", "why", lesson ? labels.ownRun : labels.freeHelp)]
+      : isOwn ? [html("p", "text", this.headline(labels.begin)),
+        html("p", "why", lesson ? labels.ownRun : labels.freeHelp)]
         : [html("p", "text", caption ? caption.text : story.about || story.title),
           html("p", "why", caption ? caption.why : variant && variant.about || "")];
     if (caption && caption.question)
@@ -341,14 +347,20 @@ class Player {
       if (story.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", story.moral));
     }
     if (parts[0].parentNode === null) byId("caption").replaceChildren(...parts);
+    if (step !== this.drawn.step) byId("story").scrollTop = 0;
     byId("position").textContent = caption && !exercise ? filled(labels.position, step + 1, captions.length) : "";
-    byId("story").classList.toggle("short", !lesson);
-    byId("previous").hidden = this.isLive || Boolean(exercise);
-    byId("next").hidden = !lesson || Boolean(exercise);
+    // A question has room for its feedback from the start, so that its answers stay where they are.
+    byId("story").className = exercise || (caption && caption.question) ? "tall" : lesson ? "" : "short";
+    byId("previous").classList.toggle("unused", this.isLive);
     if (lesson) {
       byId("next").textContent = isOwn ? labels.resume : isOver ? sequelOf(lesson, story).label
         : this.hidesAnswer() ? labels.reveal : caption && caption.action || labels.next;
     }
+  }
+
+  /** @param {boolean} isPlaying */
+  playIcon(isPlaying) {
+    return isPlaying ? "M7 6h3v12H7zM14 6h3v12h-3z" : "M8 5l11 7-11 7z";
   }
 
   drawControls() {
@@ -358,7 +370,7 @@ class Player {
     drawMarks(film, this.exercise ? [] : this.captions);
     byId("clock").textContent = seconds(time);
     byId("previous").setAttribute("aria-disabled", String(this.step < 0 && time === film.times[0]));
-    byId("play-icon").setAttribute("d", this.animation ? "M7 6h3v12H7zM14 6h3v12h-3z" : "M8 5l11 7-11 7z");
+    byId("play-icon").setAttribute("d", this.playIcon(Boolean(this.animation)));
     setLabel(byId("play"), this.animation ? labels.pause : labels.play);
   }
 

@@ -98,27 +98,34 @@ void addStudentsCopy(CommandFiles& files, const std::filesystem::path& path,
 
 Usage scenarioExportUsage()
 {
-    return {
-        QStringLiteral("raftarium-cli scenario export"),
-        QStringLiteral("NAME|FILE|DIR"),
-        PublishTr::tr("Write a lesson or a course as a web page."),
-        PublishTr::tr(
-            "The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course "
-            "file, or “all” for the built-in course. Exercises appear without answer keys and solutions.\n"
-            "Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written."),
-        {{PublishTr::tr("Options"),
-          {publishedFileOption(),
-           {QStringLiteral("language"), QStringLiteral("CODE"),
-            PublishTr::tr("The page's language, such as de or zh_CN."), QStringLiteral("en")},
-           forceOption()},
-          {{QStringLiteral("format"),
-            QStringLiteral("FORMAT"),
-            PublishTr::tr("The only format is html."),
-            QStringLiteral("html"),
-            {QStringLiteral("html")}}}}},
-        {QStringLiteral("raftarium-cli scenario export figure-8 -o figure-8.html"),
-         QStringLiteral("raftarium-cli scenario export 1 --language de -o wahl.html"),
-         QStringLiteral("raftarium-cli scenario export all -o raft.html")}};
+    return {QStringLiteral("raftarium-cli scenario export"),
+            QStringLiteral("NAME|FILE|DIR"),
+            PublishTr::tr("Write a lesson or a course as a web page."),
+            PublishTr::tr(
+                "The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course "
+                "file, or “all” for the built-in course. The page contains no solutions, and no answers to "
+                "homework.\n"
+                "Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written."),
+            {{PublishTr::tr("Options"),
+              {publishedFileOption(),
+               {QStringLiteral("language"), QStringLiteral("CODE"),
+                PublishTr::tr("The page's language, such as de or zh_CN."), QStringLiteral("en")},
+               {QStringLiteral("exercises"),
+                QStringLiteral("KIND"),
+                PublishTr::tr("practice tells students whether an answer is right, and homework does not. "
+                              "With auto, the built-in "
+                              "course and its exercises are practice, and your own are homework."),
+                QStringLiteral("auto"),
+                {QStringLiteral("auto"), QStringLiteral("practice"), QStringLiteral("homework")}},
+               forceOption()},
+              {{QStringLiteral("format"),
+                QStringLiteral("FORMAT"),
+                PublishTr::tr("The only format is html."),
+                QStringLiteral("html"),
+                {QStringLiteral("html")}}}}},
+            {QStringLiteral("raftarium-cli scenario export figure-8 -o figure-8.html"),
+             QStringLiteral("raftarium-cli scenario export 1 --language de -o wahl.html"),
+             QStringLiteral("raftarium-cli scenario export all -o raft.html")}};
 }
 
 int runScenarioExport(const QStringList& arguments)
@@ -127,12 +134,16 @@ int runScenarioExport(const QStringList& arguments)
     const auto name = readPublishLine(line, arguments);
     if (!name)
         return cannotPublish(name.error());
-    if (const auto format = line.choice(QStringLiteral("format")); !format)
-        return cannotPublish(format.error());
+    for (const QString& option : {QStringLiteral("format"), QStringLiteral("exercises")}) {
+        if (const auto chosen = line.choice(option); !chosen)
+            return cannotPublish(chosen.error());
+    }
     const QString language = line.value(QStringLiteral("language"));
     const QString locale = QLocale(language).name();
     app::page::Options options;
     options.languages = {locale.toStdString(), locale.section(QLatin1Char('_'), 0, 0).toStdString()};
+    if (const QString kind = line.value(QStringLiteral("exercises")).toLower(); kind != QLatin1String("auto"))
+        options.isPractice = kind == QLatin1String("practice");
     const auto course = courseNamed(*name, options.languages);
     if (!course)
         return cannotPublish(course.error());
