@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Exports pages with the program that the first argument names, and opens them in Chromium."""
+import itertools
 import os
 import shutil
 import subprocess
@@ -10,19 +11,41 @@ from pathlib import Path
 
 from selenium import webdriver
 from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.common.actions.action_builder import ActionBuilder
+from selenium.webdriver.common.actions.pointer_input import PointerInput
 from selenium.webdriver.support.wait import WebDriverWait
 
 CLI = Path(sys.argv.pop(1)).resolve()
 RESOURCES = Path(__file__).resolve().parents[3] / "resources"
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-         "--disable-component-update", "--disable-sync", "--window-size=1280,800"]
+         "--disable-component-update", "--disable-sync", "--disable-extensions",
+         "--disable-site-isolation-trials", "--window-size=1280,800"]
+NODES = """return [...document.querySelectorAll(".node")].map(node => {
+  const {x, y, width} = node.querySelector(".back").getBoundingClientRect();
+  return [node.dataset.node, node.classList[1], x + width / 2, y + width / 2];
+})"""
+BUTTON = """const [within, words] = arguments;
+const found = [...document.querySelectorAll(`${within} button`)].find(each => each.innerText.startsWith(words));
+found?.scrollIntoView({block: "nearest"});
+return found"""
+IS_READY = """return location.search === arguments[0] && document.readyState === "complete" &&
+  document.querySelector(arguments[1]) !== null"""
+# The page's own listener comes first, and marks it as busy.
+FOLLOW = """const [link, done] = arguments;
+const finish = () => document.body.hasAttribute("aria-busy") ? setTimeout(finish) : done();
+history.replaceState(null, "", "#elsewhere");
+addEventListener("hashchange", finish, {once: true});
+location.hash = link"""
 
 
 class BrowserTest(unittest.TestCase):
+    loads = itertools.count()
+
     @classmethod
     def setUpClass(cls):
         cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         options = webdriver.ChromeOptions()
+        options.page_load_strategy = "none"  # Otherwise, each command first asks whether a page is loading.
         options.binary_location = shutil.which("chromium")
         for flag in FLAGS + (["--no-sandbox"] if os.geteuid() == 0 else []):
             options.add_argument(flag)
@@ -48,11 +71,82 @@ class BrowserTest(unittest.TestCase):
     def wait(self, condition):
         WebDriverWait(self.browser, 60, 0.05).until(lambda _: condition())
 
-    def open(self, page, link="", ready=".node"):
-        (self.folder / "page.html").write_text(page, encoding="utf-8")
-        self.browser.get("about:blank")
-        self.browser.get(f"{(self.folder / 'page.html').as_uri()}#{link}")
-        self.wait(lambda: self.find(ready))
+    def open(self, page, link="", ready="#player:not([hidden]) .node"):
+        """Loads the page anew. All pages share one storage, as on one site."""
+        path = self.folder / f"{hash(page)}.html"
+        if not path.exists():
+            path.write_text(page, encoding="utf-8")
+        query = f"?{next(self.loads)}"
+        self.browser.get(f"{path.as_uri()}{query}#{link}")
+        self.wait(lambda: self.browser.execute_script(IS_READY, query, ready))
+
+    def follow(self, link):
+        """Goes to a link within the open page, which is much quicker."""
+        self.browser.execute_async_script(FOLLOW, link)
+
+    def resize(self, width=1280, height=800):
+        is_phone = width < 500
+        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                                     {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": is_phone})
+        self.browser.execute_cdp_cmd("Emulation.setTouchEmulationEnabled", {"enabled": is_phone})
 
     def press(self, *keys):
         webdriver.ActionChains(self.browser).send_keys(*keys).perform()
+
+
+class CourseTest(BrowserTest):
+    """Has the page of the built-in course. Each test starts with empty storage."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.course = subprocess.check_output([CLI, "scenario", "export", "all"], encoding="utf-8")
+
+    def setUp(self):
+        shutil.rmtree(self.folder / "downloads", ignore_errors=True)
+        self.resize()
+        self.prefer_motion("reduce")  # Without a GPU, animations take most of a test's time.
+        self.browser.execute_script("try { localStorage.clear() } catch (error) {}")
+
+    def prefer_motion(self, value):
+        self.browser.execute_cdp_cmd("Emulation.setEmulatedMedia",
+                                     {"features": [{"name": "prefers-reduced-motion", "value": value}]})
+
+    def with_role(self, role):
+        return [name for name, own, _, _ in self.browser.execute_script(NODES) if own == role]
+
+    def places(self):
+        return {name: complex(x, y) for name, _, x, y in self.browser.execute_script(NODES)}
+
+    def point(self, *places, kind="mouse"):
+        """Press at the first place, and release at the last."""
+        actions = ActionBuilder(self.browser, mouse=PointerInput(kind, kind), duration=0)
+        for i, place in enumerate(places):
+            actions.pointer_action.move_to_location(place.real, place.imag)
+            if i == 0:
+                actions.pointer_action.pointer_down()
+        actions.pointer_action.pointer_up()
+        actions.perform()
+
+    def choose(self, words, within="#menu"):
+        found = self.browser.execute_script(BUTTON, within, words)
+        if not found:
+            self.fail(f"no “{words}” in: {self.find(within).text}")
+        found.click()
+
+    def command(self, node, words, kind="mouse"):
+        self.browser.execute_script("scrollTo(0, 0)")
+        self.point(self.places()[node], kind=kind)
+        self.choose(words)
+
+    def play_until(self, condition):
+        self.browser.execute_script("speed.value = 0.5")
+        self.find("#play").click()
+        self.wait(condition)
+        if self.find("#play").get_property("title") == "Pause":
+            self.find("#play").click()
+
+    def download(self, name):
+        path = self.folder / "downloads" / name
+        self.wait(lambda: path.exists() and path.stat().st_size > 0)
+        return path

@@ -2,91 +2,37 @@
 """Uses the Lab in an exported page, with real clicks. usage: engine_test.py RAFTARIUM_CLI"""
 import base64
 import json
-import shutil
 import unittest
-import zipfile
 
-from browser import RESOURCES, BrowserTest
-from selenium import webdriver
+from browser import RESOURCES, CourseTest
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import Select
 
-NODES = """return [...document.querySelectorAll(".node")].map(node => {
-  const {x, y, width} = node.querySelector(".back").getBoundingClientRect();
-  return [node.dataset.node, node.classList[1], x + width / 2, y + width / 2];
-})"""
 LOGS = """return Object.fromEntries([...document.querySelectorAll("#logs tr")].slice(1).map(row =>
   [row.firstChild.textContent, [...row.querySelectorAll(".entry.committed")].map(cell => cell.dataset.command)]))"""
+PLACE = "const {x, y} = document.querySelector(arguments[0]).getBoundingClientRect(); return [x, y].map(Math.round)"
 
 
 def link_of(scenario):
     return "run=" + base64.urlsafe_b64encode(json.dumps(scenario).encode()).decode().rstrip("=")
 
 
-class Engine(BrowserTest):
-    def setUp(self):
-        if not hasattr(Engine, "course"):
-            Engine.course = self.cli("scenario", "export", "all")
-        shutil.rmtree(self.folder / "downloads", ignore_errors=True)
-        self.browser.execute_cdp_cmd("Emulation.clearDeviceMetricsOverride", {})
-        self.open(self.course, ready="nav a")
-        self.browser.execute_script("localStorage.clear()")
-
-    def with_role(self, role):
-        return [name for name, own, _, _ in self.browser.execute_script(NODES) if own == role]
-
-    def places(self):
-        return {name: complex(x, y) for name, _, x, y in self.browser.execute_script(NODES)}
-
+class Engine(CourseTest):
     def logs(self):
         return self.browser.execute_script(LOGS)
 
-    def point(self, *places, kind="mouse"):
-        """Press at the first place, and release at the last."""
-        actions = webdriver.common.actions.action_builder.ActionBuilder(
-            self.browser, mouse=webdriver.common.actions.pointer_input.PointerInput(kind, kind), duration=20)
-        for i, place in enumerate(places):
-            actions.pointer_action.move_to_location(place.real, place.imag)
-            if i == 0:
-                actions.pointer_action.pointer_down()
-        actions.pointer_action.pointer_up()
-        actions.perform()
-
-    def choose(self, words, within="#menu"):
-        buttons = self.browser.find_elements("css selector", f"{within} button")
-        found = [each for each in buttons if each.text.startswith(words)]
-        self.assertTrue(found, [each.text for each in buttons])
-        found[0].click()
-
-    def command(self, node, words, kind="mouse"):
-        self.browser.execute_script("scrollTo(0, 0)")
-        self.point(self.places()[node], kind=kind)
-        self.choose(words)
-
-    def play_until(self, condition):
-        Select(self.find("#speed")).select_by_value("0.5")
-        self.find("#play").click()
-        self.wait(condition)
-        if self.find("#play").get_attribute("title") == "Pause":
-            self.find("#play").click()
-
-    def download(self, name):
-        path = self.folder / "downloads" / name
-        self.wait(lambda: path.exists() and path.stat().st_size > 0)
-        return path
-
-    def is_solved(self):
-        return self.find("#verdict").get_attribute("textContent").startswith("Solved")
-
-    def hand_in(self, student):
-        self.browser.execute_script("document.getElementById('hand-in').scrollIntoView({block: 'center'})")
-        self.find("#hand-in").click()
-        self.find("#student").send_keys(Keys.CONTROL, "a")
-        self.find("#student").send_keys(student, Keys.ENTER)
+    def assert_stays(self, selector, use=None):
+        """The control is at the same place on the screen after it was used."""
+        control = self.find(selector)
+        self.browser.execute_script("arguments[0].scrollIntoView({block: 'center'})", control)
+        before = self.browser.execute_script(PLACE, selector)
+        use(control) if use else control.click()
+        self.wait(lambda: self.find("body:not([aria-busy])"))
+        self.assertEqual(self.browser.execute_script(PLACE, selector), before, (selector, self.browser.current_url))
 
     def test_the_first_steps_of_the_readme_and_the_same_run_on_the_desktop(self):
-        self.find("nav a").click()
-        self.wait(lambda: self.find(".node"))
+        self.open(self.course, ready="nav a")
+        self.find("#free").click()
         self.play_until(lambda: self.with_role("leader"))
         self.press("a")
         self.play_until(lambda: all(log == ["set x 1"] for log in self.logs().values()))
@@ -165,90 +111,68 @@ class Engine(BrowserTest):
         self.open(self.course, ready="nav a")
         self.assertIn("✓ Abgeschlossen", self.find("nav [href*=figure-8]").text)
 
-    def test_three_exercises_are_solved_and_graded(self):
-        self.open(self.course, "lesson=e01-choose-the-leader")
-        self.command("S4", "Start an election")
-        self.open(self.course, "lesson=e01-choose-the-leader")  # The attempt is kept.
-        self.play_until(self.is_solved)
-        self.find("[name=question-0]").click()
-        self.hand_in("007")
-
-        self.open(self.course, "lesson=e03-two-leaders")
-        self.find("#partition").click()
-        self.assertEqual(self.browser.find_elements("css selector", "dialog select"), [])
-        self.find(f"dialog [value={self.with_role('leader')[0]}]").click()
-        self.choose("OK", "dialog")
-        self.play_until(self.is_solved)
-        self.hand_in("007")
-
-        metrics = {"width": 390, "height": 780, "deviceScaleFactor": 1, "mobile": True}
-        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
-        self.open(self.course, "lesson=e06-a-write-that-vanishes")
-        self.command("S1", "Isolate", "touch")
-        self.command("S1", "Append at", "touch")
-        self.play_until(lambda: len(self.with_role("leader")) == 2)
-        self.find("#heal").click()
-        self.play_until(self.is_solved)
-        self.hand_in("007")
-
-        with zipfile.ZipFile(self.folder / "all.zip", "w") as archive:
-            for name in ("e01-choose-the-leader", "e03-two-leaders", "e06-a-write-that-vanishes"):
-                archive.write(self.download(f"{name}-007.json"), f"{name}.json")
-        rows = json.loads(self.cli("grade", "e01", "all.zip", "--exercise", "e03", "--exercise", "e06", "--json"))
-        self.assertEqual([(row["result"], row["hand_edited"]) for row in rows["submissions"]], [("solved", False)] * 3)
-        self.assertNotEqual(rows["submissions"][0]["answers"], "none")
-
-    def test_a_dropped_exercise_has_the_seed_of_its_student(self):
-        exercise = json.loads((RESOURCES / "exercises/e03-two-leaders.json").read_text(encoding="utf-8"))
-        exercise["title"], exercise["exercise"]["seedByStudent"] = "Own", True
-        (self.folder / "own.json").write_text(json.dumps(exercise), encoding="utf-16")
-        self.find("#file").send_keys(str(self.folder / "own.json"))
-        self.wait(lambda: self.find("#student"))
-        self.find("#student").send_keys(" ΟΔΥΣΣΕΎΣ  ıẞ Ｘ", Keys.ENTER)
-        self.wait(lambda: self.find(".node"))
-        self.command(self.with_role("leader")[0], "Isolate")
-        self.play_until(self.is_solved)
-        self.find("#hand-in").click()
-        self.assertIn("Not every question", self.find("dialog").text)
-        self.choose("Hand in", "dialog")
-        handed_in = self.download("file-own-ΟΔΥΣΣΕΎΣ-ıẞ-Ｘ.json")
-        row = json.loads(self.cli("grade", "own.json", handed_in, "--json"))["submissions"][0]
-        self.assertEqual((row["result"], row["hand_edited"]), ("solved", False))
-
-        self.browser.execute_script("localStorage.clear()")
+    def test_the_contents_open_below_a_moving_cluster(self):
+        self.prefer_motion("no-preference")
         self.open(self.course, ready="nav a")
-        self.find("#file").send_keys(str(handed_in))
-        self.wait(self.is_solved)
-        self.browser.refresh()
-        self.wait(self.is_solved)
+        self.assertFalse(self.find("#loading").is_displayed() or self.find("#unsupported").is_displayed())
+        stage = self.find("#stage").rect
+        self.assertLess(stage["y"] + stage["height"], min(self.find("nav").rect["y"], 600))
+        self.wait(lambda: self.with_role("leader"))
+        self.assert_stays("#opening-play")
+        self.assertEqual(self.browser.execute_script("return opening.animation"), 0)
+        badges = self.browser.execute_script("return [...document.querySelectorAll('a:has(.badge)')].map(a => a.hash)")
+        self.assertEqual(sorted(badges), sorted(f"#lesson={path.stem}" for path in RESOURCES.glob("exercises/*.json")))
+        self.browser.execute_script("opening.seek(Infinity)")
+        self.find("#opening-play").click()
+        self.wait(lambda: not self.with_role("leader"))  # It has begun again.
+        self.find("#stage").click()
+        self.assertEqual(self.browser.title, "Play freely")
 
-    def test_a_submission_continues_the_exercise_of_the_course(self):
-        self.cli("scenario", "handout", "e01", "--solution", "--student", "ada", "-o", "ada.json")
-        self.find("#file").send_keys(str(self.folder / "ada.json"))
-        self.wait(self.is_solved)
-        self.assertTrue(self.browser.current_url.endswith("#lesson=e01-choose-the-leader"))
-        self.choose("Start over", "#caption")
-        self.choose("Start over", "dialog")
-        self.wait(lambda: not self.is_solved())
+    def test_no_control_moves_when_it_is_used(self):
+        self.open(self.course)
+        for size in ((1024, 700), (390, 844)):
+            self.resize(*size)
+            for link, selectors in (
+                    ("lesson=00-intro-4-terms&step=99", ["#previous"]),
+                    ("lesson=09-figure-8&step=3", ["#next", "#answer-0", "#answer-1", "#next", "#append"]),
+                    ("lesson=e01-choose-the-leader", ["[name=question-0]", *["details ~ details summary"] * 2]),
+                    ("nodes=5&rules=basic&seed=1", ["#append", "#forward", "#undo", *["#legend-panel summary"] * 2])):
+                self.follow(link)
+                for selector in selectors:
+                    self.assert_stays(selector)
+            self.follow("lesson=00-intro-4-terms&step=99")
+            self.assert_stays("#next")  # The next lesson has a side panel.
+            self.follow("lesson=09-figure-8&t=0.005")
+            self.assert_stays("#inspector summary")
+            self.assert_stays("#inspector .plain")
+            self.press(Keys.ESCAPE, "w")
+            self.assert_stays("#answer select", lambda box: Select(box).select_by_index(1))
+            self.assert_stays("#variant", lambda box: Select(box).select_by_index(1))
+            self.find("#more").click()
+            self.choose("Command")
+            self.assert_stays("dialog select", lambda box: Select(box).select_by_visible_text("Partition"))
+            self.assert_stays("dialog .primary")  # No node is checked, so the problem appears.
+            self.choose("Cancel", "dialog")
 
     def test_a_question_and_its_logs_fit_a_phone(self):
-        metrics = {"width": 390, "height": 780, "deviceScaleFactor": 1, "mobile": True}
-        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+        self.resize(390, 780)
         self.open(self.course, "lesson=09-figure-8&step=4")
         logs, answers = self.find("#logs").rect, self.find(".answers").rect
-        self.assertLess(answers["y"] + answers["height"] - logs["y"], 780 - self.find("footer").rect["height"])
+        self.assertLess(answers["y"] + answers["height"] - logs["y"], 780 - self.find("footer").rect["height"] -
+                        self.find("#turn").rect["height"])
         self.assertLessEqual(self.browser.execute_script("return document.documentElement.scrollWidth"), 390)
 
     def test_a_link_has_limits_and_its_text_stays_text(self):
         def run(until, **members):
             return link_of({"scenario": 1, "title": "t", "steps": [{"until": {"time": until}}], **members})
 
+        self.open(self.course)
         for link, problem in (("run=AAAA", "damaged"), ("run=" + "A" * 100_001, "at most"), (run("2h"), "at most"),
-                              (run("1h", cluster={"nodes": 9}), "at most")):
-            self.open(self.course, link, ready="nav a")
+                              (run("1h", cluster={"nodes": 9}), "at most"), ("file=AAAA", "damaged")):
+            self.follow(link)
             self.assertIn(problem, self.find("#notice").text)
         text = "<img src=x>"
-        self.open(self.course, run("1s", schedule=[{"at": "0.5s", "do": "append", "entries": [text]}]))
+        self.follow(run("1s", schedule=[{"at": "0.5s", "do": "append", "entries": [text]}]))
         self.assertIn(text, self.find("#client").text)
         self.assertEqual(self.browser.find_elements("css selector", "img"), [])
 

@@ -13,18 +13,13 @@ from browser import CLI, RESOURCES, BrowserTest
 from selenium import webdriver
 from selenium.webdriver.common.keys import Keys
 
-SHOWN_AT = """
-const [link, done] = arguments;
-const read = () => done(Object.fromEntries([...document.querySelectorAll(".node")].map((node, i) => {
+SHOWN = """return Object.fromEntries([...document.querySelectorAll(".node")].map((node, i) => {
   const cells = [...document.querySelectorAll("#logs tr")[i + 1].querySelectorAll(".entry")];
   return [node.querySelector(".name").textContent, {
     role: node.classList[1],
     term: Number(node.querySelector(".term").textContent),
     log: cells.map(cell => [Number(cell.dataset.index), Number(cell.textContent)])}];
-})));
-addEventListener("hashchange", () => setTimeout(read, 50), {once: true});
-location.hash = link;
-"""
+}))"""
 
 
 def running_nodes(events, time):
@@ -52,6 +47,12 @@ def running_nodes(events, time):
     return {name: node for name, node in nodes.items() if node["role"] != "down"}
 
 
+def lessons_in(page):
+    data = json.loads(re.search(r'type="application/json">(.*?)</script>', page).group(1))
+    course = json.loads(zlib.decompress(base64.b64decode(data["course"])))
+    return {lesson["id"]: lesson for chapter in course["chapters"] for lesson in chapter}
+
+
 class Page(BrowserTest):
     def compare_with_recording(self, begin=0, end=float("inf")):
         lines = (self.folder / "run.raftlog").read_text(encoding="utf-8").splitlines()
@@ -59,7 +60,8 @@ class Page(BrowserTest):
         changes = {each["t"] - before for each in events for before in (0, 1)
                    if each["kind"] in ("role", "term", "append", "truncate", "snapshot") and begin < each["t"] <= end}
         for time in [begin] + random.Random(1).sample(sorted(changes), 16):
-            shown = self.browser.execute_async_script(SHOWN_AT, f"t={time / 1e6:.7f}")
+            self.follow(f"t={time / 1e6:.7f}")
+            shown = self.browser.execute_script(SHOWN)
             running = {name: node for name, node in shown.items() if node["role"] != "down"}
             self.assertEqual(running, running_nodes(events, time), time)
 
@@ -89,7 +91,7 @@ class Page(BrowserTest):
         self.open(page)
         self.press(" ")
         self.wait(lambda: self.find("#position").text == "1 of 6")
-        self.open(page, "step=4")
+        self.follow("step=4")
         self.find("#answer-0").send_keys(Keys.ENTER)
         self.assertIn("Not quite. A majority protects", self.find(".feedback").text)
         self.press(Keys.PAGE_DOWN)
@@ -107,7 +109,7 @@ class Page(BrowserTest):
     def test_messages_move(self):
         self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")
         place = self.find("#motion .message").get_attribute("transform")
-        self.browser.execute_async_script(SHOWN_AT, "t=0.008")
+        self.follow("t=0.008")
         self.assertNotEqual(self.find("#motion .message").get_attribute("transform"), place)
 
     def test_text_stays_text_in_a_narrow_frame(self):
@@ -125,7 +127,7 @@ class Page(BrowserTest):
             self.assertEqual(self.find(selector).text, text)
         self.assertLessEqual(self.browser.execute_script("return document.documentElement.scrollWidth"), 340)
 
-    def test_colors_follow_the_system(self):
+    def test_colors_follow_the_system_until_the_reader_chooses(self):
         page = self.cli("scenario", "export", "1", "--language", "de")
         for scheme in ("dark", "light"):
             features = [{"name": "prefers-color-scheme", "value": scheme}]
@@ -133,6 +135,23 @@ class Page(BrowserTest):
             self.open(page)
             self.assertEqual(self.find("html").value_of_css_property("color-scheme"), scheme)
         self.assertEqual(self.browser.title, "Die erste Wahl")
+        self.addCleanup(self.browser.execute_script, "localStorage.clear()")
+        self.find("#theme").click()
+        self.open(page)
+        self.assertEqual(self.find("html").value_of_css_property("color-scheme"), "dark")
+
+    def test_a_page_says_that_it_loads_or_that_it_needs_javascript(self):
+        page = self.cli("scenario", "export", "1")
+        # A frame without scripts, and one that has got only the page's beginning and still waits for the rest.
+        self.open(f'<meta charset="utf-8"><iframe sandbox srcdoc="{html.escape(page)}"></iframe><iframe></iframe>',
+                  ready="iframe")
+        self.browser.execute_script("frames[1].document.write(arguments[0])", page[:page.index('<script id="data"')])
+        self.assertEqual(self.browser.execute_script("return frames[1].document.body.innerText.split(/\\n+/)"),
+                         ["The first election", "Loading…"])
+        self.browser.execute_script("frames[1].document.close()")
+        self.browser.switch_to.frame(0)
+        self.assertRegex(self.find("body").text, r"^The first election\nThis page needs .* JavaScript.* web address")
+        self.browser.get_log("browser")  # It reports the scripts that the frame blocked.
 
     def test_a_recording_has_an_inspector(self):
         self.cli("scenario", "run", "figure-8", "--variant", "standard", "--trace", "run.raftlog")
@@ -140,22 +159,23 @@ class Page(BrowserTest):
         self.press("1")
         self.assertRegex(self.find("#inspector").text, r"(?s)currentTerm\s+2.*nextIndex matchIndex\nS2 2 1")
 
-    def test_the_course_is_small_and_keeps_its_solutions(self):
+    def test_the_course_is_small_and_only_practice_has_answers(self):
         page = self.cli("scenario", "export", "all")
         self.assertLess(len(page.encode()), 3_000_000)
-        data = json.loads(re.search(r'type="application/json">(.*?)</script>', page).group(1))
-        course = json.loads(zlib.decompress(base64.b64decode(data["course"])))
-        lessons = {lesson["id"]: lesson for chapter in course["chapters"] for lesson in chapter}
+        lessons = lessons_in(page)
+        homework = lessons_in(self.cli("scenario", "export", "all", "--exercises", "homework"))
         for path in (RESOURCES / "exercises").glob("*.json"):
             original, lesson = json.loads(path.read_text(encoding="utf-8")), lessons[path.stem]
-            for secret in (original["moral"], original["exercise"]["questions"][0]["why"], '"solution"', '"right"'):
-                self.assertNotIn(secret, str(lesson))
+            self.assertNotIn('"solution', lesson["file"])
+            for key in (original["moral"], original["exercise"]["questions"][0]["why"], '"right"'):
+                self.assertIn(key, lesson["file"].replace('\\"', '"'))
+                self.assertNotIn(key, str(homework[path.stem]))
         self.open(page, ready="nav a")
         self.find("nav h2 ~ ol a").click()
-        self.wait(lambda: self.find(".node"))
+        self.wait(lambda: self.find("#next").is_displayed())
         self.assertEqual(self.browser.find_elements("css selector", ".node .term"), [])  # not introduced yet
         self.press(Keys.END, Keys.ARROW_RIGHT)
-        self.wait(lambda: self.browser.title == course["chapters"][0][1]["words"]["en"]["title"])
+        self.wait(lambda: self.browser.title == list(lessons.values())[1]["title"])
 
     def test_without_the_engine_a_page_plays_and_says_how_to_get_the_rest(self):
         (self.folder / "bare/bin").mkdir(parents=True)
@@ -163,8 +183,11 @@ class Page(BrowserTest):
         self.open(page, "lesson=09-figure-8&variant=e&step=4")
         self.assertIn("May S1 commit", self.find(".question").text)
         self.assertFalse(self.find("#commands").is_displayed())
-        self.open(page, "lesson=e03-two-leaders")
+        self.follow("lesson=e03-two-leaders")
         self.assertIn("./run --web", self.find("#caption").text)
+        self.follow("contents")
+        self.wait(lambda: self.find(".contents #motion .message"))
+        self.find("#opening-play").click()
 
 
 if __name__ == "__main__":

@@ -1,0 +1,287 @@
+# SPDX-License-Identifier: MIT
+"""Solves exercises in exported pages, as students would. usage: exercise_test.py RAFTARIUM_CLI"""
+import html
+import json
+import unittest
+import zipfile
+
+from browser import RESOURCES, CourseTest
+from selenium.webdriver.common.keys import Keys
+
+E01 = "lesson=e01-choose-the-leader"
+FILL_STORAGE = """for (let size = 1 << 22, i = 0; size > 0; ++i) {
+  try { localStorage.setItem(i, "x".repeat(size)); } catch (error) { size >>= 1; }
+}"""
+MENU_COVERS = """const {left, right, top, bottom} = document.getElementById("menu").getBoundingClientRect();
+const [x, y] = arguments;
+return [left <= x && x <= right && top <= y && y <= bottom, left < 0 || right > 390 || top < 0 || bottom > 844]"""
+
+
+def built_in(name):
+    return json.loads(next(RESOURCES.glob(f"exercises/{name}-*.json")).read_text(encoding="utf-8"))
+
+
+class Exercises(CourseTest):
+    def text(self, selector):
+        return self.browser.execute_script("return document.querySelector(arguments[0]).textContent", selector)
+
+    def is_solved(self):
+        return self.text("#verdict").startswith("Solved")
+
+    def publish(self, exercise, *options):
+        (self.folder / "homework.json").write_text(json.dumps(exercise), encoding="utf-8")
+        return self.cli("scenario", "export", "homework.json", *options)
+
+    def drop(self, path):
+        self.browser.execute_script("window.before = player")
+        self.find("#file").send_keys(str(self.folder / path))
+        self.wait(lambda: self.browser.execute_script("return player !== before || dialog.open"))
+
+    def elect_s4(self):
+        self.command("S4", "Start an election")
+        self.play_until(self.is_solved)
+
+    def answer(self, place):
+        box = self.browser.find_elements("css selector", "[name=question-0]")[place]
+        self.browser.execute_script("arguments[0].scrollIntoView({block: 'center'})", box)
+        box.click()
+
+    def hand_in(self, student=None):
+        """Returns the ID that the dialog showed, and the file's text."""
+        self.find("#hand-in").click()
+        shown = self.find("dialog[open] #student").get_property("value")
+        self.find("#student").send_keys(*[Keys.CONTROL, "a", Keys.NULL, student] if student else [], Keys.ENTER)
+        file = self.find("#file-text").get_property("value")
+        self.choose("Close", "dialog")
+        return shown, file
+
+    def grade(self, exercise, file):
+        (self.folder / "handed-in.json").write_text(file, encoding="utf-8")
+        row = json.loads(self.cli("grade", exercise, "handed-in.json", "--json"))["submissions"][0]
+        self.assertFalse(row["hand_edited"])
+        return row["student"], row["result"], row["answers_right"]
+
+    def start_over(self):
+        self.choose("Start over", "#turn")
+        warning = self.text("dialog p")
+        self.choose("Start over", "dialog")
+        return warning
+
+    def is_completed(self):
+        self.follow("contents")
+        return "Completed" in self.text("nav")
+
+    def copied_link(self):
+        self.browser.execute_script("navigator.clipboard.writeText = async text => window.copied = text")
+        self.find("#link").click()
+        return self.browser.execute_script("return copied").split("#")[1]
+
+    def test_three_exercises_are_solved_and_graded(self):
+        self.open(self.course, E01)
+        self.command("S4", "Start an election")
+        self.open(self.course, E01)  # The attempt is kept.
+        self.play_until(self.is_solved)
+        self.answer(0)
+        self.assertEqual(self.text(".feedback").strip(), "Not quite.")
+        self.answer(1)
+        self.assertRegex(self.text(".feedback"), "^Correct. +Any node that sees a higher term")
+        self.assertNotIn('"right"', self.hand_in("007")[1])
+
+        self.follow("lesson=e03-two-leaders")
+        self.find("#partition").click()
+        self.assertEqual(self.browser.find_elements("css selector", "dialog select"), [])
+        self.find(f"dialog [value={self.with_role('leader')[0]}]").click()
+        self.choose("OK", "dialog")
+        self.play_until(self.is_solved)
+        self.assertEqual(self.hand_in()[0], "007")
+
+        self.resize(390, 780)
+        self.follow("lesson=e06-a-write-that-vanishes")
+        self.command("S1", "Isolate", "touch")
+        self.command("S1", "Append at", "touch")
+        self.play_until(lambda: len(self.with_role("leader")) == 2)
+        self.find("#heal").click()
+        self.play_until(self.is_solved)
+        self.hand_in()
+
+        with zipfile.ZipFile(self.folder / "all.zip", "w") as archive:
+            for name in ("e01-choose-the-leader", "e03-two-leaders", "e06-a-write-that-vanishes"):
+                archive.write(self.download(f"{name}-007.json"), f"{name}.json")
+        rows = json.loads(self.cli("grade", "e01", "all.zip", "--exercise", "e03", "--exercise", "e06", "--json"))
+        self.assertEqual([(row["result"], row["hand_edited"]) for row in rows["submissions"]], [("solved", False)] * 3)
+        self.assertEqual(rows["submissions"][0]["answers_right"], 1)
+
+    def test_a_tap_on_any_node_only_opens_its_menu(self):
+        self.resize(390, 844)
+        self.open(self.course)
+        for link in ("nodes=9&rules=basic&seed=1", E01):
+            self.follow(link)
+            events = self.text("#events")
+            for name, place in self.places().items():
+                self.point(place, kind="touch")
+                self.wait(lambda: self.find("#menu").is_displayed())
+                self.assertIn(f"Kill {name}", self.find("#menu").text)
+                self.assertEqual(self.browser.execute_script(MENU_COVERS, place.real, place.imag), [False, False])
+                self.assertEqual(self.text("#events"), events)
+                self.press(Keys.ESCAPE)
+        self.point(self.places()["S3"], kind="touch")
+        self.assertEqual(self.find("#menu").text.split("\n"), ["Kill S3", "Start an election on S3", "Why?"])
+        item = self.find("#menu button").rect
+        self.point(complex(item["x"] + 20, item["y"] + 20), kind="touch")
+        self.wait(lambda: self.with_role("down") == ["S3"])
+        self.find("#more").click()
+        self.assertNotRegex(self.find("#menu").text, "Heal|Rules|New cluster|Save")
+
+    def test_attempts_are_kept_by_what_the_exercise_is(self):
+        first, second = built_in("e01"), built_in("e01")
+        second["exercise"]["goal"][0].update(node="S5", say="S5 is the leader")
+        second["title"] = "Week 2"
+        self.open(self.publish(first))
+        self.elect_s4()
+        self.answer(1)
+        self.assertEqual(self.text(".feedback"), "")  # This is homework.
+
+        self.open(self.publish(second), "contents")
+        self.assertFalse(self.is_completed())
+        self.follow("lesson=homework")
+        self.assertEqual((self.text("#notes"), self.with_role("leader")), ("", ["S1"]))
+        self.command("S2", "Kill")
+
+        first.update(title="In other words", about="In other words")
+        self.open(self.publish(first))
+        self.assertEqual(self.grade("homework.json", self.hand_in("ada")[1]), ("ada", "solved", 1))
+        self.assertTrue(self.is_completed())
+
+        # A corrected version offers the old moves, as far as they are still allowed.
+        second["exercise"]["allow"] = ["time-out"]
+        self.open(self.publish(second))
+        self.choose("Use my attempt", "#notes")
+        self.assertEqual(self.with_role("down"), [])
+
+    def test_attempts_of_the_first_release_are_found_once(self):
+        old = next(RESOURCES.parent.glob("tests/raftcore/**/submission.json")).read_text(encoding="utf-8")
+        page = self.publish(json.loads(old)["exercise"])
+        other = self.publish(built_in("e03"))
+        self.open(other)
+        self.browser.execute_script("localStorage['raftarium attempt homework '] = arguments[0];"
+                                    "localStorage['raftarium done homework'] = 1", old)
+        self.open(other)
+        self.assertFalse(self.is_completed())
+        self.open(page, "contents")
+        self.assertTrue(self.is_completed())
+        self.follow("lesson=homework")
+        self.assertTrue(self.is_solved())
+        self.start_over()
+        self.open(page)
+        self.assertFalse(self.is_solved())
+
+    def test_a_solution_outlasts_other_tabs_and_rewinding(self):
+        self.open(self.course, E01)
+        older = self.browser.current_window_handle
+        self.browser.switch_to.new_window("tab")
+        self.open(self.course, E01)
+        self.elect_s4()
+        self.browser.close()
+        self.browser.switch_to.window(older)
+        self.wait(lambda: "your solution is kept" in self.text("#notes"))
+        self.answer(1)
+        self.command("S2", "Kill")
+        self.assertEqual(self.grade("e01", self.hand_in("ada")[1]), ("ada", "solved", 1))
+
+        self.press(Keys.HOME)
+        self.command("S3", "Kill")
+        self.assertFalse(self.is_solved())
+        self.open(self.course, E01)
+        self.assertTrue(self.is_solved())
+        self.choose("Continue my later attempt", "#notes")
+        self.assertEqual(self.with_role("down"), ["S3"])
+        self.choose("Back to my solution", "#notes")
+        self.assertTrue(self.is_solved())
+        self.assertIn("discards your solution", self.start_over())
+        self.assertFalse(self.is_solved() or self.is_completed())
+
+    def test_a_classmates_file_changes_neither_the_id_nor_the_attempt(self):
+        self.cli("scenario", "handout", "e01", "--solution", "--student", "bob", "-o", "bob.json")
+        self.open(self.course)
+        self.drop("bob.json")
+        self.assertTrue(self.is_solved())
+        self.assertIn("belongs to “bob”", self.text("#notes"))
+        self.assertEqual(self.copied_link(), E01)
+        self.start_over()
+        self.elect_s4()
+        shown, own = self.hand_in("ada")
+        self.assertEqual((shown, self.grade("e01", own)), ("", ("ada", "solved", 0)))
+
+        self.drop("bob.json")
+        self.assertEqual(self.hand_in()[0], "bob")
+        self.choose("Back to my attempt", "#notes")
+        self.assertEqual(self.hand_in(), ("ada", own))
+
+    def test_a_dropped_exercise_has_the_seed_of_its_student(self):
+        exercise = built_in("e03")
+        exercise["title"], exercise["exercise"]["seedByStudent"] = "Own", True
+        (self.folder / "own.json").write_text(json.dumps(exercise), encoding="utf-16")
+        self.open(self.course)
+        self.drop("own.json")
+        self.find("#student").send_keys(" ΟΔΥΣΣΕΎΣ  ıẞ Ｘ", Keys.ENTER)
+        self.command(self.with_role("leader")[0], "Isolate")
+        self.play_until(self.is_solved)
+        shown, file = self.hand_in()
+        self.assertEqual((shown, self.grade("own.json", file)[1]), ("ΟΔΥΣΣΕΎΣ  ıẞ Ｘ", "solved"))
+        link = self.copied_link()
+
+        # On another computer, the file continues the attempt, and the link opens the exercise without its answers.
+        self.browser.execute_script("localStorage.clear()")
+        self.open(self.course)
+        self.drop(self.download("file-own-ΟΔΥΣΣΕΎΣ-ıẞ-Ｘ.json"))
+        self.choose("Make “ΟΔΥΣΣΕΎΣ", "#notes")
+        self.open(self.course, "lesson=file-own")
+        self.assertEqual((self.is_solved(), self.text("#notes")), (True, ""))
+        self.browser.execute_script("localStorage.clear()")
+        self.open(self.course, link, ready="dialog[open] #student")
+        self.find("#student").send_keys("bob", Keys.ENTER)
+        self.answer(0)
+        self.assertEqual((self.browser.title, self.is_solved(), self.text(".feedback")), ("Own", False, ""))
+
+    def test_a_full_storage_is_reported_and_a_link_carries_the_file(self):
+        self.open(self.publish(built_in("e01"), "--exercises", "practice"))
+        self.assertEqual(self.text("#notes"), "")
+        self.browser.execute_script(FILL_STORAGE)
+        self.elect_s4()
+        self.answer(1)
+        self.assertIn("Correct.", self.text(".feedback"))
+        self.assertIn("cannot keep your attempt", self.text("#notes"))
+        self.find("#hand-in").click()
+        self.find("#student").send_keys("ada", Keys.ENTER)
+        self.choose("Copy link", "dialog")
+        link = self.find("#file-text").get_property("value").split("#")[1]
+        self.browser.execute_script("localStorage.clear()")
+        self.open(self.course, link)
+        self.assertEqual(self.grade("e01", self.hand_in()[1]), ("ada", "solved", 1))
+
+    def test_a_frame_without_downloads_offers_the_text(self):
+        page = html.escape(self.publish(built_in("e01")))
+        self.open(f'<meta charset="utf-8"><iframe width="1200" height="640" sandbox="allow-scripts" srcdoc="{page}">',
+                  ready="iframe")
+        self.browser.switch_to.frame(0)
+        self.wait(lambda: self.find(".node"))
+        self.assertIn("cannot keep your attempt", self.text("#notes"))
+        self.find(".node[data-node=S4] .term").click()
+        self.choose("Start an election")
+        self.play_until(self.is_solved)
+        self.find("#hand-in").click()
+        self.find("#student").send_keys("ada", Keys.ENTER)
+        self.assertNotRegex(self.text("body > dialog") + self.text("#notice"), "Saved|Copy link")
+        self.choose("Copy text", "dialog")
+        self.wait(lambda: self.text(".outcome") == "Text copied")
+        self.assertEqual(list(self.folder.glob("downloads/*")), [])
+        self.browser.get_log("browser")  # It may report the blocked download.
+
+        self.open(self.course)
+        self.find("body").send_keys(Keys.CONTROL, "v")
+        self.wait(self.is_solved)
+        self.assertEqual(self.grade("homework.json", self.hand_in()[1]), ("ada", "solved", 0))
+
+
+if __name__ == "__main__":
+    unittest.main()
