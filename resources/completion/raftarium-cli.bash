@@ -105,10 +105,11 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'scenario export '*)
-        options+=' --out --language --force --format'
+        options+=' --out --language --exercises --force --format'
         case $previous in
         --language) ;;
         --out|--output|-o) paths=default ;;
+        --exercises) words=(auto practice homework) ;;
         --format) words=(html) ;;
         *) paths=default ;;
         esac ;;

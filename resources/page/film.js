@@ -44,10 +44,11 @@
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
  * @typedef {{film: Film, story?: Story, isNew?: boolean, isLive?: boolean}} Piece
  *
- * @typedef {{id: string, file: string, isExercise: boolean, varies: boolean, films: Record<string, string>,
- *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson
+ * @typedef {{id: string, title: string, file: string, isExercise: boolean, varies: boolean, studentsCopy?: string,
+ *            films: Record<string, string>,
+ *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson An opened file has the copy.
  * @typedef {{title: string, about: string}} Heading
- * @typedef {{chapters: Lesson[][], headings: Record<string, Heading & {chapters: Heading[]}>}} Course
+ * @typedef {{chapters: Lesson[][], opening?: Lesson, headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,

@@ -66,7 +66,12 @@ function drawInspector(view, isPlaying, select) {
  * @param {(question: number) => void} ask
  */
 function drawAnswer({questions, asked, verdict, reasons, limit}, ask) {
-  byId("answer").replaceChildren(...questions.length === 0 ? [] : [html("b", "", questions[asked]),
-    html("p", "", verdict), html("ul", "why", ...reasons.map(reason => html("li", "", reason.text))),
-    html("p", "why", limit), ...questions.map((words, i) => i === asked ? "" : button(words, () => ask(i), "plain"))]);
+  // The other questions are above the answer, so that its length does not move them.
+  const choice = html("select", "", ...questions.map((words, i) => new Option(words, "", false, i === asked)));
+  choice.setAttribute("aria-label", labels.why);
+  choice.onchange = () => ask(choice.selectedIndex);
+  const hadFocus = byId("answer").contains(document.activeElement);
+  byId("answer").replaceChildren(...questions.length === 0 ? [] : [choice, html("p", "", verdict),
+    html("ul", "why", ...reasons.map(reason => html("li", "", reason.text))), html("p", "why", limit)]);
+  if (hadFocus) choice.focus({preventScroll: true});
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Everything around the picture. Texts enter the page only as text nodes.
 /* global SHAPES, countWhile, rowAt, seconds, svg, termClass */
-/* exported drawPanels, drawMarks, drawLegend, questionParts, button, notify, saveFile, page, engine, kept */
+/* exported drawPanels, drawMarks, drawLegend, questionParts, button, notify, page, engine */
 "use strict";
 
 /** @param {string} id */
@@ -18,32 +18,6 @@ const page = JSON.parse(byId("data").textContent || "");
 const labels = page.labels;
 /** @type {Engine | undefined} */
 let engine; // eslint-disable-line prefer-const
-
-/** What the page remembers. Where the browser does not allow that, it lasts until the page is closed. */
-const kept = {
-  /** @type {Map<string, string>} */
-  values: new Map(),
-  /** @param {string} key */
-  get(key) {
-    try {
-      return this.values.get(key) || localStorage.getItem(`raftarium ${key}`) || "";
-    } catch (error) {
-      return "";
-    }
-  },
-  /**
-   * @param {string} key
-   * @param {string} value
-   */
-  set(key, value) {
-    this.values.set(key, value);
-    try {
-      localStorage.setItem(`raftarium ${key}`, value);
-    } catch (error) {
-      // The value above is all that can be kept.
-    }
-  },
-};
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -85,16 +59,6 @@ function notify(text, duration = 6000) {
   byId("notice").classList.toggle("address", text.includes("#"));
   clearTimeout(noticeTimer);
   noticeTimer = setTimeout(() => byId("notice").replaceChildren(), duration);
-}
-
-/**
- * @param {string} name
- * @param {string} json
- */
-function saveFile(name, json) {
-  const href = URL.createObjectURL(new Blob([json], {type: "application/json"}));
-  Object.assign(html("a", ""), {href, download: name}).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60000);
 }
 
 /**
