@@ -33,12 +33,35 @@ namespace {
 constexpr QLatin1String studentSetting("lessons/student");
 constexpr QLatin1String attemptSettings("lessons/attempts");
 
+std::optional<raft::course::Submission> attemptIn(const QString& setting)
+{
+    auto kept = raft::course::submissionFromJson(QSettings().value(setting).toString().toStdString());
+    return kept ? std::optional(std::move(*kept)) : std::nullopt;
+}
+
+// The setting that holds the attempt at this exercise, or else a free one. Exercises of one title get numbers.
 QString settingOf(const raft::scenario::Scenario& exercise, const std::string& student)
 {
     const QByteArray key =
         QByteArray::fromStdString(exercise.title + '\n' + (exercise.exercise->seedByStudent ? student : ""));
-    return attemptSettings + u'/'
+    const QString first = attemptSettings + u'/'
         + QString::fromLatin1(QCryptographicHash::hash(key, QCryptographicHash::Sha1).toHex());
+    const QStringList taken = QSettings().allKeys().filter(first);
+    for (const QString& setting : taken) {
+        if (const auto kept = attemptIn(setting);
+            kept && raft::course::differenceBetween(kept->exercise, exercise).isEmpty())
+            return setting;
+    }
+    // The attempt may be at an earlier version of a built-in exercise.
+    if (exercise.path.starts_with(':') && taken == QStringList{first}) {
+        if (const auto kept = attemptIn(first);
+            kept && raft::course::grade(exercise, *kept).verdict != raft::course::Verdict::Changed)
+            return first;
+    }
+    QString setting = first;
+    for (int number = 2; taken.contains(setting); ++number)
+        setting = first + u'-' + QString::number(number);
+    return setting;
 }
 
 QString allowedTitles(const raft::scenario::Exercise& exercise)
@@ -108,8 +131,11 @@ void ExercisePlayer::setRejection(const std::string& reason)
 
 void ExercisePlayer::restart()
 {
+    const bool wasAttempt = m_purpose == Purpose::Attempt;
     const Purpose purpose = m_purpose == Purpose::Solution ? Purpose::Attempt : m_purpose;
     begin(*m_assignment, raft::course::startLab(*m_assignment), purpose, m_panel->answers());
+    if (wasAttempt)
+        QSettings().remove(settingOf(m_assignment->scenario, m_assignment->student));
 }
 
 void ExercisePlayer::end()
@@ -131,6 +157,11 @@ void ExercisePlayer::keepAttempt()
         return;
     const auto attempt = raft::course::submissionOf(*m_assignment, *run, run->size(), m_panel->answers());
     const QString setting = settingOf(m_assignment->scenario, m_assignment->student);
+    const auto solves = [this](const raft::course::Submission& each) {
+        return raft::course::grade(m_assignment->scenario, each).verdict == raft::course::Verdict::Solved;
+    };
+    if (const auto kept = attemptIn(setting); kept && solves(*kept) && !solves(attempt))
+        return; // Only Start over discards a solution.
     if (attempt.moves.empty() && std::ranges::all_of(attempt.answers, std::logical_not()))
         QSettings().remove(setting);
     else
@@ -140,9 +171,7 @@ void ExercisePlayer::keepAttempt()
 std::optional<raft::course::Submission> ExercisePlayer::keptAttempt(const raft::scenario::Scenario& exercise,
                                                                     const std::string& student)
 {
-    auto kept = raft::course::submissionFromJson(
-        QSettings().value(settingOf(exercise, student)).toString().toStdString());
-    return kept ? std::optional(std::move(*kept)) : std::nullopt;
+    return attemptIn(settingOf(exercise, student));
 }
 
 void ExercisePlayer::forgetAttempts()

@@ -518,6 +518,32 @@ private Q_SLOTS:
         }
     }
 
+    void exercisesOfOneTitleKeepTheirOwnAttempts()
+    {
+        Classroom room;
+        const QString exercise =
+            contentsOf(RAFTARIUM_SOURCE_DIR "/resources/exercises/e01-choose-the-leader.json");
+        const auto open = [&](const QString& nodes) {
+            const QString path = room.folder.filePath(nodes + ".json");
+            const QString text = QString(exercise).replace("\"nodes\": 5", "\"nodes\": " + nodes);
+            if (!QFile::exists(path))
+                QVERIFY(raft::files::writeFile(path.toStdString(), text.toStdString()));
+            room.window.open({path});
+            EVENTUALLY(room.exercise.isShown() && room.session.state().nodes.size() == nodes.toUInt());
+        };
+        const auto isDown = [&](const char* node) {
+            return !room.session.state().node(raft::NodeId(node))->up;
+        };
+        for (const auto& [nodes, victim] : {std::pair("6", "S2"), std::pair("7", "S3")}) {
+            open(nodes);
+            EVENTUALLY(room.session.state().leader() != nullptr);
+            room.session.submit(command::KillNode{raft::NodeId(victim)});
+            EVENTUALLY(isDown(victim));
+        }
+        open("6");
+        EVENTUALLY(isDown("S2") && !isDown("S3"));
+    }
+
     void theIntroductionLeavesTheLayoutAndAUsualCluster()
     {
         Classroom room;
