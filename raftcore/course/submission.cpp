@@ -85,7 +85,7 @@ Result<Submission> submissionFromJson(std::string_view text)
     const Json& root = lines->root();
     const Json* version = root.IsObject() ? trace::find(root, "submission") : nullptr;
     if (version == nullptr)
-        return Error{ErrorText::tr("this is not a submission; “Hand in” in the window saves one")};
+        return Error{ErrorText::tr("this is not a submission; “Hand in” saves one")};
     if (!version->IsInt() || version->GetInt() != 1)
         return lines->error(root, "submission",
                             ErrorText::tr("should be 1, the only format version that this program reads"));

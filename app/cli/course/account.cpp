@@ -8,12 +8,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString adviceFor(const GradedFile& file)
+QString adviceFor(const Gradebook& book, const GradedFile& file)
 {
     if (file.isUnsupported)
         return GradeTr::tr("Unpack the zip file with another program, and grade the folder.");
-    return file.isSubmission ? GradeTr::tr("Grade it with the exercise that it was made for.")
-                             : GradeTr::tr("Look at it, or ask for the file that “Hand in” saved.");
+    if (!file.isSubmission)
+        return GradeTr::tr("Look at it, or ask for the file that “Hand in” saved.");
+    if (file.grade.reason.find("--regrade") != std::string::npos)
+        return GradeTr::tr("If you changed the exercise, add --regrade.");
+    return file.madeFor == book.exercises[file.exercise].title()
+        ? GradeTr::tr("If you changed the exercise, grade with the version that you handed out.")
+        : GradeTr::tr("If it should count, grade both exercises and both downloads in one command.");
 }
 
 // A report or a picture beside a student's submission needs no warning, and the files of a project need only one.
@@ -33,7 +38,7 @@ void warnOfUngraded(Gradebook& book)
             || path.contains(u".json", Qt::CaseInsensitive) || path.endsWith(u".zip", Qt::CaseInsensitive);
         if (!file.isGraded() && (settled.insert(senderOf(file)).second || mayBeWork))
             file.warnings.prepend(GradeTr::tr("Not graded: %1. %2")
-                                      .arg(QString::fromStdString(file.grade.reason), adviceFor(file)));
+                                      .arg(QString::fromStdString(file.grade.reason), adviceFor(book, file)));
     }
 }
 
@@ -45,12 +50,15 @@ bool reachesStudents(const Gradebook& book, GradedFile& file, const std::vector<
         const Student& student = book.students[owner];
         const bool hasRow = std::ranges::all_of(
             uploads, [owner](const Upload& upload) { return upload.students.contains(owner); });
-        if (student.isListed && !hasRow)
+        const bool isExcused = std::ranges::any_of(
+            uploads, [&](const Upload& upload) { return upload.excused.contains({owner, file.exercise}); });
+        const bool hasGrade = uploads.empty() ? student.isListed : book.hasGrade(student, file.exercise);
+        if (hasGrade && !hasRow)
             file.warnings
                 << GradeTr::tr("The platform could not identify %1, whose ID is shared or of another kind "
                                "than the others'. Use its export as the roster, or enter the grade by hand.")
                        .arg(student.id);
-        reaches = reaches && student.isListed && hasRow;
+        reaches = reaches && hasGrade && hasRow && !isExcused;
     }
     return reaches;
 }
@@ -59,16 +67,77 @@ QString withoutGrades(const Gradebook& book)
 {
     const auto isListed = [](const Student& student) { return student.isListed; };
     const auto lacksGrades = [](const Student& student) {
-        return student.isListed && std::ranges::none_of(student.best, [](const GradedFile* file) {
-                   return file != nullptr && file->isGraded();
-               });
+        return student.isListed && std::ranges::count(student.best, nullptr) == std::ssize(student.best);
     };
     return GradeTr::tr("Students without a grade, who are in no upload: %1 of %2")
         .arg(std::ranges::count_if(book.students, lacksGrades))
         .arg(std::ranges::count_if(book.students, isListed));
 }
 
+// A download is for one assignment, which may have several exercises. A sender who did not fail counts twice, so
+// that a solution outweighs a draft also in a small download.
+class Downloads {
+public:
+    void add(const GradedFile& file)
+    {
+        std::size_t& weight = m_senders[{file.senders.front().key(), topicOf(file)}];
+        const bool hasFailed = file.isGraded() && file.grade.verdict != raft::course::Verdict::Solved;
+        const std::size_t before = std::exchange(weight, std::max<std::size_t>(weight, hasFailed ? 1 : 2));
+        m_weights[file.senders.front().download][topicOf(file)] += weight - before;
+    }
+
+    // The title of the download's exercise, if only a few sent the file's.
+    [[nodiscard]] std::optional<QString> otherTitle(const GradedFile& file) const
+    {
+        const auto& weights = m_weights.at(file.senders.front().download);
+        const auto& [topic, most] =
+            *std::ranges::max_element(weights, {}, [](const auto& each) { return each.second; });
+        const bool areFew = weights.at(topicOf(file)) <= std::min(most / 2, 2 + (most / 5));
+        return areFew ? std::optional(topic.second) : std::nullopt;
+    }
+
+private:
+    using Topic = std::pair<std::size_t, QString>;
+    static Topic topicOf(const GradedFile& file) { return {file.exercise, file.madeFor}; }
+
+    std::map<std::pair<QString, Topic>, std::size_t> m_senders;
+    std::map<QString, std::map<Topic, std::size_t>> m_weights;
+};
+
 } // namespace
+
+void findStrays(Gradebook& book)
+{
+    const auto isInDownload = [](const GradedFile& file) {
+        return file.isSubmission && !file.senders.empty() && !file.senders.front().download.isEmpty();
+    };
+    Downloads downloads;
+    for (const GradedFile& file : book.files) {
+        if (isInDownload(file))
+            downloads.add(file);
+    }
+    std::set<std::size_t> expected;
+    std::vector<std::pair<GradedFile*, QString>> strays;
+    for (GradedFile& file : book.files) {
+        if (!file.isGraded())
+            continue;
+        if (const auto title = isInDownload(file) ? downloads.otherTitle(file) : std::nullopt)
+            strays.emplace_back(&file, *title);
+        else
+            expected.insert(file.exercise);
+    }
+    for (const auto& [file, title] : strays) {
+        const bool isAlone = !expected.contains(file->exercise);
+        book.exercises[file->exercise].hasOnlyStrays = isAlone;
+        file->warnings
+            << GradeTr::tr("It is for “%1”, but the rest of its download is for “%2”.")
+                   .arg(file->madeFor, title)
+            << (isAlone
+                    ? GradeTr::tr("Alone, it could replace a better grade. If it should count, add that "
+                                  "exercise's download, or enter the grade by hand.")
+                    : GradeTr::tr("It counts if it is the student's best; check whether it came too late."));
+    }
+}
 
 Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms)
 {
@@ -116,9 +185,13 @@ Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms)
             "The upload has the IDs as the students typed them. To check them, add --roster.");
     for (const Upload& upload : uploads)
         account.warnings << upload.notes;
+    account.warnings.removeDuplicates();
 
-    account.summary << GradeTr::tr("Files graded: %1 of %2").arg(account.graded).arg(book.files.size())
-                    << GradeTr::tr("Files whose points are not in the upload: %1").arg(account.notUploaded);
+    account.summary << GradeTr::tr("Files graded: %1 of %2").arg(account.graded).arg(book.files.size());
+    if (!platforms.empty())
+        account.summary << GradeTr::tr("Files whose points are not in the upload: %1 graded, %2 not graded")
+                               .arg(account.notUploaded)
+                               .arg(book.files.size() - account.graded);
     if (book.hasRoster)
         account.summary << withoutGrades(book);
     return account;

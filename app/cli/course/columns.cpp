@@ -23,7 +23,7 @@ constexpr std::array canvasColumns{
     UploadColumn{Column::Section, "Section"_L1}};
 
 // Besides the names in uploads. "Canvas ID" is also what a roster's "ID" becomes if the table is Canvas's.
-constexpr std::array<std::pair<Column, QStringView>, 11> otherColumnNames{{
+constexpr std::array<std::pair<Column, QStringView>, 12> otherColumnNames{{
     {Column::Number,
      u"Student ID|ID-Nummer|学号|Student SIS ID|SIS ID|SID|Student number|Student no.|Matriculation number|"
      u"Matrikelnummer|Matrikelnr.|Matr.-Nr.|Matrikel"},
@@ -37,6 +37,7 @@ constexpr std::array<std::pair<Column, QStringView>, 11> otherColumnNames{{
     {Column::LastName, u"Last name|Surname|Nachname|姓|姓氏|Family name|Familienname"},
     {Column::FullName, u"Name|Full name|Vollständiger Name|全名|用户全名|姓名|Student name"},
     {Column::Section, u"Section name"},
+    {Column::Groups, u"Groups|Gruppen|小组|Group|Gruppe"},
 }};
 
 } // namespace

@@ -21,7 +21,8 @@ enum class Column : std::uint8_t {
     FirstName,
     LastName,
     FullName,
-    Section
+    Section,
+    Groups
 };
 
 // These identify a student, the preferred one first.

@@ -25,6 +25,7 @@ inline raft::Error gradeError(const QString& message)
 struct GradedExercise {
     raft::scenario::Scenario scenario;
     std::vector<double> weights{}; // of the goal, and then of each question
+    bool hasOnlyStrays = false;    // all its files came in the downloads of other exercises
 
     [[nodiscard]] QString title() const { return QString::fromStdString(scenario.title); }
     [[nodiscard]] double mostPoints() const;
@@ -37,8 +38,8 @@ struct GradedFile {
     bool isUnsupported = false; // It may be intact, but is packed in a way that we cannot read.
 
     bool isSubmission = false;
-    std::size_t exercise = 0;
-    bool isExerciseKnown = false; // Otherwise `exercise` is only the nearest one.
+    std::size_t exercise = 0; // the nearest one, if the file is not graded
+    QString madeFor{};        // its title, or else the one in the file
     raft::course::Grade grade{};
     std::vector<double> points{}; // like the weights
 
@@ -64,6 +65,12 @@ struct Gradebook {
     std::vector<CanvasAssignment> assignments{};
     bool hasRoster = false;
     QStringList warnings{}; // that are not about one file
+
+    // For an upload. A stray file, such as an old draft, must not alone replace the grades of an earlier week.
+    [[nodiscard]] bool hasGrade(const Student& student, std::size_t exercise) const
+    {
+        return student.isListed && student.best[exercise] != nullptr && !exercises[exercise].hasOnlyStrays;
+    }
 };
 
 // Every file gets a row, so that a wrong upload is noticed. Folders and zip files stand for what is in them.
@@ -72,6 +79,8 @@ raft::Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments,
 
 // Gives each graded file to its student, and compares it with those of the others.
 void findOwners(Gradebook& book);
+// Reports the files that are for another exercise than the rest of their download.
+void findStrays(Gradebook& book);
 
 using Table = QList<QVariantList>; // The first row names the columns.
 std::string csvOf(const Table& table);
@@ -79,7 +88,9 @@ std::string csvOf(const Table& table);
 struct Upload {
     Table table;
     std::set<std::size_t> students{}; // who have a row
-    QStringList notes{};              // what to know before importing it
+    std::set<std::pair<std::size_t, std::size_t>>
+        excused{};       // students and exercises whose cells get no points
+    QStringList notes{}; // what to know before importing it
 };
 Upload uploadFor(const Gradebook& book, Platform platform);
 

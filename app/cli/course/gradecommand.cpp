@@ -195,7 +195,8 @@ void gradeFile(const std::vector<GradedExercise>& exercises, raft::course::Gradi
         } else {
             file.grade = raft::course::grade(exercises[file.exercise].scenario, *submission, how);
         }
-        file.isExerciseKnown = file.isGraded() || exercises.size() == 1 || (isRelated && nearest.size() == 1);
+        file.madeFor = file.isGraded() ? exercises[file.exercise].title()
+                                       : QString::fromStdString(submission->exercise.title);
     } else {
         file.grade.reason = submission.error().message;
     }
@@ -373,6 +374,7 @@ int runGrade(const QStringList& arguments)
                line.isSet(u"regrade"_s) ? raft::course::Grading::AgainstNewGoal
                                         : raft::course::Grading::AsHandedOut);
     findOwners(*book);
+    findStrays(*book);
     report(*book, line);
     for (const GradeOutput& output : gradeOutputs) {
         if (!line.isSet(QLatin1String(output.option)))

@@ -276,17 +276,20 @@ private:
 
     static bool isMetadata(const Place& place)
     {
-        return !place.sender
-            && QFileInfo(QString::fromStdString(place.path)).fileName() == gradescopeMetadata;
+        const QString name = QFileInfo(QString::fromStdString(place.path)).fileName();
+        return !place.sender && (name == gradescopeMetadata || name == gradescopeExport);
     }
 
     bool addMetadata(const Place& place, const raft::Result<std::string>& text)
     {
-        std::vector<Sender> senders = text ? sendersInMetadata(*text) : std::vector<Sender>();
-        if (senders.empty())
+        if (!text)
             return false;
-        m_metadata[place.path.substr(0, place.path.rfind('/') + 1)] = std::move(senders);
-        return true;
+        const std::string folder = place.path.substr(0, place.path.rfind('/') + 1);
+        auto found = sendersInExport(*text, QString::fromStdString(folder));
+        if (std::vector<Sender> senders = sendersInMetadata(*text); !senders.empty())
+            found[folder] = std::move(senders);
+        m_metadata.insert(found.begin(), found.end());
+        return !found.empty();
     }
 
     // Gradescope's metadata lies beside the folder "submission". As with names, the outermost one counts.

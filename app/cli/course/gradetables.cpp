@@ -71,7 +71,7 @@ QVariantList titlesOf(const Gradebook& book)
     return titles;
 }
 
-// A missing file leaves its cell empty, which is not the same as no points.
+// Without a graded file the cell is empty, which is not the same as no points.
 QVariantList pointsOf(const Student& student)
 {
     QVariantList points;
@@ -83,8 +83,16 @@ QVariantList pointsOf(const Student& student)
 Table studentTable(const Gradebook& book)
 {
     Table table{QVariantList{u"student"_s, u"name"_s, u"status"_s} + titlesOf(book)
-                + QVariantList{u"total"_s}};
-    for (const Student& student : book.students) {
+                + QVariantList{u"total"_s, u"warning"_s}};
+    std::vector<QStringList> ungraded(book.students.size());
+    for (const GradedFile& file : book.files) {
+        for (const std::size_t owner : file.owners) {
+            if (!file.isGraded() && !file.warnings.isEmpty())
+                ungraded[owner] << GradeTr::tr("Sent “%1”, which was not graded.")
+                                       .arg(textOf(file.path).section(u'/', -1));
+        }
+    }
+    for (std::size_t i = 0; const Student& student : book.students) {
         const auto missing = std::ranges::count(student.best, nullptr);
         const QString status = !student.isListed  ? u"not-on-roster"_s
             : missing == std::ssize(student.best) ? u"missing"_s
@@ -94,7 +102,8 @@ Table studentTable(const Gradebook& book)
         const double total =
             std::accumulate(points.begin(), points.end(), 0.0,
                             [](double sum, const QVariant& each) { return sum + each.toDouble(); });
-        table.append(QVariantList{student.id, student.name, status} + points + QVariantList{total});
+        table.append(QVariantList{student.id, student.name, status} + points
+                     + QVariantList{total, ungraded[i++].join(u' ')});
     }
     return table;
 }
@@ -107,6 +116,18 @@ QString cellText(const QVariant& value)
         cell, [](QChar c) { return c.category() == QChar::Other_Control || c.isNonCharacter(); },
         QLatin1Char(' '));
     return cell;
+}
+
+// Scripts take the last column for the total, so the warnings are there only if there are any.
+Table studentsToShow(const Gradebook& book)
+{
+    Table table = studentTable(book);
+    if (std::ranges::all_of(table.mid(1),
+                            [](const QVariantList& row) { return row.last().toString().isEmpty(); })) {
+        for (QVariantList& row : table)
+            row.removeLast();
+    }
+    return table;
 }
 
 // Excel never converts an inline string, so IDs keep their leading zeros and no text becomes a formula.
@@ -200,7 +221,8 @@ void printGrades(const Gradebook& book)
 {
     const auto share = [](auto part, auto all) { return u"%1/%2"_s.arg(part).arg(all); };
     Table table{{GradeTr::tr("File"), GradeTr::tr("Student"), GradeTr::tr("Result"), GradeTr::tr("Goals"),
-                 GradeTr::tr("Moves"), GradeTr::tr("Answers"), GradeTr::tr("Points"), GradeTr::tr("Reason")}};
+                 GradeTr::tr("Moves"), GradeTr::tr("Answers"), GradeTr::tr("Points"), GradeTr::tr("Exercise"),
+                 GradeTr::tr("Reason")}};
     for (const GradedFile& file : book.files) {
         const GradedExercise& exercise = book.exercises[file.exercise];
         const raft::course::Grade& grade = file.grade;
@@ -214,7 +236,11 @@ void printGrades(const Gradebook& book)
                                        : textOf(grade.student),
                       file.result(), share(grade.partsMet, exercise.scenario.exercise->goal.size()),
                       QString::number(grade.moves), share(grade.rightAnswers, exercise.weights.size() - 1),
-                      share(file.total(), exercise.mostPoints()), notes.join(u"; "_s)});
+                      share(file.total(), exercise.mostPoints()), file.madeFor, notes.join(u"; "_s)});
+    }
+    if (book.exercises.size() == 1) {
+        for (QVariantList& row : table)
+            row.removeAt(row.size() - 2);
     }
     printTable(table);
     const auto solved = std::ranges::count(book.files, Verdict::Solved,
@@ -222,7 +248,7 @@ void printGrades(const Gradebook& book)
     print(GradeTr::tr("Solved: %1 of %2").arg(solved).arg(book.files.size()) + u'\n');
     if (book.hasRoster) {
         print(u"\n"_s);
-        printTable(studentTable(book));
+        printTable(studentsToShow(book));
     }
 }
 
@@ -234,8 +260,9 @@ std::string gradesAsJson(const Gradebook& book, const Account& account)
         students.append(QJsonObject{{u"student"_s, row[0].toString()},
                                     {u"name"_s, row[1].toString()},
                                     {u"status"_s, row[2].toString()},
-                                    {u"points"_s, QJsonArray::fromVariantList(row.mid(3, row.size() - 4))},
-                                    {u"total"_s, row.last().toDouble()}});
+                                    {u"points"_s, QJsonArray::fromVariantList(row.mid(3, row.size() - 5))},
+                                    {u"total"_s, row[row.size() - 2].toDouble()},
+                                    {u"warning"_s, row.last().toString()}});
     return QJsonDocument(QJsonObject{{u"exercise"_s, textOf(book.exercises.front().scenario.title)},
                                      {u"exercises"_s, QJsonArray::fromVariantList(titlesOf(book))},
                                      {u"submissions"_s, objectsOf(fileTable(book))},
@@ -249,7 +276,7 @@ std::string gradesAsJson(const Gradebook& book, const Account& account)
 
 raft::Result<std::string> gradesAsCsv(const Gradebook& book)
 {
-    return csvOf(book.hasRoster ? studentTable(book) : fileTable(book));
+    return csvOf(book.hasRoster ? studentsToShow(book) : fileTable(book));
 }
 
 raft::Result<std::string> gradesForExcel(const Gradebook& book)
@@ -284,7 +311,7 @@ raft::Result<std::string> gradesForExcel(const Gradebook& book)
          R"(<workbook xmlns=")" + schemas + R"(spreadsheetml/2006/main" xmlns:r=")" + office
              + R"("><sheets><sheet name="students" sheetId="1" r:id="rId1"/><sheet name="files" sheetId="2" r:id="rId2"/>)"
              + "</sheets></workbook>"},
-        {"xl/worksheets/sheet1.xml", sheetOf(studentTable(book))},
+        {"xl/worksheets/sheet1.xml", sheetOf(studentsToShow(book))},
     });
 }
 

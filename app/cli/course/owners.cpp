@@ -29,6 +29,13 @@ QString labelOf(const Student& student)
     return student.name.isEmpty() ? student.id : u"%1 (%2)"_s.arg(student.name, student.id);
 }
 
+QString adviceToTellApart(const Sender& sender)
+{
+    return sender.platform == Platform::Moodle
+        ? GradeTr::tr("Add the assignment's grading worksheet with --roster, or enter the grade by hand.")
+        : GradeTr::tr("Use the platform's export as the roster, or enter the grade by hand.");
+}
+
 // Finds students by their IDs and names.
 class Directory {
 public:
@@ -46,6 +53,8 @@ public:
         insert(Key::CanvasId, student.cell(Column::CanvasId));
         for (const QString& number : student.participants)
             insert(Key::Participant, number);
+        for (const QString& group : student.cell(Column::Groups).split(u','))
+            insert(Key::Group, nameKey(group));
         const QString first = student.cell(Column::FirstName);
         const QString last = student.cell(Column::LastName);
         const bool isSorted = student.name.contains(u','); // "Lovelace, Ada"
@@ -80,6 +89,13 @@ public:
         return {};
     }
 
+    // Since version 4.1, Moodle makes one folder for a group.
+    Students inGroup(const Sender& sender) const
+    {
+        return sender.platform == Platform::Moodle ? find(Key::Group, {nameKey(sender.names.value(0))})
+                                                   : Students();
+    }
+
     // Canvas puts the family name first. The others put it last, unless a site has chosen otherwise.
     Students inUsualOrder(const Sender& sender) const
     {
@@ -104,6 +120,7 @@ private:
         WithoutZeros,
         CanvasId,
         Participant,
+        Group,
         FirstLast,
         LastFirst,
         AnyOrder,
@@ -138,6 +155,7 @@ public:
         dropFalseCanvasSenders();
         if (!book.hasRoster)
             listSenders();
+        splitOffGroups();
         lookUpSenders();
     }
 
@@ -176,7 +194,7 @@ private:
     void forEachSender(Visit visit)
     {
         for (GradedFile& file : m_book.files) {
-            for (const Sender& sender : file.senders)
+            for (Sender& sender : file.senders)
                 visit(file, sender);
         }
     }
@@ -234,6 +252,30 @@ private:
         });
     }
 
+    // Before 4.1, it made one for each member: "Team 1-Ada Lovelace". Names have hyphens too, but not all of a class.
+    void splitOffGroups()
+    {
+        std::set<QString> withoutGroups;
+        forEachSender([&](const GradedFile&, const Sender& sender) {
+            if (sender.platform != Platform::Moodle || !sender.names.value(0, u"-"_s).contains(u'-')
+                || !m_directory.inAnyOrder(sender, Spelling::Loose).empty())
+                withoutGroups.insert(sender.download);
+        });
+        forEachSender([&](const GradedFile&, Sender& sender) {
+            Sender member = sender;
+            for (int parts = 0; !withoutGroups.contains(sender.download) && member.label().contains(u'-');
+                 ++parts) {
+                member.group = sender.label().section(u'-', 0, parts);
+                for (QString& name : member.names)
+                    name = name.section(u'-', 1);
+                if (!m_directory.inAnyOrder(member, Spelling::Loose).empty()) {
+                    sender = member;
+                    return;
+                }
+            }
+        });
+    }
+
     void lookUpSenders()
     {
         // "Li Yang" and "Yang Li" are two students only if the class shows which name comes first.
@@ -285,6 +327,8 @@ private:
 
     void giveToSender(GradedFile& file, const Sender& sender)
     {
+        if (const Students members = m_directory.inGroup(sender); !members.empty())
+            return file.owners.assign(members.begin(), members.end());
         const Match& match = m_matches.at(sender.key());
         if (match.students.empty())
             return giveByTypedId(file, &sender);
@@ -300,13 +344,10 @@ private:
                                  .arg(sender.label(), labelOf(m_book.students[*typed.begin()]));
             return claim(file, sender, *typed.begin());
         }
-        file.warnings
-            << GradeTr::tr("Several students are named %1, and the ID “%2” does not say which one sent it.")
-                   .arg(sender.label(), typedIn(file))
-            << (sender.platform == Platform::Moodle
-                    ? GradeTr::tr(
-                          "Add the assignment's grading worksheet with --roster, or enter the grade by hand.")
-                    : GradeTr::tr("Use the platform's export as the roster, or enter the grade by hand."));
+        file.warnings << GradeTr::tr(
+                             "Several students are named %1, and the ID “%2” does not say which one sent it.")
+                             .arg(sender.label(), typedIn(file))
+                      << adviceToTellApart(sender);
         giveToStranger(file, &sender);
     }
 
@@ -394,11 +435,11 @@ private:
             const QString lowest =
                 std::ranges::min_element(totals, {}, [](const auto& each) { return each.second; })->first;
             for (const Claim& each : claims) {
-                each.file->warnings << GradeTr::tr(
-                                           "Several senders typed the ID “%1”, and only the lowest of their "
-                                           "grades counts for it. Use a roster with names, or enter their "
-                                           "grades by hand.")
-                                           .arg(typedIn(*each.file));
+                each.file->warnings = {
+                    GradeTr::tr("Several senders typed the ID “%1”, and only the lowest of their grades "
+                                "counts for %2.")
+                        .arg(typedIn(*each.file), labelOf(m_book.students[std::get<0>(key)])),
+                    adviceToTellApart(*each.sender)};
                 if (each.sender->number != lowest) {
                     std::erase(each.file->owners, std::get<0>(key));
                     giveToStranger(*each.file, each.sender);
@@ -408,38 +449,59 @@ private:
         }
     }
 
-    // A file with another student's ID may be a copy of that student's work.
+    // A file with another student's ID may be a copy of that student's work. A group shares its work.
     void reportBorrowedIds()
     {
         std::map<QString, Students> typists;
-        for (const GradedFile& file : m_book.files)
+        std::map<QString, Students> groups;
+        const auto groupOf = [](const GradedFile& file) {
+            return file.senders.empty() || file.senders.front().group.isEmpty()
+                ? QString::fromStdString(file.path)
+                : QString(file.senders.front().download + u'/' + file.senders.front().group);
+        };
+        for (const GradedFile& file : m_book.files) {
             typists[idKey(typedIn(file))].insert(file.owners.begin(), file.owners.end());
+            groups[groupOf(file)].insert(file.owners.begin(), file.owners.end());
+        }
         for (GradedFile& file : m_book.files) {
             const QString typed = idKey(typedIn(file));
-            if (typed.isEmpty() || file.senders.empty() || m_reported.contains(&file))
-                continue;
-            const auto isOwner = [&file](std::size_t each) {
-                return std::ranges::count(file.owners, each) > 0;
-            };
-            const bool isGradescope = file.senders.front().platform == Platform::Gradescope;
-            const Students holders = m_book.hasRoster || isGradescope ? typedBy(file) : Students();
-            if (std::ranges::any_of(holders, isOwner))
-                continue;
-            Students others = typists[typed];
-            std::erase_if(others, isOwner);
-            if (!holders.empty())
-                file.warnings << GradeTr::tr("%1 sent it, but it has the ID of %2. Check whose work it is.")
-                                     .arg(file.senderLabel(), labelOf(m_book.students[*holders.begin()]));
-            else if (!others.empty())
-                file.warnings
-                    << GradeTr::tr(
-                           "%1 sent it, and a file of %2 has the same ID, “%3”. Check whose work it is.")
-                           .arg(file.senderLabel(), labelOf(m_book.students[*others.begin()]), typedIn(file));
-            else if (isGradescope && !m_book.hasRoster)
-                file.warnings << GradeTr::tr(
-                                     "%1 sent it, but Gradescope does not know the ID “%2” as theirs.")
-                                     .arg(file.senderLabel(), typedIn(file));
+            if (!typed.isEmpty() && !file.senders.empty() && !m_reported.contains(&file))
+                checkTypedId(file, groups[groupOf(file)], typists[typed]);
         }
+        if (m_unchecked > 0)
+            m_book.warnings << GradeTr::tr("Files whose typed IDs could not be checked, because the roster "
+                                           "has no ID numbers for their senders: %1.")
+                                   .arg(m_unchecked);
+    }
+
+    void checkTypedId(GradedFile& file, const Students& authors, Students others)
+    {
+        const auto isAuthor = [&authors](std::size_t each) { return authors.contains(each); };
+        const bool isGradescope = file.senders.front().platform == Platform::Gradescope;
+        const Students holders = m_book.hasRoster || isGradescope ? typedBy(file) : Students();
+        if (std::ranges::any_of(holders, isAuthor))
+            return;
+        std::erase_if(others, isAuthor);
+        const Student* owner =
+            m_book.hasRoster && !file.owners.empty() ? &m_book.students[file.owners.front()] : nullptr;
+        const bool isListed = owner != nullptr && owner->isListed;
+        const QString sender = isListed && file.owners.size() == 1 ? labelOf(*owner) : file.senderLabel();
+        if (!holders.empty())
+            file.warnings << GradeTr::tr("%1 sent it, but it has the ID of %2. Check whose work it is.")
+                                 .arg(sender, labelOf(m_book.students[*holders.begin()]));
+        else if (!others.empty())
+            file.warnings
+                << GradeTr::tr("%1 sent it, and a file of %2 has the same ID, “%3”. Check whose work it is.")
+                       .arg(sender, labelOf(m_book.students[*others.begin()]), typedIn(file));
+        else if (isGradescope && !m_book.hasRoster)
+            file.warnings << GradeTr::tr("%1 sent it, but Gradescope does not know the ID “%2” as theirs.")
+                                 .arg(sender, typedIn(file));
+        else if (isListed && owner->cell(Column::Number).isEmpty() && !typedIn(file).contains(u'@'))
+            ++m_unchecked;
+        else if (isListed)
+            file.warnings << GradeTr::tr("It counts for %1, but nobody on the roster has its ID, “%2”. Check "
+                                         "that the sender is not a namesake from another section.")
+                                 .arg(sender, typedIn(file));
     }
 
     Gradebook& m_book;
@@ -450,17 +512,17 @@ private:
     std::map<Slot, std::vector<Claim>> m_claims;
     std::map<std::pair<QString, QString>, std::size_t> m_strangers; // by typed ID and name
     std::set<const GradedFile*> m_reported;
+    int m_unchecked = 0;
 };
 
 void chooseBestFiles(Gradebook& book)
 {
     for (Student& student : book.students)
         student.best.resize(book.exercises.size());
-    const auto rank = [](const GradedFile& file) { return std::pair(file.isGraded(), file.total()); };
     for (const GradedFile& file : book.files) {
         for (const std::size_t owner : file.owners) {
             const GradedFile*& best = book.students[owner].best[file.exercise];
-            if (file.isExerciseKnown && (best == nullptr || rank(file) > rank(*best)))
+            if (file.isGraded() && (best == nullptr || file.total() > best->total()))
                 best = &file;
         }
     }

@@ -15,7 +15,7 @@ struct Student {
     std::map<QString, QString> cells{};    // of the roster, by columnKey()
     QStringList aliases{};                 // everything that identifies the student
     bool isListed = false;                 // false for a file's sender who is not on the roster
-    std::vector<const GradedFile*> best{}; // for each exercise; null if there is no file
+    std::vector<const GradedFile*> best{}; // for each exercise; null if no file was graded
     QStringList participants{};            // Moodle's numbers for the student, one for each assignment
 
     [[nodiscard]] QString cell(Column column) const; // the first of its kind that is filled

@@ -3,6 +3,7 @@
 
 #include "app/cli/course/columns.h"
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -16,6 +17,7 @@ struct Sender {
     QStringList names{}; // the readings of one name; none if grading is anonymous
     QStringList ids{};   // Gradescope's student ID and email address
     QString upload{};    // Canvas's number for the uploaded file
+    QString group{};     // Moodle's, if it made a folder for each member
 
     // People's own names for files, such as "hw_1_2026_ada.json", can look like Canvas's, but its numbers are long.
     [[nodiscard]] bool isCertain() const { return platform != Platform::Canvas || upload.size() > 4; }
@@ -27,7 +29,10 @@ struct Sender {
 std::optional<Sender> senderNamedBy(const QStringList& readings, const QString& parent, bool isFolder);
 
 inline constexpr QStringView gradescopeMetadata = u"submission_metadata.json";
+inline constexpr QStringView gradescopeExport = u"submission_metadata.yml";
 // Several for a group; none if the text is something else.
 std::vector<Sender> sendersInMetadata(const std::string& text);
+// The same for each folder in the download of a whole class, by the folder's path and a slash.
+std::map<std::string, std::vector<Sender>> sendersInExport(const std::string& text, const QString& download);
 
 } // namespace cli

@@ -13,11 +13,6 @@ namespace {
 
 constexpr double roundingOfCanvas = 0.005; // It exports two decimals.
 
-bool hasGrade(const Student& student, std::size_t exercise)
-{
-    return student.isListed && student.best[exercise] != nullptr && student.best[exercise]->isGraded();
-}
-
 // The platform's own column comes first, also where it is empty: the platform would not know another value.
 QString uploadCell(const Student& student, const UploadColumn& column)
 {
@@ -56,6 +51,30 @@ std::set<std::size_t> unidentifiedBy(const IdOf& idOf, const Gradebook& book, co
     return found;
 }
 
+// Spreadsheets drop the leading zeros of a whole column. Only what the students typed can show it.
+bool warnOfDroppedZeros(const Gradebook& book, const UploadColumn& column, Upload& upload)
+{
+    QString warning;
+    for (const Student& student : book.students) {
+        const QString id = uploadCell(student, column);
+        if (id.startsWith(u'0'))
+            return false;
+        for (const GradedFile* file : student.best) {
+            const QString typed =
+                file != nullptr ? QString::fromStdString(file->grade.student).trimmed() : QString();
+            if (warning.isEmpty() && typed.startsWith(u'0') && id.toULongLong() > 0
+                && id.toULongLong() == typed.toULongLong())
+                warning = GradeTr::tr("The roster has the ID “%1”, but the student typed “%2”. If a "
+                                      "spreadsheet has dropped the leading zeros, the upload's IDs are wrong "
+                                      "too; use the roster as you downloaded it.")
+                              .arg(id, typed);
+        }
+    }
+    if (!warning.isEmpty())
+        upload.notes << warning;
+    return !warning.isEmpty();
+}
+
 // Moodle identifies all users by one column, and a row in which that is empty gets no grade or the wrong student's.
 void keepKnownToMoodle(const Gradebook& book, Upload& upload)
 {
@@ -69,10 +88,10 @@ void keepKnownToMoodle(const Gradebook& book, Upload& upload)
         upload.students.erase(student);
     QStringList filled;
     for (const UploadColumn& column : columns) {
-        if (countGaps(column) == 0)
+        if (!warnOfDroppedZeros(book, column, upload) && countGaps(column) == 0)
             filled << u"“%1”"_s.arg(column.name);
     }
-    if (!upload.students.empty())
+    if (!upload.students.empty() && !filled.isEmpty())
         upload.notes << GradeTr::tr("In Moodle, identify users by %1.").arg(filled.join(GradeTr::tr(" or ")));
 }
 
@@ -88,6 +107,8 @@ void keepKnownToCanvas(const Gradebook& book, Upload& upload)
     };
     for (const std::size_t student : unidentifiedBy(idOf, book, upload))
         upload.students.erase(student);
+    for (const UploadColumn& column : uploadColumns(Platform::Canvas))
+        warnOfDroppedZeros(book, column, upload);
 }
 
 std::optional<double> numberIn(QString cell)
@@ -141,7 +162,7 @@ public:
     {
         for (std::size_t i = 0; i < m_book.students.size(); ++i) {
             for (std::size_t exercise = 0; exercise < m_book.exercises.size(); ++exercise) {
-                if (hasGrade(m_book.students[i], exercise))
+                if (m_book.hasGrade(m_book.students[i], exercise))
                     m_upload.students.insert(i);
             }
         }
@@ -157,7 +178,7 @@ public:
         QStringList leftOut;
         for (std::size_t exercise = 0; exercise < m_book.exercises.size(); ++exercise) {
             if (std::ranges::any_of(m_upload.students, [&](std::size_t each) {
-                    return hasGrade(m_book.students[each], exercise);
+                    return m_book.hasGrade(m_book.students[each], exercise);
                 }))
                 addColumn(exercise);
             else
@@ -165,7 +186,9 @@ public:
         }
         if (m_platform == Platform::Canvas)
             m_upload.table.insert(1, m_pointsPossible);
-        if (!leftOut.isEmpty())
+        if (m_upload.students.empty())
+            m_upload.notes << GradeTr::tr("The upload for %1 has no grades. Do not import it.").arg(m_name);
+        else if (!leftOut.isEmpty())
             m_upload.notes << GradeTr::tr("The upload for %1 leaves out the exercises without any grade: %2.")
                                   .arg(m_name, leftOut.join(u", "));
         return std::move(m_upload);
@@ -187,23 +210,37 @@ private:
         int empty = 0;
         int repeated = 0;
         QStringList lowered;
+        QStringList replaced;
+        QStringList excused;
         for (qsizetype row = 1; const std::size_t place : m_upload.students) {
             const Student& student = m_book.students[place];
             const auto present =
                 assignment != nullptr ? student.cells.find(columnKey(title)) : student.cells.end();
             const QString kept = present != student.cells.end() ? present->second : QString();
-            if (hasGrade(student, index)) {
+            if (!m_book.hasGrade(student, index)) {
+                m_upload.table[row++] << kept;
+                ++(kept.isEmpty() ? empty : repeated);
+            } else if (kept.compare(u"EX", Qt::CaseInsensitive) == 0) {
+                m_upload.table[row++] << kept;
+                m_upload.excused.insert({place, index});
+                excused << student.id;
+            } else {
                 m_upload.table[row++] << student.best[index]->total();
                 if (numberIn(kept) > student.best[index]->total() + roundingOfCanvas)
                     lowered << student.id;
-                continue;
+                else if (!kept.isEmpty() && !numberIn(kept))
+                    replaced << u"%1 (%2)"_s.arg(student.id, kept);
             }
-            m_upload.table[row++] << kept;
-            ++(kept.isEmpty() ? empty : repeated);
         }
-        if (!lowered.isEmpty())
-            m_upload.notes << GradeTr::tr("The upload lowers the roster's grade in “%1” for %2.")
-                                  .arg(title, lowered.join(u", "));
+        const auto note = [&](const QString& text, const QStringList& students) {
+            if (!students.isEmpty())
+                m_upload.notes << text.arg(title, students.join(u", "));
+        };
+        note(GradeTr::tr("The upload lowers the roster's grade in “%1” for %2."), lowered);
+        note(GradeTr::tr("The upload replaces a grade that is not a number in “%1” for %2."), replaced);
+        note(GradeTr::tr("The upload keeps “EX” (excused) in “%1” for %2. To give points instead, enter them "
+                         "by hand."),
+             excused);
         if (repeated > 0)
             m_upload.notes << GradeTr::tr(
                                   "Cells of “%1” that repeat the roster's grade, because the student has no "

@@ -157,6 +157,44 @@ class Senders(Case):
         self.assertEqual(self.totals({moodle("Wei Li", 1): work("1", is_solved=False), moodle("Wei Li", 2): work("2")},
                                      "Name,Email\nWei Li,a@u"), {})
 
+    def test_namesakes_with_one_id_need_the_worksheet(self) -> None:
+        roster = "Name,ID number\nWei Li,007\nWei Li,008"
+        download = {moodle("Wei Li", 1): work("007", is_solved=False), moodle("Wei Li", 2): work("007")}
+        self.assertEqual(self.totals(download, roster), {"007": 0})
+        self.assertEqual(self.said.count("counts for Wei Li (007). Add the assignment's grading worksheet"), 2)
+        self.assertNotIn("By the ID in the file", self.said)
+        worksheet = "Identifier,ID number\nParticipant 1,007\nParticipant 2,008"
+        self.assertEqual(self.totals(download, roster, worksheet), {"007": 0, "008": 1})
+        self.assertIn("Wei Li (008) sent it, but it has the ID of Wei Li (007)", self.said)
+
+    def test_an_id_that_nobody_has_is_reported(self) -> None:
+        for roster, typed, warning in (("Name,ID number\nBo Li,008", "999", "nobody on the roster has its ID"),
+                                       ("Name,Email\nBo Li,b@u", "x@u", "nobody on the roster has its ID, “x@u”"),
+                                       ("Name,Email\nBo Li,b@u", "999", "could not be checked")):
+            self.assertEqual(list(self.totals({moodle("Bo Li", 1): work(typed)}, roster).values()), [1])
+            self.assertIn(warning, self.said)
+
+    def test_a_groups_file_counts_for_its_members(self) -> None:
+        roster = 'Name,ID number,Groups\nZoë Ng,007,"A, Team-1"\nJean-Luc Li,008,Team-1\nLuc Li,009,A'
+        for names in (["Team-1"], ["Team-1-Zoë Ng", "Team-1-Jean-Luc Li"]):
+            download = {moodle(name, i): work("007") for i, name in enumerate(names)}
+            self.assertEqual(self.totals(download, roster), {"007": 1, "008": 1}, names)
+            self.assertEqual(self.said, "")
+        self.assertEqual(self.totals({moodle("Zoë Ng", 1): work("007"), moodle("Paul-Luc Li", 2): work("5")}, roster),
+                         {"007": 1})
+
+    def test_gradescopes_export_names_the_senders(self) -> None:
+        metadata = ("---\nsubmission_1:\n  :submitters:\n  - :name: Zoë Ng\n    :sid: '007'\n  - :sid:\n"
+                    "    :email: b@u\n  :history:\n  - :submitters:\n    - :sid: '010'\n"
+                    "submission_12:\n  :score: 0.0\n  :submitters:\n  - :name: 'E: O''Hara'\n    :sid: \"009\"")
+        roster = "Name,SID,Email\nZoë Ng,007,\nBo Li,008,b@u\nEve,009,\nAl,010,"
+        for text in (metadata, metadata.replace("\n", "\r\n")):
+            download = {"export/submission_1/a.json": work("007"), "export/submission_12/a.json": work("007"),
+                        "export/submission_metadata.yml": text}
+            self.assertEqual(self.totals(download, roster), {"007": 1, "008": 1, "009": 1})
+            self.assertRegex(self.said,
+                             r"\A.*submission_12/a.json: Eve \(009\) sent it, but it has the ID of Zoë.*\n\Z")
+
     def test_a_borrowed_id_gives_its_holder_nothing(self) -> None:
         roster = f'{CANVAS}\n"Ng, Zoë",41,007,zoe,A\n"Li, Bo",42,008,bo,A\n'
         for bo, stranger in ((moodle("Bo Li", 1), moodle("Eve Adams", 2)),
@@ -240,6 +278,63 @@ class Uploads(Case):
         # A file for another exercise is no reason to upload 0 points.
         self.run_grade("e01", "all.zip", "--roster", "r.csv", "--moodle", "up.csv")
         self.assertEqual(self.table()[1:], [["007", "s7", "", "1"]])
+
+    def test_a_stray_file_alone_makes_no_column(self) -> None:
+        self.write("r.csv", "Name,ID number\nZoë Ng,007\nBo Li,008")
+        self.write("1.zip", zipped({moodle("Zoë Ng", 1): work("007")}))
+        zoe = {moodle("Zoë Ng", 3): work("007", 1)}
+        options = ("--roster", "r.csv", "--moodle", "up.csv")
+        warning = f"It is for “{TITLES[0]}”, but the rest of its download is for “{TITLES[1]}”"
+        self.write("2.zip", zipped({**zoe, moodle("Zoë Ng", 3, "draft.json"): work("007", is_solved=False)}))
+        self.assertRegex(self.run_grade("all", "2.zip", *options), f"draft.json .* {TITLES[0]}")
+        self.assertEqual(self.table()[0][3:], TITLES[1:])
+        self.assertIn(warning, self.said)
+        self.run_grade("e01", "2.zip", *options)
+        self.assertEqual(self.table()[1:], [])
+        self.assertIn(warning, self.said)
+        self.write("2.zip", zipped({**zoe, moodle("Bo Li", 4): work("008", 1),
+                                    moodle("Bo Li", 4, "1.json"): work("008")}))
+        self.assertEqual(self.grade("all", "2.zip", *options)["not_uploaded"], 1)
+        self.assertEqual(self.grade("all", "1.zip", "2.zip", *options)["not_uploaded"], 0)
+        self.assertEqual([row[3:] for row in self.table()], [TITLES, ["1", "1"], ["1", "1"]])
+        self.assertIn(warning, self.said)
+        # One assignment may have two exercises.
+        self.write("2.zip", zipped({**zoe, moodle("Zoë Ng", 3, "1.json"): work("007")}))
+        self.run_grade("all", "2.zip", *options)
+        self.assertEqual(self.table()[0][3:], TITLES)
+        self.assertNotIn("rest of its download", self.said)
+
+    def test_an_excuse_stays_and_another_word_is_reported(self) -> None:
+        self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008")}))
+        self.write("r.csv", f"{CANVAS},{TITLES[0]} (51)\nZoë,41,007,zoe,A,EX\nBo,42,008,bo,A,B+")
+        self.assertEqual(self.grade("e01", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")["not_uploaded"], 1)
+        self.assertEqual([row[5] for row in self.table()[2:]], ["EX", "1"])
+        self.assertRegex(self.said, r"not a number .* 008 \(B\+\).\n.*keeps “EX” .* 007")
+
+    def test_a_roster_without_its_leading_zeros_is_reported(self) -> None:
+        self.write("a.json", work("007"))
+        for roster, option, advice in (("ID number,Email\n7,z@u", "--moodle", ["“Email address”"]),
+                                       ("ID number\n7", "--moodle", []),
+                                       (f"{CANVAS}\nZoë,41,7,zoe,A", "--canvas", [])):
+            self.run_grade("e01", "a.json", "--roster", self.write("r.csv", roster), option, "up.csv")
+            self.assertIn("has the ID “7”, but the student typed “007”", self.said)
+            self.assertEqual(re.findall(r"identify users by (.*)\.", self.said), advice)
+        self.run_grade("e01", "a.json", "--roster", self.write("r.csv", "7\n08"), "--moodle", "up.csv")
+        self.assertNotIn("leading zeros", self.said)
+
+    def test_a_file_that_is_not_graded_gives_no_points_and_says_so(self) -> None:
+        self.write("r.csv", "Name,ID number\nZoë Ng,007\nBo Li,008\nEve,009")
+        self.write("all.zip", zipped({moodle("Zoë Ng", 1): work("007", 1), moodle("Bo Li", 2, "hw.pdf"): "%PDF"}))
+        self.assertNotIn("not in the upload", self.run_grade("e01", "all.zip", "--roster", "r.csv", "--csv", "up.csv"))
+        self.assertEqual([row[2:] for row in self.table()[1:]],
+                         [["missing", "", "0", "Sent “hw.json”, which was not graded."],
+                          ["missing", "", "0", "Sent “hw.pdf”, which was not graded."], ["missing", "", "0", ""]])
+        self.assertIn("both exercises and both downloads", self.said)
+        exercise = json.loads(next(EXERCISES.glob("e02*.json")).read_bytes())
+        exercise["exercise"]["moves"] = 99
+        printed = self.run_grade(self.write("hw.json", json.dumps(exercise)), "all.zip", "--moodle", "m.csv")
+        self.assertIn("not in the upload: 0 graded, 2 not graded", printed)
+        self.assertRegex(self.said, r"(?s)add --regrade\.\n.*has no grades. Do not import it")
 
     def test_an_assignment_is_used_only_if_it_is_clear(self) -> None:
         exercise = json.loads(next(EXERCISES.glob("e01*.json")).read_bytes())
