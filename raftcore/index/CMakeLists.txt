@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_index
   ENGINE
-    durations.cpp eventtable.cpp indexer.cpp leadership.cpp outcome.cpp packettable.cpp samples.cpp series.cpp
-    statistics.cpp timeline.cpp
+    commitcheck.cpp durations.cpp eventtable.cpp indexer.cpp leadership.cpp outcome.cpp packettable.cpp samples.cpp
+    series.cpp statistics.cpp timeline.cpp
   LINK raftcore_trace)

@@ -17,6 +17,8 @@ public:
     {
         m_index.m_header = std::make_shared<const Header>(header);
         m_counted.rulesOff = header.rulesOff;
+        for (const std::string& name : header.rulesOff)
+            setRule(name, false, noRow);
         for (const NodeId& id : header.nodes)
             rowOf(id, Standing::Down);
     }
@@ -53,6 +55,7 @@ private:
         std::deque<std::pair<WriteToken, Time>> writes;
         Index commit; // its highest so far, because a restart forgets the index but keeps the entries
         std::uint32_t lastArrived = unlisted;
+        RuleBook rules;
     };
     struct Asked {
         Time at{};
@@ -75,7 +78,7 @@ private:
         row = m_timeline.find(id).value_or(m_nodes.size());
         if (row == m_nodes.size()) {
             m_timeline.addNode(id, ifNew, m_index.m_header->configuration);
-            m_nodes.emplace_back();
+            m_nodes.emplace_back().rules = m_rules;
             m_counted.nodes.emplace_back().node = id;
             m_samples.nodes.emplace_back().id = id;
         }
@@ -93,12 +96,28 @@ private:
             .is<PacketSent, PacketDue, PacketDelivered, TimerSet, EntryAppended, WriteStarted, WriteDurable,
                 ProgressChanged, Applied>();
     }
+    void setRule(const std::string& name, bool isOn, std::size_t only)
+    {
+        const std::optional<Rule> rule = ruleFromString(name);
+        if (rule && only == noRow)
+            m_rules.set(*rule, isOn);
+        for (std::size_t row = 0; rule && row < m_nodes.size(); ++row) {
+            if (only == noRow || only == row)
+                m_nodes[row].rules.set(*rule, isOn);
+        }
+    }
     void extendTimeline(const Event& event)
     {
         const std::optional<Term> candidacy = m_timeline.leadership().candidacyIn(event);
         if (const auto took = m_timeline.m_leadership.observe(event))
             m_samples.elections.add(m_now, *took);
         m_milestone = m_timeline.apply(event, m_row);
+        if (const auto* switched = std::get_if<RuleSwitched>(&event.body))
+            setRule(switched->name, switched->on, m_row);
+        if (EventClass{event.body.index()}
+                .is<Started, Stopped, Paused, Resumed, ConfigurationTaken, TermChanged, RoleChanged,
+                    FaultBegan, FaultHealed, RuleSwitched>())
+            m_timeline.updateCommitter(m_now, [this](std::size_t row) { return m_nodes[row].rules; });
         if (candidacy) {
             m_timeline.m_elections.push_back({m_now, event.node, *candidacy, false});
             m_milestone = Milestone::Election;
@@ -426,6 +445,7 @@ private:
     std::array<std::size_t, 256> m_recentRows{};       // a cache, by the hash of the node's id
     std::vector<std::vector<std::uint32_t>> m_classes; // by row and kind
     std::vector<Node> m_nodes;
+    RuleBook m_rules; // of the cluster
     Flights<Route> m_flights;
     std::map<std::pair<std::string, std::uint64_t>, Asked> m_asked;
     std::map<std::string, std::uint64_t> m_newest; // each client's highest serial

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/index/timeline.h"
 
-#include "raftcore/trace/clusterstate.h"
+#include "raftcore/index/commitcheck.h"
 
 #include <algorithm>
 #include <array>
@@ -27,20 +27,6 @@ Standing standingOf(Role role)
         return Standing::Learner;
     }
     return Standing::Follower;
-}
-
-bool stopsWrites(const Fault& what, const NodeId& node)
-{
-    return (std::holds_alternative<fault::StallDisk>(what) || std::holds_alternative<fault::FullDisk>(what)
-            || std::holds_alternative<fault::BrokenDisk>(what))
-        && targetOf(what) == node;
-}
-
-bool stopsPackets(const Fault& what, const NodeId& from, const NodeId& to)
-{
-    if (const auto* loss = std::get_if<fault::Loss>(&what); loss && loss->ppm >= 1'000'000)
-        return cuts(fault::Cut{loss->from, loss->to}, from, to);
-    return cuts(what, from, to) || holds(what, from, to);
 }
 
 template <class Marks>
@@ -167,38 +153,30 @@ Milestone Timeline::applyToNode(const Event& event, std::size_t row)
         life.terms.emplace_back(event.n, facts.term);
     const Standing running = facts.paused ? Standing::Paused : standingOf(facts.role);
     extend(life.spans, {event.t, facts.term, facts.up ? running : Standing::Down});
-    updateCommitter(event.t);
     return milestone;
 }
 
-// The leader's own configuration counts, because a removed node may restart with an older one.
-bool Timeline::canCommit(std::size_t leader) const
+void Timeline::updateCommitter(Time time, const std::function<RuleBook(std::size_t)>& rulesOf)
 {
-    const Facts& own = m_facts[leader];
-    const NodeId& id = m_nodes[leader].id;
-    const auto acknowledges = [&](const NodeId& voter) -> std::optional<bool> {
-        const auto row = find(voter);
+    const auto nodeOf = [&](const NodeId& id) {
+        const auto row = find(id);
         if (!row)
-            return false;
+            return CommitCheck::Node();
         const Facts& facts = m_facts[*row];
-        const bool isRecovering = facts.role == Role::Learner && facts.configuration.isVoter(voter);
-        return facts.up && !facts.paused && !isRecovering && facts.term <= own.term
-            && std::none_of(m_acting.begin(), m_acting.end(), [&](const auto& acting) {
-                   const Fault& what = m_faults[acting.second].fault;
-                   return stopsWrites(what, voter) || stopsPackets(what, id, voter)
-                       || stopsPackets(what, voter, id);
-               });
+        return CommitCheck::Node{facts.term, facts.up, facts.paused,
+                                 facts.role == Role::Learner && facts.configuration.isVoter(id),
+                                 rulesOf(*row)};
     };
-    return own.up && !own.paused && quorumState(own.configuration, acknowledges) == QuorumState::Won;
-}
-
-void Timeline::updateCommitter(Time time)
-{
+    std::vector<const Fault*> faults;
+    faults.reserve(m_acting.size());
+    for (const auto& [id, position] : m_acting)
+        faults.push_back(&m_faults[position].fault);
+    const CommitCheck check(nodeOf, std::move(faults));
     LeaderSpan span{time};
     for (const auto& [node, reign] : m_leadership.claimants()) {
         const std::size_t row = m_rows.at(node);
         const Term term = m_leadership.reigns()[reign].term;
-        if ((!span.leader || term > span.term) && canCommit(row)) {
+        if ((!span.leader || term > span.term) && check.canCommit(node, m_facts[row].configuration)) {
             span = {time, node, term};
             m_lastCommitter = row;
         }
@@ -223,7 +201,6 @@ void Timeline::begin(const FaultBegan& began, const Event& event)
     m_acting[began.id] = m_faults.size();
     m_faults.push_back({began.id, began.fault, event.t, std::nullopt, lane, event.n, 0, began.repeat});
     m_lanes = std::max(m_lanes, lane + 1);
-    updateCommitter(event.t);
 }
 
 void Timeline::heal(FaultId id, const Event& event)
@@ -234,7 +211,6 @@ void Timeline::heal(FaultId id, const Event& event)
     m_faults[acting->second].to = event.t;
     m_faults[acting->second].healed = event.n;
     m_acting.erase(acting);
-    updateCommitter(event.t);
 }
 
 } // namespace raft::index

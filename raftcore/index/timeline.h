@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/consensus/rulebook.h"
 #include "raftcore/index/eventtable.h"
 #include "raftcore/index/leadership.h"
 #include "raftcore/trace/header.h"
@@ -90,8 +91,7 @@ public:
     static std::size_t spanAt(const NodeLife& node, Time time);
 
     const Leadership& leadership() const { return m_leadership; }
-    // The leader that can commit: it runs, and has links both ways to a majority of running voters whose disks
-    // work and whose terms are not higher. Meaningful only if the trace knows its faults.
+    // The leader that can commit, as CommitCheck decides. Meaningful only if the trace knows its faults.
     const LeaderSpans& committers() const { return m_committers; }
     const std::vector<ElectionMark>& elections() const { return m_elections; }
     const trace::SpilledList<CommitMark>& commits() const { return m_commits; }
@@ -122,8 +122,7 @@ private:
     Milestone applyToNode(const trace::Event& event, std::size_t row);
     void begin(const trace::FaultBegan& began, const trace::Event& event);
     void heal(trace::FaultId id, const trace::Event& event);
-    void updateCommitter(Time time);
-    bool canCommit(std::size_t leader) const;
+    void updateCommitter(Time time, const std::function<RuleBook(std::size_t row)>& rulesOf);
     bool isMember(std::size_t row) const; // according to the last leader that could commit
 
     std::vector<NodeLife> m_nodes;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/sides.h"
 
-#include "ui/cluster/linkcondition.h"
-
 #include <QLineF>
 
 #include <algorithm>
@@ -180,22 +178,6 @@ QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size,
         }
     }
     return best;
-}
-
-bool canCommit(const ClusterState& state, const NodeState& leader, Time now)
-{
-    const auto passes = [&](const NodeId& from, const NodeId& to) {
-        const LinkCondition link = conditionOf(state, from, to, now);
-        return !link.cut && !link.held;
-    };
-    const auto answers = [&](const NodeId& id) -> std::optional<bool> {
-        const NodeState* voter = state.node(id);
-        return voter == &leader
-            || (voter != nullptr && voter->up && !voter->paused && voter->currentTerm <= leader.currentTerm
-                && passes(leader.id, id) && passes(id, leader.id));
-    };
-    return !state.rulesOf(leader.id).isOn(Rule::StrictMajority) || leader.configuration.voters.empty()
-        || quorumState(leader.configuration, answers) == QuorumState::Won;
 }
 
 } // namespace ui::picture

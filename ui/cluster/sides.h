@@ -20,7 +20,4 @@ QPainterPath regionOf(const SideShape& side);
 QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size,
                     const std::vector<QRectF>& taken);
 
-// Whether a leader exchanges messages with a majority of running voters that are not in a later term.
-bool canCommit(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader, raft::Time now);
-
 } // namespace ui::picture

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/tour/tour.h"
 
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/narration/text.h"
-#include "ui/cluster/linkcondition.h"
 #include "ui/rules/rulesets.h"
 
 #include <algorithm>
@@ -19,20 +19,7 @@ constexpr std::string_view userClient = "you";
 
 bool areConnected(const ClusterState& state, const NodeState& one, const NodeState& other)
 {
-    const auto passes = [&state](const NodeState& from, const NodeState& to) {
-        const auto link = ui::picture::conditionOf(state, from.id, to.id, state.t);
-        return from.up && !from.paused && (from.id == to.id || (!link.cut && !link.held));
-    };
-    return passes(one, other) && passes(other, one);
-}
-
-bool reachesMajority(const ClusterState& state, const NodeState& node)
-{
-    const auto answers = [&](const raft::NodeId& id) {
-        const NodeState* voter = state.node(id);
-        return std::optional(voter && areConnected(state, node, *voter));
-    };
-    return raft::quorumState(*state.members(), answers) == raft::QuorumState::Won;
+    return one.up && !one.paused && raft::index::CommitCheck(state).reaches(one.id, other.id);
 }
 
 template <class Predicate>
@@ -146,7 +133,10 @@ Tour::Advice Tour::adviceFor(const ClusterState& state) const
     if (m_step >= Step::Kill && state.members()->voters.size() < 3)
         return {tr("The rest of the tour needs a cluster of at least three nodes."),
                 QStringLiteral("cluster.new")};
-    const auto isViable = [&state](const NodeState& node) { return reachesMajority(state, node); };
+    const auto isViable = [&state](const NodeState& node) {
+        return node.up && !node.paused
+            && raft::index::CommitCheck(state).reachesMajority(node.id, *state.members());
+    };
     if (!state.faults.empty() && !findNode(state, isViable))
         return {tr("No node can reach a majority, so the cluster is stuck. Heal all faults to continue."),
                 healAction};
@@ -188,7 +178,7 @@ Tour::Advice Tour::partitionAdvice(const ClusterState& state)
                 basic};
     if (!ui::rulesets::neededRulesOff(state).empty())
         return {tr("A rule that Raft needs is off. Switch to the Basic rules to continue."), basic};
-    if (!reachesMajority(state, leader))
+    if (leader.paused || !raft::index::reachesMajority(state, leader))
         return {tr("%1 cannot reach a majority. Wait for the other side to elect its own leader.")
                     .arg(of(leader.id))};
     if (const NodeState* down = downMember(state))
