@@ -56,9 +56,18 @@ QJsonValue experimentJson(const std::optional<ui::why::Experiment>& experiment)
         without.append(static_cast<qint64>(n));
     for (const raft::Rule rule : experiment->change.with)
         with.append(QString(ui::Text(toString(rule))));
+    QJsonObject timers;
+    const raft::cluster::TimerChange& changed = experiment->change.timers;
+    for (const auto& [name, value] :
+         {std::pair("heartbeatUs", changed.heartbeat), std::pair("electionTimeoutMinUs", changed.electionMin),
+          std::pair("electionTimeoutMaxUs", changed.electionMax)}) {
+        if (value != raft::Duration::zero())
+            timers.insert(QLatin1String(name), static_cast<qint64>(value.count()));
+    }
     return QJsonObject{{QStringLiteral("fork"), static_cast<qint64>(experiment->change.fork)},
                        {QStringLiteral("without"), without},
-                       {QStringLiteral("with"), with}};
+                       {QStringLiteral("with"), with},
+                       {QStringLiteral("timers"), timers}};
 }
 
 QJsonObject reasonJson(const Reason& reason)

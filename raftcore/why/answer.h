@@ -7,6 +7,7 @@
 #include "raftcore/narration/citation.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/why/selection.h"
+#include "raftcore/why/symptom.h"
 
 #include <optional>
 #include <vector>
@@ -38,7 +39,9 @@ enum class Ask : std::uint8_t {
     Fault,            // what does it do to the cluster?
     Warning,          // why does this node have a warning sign?
     TwoLeaders,       // why does this node still lead, though a newer one does?
-    Failure           // why did another program's test fail, or its cluster stand still?
+    Failure,          // why did another program's test fail, or its cluster stand still?
+    Unstable,         // why does the leader keep changing?
+    CannotCommit      // why could this leader not commit a new entry?
 };
 
 // A range of time, both ends included: a chart's spike.
@@ -61,7 +64,8 @@ struct Question {
 // A changed run that can be opened beside this one.
 struct Experiment {
     raft::cluster::RunChange change;
-    Text name; // "With “PreVote” on"
+    Text words;                       // "without the partition"
+    std::optional<Symptom> symptom{}; // that the change cures, without its period
     friend bool operator==(const Experiment&, const Experiment&) = default;
 };
 
@@ -97,11 +101,12 @@ struct Finding {
 
 struct Answer {
     Question question;
-    Text verdict; // what is the case, then its cause
+    Text verdict; // the pattern, what is the case, then its cause
     std::vector<Reason> reasons;
     Text help;    // what a person can do about it; may be empty
     Text limit;   // what the run does not record, and why a cause is only an estimate
     std::vector<Finding> findings{}; // of Ask::Failure: what is proven, then the likely causes in order
+    Text pattern{};                  // the verdict's first sentence, if it names one
     friend bool operator==(const Answer&, const Answer&) = default;
     Text toText() const;
 };

@@ -4,6 +4,7 @@
 #include "raftcore/narration/commandtext.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/why/claims.h"
+#include "raftcore/why/faultwords.h"
 #include "raftcore/why/recovery.h"
 
 #include <algorithm>
@@ -38,19 +39,9 @@ Text rangeWords(Wait shortest, Wait longest)
 // The nodes that have the same fault with the same numbers. They get the same words, and so are named once.
 std::vector<const Suspect*> alikeCauses(const Diagnosis& diagnosis, const Suspect& cause)
 {
-    const auto withoutNode = [](Fault fault) {
-        visitSealed(
-            [](auto& kind) {
-                if constexpr (requires { kind.node; })
-                    kind.node = {};
-            },
-            fault);
-        return fault;
-    };
     std::vector<const Suspect*> alike;
     for (const Suspect& other : diagnosis.causes) {
-        if ((other.healed == 0) == (cause.healed == 0)
-            && withoutNode(other.fault) == withoutNode(cause.fault))
+        if ((other.healed == 0) == (cause.healed == 0) && onNode(other.fault, {}) == onNode(cause.fault, {}))
             alike.push_back(&other);
     }
     return alike;
@@ -63,7 +54,7 @@ Text faultWords(const ClusterState& state, const Diagnosis& diagnosis,
     std::vector<NodeId> nodes;
     Duration timeout{};
     for (const Suspect* each : alike) {
-        if (const auto node = targetOf(each->fault)) {
+        if (const auto node = targetOf(each->fault); node && !isAmong(nodes, *node)) {
             nodes.push_back(*node);
             timeout = std::max(timeout, state.tuningOf(*node).electionTimeoutMax);
         }
@@ -74,10 +65,7 @@ Text faultWords(const ClusterState& state, const Diagnosis& diagnosis,
             : Tr::tr("on %1, a disk write takes %2");
         return words.arg(nodesInRows(nodes), text::duration(slow->latency));
     }
-    if (nodes.size() < 2)
-        return Narrator::fault(first);
-    return Tr::tr("%1 (same for %2)", "a fault of one node, other nodes")
-        .arg(Narrator::fault(first), nodesInRows({nodes.begin() + 1, nodes.end()}));
+    return faultClause(first, nodes);
 }
 
 Text causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Suspect& any)
@@ -89,6 +77,122 @@ Text causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Susp
         return words;
     return Tr::tr("%1 (ended at %2)", "a fault, time").arg(words, text::clock(evidence.timeOf(cause.healed)));
 }
+
+// For a node that is down, name the fault that stopped it, if there is one.
+const Suspect& spokesmanOf(const std::vector<Suspect>& causes, const Suspect& cause)
+{
+    const auto explains = [&](const Suspect& other) {
+        return stopsNode(cause) && !stopsNode(other) && targetOf(other.fault) == targetOf(cause.fault);
+    };
+    const auto found = std::ranges::find_if(causes, explains);
+    return found != causes.end() ? *found : cause;
+}
+
+// Keeps the causes that the Lab confirms. Faults that are told in the same words are tried together, and so are all
+// of one kind where there are many, which limits the number of experiments.
+Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<TimerSuspect>& timers,
+                const Symptom& symptom, Answer& answer)
+{
+    constexpr std::size_t mostApart = 6;
+    Claim claim{symptom, {}, settledBefore(evidence, symptom)};
+    TextList names;
+    SuspectedFaults faults;
+    std::vector<std::vector<Suspect>> groups;
+    const auto add = [&](const Diagnosis& of, bool isLikely) {
+        const std::size_t first = groups.size();
+        for (const Suspect& cause : of.causes) {
+            const std::uint64_t command = commandOf(evidence, cause);
+            if (command == 0 && !isLikely)
+                continue;
+            const Text name = causeWords(evidence, of, spokesmanOf(of.causes, cause));
+            std::size_t at = first;
+            while (
+                at < groups.size() && names[at] != name
+                && std::ranges::count(claim.suspicions[at].commands, command) == 0
+                && (of.causes.size() <= mostApart || groups[at].front().fault.index() != cause.fault.index()))
+                ++at;
+            if (at == groups.size()) {
+                groups.emplace_back();
+                names.push_back(name);
+                faults.emplace_back();
+                claim.suspicions.push_back({{}, {}, isLikely});
+            }
+            faults[at].push_back(spokesmanOf(of.causes, cause).fault);
+            groups[at].push_back(cause);
+            if (command != 0)
+                claim.suspicions[at].commands.push_back(command);
+        }
+    };
+    add(diagnosis, true);
+    add({diagnosis.others, diagnosis.estimate}, false);
+    for (const TimerSuspect& timer : timers) {
+        claim.suspicions.push_back({{}, {}, true, timer.change});
+        faults.emplace_back();
+    }
+    Checked checked = check(evidence, claim, faults, answer);
+    std::vector<TimerSuspect> confirmed;
+    for (std::size_t i = 0; i < timers.size(); ++i) {
+        if (checked.isNamed[groups.size() + i])
+            confirmed.push_back(timers[i]);
+    }
+    timers = std::move(confirmed);
+    diagnosis.causes.clear();
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        if (checked.isNamed[i])
+            diagnosis.causes.insert(diagnosis.causes.end(), groups[i].begin(), groups[i].end());
+    }
+    return checked;
+}
+
+bool tellConfirmed(const Evidence& evidence, Diagnosis diagnosis, std::vector<TimerSuspect> timers,
+                   const Symptom& symptom, Answer& answer)
+{
+    if (diagnosis.causes.empty() && timers.empty())
+        return false;
+    const Checked checked = confirm(evidence, diagnosis, timers, symptom, answer);
+    if (diagnosis.causes.empty() && timers.empty())
+        return false;
+    // A node that is down is plain to see, so the other causes come first.
+    std::vector<Suspect> causes = diagnosis.causes;
+    std::stable_partition(causes.begin(), causes.end(), std::not_fn(stopsNode));
+    TextList words;
+    std::vector<NodeId> stopped;
+    std::size_t healable = 0;
+    for (const Suspect& cause : causes) {
+        words.push_back(causeWords(evidence, diagnosis, spokesmanOf(causes, cause)));
+        if (const auto* wipe = std::get_if<fault::Wipe>(&cause.fault); wipe && cause.healed == 0) {
+            addOnce(answer.reasons, lostDisk(wipe->node));
+        } else if (stopsNode(cause) && !isRunning(evidence.state.node(*targetOf(cause.fault)))) {
+            stopped.push_back(*targetOf(cause.fault));
+        } else {
+            Reason reason = faultReason(cause);
+            if (cause.healed != 0)
+                reason.subject = EventRef{cause.event};
+            addOnce(answer.reasons, reason);
+            const auto repeats = [&](const ActiveFault& round) {
+                return cause.repeat && round.repeat->id == cause.repeat->id;
+            };
+            if ((cause.healed == 0 && !diagnosis.isOver)
+                || std::any_of(evidence.state.repeating.begin(), evidence.state.repeating.end(), repeats))
+                ++healable;
+        }
+    }
+    for (const TimerSuspect& timer : timers)
+        words.push_back(timer.name);
+    addSentence(answer.verdict, causeSentence(words, checked.isEstimate));
+    if (healable > 0)
+        addSentence(answer.help,
+                    healable == 1 ? Tr::tr("Heal this fault in the Faults panel.")
+                                  : Tr::tr("Heal these faults in the Faults panel."));
+    if (!timers.empty())
+        addSentence(answer.help, Tr::tr("Adjust the timers in the Timers panel."));
+    tellNotRunning(evidence, stopped, answer);
+    for (const Reason& experiment : checked.experiments)
+        addOnce(answer.reasons, experiment);
+    return true;
+}
+
+} // namespace
 
 Text causeSentence(const TextList& all, bool isEstimate)
 {
@@ -109,62 +213,6 @@ Text causeSentence(const TextList& all, bool isEstimate)
     return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(whole);
 }
 
-// For a node that is down, name the fault that stopped it, if there is one.
-const Suspect& spokesmanOf(const std::vector<Suspect>& causes, const Suspect& cause)
-{
-    const auto explains = [&](const Suspect& other) {
-        return stopsNode(cause) && !stopsNode(other) && targetOf(other.fault) == targetOf(cause.fault);
-    };
-    const auto found = std::ranges::find_if(causes, explains);
-    return found != causes.end() ? *found : cause;
-}
-
-// Keeps the causes that the Lab confirms. Faults that are told in the same words are tried together, and so are all
-// of one kind where there are many, which limits the number of experiments.
-Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, const Symptom& symptom, Answer& answer)
-{
-    constexpr std::size_t mostApart = 6;
-    Claim claim{symptom, {}};
-    TextList names;
-    std::vector<std::vector<Suspect>> groups;
-    const auto add = [&](const Diagnosis& of, bool isLikely) {
-        const std::size_t first = groups.size();
-        for (const Suspect& cause : of.causes) {
-            const std::uint64_t command = commandOf(evidence, cause);
-            if (command == 0 && !isLikely)
-                continue;
-            const Text name = causeWords(evidence, of, spokesmanOf(of.causes, cause));
-            std::size_t at = first;
-            while (
-                at < groups.size() && names[at] != name
-                && std::ranges::count(claim.suspicions[at].commands, command) == 0
-                && (of.causes.size() <= mostApart || groups[at].front().fault.index() != cause.fault.index()))
-                ++at;
-            if (at == groups.size()) {
-                groups.emplace_back();
-                names.push_back(name);
-                claim.suspicions.push_back({{}, {}, isLikely});
-            } else if (!names[at].contains(name)) {
-                names[at] = Text::join(TextList{names[at], name}, Tr::tr("; ", "between causes"));
-            }
-            groups[at].push_back(cause);
-            if (command != 0)
-                claim.suspicions[at].commands.push_back(command);
-        }
-    };
-    add(diagnosis, true);
-    add({diagnosis.others, diagnosis.estimate}, false);
-    Checked checked = check(evidence, claim, names, answer);
-    diagnosis.causes.clear();
-    for (std::size_t i = 0; i < groups.size(); ++i) {
-        if (checked.isNamed[i])
-            diagnosis.causes.insert(diagnosis.causes.end(), groups[i].begin(), groups[i].end());
-    }
-    return checked;
-}
-
-} // namespace
-
 Text waitWords(Wait wait)
 {
     constexpr Wait longest = std::chrono::years(100); // keeps the conversion in range
@@ -183,7 +231,7 @@ Text timeoutWords(const ClusterState& state, const Estimate& estimate)
 Reason faultReason(const ActiveFault& fault)
 {
     const Text words = Tr::tr("Fault injected at %1: %2.")
-                           .arg(text::clock(fault.since), withRepeat(Narrator::fault(fault.fault), fault));
+                           .arg(text::clock(fault.since), withRepeat(faultClause(fault.fault), fault));
     return {words, {}, fault.event, FaultRef{fault.id}, {}, Reason::Weight::Blocks};
 }
 
@@ -238,48 +286,17 @@ bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const S
         return false;
     if (estimated.estimate.node)
         tellOwnTimers(*estimated.estimate.node, answer.reasons);
-    if (estimated.isMistuned) {
+    const bool hasCause = tellConfirmed(
+        evidence, estimated, timerSuspects(evidence, estimated.estimate, symptom.kind), symptom, answer);
+    if (estimated.isMistuned && !hasCause)
         addSentence(answer.help, Tr::tr("Raise the election timeout in the Timers panel."));
-        return false;
-    }
-    Diagnosis diagnosis = estimated;
-    const Checked checked = confirm(evidence, diagnosis, symptom, answer);
-    if (diagnosis.causes.empty())
-        return false;
-    // A node that is down is plain to see, so the other causes come first.
-    std::vector<Suspect> causes = diagnosis.causes;
-    std::stable_partition(causes.begin(), causes.end(), std::not_fn(stopsNode));
-    TextList words;
-    std::vector<NodeId> stopped;
-    std::size_t healable = 0;
-    for (const Suspect& cause : causes) {
-        words.push_back(causeWords(evidence, diagnosis, spokesmanOf(causes, cause)));
-        if (const auto* wipe = std::get_if<fault::Wipe>(&cause.fault); wipe && cause.healed == 0) {
-            addOnce(answer.reasons, lostDisk(wipe->node));
-        } else if (stopsNode(cause) && !isRunning(evidence.state.node(*targetOf(cause.fault)))) {
-            stopped.push_back(*targetOf(cause.fault));
-        } else {
-            Reason reason = faultReason(cause);
-            if (cause.healed != 0)
-                reason.subject = EventRef{cause.event};
-            addOnce(answer.reasons, reason);
-            const auto repeats = [&](const ActiveFault& round) {
-                return cause.repeat && round.repeat->id == cause.repeat->id;
-            };
-            if ((cause.healed == 0 && !diagnosis.isOver)
-                || std::any_of(evidence.state.repeating.begin(), evidence.state.repeating.end(), repeats))
-                ++healable;
-        }
-    }
-    addSentence(answer.verdict, causeSentence(words, checked.isEstimate));
-    if (healable > 0)
-        addSentence(answer.help,
-                    healable == 1 ? Tr::tr("Heal this fault in the Faults panel.")
-                                  : Tr::tr("Heal these faults in the Faults panel."));
-    tellNotRunning(evidence, stopped, answer);
-    for (const Reason& experiment : checked.experiments)
-        addOnce(answer.reasons, experiment);
-    return true;
+    return hasCause;
+}
+
+bool tellTimerCauses(const Evidence& evidence, const std::vector<TimerSuspect>& timers,
+                     const Symptom& symptom, Answer& answer)
+{
+    return tellConfirmed(evidence, {}, timers, symptom, answer);
 }
 
 } // namespace ui::why

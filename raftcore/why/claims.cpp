@@ -4,7 +4,9 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/why/causes.h"
+#include "raftcore/why/faultwords.h"
 #include "raftcore/why/replication.h"
+#include "raftcore/why/timers.h"
 
 #include <algorithm>
 
@@ -58,11 +60,14 @@ Reason ruleReason(const Evidence& evidence, Rule rule, bool isEstimate)
     return reason;
 }
 
-bool tellSuspicions(const Evidence& evidence, const Claim& claim, const TextList& names,
+bool tellSuspicions(const Evidence& evidence, const Claim& claim, SuspectedFaults suspected,
                     const std::vector<Reason>& faults, Answer& answer)
 {
-    const Checked checked = check(evidence, claim, names, answer);
-    for (std::size_t i = 0; i < names.size(); ++i) {
+    if (claim.suspicions.empty())
+        return false;
+    suspected.resize(claim.suspicions.size());
+    const Checked checked = check(evidence, claim, suspected, answer);
+    for (std::size_t i = 0; i < suspected.size(); ++i) {
         const std::optional<Rule>& rule = claim.suspicions[i].rule;
         if (checked.isNamed[i])
             addOnce(answer.reasons, rule ? ruleReason(evidence, *rule, checked.isEstimate) : faults.at(i));
@@ -72,23 +77,30 @@ bool tellSuspicions(const Evidence& evidence, const Claim& claim, const TextList
     return std::ranges::count(checked.isNamed, true) > 0;
 }
 
-Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const TextList& names)
+Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const SuspectedFaults& suspected)
 {
-    TextList faults;
-    TextList rules;
+    std::vector<Fault> faults;
     for (const std::size_t each : cause.suspicions)
-        (claim.suspicions[each].rule ? rules : faults)
-            .push_back(Tr::tr("“%1”", "a fault or rule").arg(names[each]));
-    const Text change = rules.empty() ? Tr::tr("without %1", "faults").arg(Text::list(faults))
-        : faults.empty()
-        ? Tr::tr("with %1 on", "rules").arg(Text::list(rules))
-        : Tr::tr("without %1 and with %2 on", "faults, rules").arg(Text::list(faults), Text::list(rules));
+        faults.insert(faults.end(), suspected[each].begin(), suspected[each].end());
+    TextList rules;
+    for (const Rule rule : cause.change.with)
+        rules.push_back(Tr::tr("“%1”", "a rule").arg(rules::title(rule)));
+    TextList parts;
+    if (!faults.empty())
+        parts.push_back(Tr::tr("without %1", "faults").arg(faultNames(faults)));
+    if (!rules.empty())
+        parts.push_back(Tr::tr("with %1 on", "rules").arg(Text::list(rules)));
+    if (cause.change.timers != cluster::TimerChange())
+        parts.push_back(Tr::tr("with %1", "timer settings").arg(timerNames(cause.change.timers)));
+    const Text change = Text::list(parts);
     Reason reason;
     reason.sentence = Tr::tr("Checked in the Lab: %1, %2.", "a change, what happens then")
                           .arg(change, reliefWords(claim.symptom));
     if (cause.suspicions.size() > 1)
         addSentence(reason.sentence, Tr::tr("It takes these changes together."));
-    reason.experiment = Experiment{cause.change, change.capitalized()};
+    Symptom timeless = claim.symptom; // Otherwise the answer would differ at each step of the playhead.
+    timeless.from = timeless.until = {};
+    reason.experiment = Experiment{cause.change, change, timeless};
     return reason;
 }
 
@@ -99,6 +111,8 @@ Symptom lastingSymptom(const Evidence& evidence, Kind kind, const NodeId& node, 
 {
     const ClusterState& state = evidence.state;
     const Duration timeout = state.tuning.electionTimeoutMax;
+    if (kind == Kind::Unstable) // Chance plays a part, so it takes many timeouts to tell.
+        return {kind, {}, {}, {}, 0, evidence.timeOf(since) - timeout, evidence.playhead + 10 * timeout};
     // The run goes on long enough for a healthy cluster to get over the symptom twice.
     const bool takesTimeouts = kind == Kind::NoLeader || kind == Kind::StaysLeader;
     const Time until = evidence.playhead + (takesTimeouts ? 5 * timeout : 6 * usualReplicationTime(evidence));
@@ -144,12 +158,17 @@ std::uint64_t commandOf(const Evidence& evidence, const ActiveFault& fault)
         : commandOf(evidence, {source->id, source->fault, source->from, source->began, {}, source->repeat});
 }
 
-Checked check(const Evidence& evidence, Claim claim, const TextList& names, Answer& answer)
+std::uint64_t settledBefore(const Evidence& evidence, const Symptom& symptom)
+{
+    return evidence.firstAt(symptom.from - 2 * evidence.state.tuning.electionTimeoutMax) - 1;
+}
+
+Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faults, Answer& answer)
 {
     const Symptom& symptom = claim.symptom;
     claim.lastCommand =
         evidence.all<CommandGiven>().before((symptom.lasts() ? evidence.state.n : symptom.event) + 1);
-    const auto isUntraced = [](const Suspicion& each) { return !each.rule && each.commands.empty(); };
+    const auto isUntraced = [](const Suspicion& each) { return !each.isSetting() && each.commands.empty(); };
     const Proof proof = !evidence.prover || std::ranges::any_of(claim.suspicions, isUntraced)
         ? Proof{{}, Tr::tr("The cause is an estimate, because this run cannot be repeated in the Lab.")}
         : evidence.prover(claim);
@@ -160,7 +179,7 @@ Checked check(const Evidence& evidence, Claim claim, const TextList& names, Answ
     for (const Proof::Cause& cause : proof.causes) {
         for (const std::size_t each : cause.suspicions)
             checked.isNamed[each] = true;
-        checked.experiments.push_back(experimentReason(claim, cause, names));
+        checked.experiments.push_back(experimentReason(claim, cause, faults));
     }
     return checked;
 }
@@ -169,15 +188,12 @@ bool tellRulesOff(const Evidence& evidence, const Symptom& symptom, const std::v
                   std::uint64_t from, Answer& answer)
 {
     Claim claim{symptom, {}, from};
-    TextList names;
     for (const Rule rule : rules) {
         const auto isOff = [&](const NodeState& node) { return !isOn(evidence.state, rule, node.id); };
-        if (std::ranges::any_of(evidence.state.nodes, isOff)) {
+        if (std::ranges::any_of(evidence.state.nodes, isOff))
             claim.suspicions.push_back({{}, rule});
-            names.push_back(rules::title(rule));
-        }
     }
-    return !names.empty() && tellSuspicions(evidence, claim, names, {}, answer);
+    return tellSuspicions(evidence, claim, {}, {}, answer);
 }
 
 bool tellViolationCauses(const Evidence& evidence, std::uint64_t n, Answer& answer)
@@ -187,24 +203,22 @@ bool tellViolationCauses(const Evidence& evidence, std::uint64_t n, Answer& answ
     Claim claim{pastSymptom(evidence, Kind::Violation, n),
                 {},
                 evidence.firstAt(began - 2 * evidence.state.tuning.electionTimeoutMax) - 1};
-    TextList names;
+    SuspectedFaults suspected;
     std::vector<Reason> faults;
     if (const auto* span =
             violated.assumption ? evidence.run.timeline().fault(*violated.assumption, n) : nullptr) {
         const ActiveFault fault{span->id, span->fault, span->from, span->began, {}, span->repeat};
         const std::uint64_t command = commandOf(evidence, fault);
         claim.suspicions.push_back({command == 0 ? std::vector<std::uint64_t>() : std::vector{command}});
-        names.push_back(Narrator::fault(fault.fault));
+        suspected.push_back({fault.fault});
         faults.push_back(faultReason(fault));
         faults.back().subject = EventRef{fault.event};
     }
     for (const RuleInfo& info : allRules()) {
-        if (info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0) {
+        if (info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0)
             claim.suspicions.push_back({{}, info.rule});
-            names.push_back(rules::title(info.rule));
-        }
     }
-    return !names.empty() && tellSuspicions(evidence, claim, names, faults, answer);
+    return tellSuspicions(evidence, claim, suspected, faults, answer);
 }
 
 } // namespace ui::why

@@ -20,8 +20,11 @@ struct Checked {
     bool isEstimate = false;         // else an experiment confirmed those that are named
     std::vector<Reason> experiments; // one for each cause
 };
-// `names` has one entry for each suspicion. For an estimate, the answer's limit says why it is one.
-Checked check(const Evidence& evidence, Claim claim, const TextList& names, Answer& answer);
+// `faults` lists those of each suspicion. For an estimate, the answer's limit says why it is one.
+using SuspectedFaults = std::vector<std::vector<raft::trace::Fault>>;
+Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faults, Answer& answer);
+// The event after which a changed rule or timer has time to take effect before the symptom.
+std::uint64_t settledBefore(const Evidence& evidence, const Symptom& symptom);
 
 // Names those of these rules that are off on a node and cause the symptom, if turned on after event `from`.
 // Returns whether it named any.

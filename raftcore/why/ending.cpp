@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/ending.h"
 
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/trace/leadership.h"
-#include "raftcore/why/leader.h"
 #include "raftcore/why/questions.h"
 
 #include <algorithm>
@@ -37,8 +37,9 @@ bool isVictory(const Event& event)
 // Some running node exchanges messages with a majority, so an election can succeed.
 bool isElectionPossible(const ClusterState& state)
 {
-    return std::any_of(state.nodes.begin(), state.nodes.end(),
-                       [&](const NodeState& node) { return isRunning(&node) && reachesQuorum(state, node); });
+    return std::any_of(state.nodes.begin(), state.nodes.end(), [&](const NodeState& node) {
+        return isRunning(&node) && raft::index::reachesMajority(state, node);
+    });
 }
 
 bool isLeaderlessSince(raft::Time since, const ClusterState& state,
@@ -71,7 +72,7 @@ bool isCutOffSince(raft::Time since, const ClusterState& state, const NodeState&
             || std::holds_alternative<raft::trace::Stopped>(event.body)
             || std::holds_alternative<raft::CommitAdvanced>(event.body);
     };
-    return (!isRunning(&leader) || !reachesQuorum(state, leader))
+    return (!isRunning(&leader) || !raft::index::reachesMajority(state, leader))
         && !hasHappenedSince(since, state, store, isChange);
 }
 

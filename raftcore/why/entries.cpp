@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/entries.h"
 
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/why/backoff.h"
 #include "raftcore/why/causes.h"
 #include "raftcore/why/claims.h"
+#include "raftcore/why/commitstatus.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/noleader.h"
 #include "raftcore/why/recovery.h"
 #include "raftcore/why/replication.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ui::why {
 
@@ -27,6 +31,27 @@ Period replicationPeriod(const Evidence& evidence, const NodeState& leader, Inde
     return {since, evidence.state.n, evidence.playhead - evidence.timeOf(since) > usualReplicationTime(evidence)};
 }
 
+// Empty if nothing keeps the entries from the follower for good.
+Text lagPattern(const ClusterState& state, const NodeState& leader, const NodeState& follower)
+{
+    using raft::index::Obstacle;
+    const Text who = text::of(follower.id);
+    const ProgressView* progress = progressOf(leader, follower.id);
+    if (!leader.configuration.isMember(follower.id))
+        return Tr::tr("%1 gets no entries, because it is not a member.").arg(who);
+    switch (raft::index::CommitCheck(state).obstacle(leader.id, follower.id)) {
+    case Obstacle::Down: return Tr::tr("%1 gets no entries, because it is down.").arg(who);
+    case Obstacle::Paused: return Tr::tr("%1 gets no entries, because it is paused.").arg(who);
+    case Obstacle::Link: return Tr::tr("%1 and the leader cannot exchange entries.").arg(who);
+    case Obstacle::StalledDisk: return Tr::tr("%1 cannot store entries, because its disk is stalled.").arg(who);
+    case Obstacle::LaterTerm: return Tr::tr("%1 rejects the leader, because it is in a later term.").arg(who);
+    case Obstacle::None:
+    case Obstacle::LostDisk:
+    case Obstacle::FailingDisk: break;
+    }
+    return progress && progress->state == ProgressState::Snapshot ? Tr::tr("%1 is so far behind that it needs a snapshot.").arg(who) : Text();
+}
+
 // What keeps an entry from a follower; for an index beyond the leader's log, what keeps the commit index from it.
 void tellLag(const Evidence& evidence, const NodeState& leader, const NodeState& follower, Index index, Answer& answer)
 {
@@ -36,7 +61,16 @@ void tellLag(const Evidence& evidence, const NodeState& leader, const NodeState&
         return;
     }
     const Period period = replicationPeriod(evidence, leader, index);
-    tellDiagnosis(evidence, diagnose(evidence, replicationGoal(evidence, leader, follower), period), lastingSymptom(evidence, Symptom::Kind::Lagging, follower.id, index, period.from), answer);
+    if (Answer backOff; tellBackOff(evidence, leader, follower, backOff)) {
+        const Text logs = std::exchange(answer.verdict, {});
+        continueWith(answer, backOff);
+        answer.reasons.push_back({logs, {}, 0, NodeRef{follower.id}, {}, Weight::Plain});
+    }
+    beginWith(answer, lagPattern(evidence.state, leader, follower));
+    if (tellDiagnosis(evidence, diagnose(evidence, replicationGoal(evidence, leader, follower), period), lastingSymptom(evidence, Symptom::Kind::Lagging, follower.id, index, period.from), answer))
+        beginWith(answer, Tr::tr("Replication to %1 is being held up.").arg(text::of(follower.id)));
+    else if (!period.hasFailed && isRunning(&leader))
+        beginWith(answer, Tr::tr("The newest entries are still on their way to %1.").arg(text::of(follower.id)));
     tellLostWrites(evidence, follower, answer.reasons);
 }
 
@@ -89,12 +123,16 @@ Text shortfall(const Evidence& evidence, const NodeState& leader, Index index)
 // What an entry from the leader's own term is waiting for.
 void tellShortfall(const Evidence& evidence, const NodeState& leader, Index index, Answer& answer)
 {
+    if (answer.verdict.isEmpty() && evidence.state.leader() == &leader)
+        beginWith(answer, cannotCommitWords(evidence.state, leader));
+    const bool isOpening = answer.verdict.isEmpty();
     addSentence(answer.verdict, shortfall(evidence, leader, index));
     tellHolders(evidence, leader, index, answer.reasons);
     if (tellLostDisks(evidence, answer))
         return;
     const Period period = replicationPeriod(evidence, leader, index);
-    tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, leader, index), period), lastingSymptom(evidence, Symptom::Kind::Uncommitted, leader.id, index, period.from), answer);
+    if (tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, leader, index), period), lastingSymptom(evidence, Symptom::Kind::Uncommitted, leader.id, index, period.from), answer) && isOpening)
+        beginWith(answer, Tr::tr("Replication to the majority is being held up."));
     tellMinority(evidence, leader, answer);
 }
 
@@ -190,16 +228,6 @@ void answerReplaced(const Evidence& evidence, const EntryRef& ref, Term term, co
         answer.reasons.push_back(notRunning(evidence, *leader));
     if (const ActiveFault* block = blockOf(evidence.state, leader->id, ref.node))
         answer.reasons.push_back(blockReason(*block, leader->id, ref.node));
-}
-
-// Where the log of a node begins to lack or to differ from what the leader holds.
-Index firstDifference(const Log& own, const Log& leader)
-{
-    const Index base = std::max(own.baseIndex(), leader.baseIndex());
-    Index index = std::min(own.lastIndex(), leader.lastIndex()).next();
-    while (index > base && own.termAt(index.previous()) != leader.termAt(index.previous()))
-        index = index.previous();
-    return index;
 }
 
 } // namespace

@@ -24,14 +24,6 @@ namespace {
 
 using Weight = Reason::Weight;
 
-// "S5 → S3 was lost: …" as a sentence of its own.
-Text told(const Story& story)
-{
-    const std::string words = Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence);
-    const Text sentence = Text(words.substr(words.starts_with(' ') ? 1 : 0)).capitalized();
-    return sentence;
-}
-
 // What led to it, step by step: the input that made a node act, and the sending of that input.
 void tellCauses(const Evidence& evidence, const trace::Event& event, std::vector<Reason>& reasons)
 {
@@ -187,24 +179,6 @@ void tellReply(const Evidence& evidence, const PacketStory& packet, std::vector<
     }
 }
 
-// A request that has no entry waits for the leader, and a read also for a majority to confirm that leader.
-void tellWaitForLeader(const Evidence& evidence, const NodeState* node, const NodeState* leader, std::uint64_t asked, Answer& answer)
-{
-    if (!leader) {
-        addSentence(answer.verdict, Tr::tr("There is no leader to handle the request."));
-        return tellNoLeader(evidence, answer);
-    }
-    const Goal majority = majorityGoal(evidence, *leader, {});
-    const Goal goal = [&](const Conditions& conditions) {
-        Estimate estimate = majority(conditions);
-        if (node && node != leader)
-            estimate.takes = std::max(estimate.takes, conditions.roundTrip(*node, *leader, MessageKind::Forward, MessageKind::ForwardResult));
-        return estimate;
-    };
-    tellDiagnosis(evidence, diagnose(evidence, goal, {asked, evidence.state.n}), lastingSymptom(evidence, Symptom::Kind::Unanswered, {}, {}, asked), answer);
-    tellMinority(evidence, *leader, answer);
-}
-
 } // namespace
 
 void answerEvent(const Evidence& evidence, std::uint64_t n, Answer& answer)
@@ -332,65 +306,6 @@ void answerLink(const Evidence& evidence, const LinkRef& link, Answer& answer)
             continue;
         answer.reasons.push_back({Tr::tr("This link last lost a packet at %1: %2.").arg(text::clock(ended->endedAt), Narrator::cause(*ended->lost)), {}, ended->event, PacketRef{ended->packet.id}, {}, Weight::Plain});
         break;
-    }
-}
-
-void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
-{
-    const auto event = evidence.event(n);
-    const Requested* request = event ? std::get_if<Requested>(&event->body) : nullptr;
-    if (!request)
-        return answerEvent(evidence, n, answer);
-    const auto isAnswer = [&](const trace::Event& later) {
-        const auto* response = std::get_if<Responded>(&later.body);
-        return response && response->client == request->client && response->serial == request->serial;
-    };
-    const std::uint64_t answered = evidence.first(evidence.all<Responded>(), n + 1, evidence.state.n, isAnswer, "answer");
-    if (const auto response = evidence.event(answered)) {
-        answer.verdict = told(evidence.narrator().tell(*response));
-        const auto& body = std::get<Responded>(response->body);
-        const bool isOnce = !request->session.isZero() && isOn(evidence.state, Rule::Sessions, event->node);
-        answer.reasons.push_back({body.outcome == Outcome::Refused   ? Tr::tr("A rejected request has no effect, so it is safe to retry.")
-                                  : body.outcome == Outcome::Unknown && isOnce ? Tr::tr("The request may have taken effect, or may still do so. A retry with the same serial number is safe, because the session filters out duplicates.")
-                                  : body.outcome == Outcome::Unknown ? Tr::tr("The request may have taken effect, or may still do so. A retry could apply it twice.")
-                                                                     : Tr::tr("The reply took %1.").arg(text::duration(response->t - event->t)),
-                                  body.outcome == Outcome::Unknown ? cite::paper("8") : Citation(), answered, EventRef{answered}, {}, Weight::Plain});
-        return;
-    }
-    const NodeState* node = evidence.state.node(event->node);
-    const ReadMode mode = request->mode.value_or(ReadMode::Log);
-    const bool isRange = request->op == ClientOp::Range, isThroughLog = !isRange && mode == ReadMode::Log;
-    const Text words = isThroughLog ? Tr::tr("The request from %1 has been waiting at %2 for %3. It gets a reply once its entry is committed and applied.")
-                          : isRange || mode == ReadMode::Local ? Tr::tr("The request from %1 has been waiting at %2 for %3.")
-                                                               : Tr::tr("The read from %1 has been waiting at %2 for %3. It gets a reply once the leader has confirmed its leadership.");
-    answer.verdict = words.arg(text::plain(request->client, 40), text::of(event->node), text::duration(evidence.playhead - event->t));
-    if (node && !isRunning(node))
-        answer.reasons.push_back(notRunning(evidence, *node));
-    const NodeState* leader = leaderFor(evidence.state, event->node);
-    const bool needsLeader = !isRange && mode != ReadMode::Local;
-    if (needsLeader && leader && leader->id != event->node && !isRunning(leader))
-        answer.reasons.push_back(notRunning(evidence, *leader));
-    if (!needsLeader)
-        return;
-    if (!isThroughLog)
-        return tellWaitForLeader(evidence, node, leader, n, answer);
-    // The entry that came of it, in the log of whoever leads.
-    const std::uint64_t appended = evidence.first(evidence.all<EntryAppended>(), n + 1, evidence.state.n, [&](const trace::Event& later) {
-        const auto* entry = std::get_if<EntryAppended>(&later.body);
-        return entry && entry->entry->client == request->client && entry->entry->serial == request->serial;
-    }, "entry");
-    const auto entry = evidence.event(appended);
-    if (!entry) {
-        answer.reasons.push_back({Tr::tr("It has not been appended to any log."), {}, n, NodeRef{event->node}, {}, Weight::Blocks});
-        return tellWaitForLeader(evidence, node, leader, n, answer);
-    }
-    const EntryRef ref{entry->node, std::get<EntryAppended>(entry->body).index};
-    answer.reasons.push_back({Tr::tr("%2 appended it as entry %1 at %3.").arg(text::of(ref.index), text::of(ref.node), text::clock(entry->t)), cite::paper("5.3"), appended, ref, {}, Weight::Plain});
-    const NodeState* holder = evidence.state.node(ref.node);
-    if (holder && holder->log.contains(ref.index) && holder->commitIndex < ref.index) {
-        Answer inner;
-        answerNotCommitted(evidence, ref, inner);
-        continueWith(answer, inner);
     }
 }
 

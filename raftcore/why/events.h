@@ -5,7 +5,7 @@
 
 namespace ui::why {
 
-// Answers about single nodes, events, packets, links, clients' requests and ranges of time.
+// Answers about single nodes, events, packets, links and ranges of time.
 void answerDown(const Evidence& evidence, const raft::NodeId& node, Answer& answer);
 void answerPaused(const Evidence& evidence, const raft::NodeId& node, Answer& answer);
 void answerTerm(const Evidence& evidence, const raft::NodeId& node, Answer& answer);
@@ -13,7 +13,6 @@ void answerNoVote(const Evidence& evidence, const raft::NodeId& node, Answer& an
 void answerEvent(const Evidence& evidence, std::uint64_t n, Answer& answer);
 void answerPacket(const Evidence& evidence, raft::PacketId packet, Answer& answer);
 void answerLink(const Evidence& evidence, const LinkRef& link, Answer& answer);
-void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer);
 void answerFault(const Evidence& evidence, raft::trace::FaultId id, Answer& answer);
 bool isWarning(const raft::trace::ActiveFault& fault, const raft::NodeId& node); // it gives a running node a warning sign
 void answerWarning(const Evidence& evidence, const raft::NodeId& id, Answer& answer);

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 namespace ui::why {
 
@@ -371,6 +372,13 @@ Reason eventReason(const Evidence& evidence, const trace::Event& event)
     return {Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence), story.citation, event.n, EventRef{event.n}, {}, Reason::Weight::Plain};
 }
 
+Text told(const Story& story)
+{
+    const std::string words = Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence);
+    const Text sentence = Text(words.substr(words.starts_with(' ') ? 1 : 0)).capitalized();
+    return sentence;
+}
+
 void addOnce(std::vector<Reason>& reasons, const Reason& reason)
 {
     if (std::find(reasons.begin(), reasons.end(), reason) == reasons.end())
@@ -383,8 +391,18 @@ void addSentence(Text& text, const Text& sentence)
         text = text.isEmpty() ? sentence : Tr::tr("%1 %2", "two sentences").arg(text, sentence);
 }
 
+void beginWith(Answer& answer, const Text& pattern)
+{
+    if (!answer.pattern.isEmpty() || pattern.isEmpty() || answer.verdict.contains(pattern))
+        return;
+    answer.pattern = pattern;
+    addSentence(answer.verdict, std::exchange(answer.verdict, pattern));
+}
+
 void continueWith(Answer& answer, const Answer& next)
 {
+    if (answer.verdict.isEmpty())
+        answer.pattern = next.pattern;
     addSentence(answer.verdict, next.verdict);
     for (const Reason& reason : next.reasons)
         addOnce(answer.reasons, reason);

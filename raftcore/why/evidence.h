@@ -157,8 +157,11 @@ Reason stalledDisk(const raft::trace::ActiveFault& stall, const raft::NodeId& no
 Reason ruleOff(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // that it is; tellRulesOff() names it as a cause
 Reason eventReason(const Evidence& evidence, const raft::trace::Event& event); // its time and its sentence
 
+Text told(const Story& story); // "S5 → S3 was lost: …" as a sentence of its own
 void addOnce(std::vector<Reason>& reasons, const Reason& reason);
 void addSentence(Text& text, const Text& sentence);
+// Puts the sentence that names the pattern before the rest of the verdict, unless it has one.
+void beginWith(Answer& answer, const Text& pattern);
 // Continues an answer with the answer to the next "why?".
 void continueWith(Answer& answer, const Answer& next);
 

@@ -3,10 +3,13 @@
 #include "raftcore/trace/leadership.h"
 #include "raftcore/why/causes.h"
 #include "raftcore/why/claims.h"
+#include "raftcore/why/commitstatus.h"
 #include "raftcore/why/entries.h"
 #include "raftcore/why/events.h"
+#include "raftcore/why/faultwords.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/noleader.h"
+#include "raftcore/why/unseating.h"
 
 #include <algorithm>
 
@@ -24,11 +27,10 @@ void tellFault(const Evidence& evidence, const ActiveFault& fault, Answer& answe
     const std::uint64_t command = commandOf(evidence, fault);
     if (command == 0 || !evidence.run.knows(Known::Inputs))
         return;
-    const Text change = Tr::tr("without %1", "faults")
-                            .arg(Tr::tr("“%1”", "a fault or rule").arg(Narrator::fault(fault.fault)));
+    const Text change = Tr::tr("without %1", "faults").arg(faultNames({fault.fault}));
     reason.sentence = Tr::tr("The Lab can repeat this run %1.", "a change").arg(change);
     reason.weight = Reason::Weight::Plain;
-    reason.experiment = Experiment{{command - 1, evidence.state.n, {command}}, change.capitalized()};
+    reason.experiment = Experiment{{command - 1, evidence.state.n, {command}}, change};
     answer.reasons.push_back(reason);
 }
 
@@ -45,14 +47,15 @@ void tellEffect(const Evidence& evidence, Answer& answer)
     const Text who = text::of(leader->id);
     const Diagnosis next = diagnose(evidence, majorityGoal(evidence, *leader, leader->log.lastIndex().next()),
                                     {state.n, state.n});
-    addSentence(
-        answer.verdict,
-        next.isEmpty()
-            ? Tr::tr("Leader %1 still has a majority that replies in time, so the cluster can commit.")
-                  .arg(who)
+    Text effect = cannotCommitWords(state, *leader);
+    if (effect.isEmpty())
+        effect = next.isEmpty() ? Tr::tr("%1 can still commit, because a majority replies in time.").arg(who)
             : next.estimate.takes == never ? Tr::tr("Leader %1 cannot commit new entries.").arg(who)
-                                           : Tr::tr("Leader %1 needs about %2 to commit an entry.")
-                                                 .arg(who, waitWords(next.estimate.takes)));
+                                           : Tr::tr("Commits are slow: %1 needs an estimated %2 for each.")
+                                                 .arg(who, waitWords(next.estimate.takes));
+    if (answer.question.ask == Ask::Fault)
+        beginWith(answer, effect);
+    addSentence(answer.verdict, effect);
     TextList awaited;
     for (const CatchUpView& newcomer : leader->change && leader->change->isUnderWay()
              ? leader->change->newcomers
@@ -132,6 +135,7 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
         Tr::tr("%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.")
             .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id),
                  text::of(old.currentTerm));
+    beginWith(answer, Tr::tr("%1 is a stale leader.").arg(text::of(id)));
     answer.reasons.push_back(
         {Tr::tr("Raft allows one leader per term. A majority has moved on to a later term, so "
                 "%1 cannot commit new entries.")

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/leader.h"
 
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/why/campaign.h"
 #include "raftcore/why/causes.h"
 #include "raftcore/why/claims.h"
+#include "raftcore/why/commitstatus.h"
 #include "raftcore/why/noleader.h"
 #include "raftcore/why/replication.h"
+#include "raftcore/why/unseating.h"
 
 #include <algorithm>
 
@@ -39,41 +42,6 @@ void tellBeginning(const Evidence& evidence, const NodeId& id, std::uint64_t won
     }
 }
 
-// The event that ended the leadership that began with `elected`, if it has ended.
-std::optional<trace::Event> endOfLeadership(const Evidence& evidence, const trace::Event& elected)
-{
-    const auto ends = [&](const trace::Event& event) {
-        const auto* role = std::get_if<RoleChanged>(&event.body);
-        return event.node == elected.node && ((role && role->from == Role::Leader) || std::holds_alternative<Stopped>(event.body));
-    };
-    return evidence.event(evidence.first(evidence.all<RoleChanged, Stopped>(elected.node), elected.n + 1, evidence.state.n, ends));
-}
-
-// The election timeout that led up to an event of a node.
-Period timeoutBefore(const Evidence& evidence, const NodeId& node, std::uint64_t n, bool hasFailed)
-{
-    const Duration timeout = evidence.state.tuningOf(node).electionTimeoutMax;
-    return {evidence.firstAt(evidence.timeOf(n) - timeout), n, hasFailed};
-}
-
-// The first election that a node started against the leader of event `elected`.
-Symptom challengeOf(const Evidence& evidence, const NodeState& challenger, std::uint64_t elected)
-{
-    const std::uint64_t first = evidence.all(raft::index::Milestone::Election, challenger.id).after(elected);
-    return pastSymptom(evidence, Symptom::Kind::Challenged, first, elected);
-}
-
-void tellSilence(const Evidence& evidence, const NodeState& leader, const Diagnosis& diagnosis, const Symptom& symptom, Answer& answer)
-{
-    if (diagnosis.isEmpty())
-        return;
-    const Estimate& estimate = diagnosis.estimate;
-    if (estimate.takes != never && estimate.strain() >= 1)
-        addSentence(answer.verdict, Tr::tr("%1 may have to wait about %2 for a heartbeat, but its election timeout is only %3.").arg(text::of(estimate.node->id), waitWords(estimate.takes), timeoutWords(evidence.state, estimate)));
-    tellOwnTimers(leader, answer.reasons);
-    tellDiagnosis(evidence, diagnosis, symptom, answer);
-}
-
 // What keeps a leader in office, or what does not.
 void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
 {
@@ -90,14 +58,16 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
         reasons.push_back(notRunning(evidence, leader));
         if (isNewest)
             reasons.push_back({Tr::tr("It sends no heartbeats while it is paused, so the other nodes may elect another leader."), cite::paper("5.2"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
-        addSentence(answer.verdict, Tr::tr("It is paused."));
         if (Answer successor; isNewest && tellBlockedElection(evidence, successor))
             continueWith(answer, successor);
         if (answer.help.isEmpty())
             answer.help = Tr::tr("Resume %1.", "paused nodes").arg(text::of(leader.id));
     } else if (const Diagnosis lost = diagnose(evidence, majorityGoal(evidence, leader, {}), {state.n, state.n}); lost.estimate.takes > state.tuningOf(leader.id).electionTimeoutMin) {
         tellMinority(evidence, leader, answer);
-        addSentence(answer.verdict, lost.estimate.takes == never ? Tr::tr("It no longer has a majority.") : Tr::tr("It waits about %1 for replies from a majority.").arg(waitWords(lost.estimate.takes)));
+        if (lost.estimate.takes != never)
+            addSentence(answer.verdict, Tr::tr("It waits an estimated %1 for replies from a majority.").arg(waitWords(lost.estimate.takes)));
+        else if (raft::index::canCommit(state, leader)) // Otherwise the answer has begun with that.
+            addSentence(answer.verdict, Tr::tr("It no longer hears from a majority."));
         // What blocks the next election may be something else than what took the majority away.
         Answer own, successor;
         tellDiagnosis(evidence, lost, lastingSymptom(evidence, Symptom::Kind::NoMajority, leader.id), own);
@@ -107,6 +77,11 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
             continueWith(answer, own);
         if (isBlocked)
             continueWith(answer, successor);
+    } else if (isNewest && !raft::index::canCommit(state, leader)) {
+        tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, leader, leader.log.lastIndex().next()), {state.n, state.n}),
+                      lastingSymptom(evidence, Symptom::Kind::CannotCommit), answer);
+        tellMinority(evidence, leader, answer);
+        reasons.push_back({Tr::tr("An entry is committed only when a majority has stored it and acknowledged it."), cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Plain});
     } else if (!deaf.empty() && isNewest) {
         reasons.push_back({Tr::tr("%1 may start an election unless a heartbeat arrives in time.").arg(nodesInRows(deaf)), cite::paper("5.2"), 0, NodeRef{deaf.front()}, {},
                            Weight::Blocks});
@@ -127,20 +102,6 @@ bool hearsLeader(const ClusterState& state, const NodeState& node)
     return isRunning(leader) && leader->role == Role::Leader && leader->currentTerm == node.currentTerm && !blockOf(state, leader->id, node.id);
 }
 
-bool reachesQuorum(const ClusterState& state, const NodeState& leader, std::vector<NodeId>* reached)
-{
-    const auto can = [&](const NodeId& id) {
-        return id == leader.id || (isRunning(state.node(id)) && !hasLostDisk(state.node(id)) && !blockOf(state, leader.id, id) && !blockOf(state, id, leader.id));
-    };
-    if (reached) {
-        for (const NodeId& id : votersOf(leader.configuration)) {
-            if (can(id))
-                reached->push_back(id);
-        }
-    }
-    return isQuorum(halvesOf(leader.configuration, state, leader.id), can);
-}
-
 bool mayStillCommit(const ClusterState& state, const NodeState& leader, Index index)
 {
     const auto counts = [&](const NodeId& id) {
@@ -155,9 +116,11 @@ void tellMinority(const Evidence& evidence, const NodeState& leader, Answer& ans
 {
     const ClusterState& state = evidence.state;
     std::vector<Reason>& reasons = answer.reasons;
-    std::vector<NodeId> reached;
-    if (reachesQuorum(state, leader, &reached))
+    const raft::index::CommitCheck check(state);
+    if (check.reachesMajority(leader.id, leader.configuration))
         return;
+    std::vector<NodeId> reached = votersOf(leader.configuration);
+    std::erase_if(reached, [&](const NodeId& id) { return !check.reaches(leader.id, id); });
     const auto heard = hearsOnly(state, leader);
     std::vector<NodeId> others = heard.value_or(reached);
     std::erase(others, leader.id);
@@ -198,55 +161,6 @@ uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
     const auto info = ui::reasons::of(why);
     reasons.push_back({Tr::tr("%1 was the leader of term %2 until %3: %4.").arg(who, term, text::clock(end->t), Narrator::why(why)), info.citation, end->n, NodeRef{elected->node}, info.rule, Weight::Plain});
     return end->n;
-}
-
-void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer)
-{
-    const auto election = evidence.event(elected);
-    const NodeState* leader = election ? evidence.state.node(election->node) : nullptr;
-    if (!leader)
-        return;
-    const auto end = endOfLeadership(evidence, *election);
-    const Why* why = end ? ui::reasons::whyOf(end->body) : nullptr;
-    if (std::get_if<raft::why::QuorumLost>(why)) {
-        addSentence(answer.verdict, Tr::tr("%1 stepped down at %2 because it did not hear from a majority.").arg(text::of(leader->id), text::clock(end->t)));
-        tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, *leader, {}), timeoutBefore(evidence, leader->id, end->n, true)),
-                      pastSymptom(evidence, Symptom::Kind::Deposed, end->n, elected), answer);
-        return;
-    }
-    const auto* higher = std::get_if<raft::why::HigherTerm>(why);
-    if (why && !higher)
-        return addSentence(answer.verdict, Tr::tr("%1 stopped being the leader at %2: %3.").arg(text::of(leader->id), text::clock(end->t), Narrator::why(*why)));
-    const Term next = higher ? higher->messageTerm : std::get<RoleChanged>(election->body).term.next();
-    const auto began = evidence.event(evidence.last(evidence.all<TermChanged>(), "began term " + std::to_string(next.value()), [next](const trace::Event& event) {
-        const auto* changed = std::get_if<TermChanged>(&event.body);
-        return changed && changed->to == next && (std::holds_alternative<raft::why::ElectionTimeout>(changed->why) || std::holds_alternative<raft::why::PreVoteWon>(changed->why));
-    }));
-    const NodeState* challenger = began ? evidence.state.node(began->node) : nullptr;
-    if (!challenger || challenger == leader || began->n < elected || evidence.as<AdminGiven>(evidence.causeOf(*began)))
-        return;
-    addSentence(answer.verdict, Tr::tr("%1 started an election for term %4 at %2 because it did not hear from leader %3 in time.").arg(text::of(challenger->id), text::clock(began->t), text::of(leader->id), text::of(next)));
-    if (leader->configuration.isMember(challenger->id))
-        tellSilence(evidence, *leader, diagnose(evidence, heartbeatGoal(*leader, *challenger), timeoutBefore(evidence, challenger->id, began->n, true)),
-                    challengeOf(evidence, *challenger, elected), answer);
-    else
-        addSentence(answer.verdict, Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(text::of(challenger->id), text::of(leader->id)));
-    // No rule keeps a leader in office that has been replaced already.
-    if (higher && lastElected(evidence, end->n) == elected)
-        tellRulesOff(evidence, pastSymptom(evidence, Symptom::Kind::Deposed, end->n, elected), {Rule::PreVote, Rule::LeaderStickiness}, elected, answer);
-}
-
-void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer)
-{
-    const ClusterState& state = evidence.state;
-    if (n <= 1 || evidence.playhead - evidence.timeOf(n) > 10 * state.tuning.electionTimeoutMax)
-        return;
-    Answer before;
-    tellLeaderLoss(evidence, lastElected(evidence, n - 1), before);
-    before.help.clear();
-    if (!before.verdict.isEmpty()) // It may be about another candidate's election.
-        before.verdict = Tr::tr("Before that: %1").arg(before.verdict);
-    continueWith(answer, before);
 }
 
 void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answer)
@@ -314,8 +228,18 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
             answer.reasons.push_back({Tr::tr("%1 has since been elected in term %2, but %3 still acts as leader.").arg(text::of(other.id), text::of(other.currentTerm), who), cite::paper("5.1"), 0,
                                       NodeRef{other.id}, Rule::StepDownOnHigherTerm, Weight::Blocks});
     }
+    addSentence(answer.verdict, cannotCommitWords(state, leader));
     tellHold(evidence, leader, answer);
     tellRecentLeaderLoss(evidence, won, answer);
+}
+
+void answerCannotCommit(const Evidence& evidence, const NodeId& id, Answer& answer)
+{
+    const NodeState& leader = *evidence.state.node(id);
+    if (!leader.up || leader.role != Role::Leader)
+        return tellNoLeader(evidence, answer);
+    beginWith(answer, cannotCommitWords(evidence.state, leader));
+    answer.pattern.isEmpty() ? answerLeads(evidence, id, answer) : tellHold(evidence, leader, answer);
 }
 
 } // namespace ui::why

@@ -3,8 +3,8 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/why/claims.h"
 #include "raftcore/why/events.h"
-#include "raftcore/why/leader.h"
 #include "raftcore/why/recovery.h"
+#include "raftcore/why/unseating.h"
 
 namespace ui::why {
 

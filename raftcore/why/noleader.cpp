@@ -7,6 +7,8 @@
 #include "raftcore/why/claims.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/recovery.h"
+#include "raftcore/why/splitvote.h"
+#include "raftcore/why/unseating.h"
 
 #include <algorithm>
 
@@ -145,16 +147,56 @@ void tellImpossible(const Evidence& evidence, Answer& answer)
     tellChances(chances, answer.reasons);
 }
 
-void tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
+bool losesPackets(const Suspect& cause)
 {
+    const auto* rule = std::get_if<fault::PacketRule>(&cause.fault);
+    return std::holds_alternative<fault::Loss>(cause.fault)
+        || std::holds_alternative<fault::Burst>(cause.fault)
+        || std::holds_alternative<fault::Corrupt>(cause.fault)
+        || (rule != nullptr && (rule->deed == PacketDeed::Drop || rule->deed == PacketDeed::Corrupt));
+}
+
+// The estimate is a mean, so an election may succeed all the same. Returns false if this run shows that they do.
+bool tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
+{
+    using raft::index::Milestone;
     const Estimate& estimate = diagnosis.estimate;
     const RaftTuning& tuning = evidence.state.tuningOf(estimate.node->id);
     const bool mayBeEnough = estimate.strain() < Wait(tuning.electionTimeoutMax) / tuning.electionTimeoutMin;
-    answer.verdict = (mayBeEnough ? Tr::tr("A candidate needs about %1 to collect a majority of votes, and "
-                                           "its election timeout of %2 can expire first.")
-                                  : Tr::tr("A candidate needs about %1 to collect a majority of votes, but "
-                                           "its election timeout is only %2."))
-                         .arg(waitWords(estimate.takes), timeoutWords(evidence.state, estimate));
+    const bool isLossy = std::ranges::any_of(diagnosis.causes, losesPackets);
+    std::uint64_t since = evidence.last(evidence.all<AdminGiven>(), "timers", [](const trace::Event& event) {
+        return std::get<AdminGiven>(event.body).tuning.has_value();
+    });
+    for (const Suspect& cause : diagnosis.causes)
+        since = std::max(since, cause.repeat ? 0 : cause.event);
+    const std::uint64_t elected = lastElected(evidence);
+    const Evidence::Events terms = evidence.all(Milestone::Term);
+    const std::uint64_t from = std::max(since, elected);
+    const std::uint64_t begun = terms.countUpTo(evidence.state.n) - terms.countUpTo(from);
+    constexpr std::uint64_t badLuck = 2; // terms in a row, of which the last one may still find a leader
+    if (begun <= badLuck
+        && (evidence.all(Milestone::Election).before(elected) > since || (isLossy && mayBeEnough)))
+        return false;
+    if (begun > 1)
+        answer.reasons.push_back({Tr::tr("%n terms have begun since %1, and none has had a leader.", nullptr,
+                                         static_cast<int>(begun))
+                                      .arg(text::clock(evidence.timeOf(terms.after(from)))),
+                                  {},
+                                  terms.after(from),
+                                  {},
+                                  {},
+                                  Weight::Blocks});
+    if (isLossy) {
+        beginWith(answer, Tr::tr("Too many messages get lost for an election to finish in time."));
+        return true;
+    }
+    beginWith(answer,
+              mayBeEnough ? Tr::tr("Elections are so slow that timers can expire first.")
+                          : Tr::tr("Elections take longer than the election timeout."));
+    addSentence(answer.verdict,
+                Tr::tr("A candidate needs an estimated %1 to collect a majority of votes, and its election "
+                       "timeout is %2.")
+                    .arg(waitWords(estimate.takes), timeoutWords(evidence.state, estimate)));
     const Header& header = evidence.store.header();
     if (diagnosis.isMistuned)
         addSentence(answer.verdict,
@@ -167,13 +209,13 @@ void tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& a
                               {},
                               {},
                               Weight::Plain});
+    return true;
 }
 
 bool tellElectionRule(const Evidence& evidence, Rule rule, Answer& answer)
 {
     const Symptom symptom = lastingSymptom(evidence, Symptom::Kind::NoLeader);
-    const Time from = symptom.from - 2 * evidence.state.tuning.electionTimeoutMax;
-    return tellRulesOff(evidence, symptom, {rule}, evidence.firstAt(from) - 1, answer);
+    return tellRulesOff(evidence, symptom, {rule}, settledBefore(evidence, symptom), answer);
 }
 
 // The next timer to expire among the nodes that can win, and anything that slows it down.
@@ -211,65 +253,58 @@ void tellTimers(const Evidence& evidence, Answer& answer)
         reasons.push_back(faultReason(*drift));
 }
 
-// Other candidates of the same term, and timers that make them collide again and again.
-void tellRivals(const Evidence& evidence, const Campaign& campaign, Answer& answer)
+// A candidate that reaches no majority may still hold up the nodes that do.
+void tellHopeless(const ClusterState& state, const NodeId& candidate, Answer& answer)
 {
-    const ClusterState& state = evidence.state;
-    const NodeState& candidate = *state.node(campaign.candidate);
-    std::vector<NodeId> rivals;
-    for (const NodeState& other : state.nodes) {
-        if (other.up && other.id != candidate.id && other.currentTerm == candidate.currentTerm
-            && other.votedFor == other.id)
-            rivals.push_back(other.id);
-    }
-    if (rivals.empty() || candidate.votedFor != candidate.id)
+    const auto votedInVain = [&](const NodeState& voter) {
+        return voter.id != candidate && voter.votedFor == candidate && isRunning(&voter)
+            && blockOf(state, voter.id, candidate) != nullptr
+            && blockOf(state, candidate, voter.id) == nullptr;
+    };
+    if (std::ranges::none_of(state.nodes, votedInVain)) {
+        beginWith(answer,
+                  Tr::tr("%1 cannot win, because it does not reach a majority.").arg(text::of(candidate)));
         return;
-    answer.reasons.push_back(
-        {Tr::tr("%1 also started an election in term %2, and each voter has only one vote per term.")
-             .arg(nodesInRows(rivals), text::of(candidate.currentTerm)),
-         cite::paper("5.2"), 0, NodeRef{rivals.front()}, Rule::OneVoteATerm, Weight::Blocks});
-    const RaftTuning& tuning = state.tuningOf(candidate.id);
-    const Duration range = tuning.electionTimeoutMax - tuning.electionTimeoutMin;
-    if (!isOn(state, Rule::RandomTimeouts, candidate.id)) {
-        if (tellElectionRule(evidence, Rule::RandomTimeouts, answer))
-            addSentence(
-                answer.verdict,
-                Tr::tr("Randomized timeouts are off, so the candidates time out together, every %1, and "
-                       "split the vote.")
-                    .arg(text::duration(tuning.electionTimeoutMin)));
-    } else if (range <= evidence.store.header().delay) {
-        addSentence(answer.verdict,
-                    Tr::tr("The election timeouts differ by at most %1, so the candidates time out together "
-                           "and split the vote.")
-                        .arg(text::duration(range)));
-        addSentence(answer.help, Tr::tr("Widen the election timeout range in the Timers panel."));
     }
+    beginWith(answer, Tr::tr("%1 keeps getting votes that never reach it.").arg(text::of(candidate)));
+    addSentence(answer.verdict,
+                Tr::tr("Each vote resets the voter's election timer, which keeps the others from "
+                       "starting an election of their own."));
 }
 
-// Nothing prevents an election: describes the one in progress, or else the last one that failed.
-void tellElection(const Evidence& evidence, Answer& answer)
+// Nothing prevents an election: describes the one in progress, or else the last one that failed. Returns
+// whether one is in progress.
+bool tellElection(const Evidence& evidence, Answer& answer)
 {
     const NodeState* candidate = frontRunner(evidence.state);
     const auto campaign = lastCampaign(evidence, candidate ? std::optional(candidate->id) : std::nullopt);
     const bool isOpen = candidate && campaign && campaign->ended == 0;
-    answer.verdict = isOpen
-        ? campaignWords(evidence, *campaign)
-        : Tr::tr("No election is in progress: the nodes are waiting for an election timer to expire.");
-    if (!isOpen && (!campaign || campaign->began < lastElected(evidence)))
-        return;
-    if (!isOpen)
+    const bool hasRivals = tellRivals(evidence, answer);
+    if (!hasRivals && campaign && isOpen)
+        answer.verdict = campaignWords(evidence, *campaign);
+    else if (!hasRivals)
+        answer.verdict =
+            Tr::tr("No election is in progress: the nodes are waiting for an election timer to expire.");
+    if (!campaign || (!isOpen && campaign->began < lastElected(evidence)))
+        return isOpen;
+    if (!isOpen || hasRivals)
         answer.reasons.push_back(campaignReason(evidence, *campaign));
     tellBallots(evidence, *campaign, answer.reasons);
     if (const auto end = endOf(evidence, *campaign))
         answer.reasons.push_back(*end);
-    tellRivals(evidence, *campaign, answer);
     for (const Chance& chance : chancesOf(evidence)) {
+        if (chance.candidate == campaign->candidate && !chance.reachesMajority && isOpen)
+            tellHopeless(evidence.state, chance.candidate, answer);
         if (chance.candidate == campaign->candidate && chance.reachesMajority && !chance.wins) {
-            addSentence(answer.verdict,
-                        Tr::tr("%1 cannot win, because its log is stale.").arg(text::of(chance.candidate)));
+            const Text stale =
+                Tr::tr("%1 cannot win, because its log is stale.").arg(text::of(chance.candidate));
+            if (isOpen)
+                beginWith(answer, stale);
+            addSentence(answer.verdict, stale);
             tellStaleLog(evidence, chance, answer.reasons);
         }
     }
+    return isOpen;
 }
 
 } // namespace
@@ -284,8 +319,8 @@ bool tellBlockedElection(const Evidence& evidence, Answer& answer)
         return false;
     if (diagnosis.estimate.takes == never)
         tellImpossible(evidence, answer);
-    else
-        tellTooSlow(evidence, diagnosis, answer);
+    else if (!tellTooSlow(evidence, diagnosis, answer))
+        return false;
     tellDiagnosis(evidence, diagnosis, lastingSymptom(evidence, Symptom::Kind::NoLeader), answer);
     return true;
 }
@@ -305,7 +340,7 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
             answer.reasons.push_back(campaignReason(evidence, *campaign));
         return;
     }
-    tellElection(evidence, answer);
+    const bool isElecting = tellElection(evidence, answer);
     // A healthy cluster rarely needs more than this, even with a split vote.
     const Time overdue = evidence.playhead - 3 * state.tuning.electionTimeoutMax;
     const bool hasFailed = !state.leader() && evidence.timeOf(since) < overdue;
@@ -315,11 +350,13 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
                                      {evidence.firstAt(std::max(due, overdue)), state.n, hasFailed});
     if (Answer causes; !delay.causes.empty()
         && tellDiagnosis(evidence, delay, lastingSymptom(evidence, Symptom::Kind::NoLeader), causes)) {
-        addSentence(answer.verdict, Tr::tr("The election has been delayed."));
+        beginWith(answer, Tr::tr("The election has been delayed."));
         continueWith(answer, causes);
     } else {
         tellLeaderLoss(evidence, elected, answer);
     }
+    if (isElecting)
+        beginWith(answer, Tr::tr("An election is under way."));
     tellTimers(evidence, answer);
 }
 

@@ -36,7 +36,8 @@ public:
         m_fork = m_run.size();
         for (const std::size_t each : candidates) {
             const Suspicion& suspicion = m_claim.suspicions[each];
-            m_fork = std::min(m_fork, suspicion.rule ? rulesFrom : std::ranges::min(suspicion.commands) - 1);
+            m_fork = std::min(m_fork,
+                              suspicion.isSetting() ? rulesFrom : std::ranges::min(suspicion.commands) - 1);
         }
         m_known.clear();
         m_control = lasts({});
@@ -66,6 +67,10 @@ private:
             change.without.insert(change.without.end(), suspicion.commands.begin(), suspicion.commands.end());
             if (suspicion.rule)
                 change.with.push_back(*suspicion.rule);
+            cluster::TimerChange& timers = change.timers;
+            timers = {std::max(timers.heartbeat, suspicion.timers.heartbeat),
+                      std::max(timers.electionMin, suspicion.timers.electionMin),
+                      std::max(timers.electionMax, suspicion.timers.electionMax)};
         }
         return change;
     }

@@ -6,18 +6,20 @@
 // Checks a suspected cause by running the Lab without it.
 namespace ui::why {
 
-// A fault, by the commands that injected it, or a rule that is off.
+// A fault, by the commands that injected it, a rule that is off, or a timer setting.
 struct Suspicion {
     std::vector<std::uint64_t> commands{};
     std::optional<raft::Rule> rule{};
     bool isLikely = true; // else it is tried only if the likely ones are not enough, and only along with them
+    raft::cluster::TimerChange timers{};
+    [[nodiscard]] bool isSetting() const { return rule || timers != raft::cluster::TimerChange(); }
     friend bool operator==(const Suspicion&, const Suspicion&) = default;
 };
 
 struct Claim {
     Symptom symptom;
     std::vector<Suspicion> suspicions;
-    std::uint64_t rulesFrom = 0;   // the event after which a rule is turned on
+    std::uint64_t rulesFrom = 0;   // the event after which a rule or timer is changed
     std::uint64_t lastCommand = 0; // the event of the last command that is repeated
 
     // A claim stays the same while the playhead moves, until another command is given.

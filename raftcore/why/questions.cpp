@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/questions.h"
 
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/trace/leadership.h"
+#include "raftcore/why/backoff.h"
+#include "raftcore/why/commitstatus.h"
 #include "raftcore/why/entries.h"
 #include "raftcore/why/events.h"
+#include "raftcore/why/faultwords.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/noleader.h"
 #include "raftcore/why/observed/failure.h"
+#include "raftcore/why/requests.h"
+#include "raftcore/why/unseating.h"
 
 #include <algorithm>
 #include <set>
@@ -41,6 +47,22 @@ Question aboutCommit(const ClusterState& state, const NodeState& leader)
     return make(Ask::CommitsNothing, NodeRef{leader.id}, commitWords(state, leader, awaitedBy(state, leader)));
 }
 
+// An old leader may still wear its crown.
+Question aboutNoLeader(const ClusterState& state)
+{
+    return make(Ask::NoLeader, {}, state.leader() ? Tr::tr("Why is there no new leader yet?") : Tr::tr("Why is there no leader?"));
+}
+
+Question aboutBehind(const NodeState& node, const NodeState& leader)
+{
+    return make(Ask::Behind, NodeRef{node.id}, Tr::tr("Why is %1 behind %2?").arg(text::of(node.id), text::of(leader.id)));
+}
+
+Question aboutWaiting(const PendingRequest& request)
+{
+    return make(Ask::Request, EventRef{request.event}, Tr::tr("Why is the request at %1 still waiting?").arg(text::of(request.node)));
+}
+
 // The first of the latest violations, since the others usually follow from it. A run that went on for long has other
 // questions.
 std::optional<std::uint64_t> lateViolation(const ClusterState& state, const TraceStore& store)
@@ -70,7 +92,27 @@ std::optional<Question> aboutTwoLeaders(const ClusterState& state)
 
 Question aboutFault(const ActiveFault& fault)
 {
-    return make(Ask::Fault, FaultRef{fault.id}, Tr::tr("What does the fault “%1” do?").arg(Narrator::fault(fault.fault)));
+    return make(Ask::Fault, FaultRef{fault.id}, Tr::tr("What does %1 do?", "a fault, as after “without”").arg(faultNames({fault.fault})));
+}
+
+// What stands still or crawls although there is a leader.
+void askOfProgress(const ClusterState& state, const NodeState& leader, bool isOurs, std::vector<Question>& list)
+{
+    const bool canCommit = raft::index::canCommit(state, leader);
+    if (isOurs && !canCommit)
+        list.push_back(aboutCommitting(state));
+    constexpr std::uint64_t longWayBack = 3; // entries; fewer take only a moment
+    for (const NodeState& node : state.nodes) {
+        if (isOurs && entriesToGoBack(state, leader, node) >= longWayBack)
+            list.push_back(aboutBehind(node, leader));
+    }
+    // A request at the leader waits for its entry, which has its own question.
+    if (const PendingRequest* waiting = isOurs ? overdueRequest(state, false) : nullptr; waiting && waiting->node != leader.id)
+        list.push_back(aboutWaiting(*waiting));
+    if (leader.log.lastIndex() > leader.commitIndex)
+        list.push_back(aboutCommit(state, leader));
+    if (const PendingRequest* waiting = isOurs ? overdueRequest(state, false) : nullptr)
+        list.push_back(aboutWaiting(*waiting));
 }
 
 // Of the cluster, behind the questions about what is selected.
@@ -81,19 +123,20 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
     if (const auto violation = lateViolation(state, store))
         list.push_back(make(Ask::Event, EventRef{*violation}, Tr::tr("Why was a property violated?")));
     const NodeState* leader = leaderInForce(state);
+    const bool isOurs = store.header().knows(Known::Rules);
+    if (isOurs && !repeatedStepDowns(state, store).empty())
+        list.push_back(make(Ask::Unstable, {}, Tr::tr("Why does the leader keep changing?")));
     if (!leader) {
-        list.push_back(make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
+        list.push_back(aboutNoLeader(state));
         return;
     }
-    const bool isOurs = store.header().knows(Known::Rules);
     if (const auto two = isOurs ? aboutTwoLeaders(state) : std::nullopt)
         list.push_back(*two);
     if (isOurs && !leader->configuration.isMember(leader->id) && leader->configurationIndex <= leader->commitIndex)
         list.push_back(make(Ask::NoVote, NodeRef{leader->id}, Tr::tr("Why is %1 still the leader?").arg(text::of(leader->id))));
-    if (leader->log.lastIndex() > leader->commitIndex)
-        list.push_back(aboutCommit(state, *leader));
+    askOfProgress(state, *leader, isOurs, list);
     // A leader that was just elected or is in trouble is the news. Otherwise the newest fault is.
-    const bool isNews = !isRunning(leader) || !reachesQuorum(state, *leader) || state.faults.empty()
+    const bool isNews = !raft::index::canCommit(state, *leader) || state.faults.empty()
         || (leader->roleSince > state.faults.back().since && state.t - leader->roleSince <= 10 * state.tuning.electionTimeoutMax);
     const auto at = static_cast<std::ptrdiff_t>(list.size());
     constexpr std::size_t mostFaults = 3;
@@ -113,10 +156,13 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
     else if (node.paused)
         list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
     else if (!hearsLeader(state, node) && (!leader || header.knows(Known::Messages))) // A log may not say whom a node follows.
-        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?")));
+        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : aboutNoLeader(state));
     const bool isOurs = header.knows(Known::Rules);
     if (isOurs && isRunning(&node) && std::ranges::any_of(state.faults, [&](const ActiveFault& fault) { return isWarning(fault, node.id); }))
         list.push_back(make(Ask::Warning, ref, Tr::tr("Why does %1 have a warning sign?").arg(who)));
+    const PendingRequest* waiting = isOurs ? overdueRequest(state, false, node.id) : nullptr;
+    if (waiting && node.role != Role::Leader)
+        list.push_back(aboutWaiting(*waiting));
     if (node.up && node.role == Role::Leader) {
         if (node.log.lastIndex() > node.commitIndex)
             list.push_back(aboutCommit(state, node));
@@ -124,7 +170,7 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
             list.push_back(make(Ask::TwoLeaders, ref, Tr::tr("Why are there two leaders?")));
         list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(who)));
     } else if (leader && leader->id != node.id && (node.log.lastIndex() < leader->log.lastIndex() || node.commitIndex < leader->commitIndex)) {
-        list.push_back(make(Ask::Behind, ref, Tr::tr("Why is %1 behind %2?").arg(who, text::of(leader->id))));
+        list.push_back(aboutBehind(node, *leader));
     }
     if ((members && !members->isVoter(node.id)) || hasLostDisk(&node))
         list.push_back(make(Ask::NoVote, ref, Tr::tr("Why can't %1 vote?").arg(who)));
@@ -245,10 +291,26 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
         if (!isListed(list, question))
             list.push_back(std::move(question));
     }
+    for (const bool isOfStream : {false, true}) {
+        const PendingRequest* waiting = store.header().knows(Known::Rules) ? overdueRequest(state, isOfStream) : nullptr;
+        if (waiting && !isListed(list, aboutWaiting(*waiting)))
+            list.push_back(aboutWaiting(*waiting));
+    }
     constexpr Time lately{1'000'000};
     if (state.n > 0)
         list.push_back(aboutSpan({std::max(Time(), state.t - lately), state.t}));
     return list;
+}
+
+Question aboutCommitting(const ClusterState& state)
+{
+    const NodeState* leader = leaderInForce(state);
+    if (!leader)
+        return aboutNoLeader(state);
+    const NodeRef ref{leader->id};
+    if (raft::index::canCommit(state, *leader))
+        return aboutTwoLeaders(state).value_or(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    return leader->log.lastIndex() > leader->commitIndex ? aboutCommit(state, *leader) : make(Ask::CannotCommit, ref, Tr::tr("Why can't %1 commit?").arg(text::of(leader->id)));
 }
 
 Question aboutSpan(const Span& span)
@@ -341,7 +403,7 @@ Answer answerTo(const Question& question, const Evidence& evidence)
         return answer;
     }
     // Where another program stands still, its diagnosis is the answer.
-    constexpr std::array stalls{Ask::Failure, Ask::NoLeader, Ask::NoLeaderHere, Ask::CommitsNothing, Ask::Behind};
+    constexpr std::array stalls{Ask::Failure, Ask::NoLeader, Ask::NoLeaderHere, Ask::CommitsNothing, Ask::CannotCommit, Ask::Behind};
     if (isDiagnosable(evidence.store.header()) && std::ranges::count(stalls, question.ask) > 0) {
         Answer diagnosis = answer;
         answerFailure(evidence, diagnosis);
@@ -351,9 +413,14 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     if (tellLimit(evidence, state, answer))
         return answer;
     switch (question.ask) {
+    case Ask::Unstable:
+        if (answerUnstable(evidence, answer))
+            break;
+        [[fallthrough]];
     case Ask::NoLeader: leaderInForce(evidence.state) ? answerLeads(evidence, leaderInForce(evidence.state)->id, answer) : answerNoLeader(evidence, answer); break;
     case Ask::NoLeaderHere: if (node) answerNoLeaderHere(evidence, node->node, answer); break;
     case Ask::Leads: if (node) answerLeads(evidence, node->node, answer); break;
+    case Ask::CannotCommit: if (node) answerCannotCommit(evidence, node->node, answer); break;
     case Ask::CommitsNothing: if (node) answerNotCommitted(evidence, {node->node, awaitedBy(evidence.state, *state)}, answer); break;
     case Ask::Down: if (node) answerDown(evidence, node->node, answer); break;
     case Ask::Paused: if (node) answerPaused(evidence, node->node, answer); break;
@@ -387,12 +454,13 @@ std::optional<Question> pressing(const Subject& subject, const ClusterState& sta
             return make(Ask::NoLeaderHere, *ref, Tr::tr("Why is %1 not hearing from the leader?").arg(text::of(node->id)));
     }
     const NodeState* leader = leaderInForce(state);
-    if (!leader && state.n > 0 && !state.nodes.empty())
-        return make(Ask::NoLeader, {}, Tr::tr("Why is there no leader?"));
-    // One that leads a minority goes on in vain.
-    if (leader && leader->log.lastIndex() > leader->commitIndex && !reachesQuorum(state, *leader))
-        return aboutCommit(state, *leader);
-    return aboutTwoLeaders(state);
+    if (state.n == 0 || state.nodes.empty() || (!leader && isStartingUp(state)))
+        return std::nullopt;
+    if (!leader || !raft::index::canCommit(state, *leader))
+        return aboutCommitting(state);
+    const PendingRequest* waiting = overdueRequest(state, false);
+    const std::optional<Question> two = aboutTwoLeaders(state);
+    return two || !waiting ? two : aboutWaiting(*waiting);
 }
 
 } // namespace ui::why

@@ -7,6 +7,8 @@ namespace ui::why {
 
 // What can be asked about a thing at this instant, the most pressing first. Nothing selected: about the cluster.
 std::vector<Question> questionsFor(const Subject& subject, const raft::trace::ClusterState& state, const raft::trace::TraceStore& store);
+// The question behind the toolbar's "S3 can commit" or "Cannot commit".
+Question aboutCommitting(const raft::trace::ClusterState& state);
 // What happened in a range of time: for charts and the timeline.
 Question aboutSpan(const Span& span);
 Answer answerTo(const Question& question, const Evidence& evidence);

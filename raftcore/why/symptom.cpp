@@ -3,6 +3,8 @@
 
 #include "raftcore/check/safetymonitor.h"
 #include "raftcore/cluster/lab/changedrun.h"
+#include "raftcore/index/commitcheck.h"
+#include "raftcore/trace/history.h"
 #include "raftcore/why/evidence.h"
 
 #include <algorithm>
@@ -148,6 +150,8 @@ private:
         case Kind::Committed:
             return node != nullptr && node->commitIndex() >= m_symptom.index;
         case Kind::Unanswered:
+        case Kind::CannotCommit:
+        case Kind::Unstable:
         case Kind::Violation:
             break; // Only the events tell.
         }
@@ -202,6 +206,16 @@ Result<Duration> measure(const Symptom& symptom, const trace::TraceStore& run,
         run, change, {symptom.until, {}, progress, [&watch](const cluster::Lab& each) { watch.look(each); }});
     if (!lab || !*lab)
         return lab ? Error{} : lab.error();
+    if (symptom.kind == Kind::Unstable) {
+        trace::History history((*lab)->trace());
+        const Term before = history.stateAt(symptom.from).highestTerm;
+        return Duration(history.stateAt(symptom.until).highestTerm.value() - before.value());
+    }
+    if (symptom.kind == Kind::CannotCommit) {
+        trace::History history((*lab)->trace());
+        const trace::ClusterState& state = history.stateAt(symptom.until);
+        return Duration(state.leader() != nullptr && raft::index::canCommit(state, *state.leader()) ? 0 : 1);
+    }
     trace::Event event;
     if (symptom.event != 0 && run.read(symptom.event, event)) {
         if (const auto* request = std::get_if<trace::Requested>(&event.body);
@@ -232,6 +246,10 @@ Text reliefWords(const Symptom& symptom)
         return Tr::tr("the request is answered sooner");
     case Kind::StaysLeader:
         return Tr::tr("%1 steps down").arg(who);
+    case Kind::CannotCommit:
+        return Tr::tr("the leader can commit");
+    case Kind::Unstable:
+        return Tr::tr("there are at most half as many elections");
     case Kind::TermAhead:
         return Tr::tr("%1 stays in the leader's term").arg(who);
     case Kind::Challenged:

@@ -22,7 +22,9 @@ struct Symptom {
         Unheard,     // the node is out of touch with the leader
         Unanswered,  // the request of `event` has not been accepted
         StaysLeader,
-        TermAhead, // the node's term is higher than the leader's
+        CannotCommit, // the newest leader could not commit a new entry
+        Unstable,     // new terms begin; their number is measured instead of a time
+        TermAhead,    // the node's term is higher than the leader's
         // These happen or do not.
         Challenged, // a node starts a term while the leader is up
         Deposed,    // a leader steps down
@@ -37,6 +39,7 @@ struct Symptom {
     raft::Time from{}, until{}; // when to look for it; this may reach beyond the end of the run
 
     [[nodiscard]] bool lasts() const { return kind < Kind::Challenged; }
+    friend bool operator==(const Symptom&, const Symptom&) = default;
 };
 
 // For how long the symptom shows in the changed run. An empty error means cancelled.

@@ -110,7 +110,10 @@ void WhyView::lay()
         linkTo([this] { goBack(); });
     }
     lines.push_back({m_answer.question.words, FontRole::Heading, ColorRole::Text, 6});
-    for (const QString& sentence : QString(m_answer.verdict).split(u'\n'))
+    const QString pattern = m_answer.pattern;
+    if (!pattern.isEmpty())
+        lines.push_back({pattern, FontRole::BodyStrong, ColorRole::Text, 5});
+    for (const QString& sentence : QString(m_answer.verdict).mid(pattern.size()).trimmed().split(u'\n', Qt::SkipEmptyParts))
         lines.push_back({sentence, FontRole::Body, ColorRole::Text, 5});
     std::vector<why::Reason> reasons = m_answer.reasons; // The proof of the verdict's cause stands next to it.
     std::ranges::stable_partition(reasons, [](const why::Reason& reason) { return reason.experiment.has_value(); });

@@ -72,6 +72,22 @@ bool undoes(const Command& given, const RunChange& change)
     return set != nullptr && std::ranges::count(change.with, set->rule) > 0;
 }
 
+// Returns the names of the fields that it has set.
+std::vector<std::string> setTimers(const TimerChange& timers, RaftTuning& tuning)
+{
+    std::vector<std::string> names;
+    const auto set = [&](const char* name, Duration value, Duration& field) {
+        if (value != Duration::zero()) {
+            field = value;
+            names.emplace_back(name);
+        }
+    };
+    set("heartbeatUs", timers.heartbeat, tuning.heartbeatInterval);
+    set("electionTimeoutMinUs", timers.electionMin, tuning.electionTimeoutMin);
+    set("electionTimeoutMaxUs", timers.electionMax, tuning.electionTimeoutMax);
+    return names;
+}
+
 } // namespace
 
 Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunChange& change,
@@ -111,8 +127,14 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
     };
     for (const Rule rule : change.with)
         (void)lab.give(command::SetRule{rule, true, {}});
+    if (command::Tune tune; change.timers != TimerChange()) {
+        tune.only = setTimers(change.timers, tune.tuning);
+        (void)lab.give(tune);
+    }
     watch();
-    for (const Recorded& each : commandsOf(run, change.last)) {
+    for (Recorded& each : commandsOf(run, change.last)) {
+        if (auto* tune = std::get_if<command::Tune>(&each.command))
+            setTimers(change.timers, tune->tuning);
         const bool isLeftOut = std::ranges::count(change.without, each.n) > 0;
         if (const auto fault = faultBegunBy(each.command); fault && isLeftOut && each.n <= fork)
             (void)lab.give(command::HealSame{*fault}); // It was given while the nodes came up.

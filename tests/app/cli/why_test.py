@@ -95,7 +95,7 @@ class WhyTest(unittest.TestCase):
         self.assertIn("“CheckQuorum” is off", output.partition(STUCK)[2])
 
     def test_a_leader_that_cannot_commit_is_stuck_even_if_it_changes_or_no_entry_waits(self):
-        for arguments, words in (("--append 10/s --rule-packet drop,types=append_entries@1s", "dropped"),
+        for arguments, words in (("--append 10/s --rule-packet drop,types=append_entries@1s", "drops"),
                                  ("--pause-node all@1s", "Resume S1, S2, and S3"),
                                  ("--hold-timer followers@0.5s --pause-node leader@1s", "Resume S")):
             summary = self.call(f"lab --nodes 3 --quiet --for 8s --delay 5ms {arguments} --write a@7s")
@@ -110,7 +110,15 @@ class WhyTest(unittest.TestCase):
     def test_the_fault_that_took_the_majority_is_named_beside_one_that_slows_the_next_election(self):
         self.record("lab --nodes 3 --for 3s --delay 5ms --link-delay 80ms@0.5s --isolate leader@1s")
         verdict = self.ask("--at 1.01s")["verdict"]
-        self.assertRegex(verdict, r"no longer has a majority. Cause: S. cut off from the rest.*Cause: 80 ms delay")
+        self.assertRegex(verdict, r"cut off from the majority. Cause: S. is cut off from the rest.*Cause: 80 ms delay")
+
+    def test_a_timer_setting_is_checked_like_a_fault(self):
+        self.record("lab --delay 12ms --jitter 3ms --disk-latency 5ms --rules basic --for 3s "
+                    "--tune heartbeat=140ms@0.5s --loss 30%@0.5s")
+        answer = self.ask()
+        self.assertTrue(answer["verdict"].startswith("One lost heartbeat is enough"), answer["verdict"])
+        self.assertIn({"heartbeatUs": 50_000},
+                      [each["experiment"]["timers"] for each in answer["reasons"] if each["experiment"]])
 
     def test_a_log_gets_no_answer_that_it_does_not_contain(self):
         (self.folder / "a.log").write_text("000010 VOTE S1 becomes leader of term 1\n"

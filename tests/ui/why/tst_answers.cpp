@@ -244,7 +244,7 @@ private Q_SLOTS:
         QVERIFY(!now.state.leader()); // check-quorum made it step down
         const Told answer = now.ask(Ask::NoLeader);
         QVERIFY2(QString(answer.verdict).contains(QStringLiteral("it takes 3 of 5 votes, and the most any node can get is 2")), qPrintable(answer.verdict));
-        SAYS(answer, "Fault injected at 4.000 s: partition");
+        SAYS(answer, "Fault injected at 4.000 s: a partition");
         SAYS(answer, "it heard from too few voters"); // why the last leader stepped down
         QVERIFY(ui::why::pressing({}, now.state).has_value());
     }
@@ -465,7 +465,7 @@ private Q_SLOTS:
         QVERIFY(run.give(command::Inflict{fault::Partition{"halves", {{all.begin(), all.begin() + 25}, {all.begin() + 25, all.end()}}}}));
         run.runUntil(Time(4'000'000));
         const Told halves = Run(run.trace()).ask(Ask::NoLeader);
-        SAYS(halves, "Fault injected at 2.000 s: partition");
+        SAYS(halves, "Fault injected at 2.000 s: a partition");
         SAYS(halves, "S1–S25 can get votes only from each other.");
         SAYS(halves, "was the leader of term");
         QVERIFY2(halves.reasons.size() < 8, qPrintable(halves.toText()));
@@ -641,7 +641,7 @@ private Q_SLOTS:
             return true;
         });
         const Told request = now.ask(Ask::Request, EventRef{asked});
-        SAYS(request, "has been waiting at");
+        SAYS(request, "has had no reply for");
         SAYS(request, "but its disk has been stalled");
     }
 
@@ -712,7 +712,7 @@ private Q_SLOTS:
         const Run now(run.trace());
         SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "is up, but a fault drops or delays");
         SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "100% of packets corrupted");
-        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[1]}), ": dropped");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[1]}), "a packet rule that drops");
         SAYS(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "is working normally");
         SAYS_NOT(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "The opposite direction");
     }

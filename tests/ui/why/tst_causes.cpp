@@ -4,13 +4,19 @@
 #include "app/cli/labcommand.h"
 #include "app/cli/runoptions.h"
 #include "app/support/commandline.h"
+#include "raftcore/cluster/lab/changedrun.h"
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
+#include "raftcore/why/commitstatus.h"
+#include "raftcore/why/contrast.h"
+#include "raftcore/why/faultwords.h"
 #include "raftcore/why/questions.h"
 #include "tests/support/consensus/prng.h"
+#include "tests/ui/why/figures.h"
 
 using namespace raft;
 using namespace std::chrono_literals;
@@ -39,8 +45,8 @@ struct Case {
 // clang-format off
 constexpr Case cases[] = {
     {"election: slow disk", ELECT "--disk-slow S*=400ms@1s", 1500, 4000, "", "on S1, S2, S4, S5, a disk write takes 400 ms, longer than the election timeout"},
-    {"election: two writes in a row", ELECT "--disk-slow S*=145ms@1s", 1500, 3000, "", "a disk write takes 145 ms|about 310 ms"},
-    {"election: stale log", "--isolate S5@1s --write x@1200ms,node=S3 --heal-at 2s --partition S5,S1|S5,S2|S5,S4@2s", 2000, 4000, "", "Cause: partition: S5, S1|Only S5 can reach a majority, and its log is stale|§5.4.1"},
+    {"election: two writes in a row", ELECT "--disk-slow S*=145ms@1s", 1500, 3000, "", "a disk write takes 145 ms|an estimated 310 ms"},
+    {"election: stale log", "--isolate S5@1s --write x@1200ms,node=S3 --heal-at 2s --partition S5,S1|S5,S2|S5,S4@2s", 2000, 4000, "", "Cause: a partition splits the cluster into 4 overlapping groups|Only S5 can reach a majority, and its log is stale|§5.4.1"},
     {"election: stale candidate", ELECT "--cut S3->S5@1s --write x@1200ms,node=S3 --tune election=20s-40s@900ms --time-out S5@1600ms", 1600, 2000, "", "S5 cannot win, because its log is stale"},
     {"election: cut", ELECT "--cut S1+S2->S4+S5@1s", 1500, 3000, "cut", "the most any node can get is 2"},
     {"election: hold", ELECT "--hold S1+S2->S4+S5@1s", 1500, 3000, "hold", ""},
@@ -48,9 +54,9 @@ constexpr Case cases[] = {
     {"election: loss", ELECT "--loss 90%@1500ms", 1500, 3000, "loss", "90"},
     {"election: burst", ELECT "--burst 80%,leave=2%@1500ms", 1500, 3000, "burst", ""},
     {"election: corrupt", ELECT "--corrupt 95%@1500ms", 1500, 3000, "corrupt", "95"},
-    {"election: delay", ELECT "--link-delay 400ms@1500ms", 1500, 3000, "delay", "400 ms|about 800 ms"},
+    {"election: delay", ELECT "--link-delay 400ms@1500ms", 1500, 3000, "delay", "400 ms|an estimated 800 ms"},
     {"election: jitter", ELECT "--link-delay 10ms,jitter=2s,shape=exponential@1500ms", 1500, 3000, "delay", "2 s"},
-    {"election: offset", ELECT "--offset 300ms@1500ms", 1500, 3000, "offset", "about 620 ms"},
+    {"election: offset", ELECT "--offset 300ms@1500ms", 1500, 3000, "offset", "an estimated 620 ms"},
     {"election: reorder", ELECT "--reorder 100%,packets=50,most=900ms@1500ms", 1500, 3000, "reorder", ""},
     {"election: rate", "--rate-limit 1@0s", 500, 3000, "rate", ""},
     {"election: packet rule", ELECT "--rule-packet drop,types=request_vote_res@1s", 1500, 3000, "rule", ""},
@@ -58,7 +64,7 @@ constexpr Case cases[] = {
     {"election: pause", ELECT "--pause-node S1@1s --pause-node S2@1s", 1500, 3000, "", "S2 has been paused since 1.000 s|Resume S1, S2"},
     {"election: crash point", ELECT "--crash-at S*:before-vote-durable@1s", 2500, 3000, "", "crash point (before"},
     {"election: slow node", ELECT "--slow-node S*=200ms@1500ms", 1500, 3000, "slow-node", "200 ms"},
-    {"election: drift", ELECT "--tune \"election=24ms-38ms heartbeat=5ms@1500ms\" --drift S*=200%@1500ms", 1600, 2000, "drift", "only 12 ms to 19 ms"},
+    {"election: drift", ELECT "--tune \"election=24ms-38ms heartbeat=5ms@1500ms\" --drift S*=200%@1500ms", 1600, 2000, "drift", "is 12 ms to 19 ms"},
     {"election: held timers", ELECT "--hold-timer S*@1s", 1500, 3000, "hold-timer", "never start one"},
     {"election: stalled disk", ELECT "--disk-stall S1@1s --disk-stall S2@1s", 1500, 3000, "stall-disk", ""},
     {"election: full disk", ELECT "--disk-full S*@1s", 2500, 3000, "", "no space left"},
@@ -68,8 +74,8 @@ constexpr Case cases[] = {
     {"election: torn write", STALE "--disk-tear S5@1s", 1700, 3000, "partition", "its log is stale|1.250 s: S5"},
     {"election: lying disk", STALE "--disk-lie S5=1s@1s", 1700, 3000, "partition", "its log is stale|1.250 s: S5"},
     {"election: rolled-back disk", STALE "--roll-back S5=1@1450ms", 1700, 3000, "partition", "its log is stale|1.450 s: S5"},
-    {"election: lost disk", ELECT "--wipe S1@1500ms --wipe S2@1500ms --restart S1@1600ms --restart S2@1600ms", 1700, 3000, "", "S1 was wiped (same for S2)|S1 lost its disk|Restart S3."},
-    {"election: slow network", "--delay 200ms", 100, 2000, "", "about 400 ms|a message takes 200 ms"},
+    {"election: lost disk", ELECT "--wipe S1@1500ms --wipe S2@1500ms --restart S1@1600ms --restart S2@1600ms", 1700, 3000, "", "the disks of S1, S2 were wiped|S1 lost its disk|Restart S3."},
+    {"election: slow network", "--delay 200ms", 100, 2000, "", "an estimated 400 ms|a message takes 200 ms"},
     {"election: equal timeouts", ELECT "--rule randomTimeouts=off@900ms --tune election=150ms-300ms@1s", 1800, 3000, "", "Randomized timeouts are off"},
     {"election: a node's timers", ELECT "--tune election=20s-30s,node=S*@1s", 1500, 3000, "", "has its own timers: election timeout 20 s to 30 s"},
     {"election: flapping", ELECT "--loss 100%,for=285ms,every=300ms@1500ms", 1500, 3000, "loss", "for 285 ms every 300 ms"},
@@ -77,7 +83,7 @@ constexpr Case cases[] = {
     {"leader: heartbeats dropped", "--rule-packet drop,types=append_entries@1s", 1000, 3000, "rule", ""},
     {"leader: a node's rule", "--rule preVote=on@900ms --rule preVote=off,node=S2@900ms --cut S3->S2,for=400ms,every=2s@1s", 1480, 1520, "cut", "“PreVote” is off on S2|for 400 ms every 2 s"},
     {"leader: late heartbeats", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --link-delay 800ms,from=S3,to=S2@1s", 2000, 3000, "delay", "S2 started an election|“Leader stickiness” is off", "S2"},
-    {"leader: a node's timers", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --tune \"election=30ms-40ms heartbeat=5ms,node=S2@1s\"", 1200, 2000, "", "about 50 ms for a heartbeat|S2 has its own timers: election timeout 30 ms to 40 ms"},
+    {"leader: a node's timers", "--rule preVote=off@900ms --rule leaderStickiness=off@900ms --tune \"election=30ms-40ms heartbeat=5ms,node=S2@1s\"", 1200, 2000, "", "an election timeout of 30 ms to 40 ms|S2 has its own timers: election timeout 30 ms to 40 ms"},
     {"commit: cut", COMMIT "--cut S*->S3@1s", 1500, 3000, "cut", "hears from no other voter"},
     {"commit: hold", COMMIT "--hold S3->S*@1s", 1500, 3000, "hold", ""},
     {"commit: partition", COMMIT "--partition S1,S3|S2,S4,S5@1s", 1500, 3000, "partition", "S3 reaches only S1"},
@@ -90,8 +96,8 @@ constexpr Case cases[] = {
     {"commit: rate", COMMIT "--rate-limit 2@1s", 1500, 3000, "rate", ""},
     {"commit: packet rule", COMMIT "--rule-packet delay,delay=900ms,to=leader@1s", 1500, 2400, "rule", "900 ms"},
     {"commit: spent packet rule", COMMIT "--rule-packet drop,types=AppendEntries,count=3@1s", 1501, 1530, "rule", "ended at 1.500 s"},
-    {"commit: kill", COMMIT "--kill S*@1s", 1500, 3000, "", "Cause: S1 is down (same for S2, S4, S5)|Restart S1, S2, S4, S5"},
-    {"commit: pause", COMMIT "--pause-node S*@1s", 1500, 3000, "", "Cause: S1 is paused (same for S2, S4, S5)|Resume"},
+    {"commit: kill", COMMIT "--kill S*@1s", 1500, 3000, "", "Cause: S1, S2, S4, S5 are down|without the crash of S1, S2, S4, S5, the entry|Restart S1, S2, S4, S5"},
+    {"commit: pause", COMMIT "--pause-node S*@1s", 1500, 3000, "", "Cause: S1, S2, S4, S5 are paused|Resume"},
     {"commit: crash point", COMMIT "--crash-at S*:after-append-durable@1s", 1520, 3000, "", "crash point ("},
     {"commit: slow node", COMMIT "--slow-node S*=300ms@1s", 1500, 3000, "slow-node", "300 ms"},
     {"commit: slow disk", COMMIT "--disk-slow S*=900ms@1s", 1500, 2400, "", "a disk write takes 900 ms"},
@@ -138,7 +144,8 @@ void record(const QString& options, Time until, std::unique_ptr<cluster::Lab>& m
     QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
     cli::OptionReader reader(parser);
     cluster::LabOptions settings;
-    settings.seed = 7;
+    settings.seed =
+        parser.isSet(QStringLiteral("seed")) ? parser.value(QStringLiteral("seed")).toULongLong() : 7;
     std::vector<cli::Timed> schedule;
     cli::readRun(reader, settings);
     reader.read(schedule);
@@ -181,12 +188,19 @@ QString generatedOptions(test::Prng& prng)
             "--isolate leader|--partition A,B|--kill A|--kill leader|--pause-node A|--loss 70%|"
             "--link-delay 400ms,from=leader|--link-delay 600ms,to=A|--disk-slow A=400ms|--disk-stall A|"
             "--slow-node A=100ms|--drift A=200%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
-            "--duplicate 30%")
+            "--duplicate 30%|--cut followers->A|--loss 30%|--tune heartbeat=140ms|--isolate A,for=300ms")
             .split(u'|');
     const std::array sets{"basic", "figure-2", "production"};
-    QString options = QStringLiteral("--seed %1 --rules %2 --append 20/s")
+    const std::array extras{"--append 20/s",
+                            "--append 20/s",
+                            "--append 20/s --add S6@1s --members S1,S2,S3,S4,S5,S6@1s",
+                            "--write x@1350ms,node=S1",
+                            "--tune heartbeat=130ms@200ms --loss 25%@200ms",
+                            "--cut S1->S2@200ms --cut S2->S1@200ms --time-out S1@201ms"};
+    QString options = QStringLiteral("--seed %1 --rules %2 %3")
                           .arg(1 + prng.below(1'000'000))
-                          .arg(QLatin1String(sets.at(prng.below(3))));
+                          .arg(QLatin1String(sets.at(prng.below(3))))
+                          .arg(QLatin1String(extras.at(prng.below(extras.size()))));
     for (std::uint64_t i = 0, count = 1 + prng.below(3); i < count; ++i) {
         QString fault =
             faults.at(static_cast<qsizetype>(prng.below(static_cast<std::uint64_t>(faults.size()))));
@@ -196,6 +210,14 @@ QString generatedOptions(test::Prng& prng)
         options += QStringLiteral(" %1@%2ms").arg(fault).arg(1'003 + 100 * i + prng.below(90));
     }
     return options;
+}
+
+// The generated runs change no timer but the heartbeat interval.
+cluster::command::Tune retuned(cluster::command::Tune tune, const cluster::TimerChange& timers)
+{
+    if (timers.heartbeat != Duration::zero())
+        tune.tuning.heartbeatInterval = timers.heartbeat;
+    return tune;
 }
 
 // Runs an experiment once more from the beginning, without the code that Why uses for it.
@@ -213,6 +235,8 @@ std::shared_ptr<const trace::TraceStore> repeated(const cluster::Lab& first, con
             isForked = true;
             for (const Rule rule : change.with)
                 (void)lab.give(cluster::command::SetRule{rule, true});
+            if (change.timers != cluster::TimerChange())
+                (void)lab.give(retuned({}, change.timers));
         }
         lab.runUntil(time);
     };
@@ -220,24 +244,29 @@ std::shared_ptr<const trace::TraceStore> repeated(const cluster::Lab& first, con
         const std::uint64_t n = each.events + 1;
         if (n <= std::max(change.fork, change.last) && std::ranges::count(change.without, n) == 0) {
             runTo(each.at);
-            (void)lab.give(each.command);
+            const auto* tune = std::get_if<cluster::command::Tune>(&each.command);
+            (void)lab.give(tune && isForked ? cluster::Command(retuned(*tune, change.timers)) : each.command);
         }
     }
     runTo(until);
     return lab.trace();
 }
 
-// The roles, terms, logs and commit indexes that a viewer sees while the symptom is looked for.
-std::vector<std::array<std::uint64_t, 5>> courseOf(const std::shared_ptr<const trace::TraceStore>& run,
+// The roles, terms, logs and commit indexes that a viewer sees while the symptom is looked for. Where no
+// entries flow, only the arriving messages and the toolbar show that a leader is in trouble.
+std::vector<std::array<std::uint64_t, 7>> courseOf(const std::shared_ptr<const trace::TraceStore>& run,
                                                    const ui::why::Symptom& symptom)
 {
-    std::vector<std::array<std::uint64_t, 5>> course;
+    std::vector<std::array<std::uint64_t, 7>> course;
     trace::History history(run);
     for (Time at = symptom.from; at <= symptom.until; at += 5ms) {
-        for (const trace::NodeState& node : history.stateAt(at).nodes)
+        const trace::ClusterState& state = history.stateAt(at);
+        const bool isIdle = state.client("stream") == nullptr;
+        for (const trace::NodeState& node : state.nodes)
             course.push_back({static_cast<std::uint64_t>(node.role), node.currentTerm.value(),
                               node.log.lastIndex().value(), node.durableIndex.value(),
-                              node.commitIndex.value()});
+                              node.commitIndex.value(), isIdle ? node.in.delivered : 0,
+                              isIdle && raft::index::canCommit(state, node)});
     }
     return course;
 }
@@ -275,10 +304,17 @@ private Q_SLOTS:
         record(rules + QString::fromUtf8(run.options) + QLatin1String(harmless), to, store);
         QVERIFY(store);
         QStringList guilty, innocent;
+        std::optional<trace::Fault> first;
+        std::vector<NodeId> targets;
         store->forEach(1, store->size(), [&](const trace::Event& event) {
             const auto* began = std::get_if<trace::FaultBegan>(&event.body);
             if (began && (event.t == harmlessAt || whatOf(began->fault) == run.kind))
-                (event.t == harmlessAt ? innocent : guilty) << ui::Narrator::fault(began->fault);
+                (event.t == harmlessAt ? innocent : guilty) << ui::why::faultClause(began->fault);
+            if (began && event.t != harmlessAt && whatOf(began->fault) == run.kind) {
+                first = first.value_or(began->fault);
+                if (const auto target = targetOf(began->fault))
+                    targets.push_back(*target);
+            }
             return true;
         });
         QCOMPARE(guilty.isEmpty(), *run.kind == '\0');
@@ -289,7 +325,9 @@ private Q_SLOTS:
         for (Time at = from; at <= to; at += (to - from) / 7) {
             const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at, selected);
             const QString text = ui::text::clock(at) + u' ' + answer.toText();
-            QVERIFY2(QString(answer.verdict).contains(guilty.value(0)), qPrintable(text));
+            QVERIFY2(!first || answer.verdict.contains(ui::why::faultClause(*first))
+                         || answer.verdict.contains(ui::why::faultClause(*first, targets)),
+                     qPrintable(text));
             for (const QString& fault : guilty)
                 QVERIFY2(text.contains(fault), qPrintable(text));
             for (const QString& phrase : QString::fromUtf8(run.says).split(u'|'))
@@ -302,7 +340,11 @@ private Q_SLOTS:
     void everyNamedCauseMakesADifference()
     {
         test::Prng prng(30);
-        int confirmed = 0, joint = 0, rules = 0;
+        int confirmed = 0, joint = 0, rules = 0, timers = 0;
+        QMap<QString, int> statements;
+        QStringList wrong;
+        const QRegularExpression templated(
+            QStringLiteral(R"(same for|any node to|_res\b|without “|about \d| \| )"));
         for (int i = 0; i < 1'000; ++i) {
             const QString options = generatedOptions(prng);
             const Time at = 1400ms + static_cast<int>(prng.below(900)) * 1ms;
@@ -325,23 +367,168 @@ private Q_SLOTS:
                 const ui::why::Answer answer =
                     firstAnswer(store, facts, history.stateAt(at), at, subject, prover);
                 const QString text = options + u' ' + ui::text::clock(at) + u' ' + answer.toText();
-                QVERIFY2(!text.contains(u"estimate", Qt::CaseInsensitive), qPrintable(text));
+                QVERIFY2(!text.contains(u"Estimated cause") && answer.limit.isEmpty(), qPrintable(text));
+                QVERIFY2(!QString(answer.verdict).contains(templated), qPrintable(text));
+                QVERIFY2(QString(answer.verdict).startsWith(QString(answer.pattern)), qPrintable(text));
+                const ui::test::FigureCheck figures(answer, facts, history.stateAt(at), at);
+                if (!figures.wrong.isEmpty())
+                    wrong << figures.wrong.join(u'|') + u'\n' + text.section(u'\n', 0, 1);
+                for (const QString& kind : figures.checked)
+                    ++statements[kind];
                 const bool blames = text.contains(u"Cause") || text.contains(u"” is off");
                 QVERIFY2(!blames || (!named.empty() && text.contains(u"Checked in the Lab")),
                          qPrintable(text));
-                for (const auto& [symptom, cause] : named) {
+                for (auto& [symptom, cause] : named) {
+                    symptom.until = std::min(symptom.until, at + 1500ms); // This keeps the test short.
                     const auto unchanged =
                         repeated(*lab, {cause.change.fork, cause.change.last}, symptom.until);
                     const auto changed = repeated(*lab, cause.change, symptom.until);
-                    QVERIFY2(courseOf(unchanged, symptom) != courseOf(changed, symptom), qPrintable(text));
+                    if (courseOf(unchanged, symptom) == courseOf(changed, symptom))
+                        wrong << "A cause makes no difference: " + text;
                     ++confirmed;
                     joint += cause.suspicions.size() > 1 ? 1 : 0;
                     rules += cause.change.with.empty() ? 0 : 1;
+                    timers += cause.change.timers == cluster::TimerChange() ? 0 : 1;
                 }
             }
         }
-        qInfo("%d causes, of which %d take several changes and %d a rule", confirmed, joint, rules);
-        QVERIFY(confirmed > 400 && joint > 5 && rules > 20);
+        qInfo("%d causes, of which %d take several changes, %d a rule and %d a timer", confirmed, joint,
+              rules, timers);
+        qInfo() << statements;
+        for (const QString& each : std::as_const(wrong))
+            qWarning("%s", qPrintable(each));
+        QCOMPARE(wrong.size(), 0);
+        QVERIFY(confirmed > 400 && joint > 5 && rules > 20 && timers > 5);
+        for (const char* kind : {"won", "started", "split", "cannot commit", "can commit", "unstable", "deaf",
+                                 "one heartbeat", "waiting", "back-off", "time", "duration"})
+            QVERIFY2(statements.value(QLatin1String(kind)) > 0, kind);
+    }
+
+    void beginsWithThePattern_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<int>("atMs");
+        QTest::addColumn<QString>("pattern");
+        QTest::addColumn<QString>("causes");   // in the verdict, separated by "|"
+        QTest::addColumn<QString>("contrast"); // a regular expression for "Show me"
+        QTest::newRow("split vote")
+            << "--partition S4,S5|others@1s" << 1250 << "The vote is split between S2, S3."
+            << "within 14 ms|Cause: a partition separates S4, S5 from S1, S2, S3."
+            << "term 2 has no leader on the left.*without the partition, S4 is the leader of term 1";
+        QTest::newRow("two leaders in turn")
+            << "--nodes 3 --cut leader->follower-1@1s --cut follower-1->leader@1s" << 4000
+            << "The leader keeps changing, because S1 and S3 cannot hear each other."
+            << "the link from S3 to S1 is cut" << "S3 is the leader of term 11 on the left.*without the cut";
+        QTest::newRow("a deaf node") << "--cut others->S2@1s" << 4000
+                                     << "S2 keeps getting votes that never reach it."
+                                     << "to S2 are cut" << "S4 is the leader of term 1\\.";
+        QTest::newRow("a deaf node with a stale log")
+            << "--append 20/s --cut others->S2@1s" << 4000
+            << "The leader keeps changing, because S2 cannot hear the leader."
+            << "to S2 are cut" << "S4 is the leader of term 1\\.";
+        for (const char* timers : {"--tune heartbeat=140ms@0.5s", "--heartbeat 140ms"})
+            QTest::newRow(timers) << QString::fromUtf8(timers) + " --loss 30%@0.5s" << 3000
+                                  << "One lost heartbeat is enough to start an election."
+                                  << "Causes: 30% packet loss on all links; a heartbeat interval of 140 ms."
+                                  << "without the packet loss, S4 is the leader of term 1\\.";
+        QTest::newRow("waiting request")
+            << "--isolate S1@0.5s --write x@1s,node=S1" << 3000
+            << "The request waits at S1, which is cut off." << "for 2 s|Cause: S1 is cut off"
+            << "still waiting on the left.*without the isolation of S1, the request has its reply";
+        QTest::newRow("lost request")
+            << "--cut S1->S4,for=20ms@1s --write x@1001ms,node=S1" << 1500
+            << "The request was lost on its way to the leader." << "the link from S1 to S4 is cut"
+            << "has its reply";
+        QTest::newRow("back-off") << "--append 200/s --add S6@3s --members S1,S2,S3,S4,S5,S6@3s" << 5000
+                                  << "Basic goes back one entry per rejection."
+                                  << "an estimated|Cause: the rule “Fast"
+                                  << "S6 has stored its log up to index 0 on the left.*index 9\\d\\d\\.";
+        QTest::newRow("stalled disks")
+            << "--disk-stall S1@1s --disk-stall S2@1s --disk-stall S3@1s" << 2000
+            << "S4 cannot commit, because too many disks are stalled."
+            << "Cause: the disks of S1, S2, S3 are stalled." << "S4 cannot commit on the left.*S4 can commit";
+    }
+
+    void beginsWithThePattern()
+    {
+        QFETCH(QString, options);
+        QFETCH(int, atMs);
+        QFETCH(QString, pattern);
+        QFETCH(QString, causes);
+        QFETCH(QString, contrast);
+        const Time at = atMs * 1ms;
+        std::shared_ptr<const trace::TraceStore> store;
+        record("--seed 1 --delay 12ms --jitter 3ms --disk-latency 5ms --rules basic " + options, at, store);
+        QVERIFY(store);
+        trace::History history(store);
+        const auto facts = ui::indexOf(*store);
+        const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at);
+        const QString text = answer.toText();
+        QVERIFY2(QString(answer.verdict).startsWith(pattern), qPrintable(text));
+        for (const QString& phrase : causes.split(u'|'))
+            QVERIFY2(QString(answer.verdict).contains(phrase), qPrintable(text));
+        QCOMPARE(ui::test::FigureCheck(answer, facts, history.stateAt(at), at).wrong, QStringList());
+        const auto checked = std::ranges::find_if(
+            answer.reasons, [](const auto& each) { return each.experiment.has_value(); });
+        QVERIFY2(checked != answer.reasons.end(), qPrintable(text));
+        const auto lab = cluster::runChanged(*store, checked->experiment->change, {at});
+        QVERIFY(lab);
+        trace::History changed((*lab)->trace());
+        const QString sentence = ui::why::contrastOf(*checked->experiment, history, changed, at).sentence;
+        QVERIFY2(sentence.contains(QRegularExpression(contrast)), qPrintable(sentence));
+    }
+
+    // The statistics, the toolbar and what the nodes then really do with an entry must agree.
+    void tellsWhetherTheLeaderCanCommit_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("status");
+        const auto add = [](const char* options, const char* status) {
+            QTest::newRow(options) << options << status;
+        };
+        add("--disk-stall S1@1s --disk-stall S2@1s", "S3 can commit: leader of term 1");
+        add("--disk-stall S1@1s --disk-stall S2@1s --disk-stall S3@1s",
+            "Cannot commit: 3 of 5 disks stalled");
+        add("--disk-stall S*@1s --rule durableEntries=off@1s", "S3 can commit: leader of term 1");
+        add("--kill S*@1s", "Cannot commit: 4 of 5 voters down");
+        add("--kill S1@1s --kill S2@1s --kill S4@1s --rule strictMajority=off@1s",
+            "S3 can commit: leader of term 1");
+        add("--kill S1@1s --pause-node S2@1s --disk-stall S4@1s", "Cannot commit: only 2 of 5 can reply");
+        add("--pause-node S3@1s", "Cannot commit: S3 is paused");
+        add("--partition S1,S3|others@1s", "Cannot commit: S3 reaches 2 of 5");
+        add("--corrupt 100%,to=S3@1s", "Cannot commit: S3 reaches 1 of 5");
+        add("--rule-packet drop,types=append_entries_res,to=leader@1s", "Cannot commit: S3 reaches 1 of 5");
+        add("--rule-packet drop,types=heartbeat@1s", "S3 can commit: leader of term 1");
+        add("--kill S3@1s", "Cannot commit: no leader");
+    }
+
+    void tellsWhetherTheLeaderCanCommit()
+    {
+        QFETCH(QString, options);
+        QFETCH(QString, status);
+        std::shared_ptr<const trace::TraceStore> store;
+        record(options + " --write x@1010ms,node=S3", 1100ms, store);
+        QVERIFY(store);
+        trace::History history(store);
+        const Index before = history.stateAt(1s).highestCommit;
+        const ui::why::CommitStatus told = ui::why::commitStatusOf(history.stateAt(1005ms), store->header());
+        QCOMPARE(QString(Text("%1: %2").arg(told.headline, told.reason)), status);
+        const bool canCommit = told.kind == ui::why::CommitStatus::Kind::Can;
+        QCOMPARE(ui::indexOf(*store).timeline().committers().back().leader.has_value(), canCommit);
+        QCOMPARE(history.stateAt(1100ms).highestCommit > before, canCommit);
+    }
+
+    void noLeaderIsMissedBeforeTheFirstElectionOrBesideACrown()
+    {
+        std::shared_ptr<const trace::TraceStore> store;
+        record(QStringLiteral("--rules basic --partition S3,S4|others@1s"), 2s, store);
+        QVERIFY(store);
+        trace::History history(store);
+        for (std::uint64_t n = 0; n <= store->size(); ++n) {
+            const auto question = ui::why::pressing({}, history.stateAfter(n));
+            QVERIFY(history.current().t >= 1s || !question);
+            QVERIFY(!question || !question->words.contains("no leader"));
+        }
     }
 
     void aRuleThatWouldChangeNothingIsNotBlamed()
@@ -352,7 +539,7 @@ private Q_SLOTS:
         trace::History history(store);
         const QString text =
             firstAnswer(*store, ui::indexOf(*store), history.stateAt(1400ms), 1400ms).toText();
-        QVERIFY2(text.contains(u"Checked in the Lab") && text.contains(u"S3 → S2")
+        QVERIFY2(text.contains(u"Checked in the Lab") && text.contains(u"from S3 to S2")
                      && !text.contains(u"isolated"),
                  qPrintable(text));
     }

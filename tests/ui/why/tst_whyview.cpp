@@ -110,7 +110,11 @@ private Q_SLOTS:
         ui::WhyLink link(*session, &picture);
         QSignalSpy asked(&link, &ui::WhyLink::asked);
         picture.show();
-        session->seekEvent(5);
+        session->seek(Time(550'000)); // The leader was killed at 500 ms.
+        QTRY_VERIFY(link.isVisible());
+        session->seekEvent(5); // The first election is no reason to ask.
+        QTRY_VERIFY(!link.isVisible());
+        session->seek(Time(550'000));
         QTRY_VERIFY(link.isVisible());
         QVERIFY(link.text().contains(QStringLiteral("no leader")));
         QVERIFY(picture.rect().contains(link.geometry()));
