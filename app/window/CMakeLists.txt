@@ -3,6 +3,7 @@
 raftarium_library(app_window COLD
   SOURCES
     bookmarkcontroller.cpp bookmarkcontroller.h
+    commitbutton.cpp commitbutton.h
     complaint.cpp complaint.h
     docktabs.cpp docktabs.h
     endsignals.cpp endsignals.h

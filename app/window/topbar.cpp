@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/topbar.h"
 
+#include "app/window/commitbutton.h"
 #include "app/window/verdict.h"
 #include "raftcore/narration/text.h"
-#include "raftcore/trace/leadership.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
@@ -27,7 +27,7 @@ using ui::ColorRole;
 
 TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistry& actions, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_mode(new QLabel(this)), m_line(new QLineEdit(this)),
-      m_target(new QComboBox(this)), m_find(new QToolButton(this))
+      m_target(new QComboBox(this)), m_commit(new CommitButton(themes, this)), m_find(new QToolButton(this))
 {
     setObjectName(QStringLiteral("topBar"));
     ui::setKind(m_mode, "goodbadge");
@@ -48,15 +48,18 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
     for (const char* id : {"cluster.append", "cluster.killLeader", "faults.partition", "faults.healAll"})
         layout->addWidget(m_buttons.emplace_back(actions.createButton(QString::fromLatin1(id), this)));
     layout->addStretch(2);
-    for (Figure* figure : {&m_leader, &m_term, &m_committed, &m_safety, &m_otherSafety}) {
+    layout->addWidget(m_commit);
+    for (Figure* figure : {&m_term, &m_committed, &m_safety, &m_otherSafety}) {
         *figure = makeFigure();
         layout->addWidget(figure->box);
     }
     m_otherSafety.box->hide();
     layout->addStretch(1);
     layout->addWidget(m_find);
-    setTabOrder(m_buttons.back(), m_find);
+    setTabOrder(m_buttons.back(), m_commit);
+    setTabOrder(m_commit, m_find);
 
+    connect(m_commit, &CommitButton::clicked, this, &TopBar::whyWanted);
     connect(m_line, &QLineEdit::returnPressed, this, &TopBar::append);
     connect(m_find, &QToolButton::clicked, &actions, [&actions] { actions.trigger(QStringLiteral("view.palette")); });
     connect(&m_session, &ui::Session::refreshed, this, &TopBar::refresh);
@@ -89,7 +92,7 @@ void TopBar::dress()
     const ui::Theme& theme = m_themes.theme();
     m_line->setFont(theme.font(ui::FontRole::Mono));
     m_find->setIcon(ui::themedIcon(QStringLiteral("search"), theme));
-    for (const Figure& figure : {m_leader, m_term, m_committed, m_safety, m_otherSafety}) {
+    for (const Figure& figure : {m_term, m_committed, m_safety, m_otherSafety}) {
         QFont caption = theme.font(ui::FontRole::Section);
         caption.setPixelSize(std::max(9, caption.pixelSize() - 2));
         figure.caption->setFont(caption);
@@ -141,24 +144,7 @@ void TopBar::refresh()
     const ui::Theme& theme = m_themes.theme();
     if (m_target->count() != static_cast<int>(state.nodes.size()) + 1)
         refreshNodes();
-    // Every node that wears a crown, the newest first.
-    std::vector<const raft::trace::NodeState*> leaders;
-    for (const raft::trace::NodeState& node : state.nodes) {
-        if (node.up && node.role == raft::Role::Leader)
-            leaders.push_back(&node);
-    }
-    std::ranges::stable_sort(leaders, std::greater(), &raft::trace::NodeState::currentTerm);
-    QStringList names, terms;
-    for (const raft::trace::NodeState* each : leaders) {
-        if (names.size() <= 3)
-            names << (names.size() < 3 ? QString(ui::text::of(each->id)) : QStringLiteral("…"));
-        terms << tr("%1 is the leader of term %2.").arg(ui::text::of(each->id), ui::text::of(each->currentTerm));
-    }
-    const raft::trace::NodeState* leader = leaderInForce(state);
-    m_leader.caption->setText(leaders.size() > 1 ? tr("LEADERS") : tr("LEADER"));
-    m_leader.box->setToolTip(terms.join(u'\n'));
-    show(m_leader, leaders.empty() ? QStringLiteral("–") : names.join(QStringLiteral(", ")),
-         leader ? theme.termColor(leader->currentTerm.value()) : theme.color(ColorRole::TextMuted));
+    refreshCommit();
     const bool isForeign = !m_session.header().knows(raft::trace::Known::Disks); // then 0 is not known
     const auto orUnknown = [isForeign](const auto& value) { return isForeign && value.isZero() ? QStringLiteral("?") : ui::text::of(value); };
     show(m_term, orUnknown(state.highestTerm), theme.color(ColorRole::Text));
@@ -171,6 +157,21 @@ void TopBar::refresh()
     refreshMode();
     if (layout()->minimumSize().width() > width()) // a figure has grown
         fit();
+}
+
+void TopBar::refreshCommit()
+{
+    const raft::trace::ClusterState& state = m_session.state();
+    const ui::why::CommitStatus status = m_session.isOpen() ? ui::why::commitStatusOf(state, m_session.header()) : ui::why::CommitStatus{.headline = "–", .reason = {}};
+    m_commit->setStatus(status);
+    m_commit->setEnabled(m_session.isOpen());
+    QStringList lines{status.headline, status.reason};
+    for (const raft::trace::NodeState& node : state.nodes) {
+        if (node.up && node.role == raft::Role::Leader)
+            lines << tr("%1 is the leader of term %2.").arg(ui::text::of(node.id), ui::text::of(node.currentTerm));
+    }
+    lines.removeAll(QString());
+    m_commit->setToolTip((lines << tr("Click to ask why.")).join(u'\n'));
 }
 
 void TopBar::setOtherSide(const ui::Session& other)
@@ -299,8 +300,8 @@ void TopBar::fold(int level)
     m_find->setVisible(level < 6);     // its key and the menu remain
     m_target->setVisible(level < 7);   // a node's own menu appends at that node
     m_buttons.back()->setVisible(level < 8);
-    m_leader.box->setVisible(level < 9); // it wears a crown in the picture
-    m_buttons[2]->setVisible(level < 10);
+    m_buttons[2]->setVisible(level < 9);
+    m_commit->setVisible(level < 10); // the picture has the crown, and a link to Why
 }
 
 void TopBar::changeEvent(QEvent* event)

@@ -21,6 +21,8 @@ class ThemeManager;
 
 namespace app {
 
+class CommitButton;
+
 // Above the picture: which kind of cluster this is, the line to append, the commonest deeds, how the cluster stands.
 class TopBar : public QWidget {
     Q_OBJECT
@@ -36,6 +38,9 @@ public:
     void append(); // what stands in the line, at the chosen node
     void appendAt(const raft::NodeId& node);
 
+Q_SIGNALS:
+    void whyWanted(); // about whether the cluster can commit
+
 protected:
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -50,6 +55,7 @@ private:
     Figure makeFigure();
     static void show(const Figure& figure, const QString& text, const QColor& color);
     void refreshNodes();
+    void refreshCommit();
     void refreshMode();
     void refreshSafety();
     void retranslate();
@@ -64,7 +70,8 @@ private:
     QLabel* m_mode;
     QLineEdit* m_line;
     QComboBox* m_target;
-    Figure m_leader, m_term, m_committed, m_safety, m_otherSafety;
+    CommitButton* m_commit;
+    Figure m_term, m_committed, m_safety, m_otherSafety;
     QToolButton* m_find;
     std::vector<ui::ActionButton*> m_buttons;
 };

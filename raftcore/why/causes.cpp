@@ -59,6 +59,7 @@ Text faultWords(const ClusterState& state, const Diagnosis& diagnosis,
             timeout = std::max(timeout, state.tuningOf(*node).electionTimeoutMax);
         }
     }
+    std::ranges::sort(nodes);
     if (const auto* slow = std::get_if<fault::SlowDisk>(&first)) {
         const Text words = diagnosis.estimate.node && slow->latency > timeout
             ? Tr::tr("on %1, a disk write takes %2, longer than the election timeout")

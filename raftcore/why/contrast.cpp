@@ -141,7 +141,7 @@ Contrast contrastOf(const Experiment& experiment, History& real, History& change
             bestFacet = k;
             bestGap = gap;
             best = {at,
-                    Tr::tr("At %1, %2 on the left, but on the right, %3, %4.",
+                    Tr::tr("At %1, %2 on the left, but %4 on the right, %3.",
                            "time, a clause, a change, a clause")
                         .arg(text::clock(at), here.clause, experiment.words, there.clause)};
         }

@@ -246,7 +246,7 @@ Diagnosis diagnose(const Evidence& evidence, const Goal& goal, const Period& per
     std::sort(instants.begin(), instants.end(), std::greater());
     std::vector<double> limits{base < 1 ? 1 : 2 * base};
     if (period.hasFailed)
-        limits.push_back(base < 1 ? base + (1 - base) / 50 : base * 1.1);
+        limits.push_back(base < 1 ? base + (1 - base) / 50 : base * 1.02);
     for (const double limit : limits) {
         for (const std::uint64_t n : instants) {
             conditions.now = evidence.timeOf(n);

@@ -411,30 +411,31 @@ private Q_SLOTS:
         QTest::addColumn<QString>("pattern");
         QTest::addColumn<QString>("causes");   // in the verdict, separated by "|"
         QTest::addColumn<QString>("contrast"); // a regular expression for "Show me"
-        QTest::newRow("split vote")
-            << "--partition S4,S5|others@1s" << 1250 << "The vote is split between S2, S3."
-            << "within 14 ms|Cause: a partition separates S4, S5 from S1, S2, S3."
-            << "term 2 has no leader on the left.*without the partition, S4 is the leader of term 1";
+        QTest::newRow("split vote") << "--partition S4,S5|others@1s" << 1250
+                                    << "The vote is split between S2, S3."
+                                    << "within 14 ms|Cause: a partition separates S4, S5 from S1, S2, S3."
+                                    << "term 2 has no leader on the left.*S4 is the leader of term 1 on the "
+                                       "right, without the partition";
         QTest::newRow("two leaders in turn")
             << "--nodes 3 --cut leader->follower-1@1s --cut follower-1->leader@1s" << 4000
             << "The leader keeps changing, because S1 and S3 cannot hear each other."
             << "the link from S3 to S1 is cut" << "S3 is the leader of term 11 on the left.*without the cut";
         QTest::newRow("a deaf node") << "--cut others->S2@1s" << 4000
                                      << "S2 keeps getting votes that never reach it."
-                                     << "to S2 are cut" << "S4 is the leader of term 1\\.";
+                                     << "to S2 are cut" << "S4 is the leader of term 1 on the right";
         QTest::newRow("a deaf node with a stale log")
             << "--append 20/s --cut others->S2@1s" << 4000
             << "The leader keeps changing, because S2 cannot hear the leader."
-            << "to S2 are cut" << "S4 is the leader of term 1\\.";
+            << "to S2 are cut" << "S4 is the leader of term 1 on the right";
         for (const char* timers : {"--tune heartbeat=140ms@0.5s", "--heartbeat 140ms"})
             QTest::newRow(timers) << QString::fromUtf8(timers) + " --loss 30%@0.5s" << 3000
                                   << "One lost heartbeat is enough to start an election."
                                   << "Causes: 30% packet loss on all links; a heartbeat interval of 140 ms."
-                                  << "without the packet loss, S4 is the leader of term 1\\.";
+                                  << "S4 is the leader of term 1 on the right, without the packet loss";
         QTest::newRow("waiting request")
             << "--isolate S1@0.5s --write x@1s,node=S1" << 3000
             << "The request waits at S1, which is cut off." << "for 2 s|Cause: S1 is cut off"
-            << "still waiting on the left.*without the isolation of S1, the request has its reply";
+            << "still waiting on the left.*has its reply on the right, without the isolation of S1";
         QTest::newRow("lost request")
             << "--cut S1->S4,for=20ms@1s --write x@1001ms,node=S1" << 1500
             << "The request was lost on its way to the leader." << "the link from S1 to S4 is cut"
@@ -442,7 +443,7 @@ private Q_SLOTS:
         QTest::newRow("back-off") << "--append 200/s --add S6@3s --members S1,S2,S3,S4,S5,S6@3s" << 5000
                                   << "Basic goes back one entry per rejection."
                                   << "an estimated|Cause: the rule “Fast"
-                                  << "S6 has stored its log up to index 0 on the left.*index 9\\d\\d\\.";
+                                  << "S6 has stored its log up to index 0 on the left.*index 9\\d\\d on";
         QTest::newRow("stalled disks")
             << "--disk-stall S1@1s --disk-stall S2@1s --disk-stall S3@1s" << 2000
             << "S4 cannot commit, because too many disks are stalled."
