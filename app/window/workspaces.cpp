@@ -10,6 +10,7 @@
 #include "ui/theme/thememanager.h"
 #include "ui/timeline/timelineview.h"
 
+#include <QLayout>
 #include <QSettings>
 
 #include <algorithm>
@@ -167,6 +168,33 @@ void Workspaces::applyLayout(const QByteArray& state)
     m_context.actions.refresh();
 }
 
+Workspaces::Remembered Workspaces::currentLayout() const
+{
+    Remembered layout{m_window.saveState(Panels::layoutVersion), {}, m_needsTimeline};
+    for (const Panels::Panel& panel : m_context.panels.all())
+        layout.hidden << panel.dock->isHidden();
+    return layout;
+}
+
+void Workspaces::holdLayout()
+{
+    m_held = currentLayout();
+}
+
+void Workspaces::releaseLayout(bool restores)
+{
+    const std::optional<Remembered> held = std::exchange(m_held, std::nullopt);
+    if (restores && held)
+        m_needsTimeline = held->needsTimeline;
+    updateTimeline();
+    if (restores && held && currentLayout().hidden == held->hidden) {
+        m_timeline.parentWidget()->layout()->activate(); // It is lower without the experiment's branch.
+        m_window.restoreState(held->state, Panels::layoutVersion);
+        Q_EMIT restored();
+        m_context.panels.tabs().settleSoon();
+    }
+}
+
 // Learn shows only the transport bar until the user has a reason to move through time.
 void Workspaces::updateTimeline()
 {
@@ -175,10 +203,12 @@ void Workspaces::updateTimeline()
         session.isOpen() && !m_lessons.isOn() && (!session.hasCluster() || !session.isFollowing());
     const bool isShown = m_workspace != Workspace::Learn || m_needsTimeline || m_context.keeper.hasOutside()
         || m_lessons.wantsTimeline() || m_context.keeper.branches().size() > 1;
-    m_timeline.setVisible(isShown);
+    if (!m_held)
+        m_timeline.setVisible(isShown);
     QWidget* panel = m_timeline.parentWidget();
     // Qt draws no separator above a panel whose height is exactly fixed.
-    panel->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : panel->sizeHint().height() + 1);
+    panel->setMaximumHeight(isShown || !m_timeline.isHidden() ? QWIDGETSIZE_MAX
+                                                              : panel->sizeHint().height() + 1);
 }
 
 QDockWidget* Workspaces::dockNamed(const char* id) const

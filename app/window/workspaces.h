@@ -4,6 +4,8 @@
 #include "app/window/panels.h"
 #include "app/window/windowcontext.h"
 
+#include <optional>
+
 namespace ui {
 class TimelineView;
 } // namespace ui
@@ -24,11 +26,22 @@ public:
     void save();
     void defaultLayout();
     void revealTimeline();
+    // Keeps the timeline as it is for a while. Afterwards, the panels get their sizes back if that is wanted,
+    // unless the user has shown or hidden any.
+    void holdLayout();
+    void releaseLayout(bool restores);
 
 Q_SIGNALS:
     void restored(); // A saved layout also shows or hides the toolbars.
 
 private:
+    struct Remembered {
+        QByteArray state;
+        QList<bool> hidden; // by panel
+        bool needsTimeline = false;
+    };
+
+    [[nodiscard]] Remembered currentLayout() const;
     void declareWorkspaces();
     void declareToggles();
     void showWorkspace(Workspace workspace);
@@ -46,6 +59,7 @@ private:
     ui::TimelineView& m_timeline;
     QList<QDockWidget*> m_lowered; // the panels that gave up height for the space-time diagram
     QList<int> m_heights;          // their former heights
+    std::optional<Remembered> m_held;
     Workspace m_workspace = Workspace::Learn;
     bool m_needsTimeline = false; // even in Learn
 };

@@ -6,6 +6,7 @@
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/why/contrast.h"
 #include "ui/cluster/clusterview.h"
 
 #include <QFileDialog>
@@ -36,6 +37,12 @@ BranchController::BranchController(const WindowContext& context, Comparison& com
     connect(&m_session, &ui::Session::commandsWhileRewound, this, &BranchController::askAboutThePast);
     connect(&m_forker, &Forker::cancelled, this, &BranchController::goOnWithoutFork);
     connect(&m_keeper, &ClusterKeeper::leaving, &m_forker, &Forker::giveUp);
+    const auto noticeEnd = [this] {
+        if (!m_comparison.isDemonstration())
+            endVisit();
+    };
+    // Queued, because the comparison also changes while the keeper is in the middle of changing branches.
+    connect(&comparison, &Comparison::changed, this, noticeEnd, Qt::QueuedConnection);
     connect(&context.picture, &ui::ClusterView::moved, this,
             [this] { m_movedIn.push_back(m_keeper.branches().current()); });
 }
@@ -353,18 +360,62 @@ void BranchController::runBeside(const RunPlan& plan, const ui::WhatIf& differen
 
 void BranchController::showExperiment(const ui::why::Experiment& experiment)
 {
+    if (m_comparison.isDemonstration()) {
+        m_comparison.end();
+        endVisit();
+    }
+    const bool wasRunning = m_session.isRunning();
     pauseForFork();
+    const Visit visit{m_keeper.branches().current(), 0,         m_comparison.other(), m_session.playhead(),
+                      m_session.isFollowing(),       wasRunning};
     cluster::RunChange change = experiment.change;
     change.last = m_session.state().n;
-    const auto run = [change, trace = m_session.trace(),
-                      until = m_session.playhead()](const Forker::Progress& progress) {
-        return cluster::runChanged(*trace, change, {until, monitors(), progress});
+    const auto contrast = std::make_shared<ui::why::Contrast>();
+    const auto run = [experiment, change, contrast, trace = m_session.trace(),
+                      until = visit.playhead](const Forker::Progress& progress) {
+        auto lab = cluster::runChanged(*trace, change, {until, monitors(), progress});
+        if (lab && *lab) {
+            raft::trace::History real(trace);
+            raft::trace::History changed((*lab)->trace());
+            *contrast = ui::why::contrastOf(experiment, real, changed, until);
+        }
+        return lab;
     };
-    make(run, Deed::RunAgain, [this, name = QString(experiment.name)](Forked forked) {
-        m_comparison.compareWith(
-            m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name));
-        m_context.say(tr("The run on the right has one change (%1).", "a difference").arg(name));
-    });
+    make(run, Deed::RunAgain,
+         [this, visit, contrast, name = QString(experiment.words.capitalized())](Forked forked) {
+             Q_EMIT demonstrationBegins();
+             m_visit = visit;
+             m_visit->experiment =
+                 m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name);
+             m_visit->lab = m_keeper.labOf(m_visit->experiment);
+             m_session.seek(contrast->at);
+             m_comparison.demonstrate(m_visit->experiment, contrast->sentence);
+         });
+}
+
+// If the user has gone on to other branches meanwhile, everything stays as it is now.
+void BranchController::endVisit()
+{
+    const std::optional<Visit> visit = std::exchange(m_visit, std::nullopt);
+    if (!visit)
+        return;
+    if (m_comparison.isOn() || m_keeper.branches().current() != visit->from
+        || m_keeper.labOf(visit->experiment) != visit->lab.lock() || visit->lab.expired()) {
+        Q_EMIT demonstrationEnded(false);
+        return;
+    }
+    if (visit->wasFollowing)
+        m_session.follow();
+    else
+        m_session.seek(visit->playhead);
+    m_keeper.removeBranch(visit->experiment);
+    if (visit->wasRunning)
+        m_session.play();
+    else
+        m_session.pause();
+    m_comparison.compareWith(visit->compared);
+    m_context.picture.setFocus();
+    Q_EMIT demonstrationEnded(true);
 }
 
 void BranchController::compareWithRecording()

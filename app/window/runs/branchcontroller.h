@@ -45,7 +45,22 @@ public:
     void compareWithRecording();
     void compareWithFile(const QString& path);
 
+Q_SIGNALS:
+    void demonstrationBegins();
+    void demonstrationEnded(bool isUndone); // Then everything but the layout is as it was.
+
 private:
+    struct Visit { // to an experiment's run
+        BranchId from = 0, experiment = 0;
+        BranchId compared = 0; // before
+        raft::Time playhead{};
+        bool wasFollowing = false;
+        bool wasRunning = false;
+        std::weak_ptr<raft::cluster::LabCluster>
+            lab{}; // Another cluster may reuse the numbers of the branches.
+    };
+
+    void endVisit();
     void pauseForFork();
     void goOnWithoutFork();
     void make(Forker::Make lab, Deed deed, std::function<void(Forked)> done);
@@ -68,7 +83,8 @@ private:
     bool m_goesOnWithoutFork = false; // the cluster was running when the fork began
     std::weak_ptr<std::vector<raft::cluster::Command>> m_toDoInFork; // for the fork that is being made
     std::vector<BranchId> m_movedIn; // where each move of nodes in the picture happened
-    bool m_hasMovedBack = false;     // the last undo was of such a move
+    std::optional<Visit> m_visit;
+    bool m_hasMovedBack = false; // the last undo was of such a move
 };
 
 } // namespace app

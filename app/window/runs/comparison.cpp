@@ -46,7 +46,7 @@ QString sentence(const raft::trace::TraceStore& store, std::uint64_t n, raft::Ti
 Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistry& actions, ClusterKeeper& keeper, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_keeper(keeper), m_half(new QWidget(parent)),
       m_picture(new ui::ClusterView(m_second, themes, actions, m_half)), m_name(new QLabel(this)), m_otherName(new QLabel(this)),
-      m_words(new ElidedLabel(this)), m_go(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
+      m_words(new ElidedLabel(this)), m_caption(new QLabel(this)), m_go(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
       m_both(new QCheckBox(this)), m_commands(new QListWidget(this))
 {
     auto* half = new QHBoxLayout(m_half);
@@ -71,6 +71,10 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     m_words->setTextFormat(Qt::PlainText);
     ui::setKind(m_words, "muted");
     m_words->setContentsMargins(2, 0, 2, 0);
+    m_caption->setTextFormat(Qt::PlainText);
+    m_caption->setWordWrap(true);
+    m_caption->setAlignment(Qt::AlignCenter);
+    ui::setKind(m_caption, "heading");
     auto* names = new QHBoxLayout;
     names->setSpacing(8);
     names->addWidget(m_name);
@@ -85,6 +89,7 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     bar->setSpacing(2);
     bar->addLayout(names);
     bar->addWidget(m_words);
+    bar->addWidget(m_caption);
     bar->addWidget(m_commands);
     bar->addWidget(m_both);
     ui::setKind(m_commands, "bare");
@@ -144,18 +149,26 @@ void Comparison::changeEvent(QEvent* event)
 
 bool Comparison::sharesCommands() const
 {
-    return isOn() && m_both->isChecked();
+    return isOn() && !isDemonstration() && m_both->isChecked();
 }
 
 void Comparison::compareWith(BranchId other)
 {
     if (other == m_keeper.branches().current() || !m_keeper.branches().find(other))
         return;
-    const bool wasOn = isOn();
+    const bool wasOn = isOn() && !isDemonstration();
+    m_sentence.clear();
     giveBack();
     begin(other);
     if (!wasOn)
         Q_EMIT begun();
+}
+
+void Comparison::demonstrate(BranchId other, const QString& sentence)
+{
+    m_sentence = sentence;
+    giveBack();
+    begin(other);
 }
 
 void Comparison::begin(BranchId other)
@@ -175,7 +188,11 @@ void Comparison::begin(BranchId other)
     m_difference.open(common > 0 ? m_session.trace() : nullptr, m_second.trace(), common);
     m_decision.open(common > 0 ? nullptr : m_session.trace(), m_second.trace());
     m_told = false;
-    m_both->setVisible(m_session.hasCluster());
+    m_both->setVisible(m_session.hasCluster() && !isDemonstration());
+    for (QWidget* detail : std::initializer_list<QWidget*>{m_words, m_go, m_swap})
+        detail->setVisible(!isDemonstration());
+    m_caption->setText(m_sentence);
+    m_caption->setVisible(isDemonstration());
     show();
     m_half->show();
     keepPace();
@@ -198,6 +215,7 @@ void Comparison::end()
         return;
     giveBack();
     m_other = m_current = 0;
+    m_sentence.clear();
     m_difference.open(nullptr, nullptr, 0);
     m_decision.open(nullptr, nullptr);
     m_work.stop();
@@ -218,6 +236,8 @@ void Comparison::followBranches()
     } else if (shown == m_current && other == m_other && m_second.isOpen()) {
         tell(); // a name, perhaps
     } else {
+        if (shown != m_current) // The user works with these runs now.
+            m_sentence.clear();
         giveBack();
         begin(other);
     }
@@ -370,7 +390,7 @@ void Comparison::listCommands()
 {
     const auto lab = m_keeper.labOf(m_other);
     std::vector<ui::branches::CommandDifference> found;
-    if (lab && m_keeper.branches().lastCommon(m_current, m_other) == 0)
+    if (lab && !isDemonstration() && m_keeper.branches().lastCommon(m_current, m_other) == 0)
         found = ui::branches::differingCommands({*m_session.trace(), m_session.index()}, {*m_second.trace(), m_second.index()},
                                                 std::min(m_session.liveEdge(), lab->clock().now));
     if (found == m_listed)

@@ -46,6 +46,9 @@ public:
     bool sharesCommands() const;
     void setPicture(const ui::ClusterView* picture); // of the branch shown: the other one stands and looks as it does
     void compareWith(BranchId other);
+    // Only the two pictures and this sentence, for a look at a run that the user does not keep.
+    void demonstrate(BranchId other, const QString& sentence);
+    bool isDemonstration() const { return !m_sentence.isEmpty(); }
     void end();
     bool isOn() const { return m_other != 0; }
     BranchId other() const { return m_other; }
@@ -54,7 +57,7 @@ public:
     void goToDifference();
 
 Q_SIGNALS:
-    void begun();
+    void begun(); // not for a demonstration
     void changed(); // begun, ended, or the difference was found
 
 protected:
@@ -83,6 +86,8 @@ private:
     QLabel* m_name;       // of the branch shown
     QLabel* m_otherName;
     ElidedLabel* m_words;
+    QLabel* m_caption; // of a demonstration, instead of m_words
+    QString m_sentence;
     QToolButton* m_go;
     QToolButton* m_swap;
     QToolButton* m_close;

@@ -351,7 +351,7 @@ private Q_SLOTS:
         EVENTUALLY(textIn(*m_window).contains(u"S1 waits."));
     }
 
-    void showMeOpensTheRunWithoutTheCause()
+    void showMeIsTwoPicturesAndOneSentenceAndLeavesNoTrace()
     {
         raft::cluster::LabOptions options;
         options.schedule = {
@@ -366,12 +366,44 @@ private Q_SLOTS:
         m_window->findChild<QDockWidget*>(QStringLiteral("why"))->raise();
         auto* why = m_window->findChild<ui::WhyView*>();
         EVENTUALLY(QString(why->answer().toText()).contains(u"Checked in the Lab"));
+        const auto layout = [this] {
+            QList<QRect> places;
+            for (const char* id : {"logs", "why", "time", "outcomes"}) {
+                const auto* dock = m_window->findChild<QDockWidget*>(QLatin1String(id));
+                places << (dock->isHidden() ? QRect() : dock->geometry());
+            }
+            return places;
+        };
+        const QList<QRect> before = layout();
         for (int item = 0; item < why->itemCount(); ++item) {
             if (why->itemName(item) == u"Show me")
                 why->activate(item);
         }
         EVENTUALLY(right().isOpen() && right().state().leader() != nullptr);
         QVERIFY(right().state().faults.empty() && left().state().leader() == nullptr);
+        QVERIFY(textIn(comparison()).contains(u"can commit on the right, without the partition."));
+        QVERIFY(m_window->findChild<QDockWidget*>(QStringLiteral("outcomes"))->isHidden());
+        comparison().end();
+        EVENTUALLY(m_window->keeper().branches().size() == 1);
+        QTRY_COMPARE(layout(), before);
+        QVERIFY(left().isFollowing() && left().playhead() == 3s);
+    }
+
+    void theToolbarSaysWhyTheLeaderCannotCommit()
+    {
+        raft::cluster::LabOptions options;
+        for (const char* node : {"S1", "S2", "S3"})
+            options.schedule.push_back(
+                {1s, command::Inflict{raft::trace::fault::StallDisk{NodeId(node)}}, {}, false});
+        QVERIFY(m_window->startLab(options, {1.0, true, 2s}));
+        auto* status = m_window->findChild<QAbstractButton*>(QStringLiteral("commitStatus"));
+        EVENTUALLY(status->text() == u"Cannot commit"
+                   && status->accessibleDescription() == u"3 of 5 disks stalled");
+        status->click();
+        const auto* why = m_window->findChild<ui::WhyView*>();
+        EVENTUALLY(why->isVisible() && why->answer().pattern.contains("too many disks are stalled"));
+        left().seek(500ms);
+        EVENTUALLY(status->text().endsWith(u" can commit"));
     }
 
     void aKillThatFindsNoLeaderOnOneSideIsListed()
