@@ -93,6 +93,8 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_tour = std::make_unique<TourController>(m_context, *m_lessons, m_branches->comparison());
     m_workspaces = std::make_unique<Workspaces>(m_context, *m_lessons, *m_timeline);
     connect(m_workspaces.get(), &Workspaces::restored, m_tour.get(), &TourController::refresh);
+    connect(m_branches.get(), &BranchController::demonstrationBegins, m_workspaces.get(), &Workspaces::holdLayout);
+    connect(m_branches.get(), &BranchController::demonstrationEnded, m_workspaces.get(), &Workspaces::releaseLayout);
     connect(m_lessons.get(), &LessonController::introductionClosed, m_runs.get(), &RunController::startUsual);
     connect(m_lessons.get(), &LessonController::changed, m_whyLink, [this] { m_whyLink->setSuppressed(m_lessons->isGuided()); });
     connect(&m_tour->bar(), &TourBar::finished, m_workspaces.get(), &Workspaces::revealTimeline);

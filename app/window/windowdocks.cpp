@@ -84,7 +84,7 @@ void MainWindow::makeCenter()
     // In a low window, two pictures need the room of the headline, which tells only the left one.
     connect(comparison, &Comparison::changed, headline, [this, comparison, headline] {
         if (m_lessons && !m_lessons->isOn())
-            headline->setHidden(comparison->isOn() && height() < 800);
+            headline->setHidden(comparison->isDemonstration() || (comparison->isOn() && height() < 800));
     });
     setCentralWidget(m_center);
 }
@@ -161,6 +161,7 @@ void MainWindow::connectPanels()
     };
     m_whyLink = new ui::WhyLink(m_session, picture);
     connect(m_whyLink, &ui::WhyLink::asked, this, ask);
+    connect(m_topBar, &TopBar::whyWanted, this, [this, ask] { ask(ui::why::aboutCommitting(m_session.state())); });
     connect(m_charts, &ui::ChartsView::whyWanted, this, [ask](raft::Time from, raft::Time to) { ask(ui::why::aboutSpan({from, to})); });
     connect(picture, &ui::ClusterView::whyWanted, this, askAbout);
     connect(m_logs, &ui::LogsView::whyWanted, this, askAbout);
@@ -207,6 +208,8 @@ QWidget* MainWindow::makeTimeline()
     const Comparison* comparison = &m_branches->comparison();
     connect(comparison, &Comparison::changed, this, [this, strip, comparison] {
         strip->setCompared(comparison->other(), comparison->parted());
+        if (comparison->isDemonstration()) // Its branch goes away with it.
+            strip->hide();
         m_timeline->setParting(comparison->parted());
         comparison->otherPicture()->setShow(m_context.picture.shown());
         m_topBar->refresh();

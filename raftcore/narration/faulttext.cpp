@@ -54,7 +54,7 @@ Text groups(const trace::fault::Partition& partition)
 Text party(trace::Party party, const std::vector<NodeId>& listed)
 {
     switch (party) {
-    case trace::Party::Listed: return listed.empty() ? Narrator::tr("any node") : text::nodes(listed);
+    case trace::Party::Listed: return text::nodes(listed);
     case trace::Party::Leader: return Narrator::tr("the leader");
     case trace::Party::Followers: return Narrator::tr("the followers");
     case trace::Party::Minority: return Narrator::tr("the minority");
@@ -63,26 +63,45 @@ Text party(trace::Party party, const std::vector<NodeId>& listed)
     return {};
 }
 
-// "the next 2 append_entries from the leader to S3 are dropped"
+// "append_entries_res" becomes "AppendEntries replies".
+Text packetType(std::string_view type)
+{
+    if (type == "heartbeat")
+        return Narrator::tr("heartbeats");
+    const bool isReply = type.ends_with("_res");
+    std::string name;
+    for (bool isFirst = true; const char letter : type.substr(0, type.size() - (isReply ? 4 : 0))) {
+        if (letter != '_')
+            name += isFirst && letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 'a' + 'A') : letter;
+        isFirst = letter == '_';
+    }
+    return (isReply ? Narrator::tr("%1 replies", "a message type") : Narrator::tr("%1 messages", "a message type")).arg(name);
+}
+
+// "a packet rule that drops AppendEntries messages from the leader to S3 (only the next 2)"
 Text packetRule(const trace::fault::PacketRule& rule)
 {
     TextList types;
     for (const std::string& type : rule.types)
-        types.push_back(Text(type));
-    const Text which = types.empty() ? (rule.count == 1 ? Narrator::tr("packet") : Narrator::tr("packets")) : Text::join(types, ", ");
-    const Text way = Narrator::tr("%1 from %2 to %3").arg(which, party(rule.fromParty, rule.from), party(rule.toParty, rule.to));
-    Text next = rule.count == 0 ? way : rule.count == 1 ? Narrator::tr("the next %1", "packet from … to …").arg(way) : Narrator::tr("the next %1 %2").arg(rule.count, way);
+        types.push_back(packetType(type));
+    Text which = types.empty() ? Narrator::tr("packets") : Text::list(types);
+    if (rule.fromParty != trace::Party::Listed || !rule.from.empty())
+        which = Narrator::tr("%1 from %2", "packets, nodes").arg(which, party(rule.fromParty, rule.from));
+    if (rule.toParty != trace::Party::Listed || !rule.to.empty())
+        which = Narrator::tr("%1 to %2", "packets, nodes").arg(which, party(rule.toParty, rule.to));
+    if (rule.count > 0)
+        which = rule.count == 1 ? Narrator::tr("%1 (only the next one)").arg(which) : Narrator::tr("%1 (only the next %2)").arg(which, rule.count);
     if (rule.nth > 1)
-        next = Narrator::tr("%1 (one in %2)").arg(next, rule.nth);
+        which = Narrator::tr("%1 (one in %2)").arg(which, rule.nth);
     if (rule.ppm < 1'000'000)
-        next = Narrator::tr("%1 (%2% of them)").arg(next, text::percent(rule.ppm));
+        which = Narrator::tr("%1 (%2% of them)").arg(which, text::percent(rule.ppm));
     switch (rule.deed) {
-    case trace::PacketDeed::Drop: return Narrator::tr("%1: dropped").arg(next);
-    case trace::PacketDeed::Delay: return Narrator::tr("%1: delayed by %2").arg(next, text::duration(rule.delay));
-    case trace::PacketDeed::Duplicate: return Narrator::tr("%1: duplicated").arg(next);
-    case trace::PacketDeed::Corrupt: return Narrator::tr("%1: corrupted").arg(next);
-    case trace::PacketDeed::Reorder: return Narrator::tr("%1: reordered").arg(next);
-    case trace::PacketDeed::Hold: return Narrator::tr("%1: held").arg(next);
+    case trace::PacketDeed::Drop: return Narrator::tr("a packet rule that drops %1").arg(which);
+    case trace::PacketDeed::Delay: return Narrator::tr("a packet rule that delays %1 by %2").arg(which, text::duration(rule.delay));
+    case trace::PacketDeed::Duplicate: return Narrator::tr("a packet rule that duplicates %1").arg(which);
+    case trace::PacketDeed::Corrupt: return Narrator::tr("a packet rule that corrupts %1").arg(which);
+    case trace::PacketDeed::Reorder: return Narrator::tr("a packet rule that reorders %1").arg(which);
+    case trace::PacketDeed::Hold: return Narrator::tr("a packet rule that holds %1").arg(which);
     }
     return {};
 }
@@ -220,7 +239,7 @@ Text Narrator::deed(const trace::Fault& fault)
             [](const f::Reorder& x) { return tr("reorder %1% of packets %2", "you …").arg(text::percent(x.ppm), links(x.from, x.to)); },
             [](const f::Rate& x) { return tr("set a limit of %1 packets per second %2", "you …").arg(x.perSecond, links(x.from, x.to)); },
             [](const f::Corrupt& x) { return tr("corrupt %1% of packets %2", "you …").arg(text::percent(x.ppm), links(x.from, x.to)); },
-            [](const f::PacketRule& x) { return tr("add a packet rule (%1)", "you …").arg(packetRule(x)); },
+            [](const f::PacketRule& x) { return tr("add %1", "you …; a packet rule that …").arg(packetRule(x)); },
             [](const f::CrashAt& x) {
                 return tr("set %1 to crash %2", "you …").arg(nameOrRole(x.node), Narrator::crashPoint(toString(x.point)));
             },

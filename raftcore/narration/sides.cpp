@@ -5,6 +5,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <utility>
 
 namespace ui {
 
@@ -208,7 +209,10 @@ Standing standingOf(const Side& side, const ClusterState& state)
                                                                   : SidesTr::tr("no majority, %1"))
                     .arg(count)};
     }
-    TextList hubs; // the nodes that reach a majority
+    TextList hubs;    // the nodes that reach a majority
+    TextList bridges; // These reach all nodes in spite of the partition.
+    std::size_t fewestReached = state.nodes.size();
+    std::size_t mostReached = 0;
     bool hasOthers = false;
     for (const std::size_t i : side) {
         const NodeId& own = state.nodes[i].id;
@@ -219,10 +223,31 @@ Standing standingOf(const Side& side, const ClusterState& state)
             hubs.push_back(text::of(own));
         else
             hasOthers = hasOthers || isRunning(own);
+        if (!isRunning(own))
+            continue;
+        const auto isLinked = [&](const NodeId& id) {
+            return !state.isCut(own, id) && !state.isCut(id, own);
+        };
+        const auto reached = static_cast<std::size_t>(std::ranges::count_if(members.voters, isLinked));
+        fewestReached = std::min(fewestReached, reached);
+        mostReached = std::max(mostReached, reached);
+        if (std::ranges::all_of(state.nodes, isLinked, &NodeState::id))
+            bridges.push_back(text::of(own));
     }
     if (hubs.empty())
         return {SidesTr::tr("no node reaches a majority")};
-    return {hasOthers ? SidesTr::tr("majority only for %1", "nodes").arg(Text::list(hubs))
+    const bool hasBridge = bridges.size() == 1;
+    if (hasOthers)
+        return {(hasBridge && hubs == bridges ? SidesTr::tr("majority only for bridge %1", "a node")
+                                              : SidesTr::tr("majority only for %1", "nodes"))
+                    .arg(Text::list(hubs)),
+                true};
+    if (!members.isJoint() && std::cmp_less(fewestReached, std::ranges::count_if(members.voters, isHere)))
+        return {(fewestReached == mostReached ? SidesTr::tr("each node reaches %1 of %2")
+                                              : SidesTr::tr("each node reaches at least %1 of %2"))
+                    .arg(fewestReached, members.voters.size()),
+                true};
+    return {hasBridge ? SidesTr::tr("majority, %1, bridge %2", "3 of 5, a node").arg(count, bridges.front())
                       : SidesTr::tr("majority, %1").arg(count),
             true};
 }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/page/film.h"
 
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/narration/narrator.h"
 #include "raftcore/narration/sides.h"
 #include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/leadership.h"
-#include "raftcore/why/leader.h"
+#include "raftcore/why/commitstatus.h"
 
 #include <algorithm>
 #include <utility>
@@ -204,7 +205,7 @@ private:
             m_nodes[event.node].changedFrom = {};
         m_concernsAll = m_concernsAll
             || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
-                             ConfigurationTaken>();
+                             ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched>();
         m_hasClientNews = m_hasClientNews || is.operator()<Requested, Responded>();
         m_touched.insert(event.node);
     }
@@ -220,15 +221,20 @@ private:
             }
         }
         m_touched.clear();
+        if (m_concernsAll || m_commitStatus.empty()) {
+            const ui::why::CommitStatus status = ui::why::commitStatusOf(m_state, m_run.header());
+            m_commitStatus = {static_cast<int>(status.kind), textOf(status.headline), textOf(status.reason)};
+        }
         if (std::exchange(m_concernsAll, false))
             shootFaults();
         if (std::exchange(m_hasClientNews, false))
             shootClient();
         const NodeState* leader = leaderInForce(m_state);
-        m_summary.set(
-            frame(),
-            {leader != nullptr ? placeOf(leader->id) : -1, ifKnown(Known::Terms, m_state.highestTerm.value()),
-             ifKnown(Known::Commits, m_state.highestCommit.value()), whole(m_state.violationCount)});
+        m_summary.set(frame(),
+                      {leader != nullptr ? placeOf(leader->id) : -1,
+                       ifKnown(Known::Terms, m_state.highestTerm.value()),
+                       ifKnown(Known::Commits, m_state.highestCommit.value()), whole(m_state.violationCount),
+                       m_commitStatus[0], m_commitStatus[1], m_commitStatus[2]});
         m_times.push_back(m_now.count() - (m_shotAt.empty() ? 0 : m_shotAt.back()));
         m_shotAt.push_back(m_now.count());
         m_events.push_back(whole(m_state.n - std::exchange(m_shotEvent, m_state.n)));
@@ -328,9 +334,8 @@ private:
                 else
                     votes.append(vote.standing == trace::VoteStanding::Refused ? "×" : "○");
             }
-        } else if (node.role == Role::Leader && knows(Known::Rules)
-                   && m_state.rulesOf(node.id).isOn(Rule::StrictMajority)
-                   && !ui::why::reachesQuorum(m_state, node)) {
+        } else if (node.role == Role::Leader && knows(Known::Rules) && !node.paused
+                   && !index::canCommit(m_state, node)) {
             look += " stranded";
             label = PictureTr::tr("no majority");
         }
@@ -502,6 +507,7 @@ private:
     std::map<NodeId, NodeTracks> m_nodes;
     std::set<NodeId> m_touched;
     std::map<PacketId, Flight> m_flights;
+    Row m_commitStatus;
     bool m_concernsAll = true; // what has happened since the last frame
     bool m_hasClientNews = true;
     Track m_summary, m_faults, m_sides, m_client, m_packets, m_sentences;

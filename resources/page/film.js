@@ -28,7 +28,8 @@
  * @property {number[][]} packets first frame, number of frames, sender, receiver, shape, description, term, 1 if lost,
  *     time of sending, id, and then pairs of the time since sending and the percentage of the way
  * @property {number[][]} open the packets that are in flight at the end
- * @property {Track} summary leader, term, commit index, violations
+ * @property {Track} summary leader, term, commit index, violations, and whether the cluster can commit
+ *     (0 yes, 1 no, 2 unknown) with its headline and reason
  * @property {Track} faults description, and then the two ends of each cut link
  * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
  *     1 for a majority, its size and its nodes

@@ -252,6 +252,11 @@ function connectControls() {
       if (player) action(player);
     };
   }
+  byId("summary").onclick = event => {
+    if (!player || !(event.target instanceof HTMLButtonElement)) return;
+    player.select({}, null);
+    player.askWhy();
+  };
   scrubber.oninput = () => player && player.follow(new URLSearchParams({t: String(Number(scrubber.value) / 1e6)}));
   variantBox.onchange = () => player && player.lesson &&
     go(new URLSearchParams({lesson: player.lesson.id, variant: variantBox.value}));

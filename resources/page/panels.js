@@ -147,14 +147,16 @@ function drawLogs(view) {
 
 /** @param {View} view */
 function drawSummary({film, frame, shows}) {
-  const [leader, term, committed, violations] = rowAt(film.summary, frame);
+  const [leader, term, committed, violations, status, headline, reason] = rowAt(film.summary, frame);
   /** @type {(label: string, value: string | number, classes?: string) => HTMLElement} */
   const fact = (label, value, classes = "") =>
     html("div", "", html("dt", "", label), html("dd", classes, value === -1 ? "?" : String(value)));
   const node = film.nodes[leader];
   const color = node && shows("terms") ? termClass(rowAt(node.state, frame)[2]) : "";
+  const answer = html("div", "status", html("dd", ["right", "wrong", ""][status], film.texts[headline]),
+    html("dt", "", html(engine && film.texts[reason] ? "button" : "span", "plain", film.texts[reason])));
   update(byId("summary"),
-    shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
+    shows("logs") ? answer : shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
     shows("terms") ? fact(labels.highestTerm, term) : "",
     shows("logs") ? fact(labels.committed, committed) : "",
     violations > 0 ? fact(labels.violations, violations, "alarm") : "");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/picture.h"
 
+#include "raftcore/index/commitcheck.h"
 #include "raftcore/trace/import/importer.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/linkcondition.h"
@@ -261,7 +262,7 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
             return trace::targetOf(active.fault) == shape.id && !std::holds_alternative<trace::fault::HoldTimer>(active.fault);
         });
         shape.center = look.way < 1 ? onTheWay(look, shape.id, placement.centers[i]) : placement.centers[i];
-        shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !canCommit(state, state.nodes[i], look.playhead);
+        shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !raft::index::canCommit(state, state.nodes[i]);
         shape.side = placement.sides[i];
         shape.votesNeeded = members.voters.size() / 2 + 1;
         shape.label = placement.labelled ? labelOf(shape.center, shape.radius, shape.side, placement) : nameOf(shape, picture, look.scale);

@@ -93,6 +93,7 @@ class Engine(BrowserTest):
         first = self.with_role("leader")
         self.press("l")
         self.assertEqual(self.with_role("down"), first)
+        self.assertEqual(self.find("#summary .status").text, "Cannot commit\nno leader")
         self.play_until(lambda: self.with_role("leader"))
         self.press("h")
         self.play_until(lambda: self.logs()[first[0]] == ["set x 1"])
@@ -103,7 +104,8 @@ class Engine(BrowserTest):
         self.assertEqual(sorted(each.text for each in self.browser.find_elements("css selector", ".standing")),
                          ["majority, 3 of 5", "minority, 2 of 5"])
         self.play_until(lambda: len(self.with_role("leader")) == 2)
-        self.press("w")
+        self.assertRegex(self.find("#summary .status").text, f"S. can commit\n{old} also acts as leader")
+        self.find("#summary .status button").click()
         self.assertIn("Why are there two leaders?", self.find("#answer").text)
         new = next(name for name in self.with_role("leader") if name != old)
         self.command(new, "Append at")

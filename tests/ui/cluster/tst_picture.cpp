@@ -334,6 +334,39 @@ private Q_SLOTS:
             QVERIFY(regionOf(side).contains(picture.nodes[2].center));
     }
 
+    void aRingOfMajoritiesSaysWhatEachNodeReaches_data()
+    {
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<int>("groupSize");
+        QTest::addColumn<int>("step"); // from one group to the next
+        QTest::addColumn<QString>("label");
+        QTest::newRow("ring of five") << 5 << 2 << 1 << "each node reaches 3 of 5";
+        QTest::newRow("ring of nine") << 9 << 3 << 1 << "each node reaches 5 of 9";
+        QTest::newRow("bridge") << 5 << 3 << 2 << "majority, 3 of 5, bridge S3";
+    }
+
+    void aRingOfMajoritiesSaysWhatEachNodeReaches()
+    {
+        QFETCH(int, nodes);
+        QFETCH(int, groupSize);
+        QFETCH(int, step);
+        QFETCH(QString, label);
+        ClusterState state = cluster(static_cast<unsigned>(nodes));
+        std::vector<std::vector<NodeId>> groups;
+        for (int first = 0; first + step <= nodes; first += step) {
+            groups.emplace_back();
+            for (int k = 0; k < groupSize; ++k)
+                groups.back().push_back(NodeId::numbered(static_cast<std::size_t>((first + k) % nodes + 1)));
+        }
+        for (NodeState& node : state.nodes)
+            node.up = true;
+        state.faults.push_back({1, fault::Partition{"free", groups}, Time(), 1});
+        const Picture picture = build(state, lookAt({720, 540}));
+        QVERIFY(!picture.sides.empty());
+        for (const SideShape& side : picture.sides)
+            QCOMPARE(side.label, label);
+    }
+
     void aStarIsOneSideThatNamesItsCenter()
     {
         ClusterState state = cluster(5);
@@ -345,7 +378,7 @@ private Q_SLOTS:
         state.faults.push_back({1, fault::Partition{"free", groups}, Time(), 1});
         const Picture picture = build(state, lookAt({720, 540}));
         QCOMPARE(picture.sides.size(), 1U);
-        QCOMPARE(picture.sides[0].label, QStringLiteral("majority only for S1"));
+        QCOMPARE(picture.sides[0].label, QStringLiteral("majority only for bridge S1"));
         QCOMPARE(std::ranges::count_if(picture.links, [](const LinkShape& link) { return link.cut && !link.walled; }), 12);
     }
 
