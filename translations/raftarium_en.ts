@@ -431,5 +431,40 @@
             <numerusform>%n more voters did not reply: %1.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more act as leaders</source>
+        <translation>
+            <numerusform>%n more acts as leader</numerusform>
+            <numerusform>%n more act as leaders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>a partition splits the cluster into %n overlapping groups</source>
+        <translation>
+            <numerusform>a partition splits the cluster into %n overlapping group</numerusform>
+            <numerusform>a partition splits the cluster into %n overlapping groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>a partition splits the cluster into %n groups</source>
+        <translation>
+            <numerusform>a partition splits the cluster into %n group</numerusform>
+            <numerusform>a partition splits the cluster into %n groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms have begun since %1, and none has had a leader.</source>
+        <translation>
+            <numerusform>%n term has begun since %1, and it has had no leader.</numerusform>
+            <numerusform>%n terms have begun since %1, and none has had a leader.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Leaders have stepped down %n times since %1.</source>
+        <translation>
+            <numerusform>A leader has stepped down %n time since %1.</numerusform>
+            <numerusform>Leaders have stepped down %n times since %1.</numerusform>
+        </translation>
+    </message>
 </context>
 </TS>
