@@ -61,23 +61,31 @@ constexpr Entry highContrastRoles[] = {
     {R::DownFill, 0xff1c2126},     {R::Shadow, 0xc0000000},      {R::Scrim, 0xa0000000},
 };
 
-// The cycle runs blue, pink, green, violet, teal, plum, indigo, and dark green or yellow. It leaves red and orange to
-// violations and faults. A search over OKLab kept neighbors, and each from accent, fault, alarm and good, apart for
-// normal, deuteranopic and protanopic eyes; the tests hold those distances.
-constexpr QRgb darkTerms[] = {0xff5bcffd, 0xfff09fc8, 0xff7fe598, 0xffa5a3e4,
-                              0xff25f2f3, 0xffc17fb3, 0xff5b99ee, 0xffd7cf52};
-constexpr QRgb lightTerms[] = {0xff266fe1, 0xffa5339b, 0xff027e10, 0xff5a2dad,
-                               0xff0e827e, 0xff7e1261, 0xff291a98, 0xff1a5a01};
+// The cycle runs blue, pink, gold, violet, cyan, green, slate and brown. It leaves red and orange to violations and faults.
+// A search over OKLab kept the terms apart from each other and from accent, fault, alarm and good, for normal,
+// deuteranopic and protanopic eyes; the tests hold those distances. Tints of these colors would be too close together,
+// so the fills were searched separately and also differ in lightness.
+constexpr QRgb darkTerms[] = {0xff3581f6, 0xffe054b0, 0xffe7b701, 0xffb38cff,
+                              0xff13f5ff, 0xffa5fa64, 0xffb9bed3, 0xffa77537};
+constexpr QRgb darkFills[] = {0xff06327a, 0xff5e104f, 0xff805d04, 0xff764aa3,
+                              0xff007270, 0xff205401, 0xff4e4f6d, 0xff502e07};
+constexpr QRgb lightTerms[] = {0xff2258e5, 0xffc50a8f, 0xffab8502, 0xff690095,
+                               0xff0696b9, 0xff0c7c01, 0xff011c64, 0xff612700};
+constexpr QRgb lightFills[] = {0xffaec1ff, 0xffffaacf, 0xffffe26c, 0xffc891e5,
+                               0xff8ee9ff, 0xff80e18b, 0xff94a6be, 0xffdca582};
 
 template <std::size_t RoleCount>
-ColorTable tableOf(const Entry (&roles)[RoleCount], const QRgb (&terms)[Theme::termCycle()], double fillShare)
+ColorTable tableOf(const Entry (&roles)[RoleCount], const QRgb (&terms)[Theme::termCycle()],
+                   const QRgb (&fills)[Theme::termCycle()], double fillShare)
 {
     static_assert(RoleCount == static_cast<std::size_t>(ColorRole::Count), "one colour for each role");
     ColorTable table;
     for (const auto& [role, value] : roles)
         table.roles[static_cast<std::size_t>(role)] = QColor::fromRgba(value);
-    for (std::size_t i = 0; i < table.terms.size(); ++i)
+    for (std::size_t i = 0; i < table.terms.size(); ++i) {
         table.terms[i] = QColor::fromRgba(terms[i]);
+        table.fills[i] = QColor::fromRgba(fills[i]);
+    }
     table.fillShare = fillShare;
     return table;
 }
@@ -88,13 +96,13 @@ ColorTable colorTable(ThemeKind kind)
 {
     switch (kind) {
     case ThemeKind::Light:
-        return tableOf(lightRoles, lightTerms, 0.24);
+        return tableOf(lightRoles, lightTerms, lightFills, 0.24);
     case ThemeKind::HighContrast:
-        return tableOf(highContrastRoles, darkTerms, 0.30);
+        return tableOf(highContrastRoles, darkTerms, darkFills, 0.30);
     case ThemeKind::Dark:
         break;
     }
-    return tableOf(darkRoles, darkTerms, 0.33);
+    return tableOf(darkRoles, darkTerms, darkFills, 0.33);
 }
 
 } // namespace ui

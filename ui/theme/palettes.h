@@ -12,7 +12,8 @@ namespace ui {
 struct ColorTable {
     std::array<QColor, static_cast<std::size_t>(ColorRole::Count)> roles;
     std::array<QColor, static_cast<std::size_t>(Theme::termCycle())> terms;
-    double fillShare = 0.34; ///< how much of a term's colour its fill keeps
+    std::array<QColor, static_cast<std::size_t>(Theme::termCycle())> fills;
+    double fillShare = 0.34; ///< how much gray the fill of term 0 keeps
 };
 
 [[nodiscard]] ColorTable colorTable(ThemeKind kind);

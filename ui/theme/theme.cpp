@@ -218,7 +218,9 @@ QColor Theme::termColor(std::uint64_t term) const
 
 QColor Theme::termFill(std::uint64_t term) const
 {
-    return mixed(color(ColorRole::Surface), termColor(term), m_data->colors.fillShare);
+    if (term == 0)
+        return mixed(color(ColorRole::Surface), termColor(term), m_data->colors.fillShare);
+    return m_data->colors.fills[(term - 1) % static_cast<std::uint64_t>(termCycle())];
 }
 
 QColor Theme::termText(std::uint64_t term) const

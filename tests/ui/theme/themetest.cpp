@@ -2,6 +2,7 @@
 #include "ui/theme/theme.h"
 #include "ui/theme/stylesheet.h"
 
+#include <QFile>
 #include <QMetaEnum>
 #include <QTest>
 
@@ -184,9 +185,9 @@ private Q_SLOTS:
         QTest::addColumn<double>("any");        // between any two terms
         QTest::addColumn<double>("neighbours"); // between a term and the next, which meet most often
         QTest::addColumn<double>("meaning");    // between a term and accent, fault, alarm, good
-        QTest::newRow("normal") << 0 << 9.0 << 12.0 << 5.5;
-        QTest::newRow("deuteranopia") << 1 << 5.0 << 8.0 << 3.5;
-        QTest::newRow("protanopia") << 2 << 5.0 << 8.0 << 3.5;
+        QTest::newRow("normal") << 0 << 15.0 << 15.0 << 7.0;
+        QTest::newRow("deuteranopia") << 1 << 6.5 << 8.0 << 3.5;
+        QTest::newRow("protanopia") << 2 << 6.5 << 8.0 << 3.5;
     }
 
     void termsAreToldApartWithColourBlindEyesToo()
@@ -212,6 +213,38 @@ private Q_SLOTS:
                     const double value = difference(matrix, color, theme.color(role));
                     QVERIFY2(value >= meaning, explain(kind, a, 100 + static_cast<int>(role), value));
                 }
+            }
+        }
+    }
+
+    void termsAreToldApartAsPaleFillsAndOnTheMajoritysGreen()
+    {
+        for (const ThemeKind kind : kinds) {
+            const Theme theme(kind);
+            const QColor majority = mixed(theme.color(ColorRole::Canvas), theme.color(ColorRole::Good), 0.1);
+            for (int a = 1; a <= Theme::termCycle(); ++a) {
+                const QColor fill = theme.termFill(static_cast<std::uint64_t>(a));
+                const double fromMajority = difference(trichromacy, fill, majority);
+                QVERIFY2(fromMajority >= 9.0, explain(kind, a, 100, fromMajority));
+                for (int b = 1; b < a; ++b) {
+                    for (const Matrix& eye : {trichromacy, deuteranopia, protanopia}) {
+                        const double value = difference(eye, fill, theme.termFill(static_cast<std::uint64_t>(b)));
+                        QVERIFY2(value >= (eye == trichromacy ? 10.0 : 5.0), explain(kind, a, b, value));
+                    }
+                }
+            }
+        }
+    }
+
+    void theWebPageHasTheSameTermColors()
+    {
+        QFile file(QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/page/page.css"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QString sheet = QString::fromUtf8(file.readAll());
+        for (const Theme& theme : {Theme(ThemeKind::Light), Theme(ThemeKind::Dark)}) {
+            for (std::uint64_t term = 1; term <= Theme::termCycle(); ++term) {
+                QVERIFY(sheet.contains(QStringLiteral("--t%1: %2;").arg(term).arg(theme.termColor(term).name())));
+                QVERIFY(sheet.contains(QStringLiteral("--f%1: %2;").arg(term).arg(theme.termFill(term).name())));
             }
         }
     }
