@@ -99,6 +99,7 @@ void MainWindow::makePanels()
         return [this, fact, notice] { return m_session.header().knows(fact) ? QString() : tr(notice); };
     };
     auto* hand = new PacketHand(m_session, m_themes, m_actions, this);
+    auto* legend = new ui::Legend(m_themes);
 
     // Tabs, the Panels menu and the keyboard follow the order of this table.
     const std::vector<PanelSpec> table{
@@ -107,7 +108,7 @@ void MainWindow::makePanels()
         {"tuning", QT_TRANSLATE_NOOP("app::Panels", "Timers"), new ui::TuningPanel(m_session, m_themes), Left, Scroll::Column, {Faults}, {},
          unless(Known::Timers, QT_TR_NOOP("Another program's timers are unknown and cannot be changed here."))},
         {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), new ui::LogsView(m_session, m_themes), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
-        {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), new ui::Legend(m_themes), LowerRight, Scroll::Column, {Learn}},
+        {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), legend, LowerRight, Scroll::Column, {Learn}},
         {"events", QT_TRANSLATE_NOOP("app::Panels", "Events"), new ui::EventsView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"inspector", QT_TRANSLATE_NOOP("app::Panels", "Inspector"), new ui::InspectorView(m_session, m_themes), LowerRight, Scroll::Never, {Analyze}},
         {"why", QT_TRANSLATE_NOOP("app::Panels", "Why"), new ui::WhyView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
@@ -126,6 +127,25 @@ void MainWindow::makePanels()
     };
     for (const PanelSpec& spec : table)
         m_panels.add(spec);
+
+    // Once in a user's life, the legend becomes a tab behind the logs, which get its room.
+    if (const QString seen = QStringLiteral("window/legendSeen"); !QSettings().value(seen).toBool()) {
+        connect(&m_session, &ui::Session::refreshed, legend, [this, legend, seen] {
+            QDockWidget* logs = m_panels.dock(QStringLiteral("logs"));
+            QDockWidget* dock = m_panels.dock(QStringLiteral("legend"));
+            const bool isBelowLogs = legend->isVisible() && logs->isVisible() && !dock->isFloating() && !logs->isFloating()
+                && dock->x() == logs->x() && dock->y() > logs->y();
+            if (!isBelowLogs || m_lessons->isOn() || !legend->noteSeen(m_session.state()))
+                return;
+            disconnect(&m_session, &ui::Session::refreshed, legend, nullptr);
+            QSettings().setValue(seen, true);
+            const int width = logs->width();
+            tabifyDockWidget(logs, dock);
+            logs->raise();
+            resizeDocks({logs}, {width}, Qt::Horizontal);
+            m_panels.tabs().settleSoon();
+        });
+    }
 
     const QString packets = QStringLiteral("packets");
     connect(hand, &PacketHand::said, this, m_context.say);

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/page/film.h"
 
+#include "raftcore/narration/keymoments.h"
+#include "raftcore/narration/lognews.h"
 #include "raftcore/narration/narrator.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/narration/sides.h"
 #include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/why/leader.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace raft::page {
@@ -17,10 +21,6 @@ using trace::NodeState;
 using ui::Narrator;
 
 namespace {
-
-struct PictureTr {
-    RAFT_TR_CONTEXT(ui::ClusterPainter)
-};
 
 using Row = std::vector<std::int64_t>;
 
@@ -103,6 +103,21 @@ int waitingPlace(PacketPlace place)
     return place == PacketPlace::Gate ? 30 : 95;
 }
 
+Value styleOfScene()
+{
+    namespace scene = ui::scene;
+    const auto fraction = [](double number) {
+        return Value::verbatim(std::to_string(std::lround(number * 1e3)) + "e-3");
+    };
+    return Value::object({{"overwriteStays", scene::overwriteStays},
+                          {"commitStays", scene::commitStays},
+                          {"fadingShare", fraction(scene::fadingShare)},
+                          {"fastestSlowMotion", fraction(scene::fastestSlowMotion)},
+                          {"slowestLingering", fraction(ui::slowestLingering)},
+                          {"maxLargeMessages", scene::maxLargeMessages},
+                          {"maxNodesWithLargeMessages", scene::maxNodesWithLargeMessages}});
+}
+
 Error tooLong(const trace::TraceStore& run, Time from, std::uint64_t first, std::uint64_t count)
 {
     trace::Event beyond;
@@ -169,22 +184,21 @@ public:
 private:
     enum class Fate : std::uint8_t { Delivered, Lost, InFlight };
     struct NodeTracks {
-        Track state, facts, timer, log, entries;
+        Track state, facts, timer, log, entries, overwrites, commits;
         std::map<Index, EntryPtr> shown;
         Index changedFrom;
-        bool heardHeartbeat = false; // its last message was one
     };
     struct Flight {
         trace::PacketState packet;
         std::int64_t firstFrame = 0;
         Row path{}; // pairs of the time since it was sent and the percentage of the way
-        bool isRoutine = false;
     };
 
     void observe(const trace::Event& event)
     {
         using namespace trace;
         narrate(event);
+        markLog(event);
         m_state.apply(event);
         const EventBody& body = event.body;
         const auto is = [&body]<class... Kind>() { return (std::holds_alternative<Kind>(body) || ...); };
@@ -249,7 +263,9 @@ private:
                                            {"facts", tracks.facts.take()},
                                            {"timer", tracks.timer.take()},
                                            {"log", tracks.log.take()},
-                                           {"entries", tracks.entries.take()}}));
+                                           {"entries", tracks.entries.take()},
+                                           {"overwrites", tracks.overwrites.take()},
+                                           {"commits", tracks.commits.take()}}));
         }
         return Value::object({{"times", std::exchange(m_times, {})},
                               {"events", std::exchange(m_events, {})},
@@ -262,6 +278,8 @@ private:
                               {"sides", m_sides.take()},
                               {"client", m_client.take()},
                               {"sentences", m_sentences.take()},
+                              {"keys", m_keys.take()},
+                              {"style", styleOfScene()},
                               {"delay", usualDelay()},
                               {"hasLogs", knows(Known::Logs)},
                               {"end", end}});
@@ -296,31 +314,59 @@ private:
             return;
         const ui::Story story = m_narrator.tell(event);
         const bool isAlarm = std::holds_alternative<trace::Violated>(event.body);
+        // The picture shows an overwrite, so nothing else of that instant becomes the headline.
+        const bool isHeadline = story.weight == ui::Weight::Headline && m_overwriteFrame != frame();
         m_sentences.add(frame(),
                         {textOf(story.subject), textOf(story.sentence),
-                         isAlarm                                    ? 2
-                             : story.weight == ui::Weight::Headline ? 1
-                                                                    : 0});
+                         isAlarm          ? 2
+                             : isHeadline ? 1
+                                          : 0});
+        if (std::holds_alternative<LogTruncated>(event.body))
+            m_overwriteFrame = frame();
+        if (m_keyMoments.isKey(event, story.weight, m_state) && isHeadline)
+            m_keys.add(
+                frame(),
+                {textOf(story.subject), textOf(story.sentence), ui::readingTime(story.sentence).count()});
+    }
+
+    // The state must be the one before the event.
+    void markLog(const trace::Event& event)
+    {
+        const NodeState* node = m_state.node(event.node);
+        if (const auto* commit = std::get_if<CommitAdvanced>(&event.body)) {
+            m_nodes[event.node].commits.add(
+                frame(),
+                {whole(commit->to.value()) - whole(commit->from.value()),
+                 std::holds_alternative<why::QuorumReached>(commit->why) ? 1 : 0});
+        } else if (const auto* truncated = std::get_if<LogTruncated>(&event.body);
+                   truncated != nullptr && node != nullptr) {
+            Row row;
+            const Index first = std::max(truncated->from, node->log.firstIndex());
+            const Index last = std::min(node->log.lastIndex(), first + (ui::scene::maxOverwrittenShown - 1));
+            for (Index index = first; index <= last; index = index.next()) {
+                const Entry& entry = *node->log.at(index);
+                row.insert(row.end(),
+                           {whole(index.value()), whole(entry.term.value()),
+                            textOf(ui::scene::wordsOf(entry)),
+                            textOf(ui::scene::aboutOverwritten(index, entry))});
+            }
+            m_nodes[event.node].overwrites.add(frame(), row);
+        }
     }
 
     void shootNode(const NodeState& node, NodeTracks& tracks)
     {
-        Text look(toString(node.role));
-        Text label = Narrator::role(node.role);
+        const bool lacksMajority = node.up && node.role == Role::Leader && knows(Known::Rules)
+            && m_state.rulesOf(node.id).isOn(Rule::StrictMajority) && !ui::why::reachesQuorum(m_state, node);
+        const ui::scene::NodeLabel label = ui::scene::labelOf(
+            node, m_state.members(), {knows(Known::Roles), knows(Known::Votes), lacksMajority});
+        Text look = !node.up                                      ? "down"
+            : !knows(Known::Roles) && node.role == Role::Follower ? "unknown"
+                                                                  : Text(toString(node.role));
+        if (node.up && label.isTroubled)
+            look += node.paused ? " paused" : " stranded";
         std::string votes;
-        if (!node.up) {
-            look = "down";
-            label = PageTr::tr("down");
-        } else if (!knows(Known::Roles) && node.role == Role::Follower) {
-            look = "unknown";
-            label = PageTr::tr("role unknown");
-        } else if (knows(Known::Votes) && (node.role == Role::Candidate || node.role == Role::PreCandidate)) {
-            const auto granted = 1
-                + static_cast<int>(std::ranges::count(node.votes, trace::VoteStanding::Granted,
-                                                      &trace::VoteView::standing));
-            label = (node.role == Role::Candidate ? PictureTr::tr("%n votes, needs %1", nullptr, granted)
-                                                  : PictureTr::tr("%n pre-votes, needs %1", nullptr, granted))
-                        .arg((node.votes.size() + 1) / 2 + 1);
+        if (label.votes > 0) {
             votes = "●";
             for (const trace::VoteView& vote : node.votes) {
                 if (vote.standing == trace::VoteStanding::Granted)
@@ -328,24 +374,17 @@ private:
                 else
                     votes.append(vote.standing == trace::VoteStanding::Refused ? "×" : "○");
             }
-        } else if (node.role == Role::Leader && knows(Known::Rules)
-                   && m_state.rulesOf(node.id).isOn(Rule::StrictMajority)
-                   && !ui::why::reachesQuorum(m_state, node)) {
-            look += " stranded";
-            label = PictureTr::tr("no majority");
-        }
-        if (node.up && node.paused) {
-            look += " paused";
-            label = PageTr::tr("%1, paused", "a role").arg(label);
         }
         tracks.state.set(frame(),
-                         {textOf(look), textOf(label), ifKnown(Known::Terms, node.currentTerm.value()),
+                         {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
                           textOf(votes),
-                          textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text())});
+                          textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
+                          textOf(label.role), textOf(label.tally)});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
-        for (const trace::ProgressView& peer :
-             node.up&& node.role == Role::Leader ? node.progress : std::vector<trace::ProgressView>())
+        for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
+                 ? node.progress
+                 : std::vector<trace::ProgressView>())
             facts.insert(facts.end(),
                          {placeOf(peer.peer), whole(peer.next.value()), whole(peer.match.value())});
         tracks.facts.set(frame(), facts);
@@ -368,7 +407,8 @@ private:
             if (std::exchange(tracks.shown[index], entry) != entry)
                 tracks.entries.add(frame(),
                                    {whole(index.value()), whole(entry->term.value()),
-                                    entry->term == Term() ? 0 : textOf(Narrator::entry(*entry))});
+                                    entry->term == Term() ? 0 : textOf(Narrator::entry(*entry)),
+                                    entry->term == Term() ? 0 : textOf(ui::scene::wordsOf(*entry))});
         }
         tracks.changedFrom = log.lastIndex().next();
     }
@@ -411,21 +451,13 @@ private:
         }
         if (shown == nullptr)
             return;
-        const trace::Requested& request = shown->request;
+        const ui::scene::RequestLabel label = ui::scene::labelOf(*shown);
         const auto& reply = shown->response;
-        const bool isAccepted = reply && reply->outcome == trace::Outcome::Ok;
-        const Text state = !reply                       ? PictureTr::tr("waiting…")
-            : reply->outcome == trace::Outcome::Refused ? PictureTr::tr("rejected")
-            : !isAccepted                               ? PictureTr::tr("unknown", "the outcome of a request")
-            : request.entries.empty()                   ? "✓ " + ui::text::plain(reply->result, 10)
-                                                        : PictureTr::tr("accepted");
-        const Text what =
-            ui::text::plain(request.entries.empty() ? request.query : request.entries.front(), 16);
         m_client.set(frame(),
-                     {textOf(what + " → " + ui::text::of(shown->node)), textOf(state),
-                      !reply           ? 0
-                          : isAccepted ? 1
-                                       : 2});
+                     {textOf(label.what), textOf(label.state),
+                      !reply                                     ? 0
+                          : reply->outcome == trace::Outcome::Ok ? 1
+                                                                 : 2});
     }
 
     void followAll()
@@ -442,12 +474,8 @@ private:
         const trace::PacketState& packet = found->second;
         const auto [place, isNew] = m_flights.try_emplace(id, Flight{packet, frame()});
         Flight& flight = place->second;
-        if (isNew) {
-            const MessageKind kind = kindOf(*packet.msg);
+        if (isNew)
             flight.packet.where = PacketPlace::Link;
-            flight.isRoutine = kind == MessageKind::Heartbeat
-                || (kind == MessageKind::EntriesAccepted && m_nodes[packet.from].heardHeartbeat);
-        }
         for (const PacketPlace where : {flight.packet.where, packet.where}) {
             if (flight.packet.where != packet.where && where != PacketPlace::Link)
                 flight.path.insert(flight.path.end(),
@@ -461,9 +489,6 @@ private:
         const auto taken = m_flights.extract(id);
         if (taken.empty())
             return;
-        const trace::PacketState& packet = taken.mapped().packet;
-        if (fate == Fate::Delivered)
-            m_nodes[packet.to].heardHeartbeat = kindOf(*packet.msg) == MessageKind::Heartbeat;
         tell(taken.mapped(), fate, m_packets);
     }
 
@@ -479,12 +504,19 @@ private:
         Row row{fate == Fate::InFlight ? -1 : frame() - flight.firstFrame,
                 placeOf(packet.from),
                 placeOf(packet.to),
-                textOf(flight.isRoutine ? "heartbeat" : shapeOf(kind)),
+                textOf(ui::scene::isRoutine(*packet.msg) ? "heartbeat" : shapeOf(kind)),
                 textOf(Narrator::message(*packet.msg)),
                 whole(termOf(*packet.msg).value()),
                 fate == Fate::Lost ? 1 : 0,
                 packet.sentAt.count() - first,
-                whole(packet.id.number * 256 + packet.id.copies)};
+                whole(packet.id.number * 256 + packet.id.copies),
+                textOf(ui::scene::nameOf(kind)),
+                textOf(ui::scene::meaningOf(kind))};
+        const ui::scene::Cargo cargo = ui::scene::cargoOf(*packet.msg);
+        row.insert(row.end(), {std::ssize(cargo.entries), whole(cargo.more)});
+        for (const ui::scene::CarriedEntry& entry : cargo.entries)
+            row.insert(row.end(),
+                       {whole(entry.index.value()), whole(entry.term.value()), entry.isCommitted ? 1 : 0});
         row.insert(row.end(), flight.path.begin(), flight.path.end());
         if (packet.where != PacketPlace::Link)
             row.insert(row.end(), {(m_state.t - packet.sentAt).count(), waitingPlace(packet.where)});
@@ -504,7 +536,9 @@ private:
     std::map<PacketId, Flight> m_flights;
     bool m_concernsAll = true; // what has happened since the last frame
     bool m_hasClientNews = true;
-    Track m_summary, m_faults, m_sides, m_client, m_packets, m_sentences;
+    Track m_summary, m_faults, m_sides, m_client, m_packets, m_sentences, m_keys;
+    ui::KeyMoments m_keyMoments;
+    std::int64_t m_overwriteFrame = -1;
     Row m_times, m_events, m_shotAt;
     TextList m_texts;
     std::map<std::string, std::int64_t> m_textPlaces;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/page/labels.h"
 
+#include "raftcore/narration/scene.h"
+
 namespace raft::page {
 
 Value labels()
@@ -9,7 +11,13 @@ Value labels()
         {"leader", PageTr::tr("Leader")},
         {"term", PageTr::tr("Term")},
         {"committed", PageTr::tr("Committed")},
-        {"uncommitted", PageTr::tr("Uncommitted")},
+        {"known", PageTr::tr("Known to be committed")},
+        {"uncommitted", PageTr::tr("Not known to be committed")},
+        {"gone", PageTr::tr("Overwritten")},
+        {"justOverwritten", ui::scene::overwrittenWord()},
+        {"justCommitted", ui::scene::committedWord()},
+        {"aboutNextIndex", ui::scene::aboutNextIndex()},
+        {"aboutTimer", ui::scene::aboutTimer()},
         {"volatile", PageTr::tr("Not yet on disk")},
         {"violations", PageTr::tr("Violations")},
         {"cluster", PageTr::tr("Cluster")},

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The data that raftcore/page writes, and how to look things up in it. The player knows no rule of Raft.
-/* exported countWhile, rowAt, unpack, extend, packetsAt, termClass, seconds, filled */
+/* exported countWhile, rowAt, unpack, extend, packetsAt, newsAt, keyMomentIn, termClass, seconds, filled */
 "use strict";
 
 /**
@@ -10,11 +10,13 @@
  *
  * @typedef {object} FilmNode
  * @property {string} name
- * @property {Track} state CSS classes, role, term, votes, values
+ * @property {Track} state CSS classes, status, term, votes, values, role, tally
  * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
  * @property {Track} timer length (0 if it is not set), start
  * @property {Track} log first, last, committed and durable index
- * @property {Track} entries index, term, contents
+ * @property {Track} entries index, term, contents, the same in short
+ * @property {Track} overwrites for each entry that was removed its index, term, short contents and description
+ * @property {Track} commits the number of entries, and 1 if the node has counted a majority itself
  * @property {Map<number, Track>} cells `entries` by index, added by extend()
  *
  * @typedef {object} Film A film arrives in pieces, in which frames, times and events are stored as differences.
@@ -26,7 +28,8 @@
  * @property {string[]} texts
  * @property {FilmNode[]} nodes
  * @property {number[][]} packets first frame, number of frames, sender, receiver, shape, description, term, 1 if lost,
- *     time of sending, id, and then pairs of the time since sending and the percentage of the way
+ *     time of sending, id, name, meaning, the numbers of entries that it shows and does not show, for each one that it
+ *     shows its index, term and 1 if committed, and then pairs of the time since sending and the percentage of the way
  * @property {number[][]} open the packets that are in flight at the end
  * @property {Track} summary leader, term, commit index, violations
  * @property {Track} faults description, and then the two ends of each cut link
@@ -34,6 +37,8 @@
  *     1 for a majority, its size and its nodes
  * @property {Track} client request, its state, and 0 while it waits, 1 if it succeeded or 2 if it did not
  * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation
+ * @property {Track} keys subject, the rest, and for how many milliseconds playback lingers on it
+ * @property {Record<string, number>} style the constants of the same names in raftcore/narration
  *
  * @typedef {{text: string, why: string, right: number, answers: {text: string, why: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
@@ -51,7 +56,7 @@
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,
- *            shows: (part: string) => boolean}} View
+ *            shows: (part: string) => boolean, speed?: number}} View A still has no speed.
  */
 
 /**
@@ -96,7 +101,7 @@ function unpack(base64) {
 function extend(before, piece) {
   /** @type {Film} */
   const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], faults: [],
-    sides: [], client: [], sentences: []};
+    sides: [], client: [], sentences: [], keys: []};
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
@@ -112,14 +117,15 @@ function extend(before, piece) {
     }
     return track;
   };
-  for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "client", "sentences"]))
+  for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "client", "sentences", "keys"]))
     append(film[name], piece[name]);
   film.open = append([], piece.open);
   for (const row of [...piece.packets, ...piece.open]) row[8] += film.times[row[0]];
   piece.nodes.forEach((news, i) => {
     const node = film.nodes[i] ||
-      (film.nodes[i] = {name: news.name, state: [], facts: [], timer: [], log: [], entries: [], cells: new Map()});
-    for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries"]))
+      (film.nodes[i] = {name: news.name, state: [], facts: [], timer: [], log: [], entries: [], overwrites: [],
+        commits: [], cells: new Map()});
+    for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries", "overwrites", "commits"]))
       append(node[name], news[name]);
     for (const row of news.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);
   });
@@ -127,7 +133,7 @@ function extend(before, piece) {
 }
 
 /**
- * The packets that are in flight in a frame, or were lost just before it.
+ * The packets that are in flight in a frame, or were lost or delivered entries just before it.
  * @param {Film} film
  * @param {number} frame
  */
@@ -135,9 +141,48 @@ function packetsAt({packets, open, times, delay}, frame) {
   const found = [];
   for (let i = countWhile(packets, row => times[row[0] + row[1]] + delay < times[frame]); i < packets.length; ++i) {
     const row = packets[i];
-    if (row[0] <= frame && (frame < row[0] + row[1] || row[7])) found.push(row);
+    if (row[0] <= frame && (frame < row[0] + row[1] || row[7] || row[12] > 0)) found.push(row);
   }
   return found.concat(open.filter(row => row[0] <= frame));
+}
+
+/**
+ * What has just happened to a node's log. The strength of a mark is a function of time that falls from 1 to 0.
+ * @param {View} view
+ * @param {FilmNode} node
+ */
+function newsAt({film, frame, time, speed = 0}, node) {
+  /** @type {(track: Track, stay: number) => {values: number[], strength: (now: number) => number}} */
+  const latest = (track, stay) => {
+    const [at, ...values] = track[countWhile(track, row => row[0] <= frame) - 1] || [0];
+    /** @type {(now: number) => number} */
+    const strength = now => Math.max(0, Math.min(1, (1 - (now - film.times[at]) / stay) / film.style.fadingShare));
+    return {values: strength(time) > 0 ? values : [], strength};
+  };
+  const overwrite = latest(node.overwrites, Math.max(film.style.overwriteStays, 2e6 * speed));
+  const overwritten = [];
+  while (overwrite.values.length > 0) {
+    const [index, term, words, about] = overwrite.values.splice(0, 4);
+    overwritten.push({index, term, words: film.texts[words], about: film.texts[about]});
+  }
+  const commit = latest(speed > film.style.fastestSlowMotion ? [] : node.commits, film.style.commitStays);
+  const committed = rowAt(node.log, frame)[2];
+  return {overwritten, overwriteStrength: overwrite.strength, commitStrength: commit.strength,
+    isDecision: commit.values[1] === 1,
+    isJustCommitted: (/** @type {number} */ index) => index <= committed && index > committed - commit.values[0]};
+}
+
+/**
+ * The row of `keys` to linger on, when playback at this speed has gone on from one frame to another.
+ * @param {Film} film
+ * @param {number} from
+ * @param {number} to
+ * @param {number} speed
+ */
+function keyMomentIn({keys, style}, from, to, speed) {
+  const first = keys[countWhile(keys, row => row[0] <= from)];
+  if (!first || first[0] > to || speed < style.slowestLingering || speed > style.fastestSlowMotion) return undefined;
+  return keys[countWhile(keys, row => row[0] <= first[0]) - 1];
 }
 
 /** @param {number} term */

@@ -1,27 +1,18 @@
 // SPDX-License-Identifier: MIT
-// Draws the cluster: nodes, the sides of a partition, links and messages.
-/* global labels, packetsAt, rowAt, termClass */
+// Draws the cluster: nodes, their logs, the sides of a partition and links.
+/* global drawMessages, labels, newsAt, rowAt, termClass */
 /* exported Picture */
 "use strict";
 
-/** @typedef {{x: number, y: number}} Point */
+/**
+ * @typedef {{x: number, y: number}} Point
+ * @typedef {{index: number, term: number, isCommitted: boolean}} Cell
+ * @typedef {{side: string, x: number, top: number, lines: string[][], size: number, pitch: number,
+ *            cells: (Cell & Point)[], logTop: number}} Label Its places are relative to the node.
+ */
 
 const RADIUS = 40;
-const DISC = "M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0";
-const ARROW = "M-7-8L10 0L-7 8z";
-/** @type {Record<string, string>} */
-const SHAPES = {
-  ask: ARROW,
-  grant: `${ARROW}M-4 0h6M-1-3v6`,
-  deny: `${ARROW}M-4 0h6`,
-  entries: DISC,
-  accept: `${DISC}M-4 0h8M0-4v8`,
-  reject: `${DISC}M-4 0h8`,
-  heartbeat: "M-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0",
-  snapshot: "M-7-7h14v14h-14z",
-  request: "M0-8L8 0L0 8L-8 0z",
-  lost: "M-6-6L6 6M-6 6L6-6",
-};
+const CELL = 19; // It has room for a term.
 
 /**
  * @param {string} tag
@@ -42,12 +33,13 @@ function svg(tag, attributes, ...children) {
  */
 function arrange(count, aspect) {
   const isNarrow = aspect < 1.45;
-  const height = Math.max(count > 3 ? 450 : 390, count * (isNarrow ? 78 : 52) + 70) / Math.min(aspect, 1);
+  const height = (Math.max(count > 3 ? 450 : 390, count * (isNarrow ? 78 : 52) + 70) + (isNarrow ? 30 : 0)) /
+    Math.min(aspect, 1);
   const width = height * aspect;
   const angles = Array.from({length: count}, (_, i) => 2 * Math.PI * i / count - (count === 2 ? Math.PI / 2 : 0));
   const lowest = Math.max(...angles.map(angle => -Math.cos(angle)));
   const across = Math.min(width / 2 - (isNarrow ? 70 : 165), height * 0.62);
-  const down = (height - 76 - (isNarrow ? 116 : 56)) / (1 + lowest);
+  const down = (height - 76 - (isNarrow ? 146 : 66)) / (1 + lowest);
   const places = angles.map(angle => ({
     x: across * Math.sin(angle),
     y: count < 3 ? height / 2 : 76 + down * (1 - Math.cos(angle)),
@@ -67,7 +59,7 @@ function along(a, b, share, bend = 36) {
   const aside = 6 + bend * share * (1 - share);
   const x = a.x + forward * Math.cos(angle) - aside * Math.sin(angle);
   const y = a.y + forward * Math.sin(angle) + aside * Math.cos(angle);
-  return {point: `${x} ${y}`, transform: `translate(${x} ${y}) rotate(${angle * 180 / Math.PI})`};
+  return {x, y, angle, point: `${x} ${y}`, transform: `translate(${x} ${y}) rotate(${angle * 180 / Math.PI})`};
 }
 
 /** @param {View} view */
@@ -143,56 +135,94 @@ function drawLinks(view, places) {
 }
 
 /**
- * @param {number[]} path pairs of a time and a percentage
- * @param {number} age
+ * An entry, with its middle at a point.
+ * @param {Cell} cell
+ * @param {Point} point
+ * @param {number} size
+ * @param {boolean} showsTerm
  */
-function shareOfWay(path, age) {
-  let [time, percent] = [0, 0];
-  for (let i = 0; i < path.length; i += 2) {
-    if (path[i] > age) return (percent + (path[i + 1] - percent) * (age - time) / (path[i] - time)) / 100;
-    [time, percent] = [path[i], path[i + 1]];
-  }
-  return percent / 100;
+function drawCell({term, isCommitted}, {x, y}, size, showsTerm) {
+  const classes = `cell ${termClass(term)}${isCommitted ? " committed" : ""}`;
+  return svg("g", {class: classes, transform: `translate(${x} ${y})`},
+    svg("rect", {x: -size / 2, y: -size / 2, width: size, height: size, rx: size / 6}),
+    showsTerm && size >= CELL && term < 100 ? svg("text", {}, String(term || "?")) : "");
 }
 
 /**
- * The classes of the last few entries of a log.
+ * The name, the role and the last few entries of a node.
+ * @param {View} view
  * @param {FilmNode} node
- * @param {number} frame
+ * @param {string} side
+ * @returns {Label}
  */
-function lastCells(node, frame) {
+function labelOf({film, frame, shows}, node, side) {
+  const [look, status, , , values, , tally] = rowAt(node.state, frame);
+  const lines = [["name", node.name]];
+  if (shows("roles") || film.texts[look] === "down")
+    lines.push(["role", film.texts[shows("votes") && tally || status]]);
+  if (shows("values") && values) lines.push(["values", film.texts[values]]);
+  const [size, most] = film.nodes.length <= 5 ? [CELL, 5] : [9, 8];
+  const pitch = size + 3;
   const [first, last, committed] = rowAt(node.log, frame);
-  const cells = [];
-  for (let index = Math.max(first, last - 7); index <= last; ++index) {
-    const [, term] = rowAt(node.cells.get(index) || [], frame);
-    cells.push(`cell ${termClass(term)} ${index <= committed ? "committed" : ""}`);
-  }
-  return cells;
+  const count = shows("logs") ? Math.min(most, last - first + 1) : 0;
+  const x = side === "below" ? 0 : side === "left" ? -54 : 54;
+  const top = side === "below" ? 54 : 9 - 9 * lines.length - (shows("logs") ? size : 0);
+  const left = x - (count * pitch - 3) * (side === "below" ? 0.5 : side === "left" ? 1 : 0);
+  const logTop = top + 18 * lines.length - 6;
+  const cells = Array.from({length: count}, (_, i) => {
+    const index = last - count + 1 + i;
+    return {index, term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= committed,
+      x: left + i * pitch + size / 2, y: logTop + size / 2};
+  });
+  return {side, x, top, lines, size, pitch, cells, logTop};
 }
 
 /**
- * @param {string[][]} lines each a class and a text
- * @param {string[]} cells
- * @param {string} side
+ * The marks of a commit and of an overwrite, each with its strength.
+ * @param {View} view
+ * @param {FilmNode} node
+ * @param {Label} label
+ * @returns {[Element, (time: number) => number][]}
  */
-function drawLabel(lines, cells, side) {
-  const x = side === "below" ? 0 : side === "left" ? -54 : 54;
-  const top = side === "below" ? 54 : 9 - 9 * lines.length;
-  const left = x - cells.length * (side === "below" ? 6 : side === "left" ? 12 : 0) + 1;
-  const y = top + 18 * lines.length - 6;
-  return svg("g", {class: `label ${side}`},
-    ...cells.map((name, i) => svg("rect", {class: name, x: left + 12 * i, y, width: 9, height: 9, rx: 2})),
-    ...lines.map(([name, text], i) => svg("text", {class: name, x, y: top + 18 * i}, text)));
+function drawNews(view, node, {side, x, size, pitch, cells, logTop}) {
+  const {overwritten, overwriteStrength, isJustCommitted, isDecision, commitStrength} = newsAt(view, node);
+  const below = logTop + size + 5;
+  /** @type {[Element, (time: number) => number][]} */
+  const marks = [];
+  const fresh = cells.filter(cell => isJustCommitted(cell.index));
+  if (fresh.length > 0) {
+    marks.push([svg("g", {class: `news commit ${side}`},
+      svg("rect",
+        {x: fresh[0].x - size / 2 - 3, y: logTop - 3, width: fresh.length * pitch + 3, height: size + 6, rx: 5}),
+      isDecision && overwritten.length === 0 ? svg("text", {x, y: below + 9}, `✓ ${labels.justCommitted}`) : ""),
+    commitStrength]);
+  }
+  if (overwritten.length > 0) {
+    // They stand below the places that they had, as far as the room beside the node allows.
+    const shown = overwritten.slice(0, 5);
+    const place = cells.find(cell => cell.index >= shown[0].index);
+    const [span, room] = [(shown.length - 1) * pitch, 4 * (CELL + 3)];
+    const least = x + size / 2 - (side === "right" ? 0 : (room + size) / (side === "left" ? 1 : 2));
+    const left = Math.max(least, Math.min(place ? place.x : x, least + room - span));
+    const arm = size / 2 + 1.5;
+    marks.push([svg("g", {class: `news overwrite ${side}`}, ...shown.map(({index, term, about}, i) => {
+      const cell = drawCell({index, term, isCommitted: false}, {x: left + i * pitch, y: below + size / 2}, size,
+        view.shows("terms"));
+      cell.append(svg("path", {d: `M${-arm} ${arm}L${arm} ${-arm}`}), svg("title", {}, about));
+      return cell;
+    }), svg("text", {x, y: below + size + 10}, labels.justOverwritten)), overwriteStrength]);
+  }
+  return marks;
 }
 
 /**
  * @param {View} view
  * @param {FilmNode} node
  * @param {Point} place
- * @param {string} side of its label
+ * @param {Label} label
  */
-function drawNode({film, frame, highlight, selected, shows}, node, place, side) {
-  const [look, role, term, votes, values] = rowAt(node.state, frame);
+function drawNode({film, frame, highlight, selected, shows}, node, place, label) {
+  const [look, , term, votes] = rowAt(node.state, frame);
   if (look === undefined) return "";
   const isDown = film.texts[look] === "down";
   const hasRole = shows("roles") || isDown;
@@ -203,15 +233,15 @@ function drawNode({film, frame, highlight, selected, shows}, node, place, side) 
   });
   if (highlight.includes(node.name) || (selected.node === node.name && !selected.to))
     group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
-  group.append(svg("circle", {class: "back", r: RADIUS}), svg("circle", {class: "disc", r: RADIUS - 8}));
+  group.append(svg("circle", {class: "back", r: RADIUS}, svg("title", {}, labels.aboutTimer)),
+    svg("circle", {class: "disc", r: RADIUS - 8}));
   if (group.classList.contains("leader"))
     group.append(svg("path", {class: "crown", d: "M-14-46l-4-17 11 7 7-12 7 12 11-7-4 17z"}));
   if (isDown) group.append(svg("path", {class: "cross", d: "M-22-22l11 11M22-22l-11 11M-22 22l11-11M22 22l-11-11"}));
   if (shows("votes")) group.append(svg("text", {class: "votes", y: -55}, film.texts[votes]));
-  const lines = [["name", node.name]];
-  if (hasRole) lines.push(["role", film.texts[role]]);
-  if (shows("values") && values) lines.push(["values", film.texts[values]]);
-  group.append(drawLabel(lines, shows("logs") ? lastCells(node, frame) : [], side));
+  group.append(svg("g", {class: `label ${label.side}`},
+    ...label.lines.map(([name, text], i) => svg("text", {class: name, x: label.x, y: label.top + 18 * i}, text))),
+  ...label.cells.map(cell => drawCell(cell, cell, label.size, shows("terms"))));
   if (shows("terms")) group.append(svg("text", {class: "term"}, term < 0 ? "?" : String(term)));
   return group;
 }
@@ -230,6 +260,8 @@ class Picture {
     this.points = [];
     /** @type {Point[]} */
     this.former = [];
+    /** @type {Label[]} */
+    this.labels = [];
     this.arrangement = "";
     this.movedAt = 0;
     this.drawn = "";
@@ -270,22 +302,24 @@ class Picture {
       return way < 1 ? {x: from.x + (to.x - from.x) * way, y: from.y + (to.y - from.y) * way} : to;
     });
     if (way < 1) requestAnimationFrame(() => this.view && this.draw(this.view, true));
+    this.labels = this.points.map((point, i) => {
+      const isOnTop = point.y < ring[0].y + 1 && nodes.length > 2;
+      return labelOf(view, nodes[i], isNarrow && !isOnTop ? "below" : point.x < -1 ? "left" : "right");
+    });
     const look = JSON.stringify([arrangement, way, labels.client, view.highlight, view.selected,
       ["roles", "terms", "votes", "logs", "values"].map(view.shows), rowAt(faults, frame), sidesAt(view),
-      nodes.map(node => [rowAt(node.state, frame).map(each => texts[each] + each), lastCells(node, frame)])]);
+      nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);
     if (look === this.drawn) return;
     this.drawn = look;
     const [regions, words] = drawSides(view, this.points);
-    const drawn = this.points.map((point, i) => {
-      const isOnTop = point.y < ring[0].y + 1 && nodes.length > 2;
-      return drawNode(view, nodes[i], point, isNarrow && !isOnTop ? "below" : point.x < -1 ? "left" : "right");
-    });
+    const drawn = this.points.map((point, i) => drawNode(view, nodes[i], point, this.labels[i]));
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
     this.still.replaceChildren(regions, drawLinks(view, this.points), ...drawn, words);
   }
 
   /** @param {View} view */
-  drawMoving({film, frame, shows, selected}) {
+  drawMoving(view) {
+    const {film, frame, shows} = view;
     /** @type {Element[]} */
     const shapes = [];
     this.movers = [];
@@ -301,24 +335,16 @@ class Picture {
         if (left !== shown) ring.setAttribute("stroke-dasharray", `${shown = left} 999`);
       });
     });
-    for (const [first, frames, from, to, shape, words, term, isLost, sentAt, id, ...path] of packetsAt(film, frame)) {
-      if (!shows(film.texts[shape] === "heartbeat" ? "heartbeats" : "messages")) continue;
-      const endedAt = frames < 0 ? Infinity : film.times[first + frames];
-      const hasEnded = frames >= 0 && frame >= first + frames;
-      if (!isLost && frames >= 0) path.push(endedAt - sentAt, 100);
-      const look = hasEnded ? "lost" : film.texts[shape];
-      const packet = svg("g", {"class": id === selected.packet ? "message selected" : "message", "data-packet": id},
-        svg("circle", {r: 15}),
-        svg("path", {class: `packet ${look} ${termClass(shows("terms") ? term : 1)}`, d: SHAPES[look]}),
-        svg("title", {}, film.texts[words]));
-      shapes.push(packet);
-      this.movers.push(time => {
-        const share = shareOfWay(path, Math.min(time, endedAt) - sentAt);
-        const {transform} = along(this.points[from], this.points[to], hasEnded ? Math.min(share || 0.4, 0.45) : share);
-        packet.setAttribute("transform", transform);
-        if (hasEnded) packet.setAttribute("opacity", String(Math.max(0, 1 - (time - endedAt) / film.delay)));
-      });
-    }
-    this.moving.replaceChildren(...shapes);
+    film.nodes.forEach((node, i) => {
+      for (const [mark, strength] of shows("logs") ? drawNews(view, node, this.labels[i]) : []) {
+        mark.setAttribute("transform", `translate(${this.points[i].x} ${this.points[i].y})`);
+        shapes.push(mark);
+        let shown = -1;
+        this.movers.push(time => {
+          if (strength(time) !== shown) mark.setAttribute("opacity", String(shown = strength(time)));
+        });
+      }
+    });
+    this.moving.replaceChildren(...shapes, ...drawMessages(this, view));
   }
 }

@@ -69,6 +69,7 @@ private Q_SLOTS:
         QTest::addColumn<double>("target"); // milliseconds
         const QSize usual(1280, 800), large(2560, 1440);
         const int ring = static_cast<int>(Arrangement::Ring), grid = static_cast<int>(Arrangement::Grid), boxes = static_cast<int>(Arrangement::Datacentres);
+        QTest::newRow("5 nodes, 8 messages in slow motion") << 5U << 8U << usual << ring << 1.0 << 2.0;
         QTest::newRow("5 nodes, 100 messages") << 5U << 100U << usual << ring << 1.0 << 2.0;
         QTest::newRow("15 nodes, 500 messages") << 15U << 500U << usual << ring << 1.0 << 5.0;
         QTest::newRow("50 nodes, 2,000 messages") << 50U << 2'000U << usual << ring << 1.0 << 8.0;
@@ -92,6 +93,7 @@ private Q_SLOTS:
         look.size = image.size();
         look.layout.arrangement = static_cast<Arrangement>(arrangement);
         look.layout.camera.zoom = zoom;
+        look.isSlow = packets < 16;
         std::int64_t t = 0;
         const auto frame = [&] {
             look.playhead = Time(t);

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_cluster
   SOURCES
+    badgepainting.cpp
     camera.cpp
     camera.h
     clients.cpp
@@ -23,6 +24,8 @@ raftarium_library(ui_cluster
     lineparting.h
     linkcondition.cpp
     linkcondition.h
+    logmarkpainting.cpp
+    logmarks.cpp
     motion.cpp
     nodepainting.cpp
     picture.cpp

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/clients.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/narration/scene.h"
 
 #include <QCoreApplication>
 #include <QLineF>
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
+#include <numeric>
 
 namespace ui::picture {
 
@@ -20,6 +22,7 @@ struct ClientsTr {
 };
 
 constexpr std::size_t mostRequests = 3;
+constexpr std::size_t maxNodesToAvoid = 9; // Between more, a line finds no gap.
 constexpr std::string_view user = "you";
 
 QSizeF cardSize(double width, std::size_t requests, double scale)
@@ -45,8 +48,10 @@ QRectF roomFor(const Picture& picture, double scale)
             double covered = 0;
             for (const NodeShape& node : picture.nodes) {
                 const QPointF reach = QPointF(1, 1) * node.radius * 1.1;
-                for (const QRectF& part : {QRectF(node.center - reach, node.center + reach),
-                                           node.label.adjusted(0, 0, 0, picture.labelled ? 16 * scale : 0)})
+                for (const QRectF& part :
+                     {QRectF(node.center - reach, node.center + reach),
+                      node.label.adjusted(0, 0, 0,
+                                          picture.labelled ? 2 * node.logRect.height() + belowLog : 0)})
                     covered += room.intersected(part).width() * room.intersected(part).height();
             }
             if (covered == 0)
@@ -58,37 +63,75 @@ QRectF roomFor(const Picture& picture, double scale)
     return best;
 }
 
-QString stateOf(const ClientRequestView& asked)
+// Counts the points of the line that lie on a node, a crown or words. Those that only come near another node, where
+// they could be taken for its link, count less.
+int collisionsOf(const LinkShape& line, const NodeShape& target, const Picture& picture)
 {
-    if (!asked.response)
-        return ClientsTr::tr("waiting…");
-    const bool isRead = asked.request.entries.empty() && !asked.response->result.empty();
-    switch (asked.response->outcome) {
-    case Outcome::Ok:
-        return isRead ? QStringLiteral("✓ ") + QString(text::plain(asked.response->result, 10))
-                      : ClientsTr::tr("accepted");
-    case Outcome::Refused:
-        return ClientsTr::tr("rejected");
-    case Outcome::Unknown:
-        break;
+    constexpr int points = 32;
+    constexpr double clearance = 6;
+    std::vector<QRectF> words;
+    for (const NodeShape& node : picture.nodes) {
+        words.push_back(picture.wordsOf(node));
+        if (const QRectF crown = picture.crownOf(node); !crown.isNull())
+            words.push_back(crown);
     }
-    return ClientsTr::tr("unknown", "the outcome of a request");
+    for (const SideShape& side : picture.sides) { // Its label usually stands in the middle.
+        QRectF label(0, 0, picture.radius * 2.4, picture.radius * 0.5);
+        label.moveCenter(std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
+                         / static_cast<double>(side.centers.size()));
+        words.push_back(label);
+    }
+    int collisions = 0;
+    for (int i = 1; i <= points; ++i) {
+        const QPointF point = line.at(static_cast<double>(i) / points);
+        const auto isWithin = [point](const NodeShape& node, double radii) {
+            const QPointF off = point - node.center;
+            return QPointF::dotProduct(off, off) < std::pow(node.radius * radii, 2);
+        };
+        const auto isOnNode = [&](const NodeShape& node) { return isWithin(node, 1.14); };
+        const auto isNearOther = [&](const NodeShape& node) {
+            return &node != &target && isWithin(node, 1.6);
+        };
+        const auto isOnWords = [point](const QRectF& room) {
+            return room.adjusted(-clearance, -clearance, clearance, clearance).contains(point);
+        };
+        const bool collides =
+            std::ranges::any_of(picture.nodes, isOnNode) || std::ranges::any_of(words, isOnWords);
+        collisions += collides || !picture.isInView(point, 0) ? points
+            : std::ranges::any_of(picture.nodes, isNearOther) ? 1
+                                                              : 0;
+    }
+    return collisions;
 }
 
-// It bends toward the middle of the ring, where no node is in the way.
-LinkShape lineBetween(const QRectF& card, const NodeShape& node, QPointF middle, bool isReply)
+// It bends to either side as far as it must to pass what is in the way. In a crowd, it bends toward the middle of the
+// ring, where no node stands.
+LinkShape lineTo(const NodeShape& node, const Picture& picture)
 {
-    LinkShape line;
+    const QRectF& card = picture.client;
+    const QPointF way = node.center - card.center();
     const QPointF straight = (card.center() + node.center) / 2;
-    line.control = straight + (middle - straight) * 0.6;
-    line.start = {std::clamp(line.control.x(), card.left(), card.right()),
-                  std::clamp(line.control.y(), card.top(), card.bottom())};
-    QLineF toRim(node.center, line.control);
-    toRim.setLength(node.radius * 1.16);
-    line.end = toRim.p2();
-    if (isReply)
-        std::swap(line.start, line.end);
-    return line;
+    const bool isCrowded = picture.nodes.size() > maxNodesToAvoid;
+    LinkShape best;
+    int fewest = std::numeric_limits<int>::max();
+    for (const double along : {0.0, 0.25, -0.25, 0.5, -0.5}) {
+        for (const double aside : {0.0, 0.1, -0.1, 0.2, -0.2, 0.35, -0.35, 0.5, -0.5, 0.7, -0.7}) {
+            LinkShape line;
+            line.control = straight + (isCrowded ? (picture.middle - straight) * 0.6 : QPointF())
+                + way * along + QPointF(-way.y(), way.x()) * aside;
+            line.start = {std::clamp(line.control.x(), card.left(), card.right()),
+                          std::clamp(line.control.y(), card.top(), card.bottom())};
+            QLineF toRim(node.center, line.control);
+            toRim.setLength(node.radius * 1.16);
+            line.end = toRim.p2();
+            const int collisions = collisionsOf(line, node, picture);
+            if (collisions == 0 || isCrowded)
+                return line;
+            if (collisions < fewest)
+                std::tie(best, fewest) = std::pair(line, collisions);
+        }
+    }
+    return best;
 }
 
 } // namespace
@@ -135,19 +178,20 @@ void addClients(Picture& picture, const ClusterState& state, const Look& look)
         picture.client.moveRight(picture.clientRoom.right());
 
     for (const ClientRequestView* asked : shown) {
-        const Requested& request = asked->request;
-        QString what = text::plain(request.entries.empty() ? request.query : request.entries.front(), 16);
-        if (what.isEmpty())
-            what = request.op == ClientOp::Range ? ClientsTr::tr("range") : ClientsTr::tr("session");
-        if (!isOne)
-            what.prepend(QString(text::plain(request.client, 8)) + QStringLiteral(": "));
+        const scene::RequestLabel label = scene::labelOf(*asked);
         RequestShape& shape = picture.requests.emplace_back();
-        shape.what = what + QStringLiteral(" → ") + QString(text::of(asked->node));
-        shape.state = stateOf(*asked);
+        shape.what = isOne ? label.what : text::plain(asked->request.client, 8) + ": " + label.what;
+        shape.state = label.state;
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
-        if (const NodeShape* node = picture.node(asked->node);
-            node != nullptr && isFresh(*asked) && picture.flows.empty())
-            shape.line = lineBetween(picture.client, *node, picture.middle, asked->response.has_value());
+        const NodeState* node = state.node(asked->node);
+        if (node == nullptr || !isFresh(*asked) || !picture.flows.empty())
+            continue;
+        // A node that has stopped or changed its role since then would seem to be sending the reply now.
+        if (asked->response && (!node->up || node->roleSince > asked->changedAt))
+            continue;
+        shape.line = lineTo(*picture.node(asked->node), picture);
+        if (asked->response)
+            std::swap(shape.line->start, shape.line->end);
     }
 }
 

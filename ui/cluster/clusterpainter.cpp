@@ -26,6 +26,20 @@ QPainterPath curve(QPointF start, QPointF control, QPointF end)
     return path;
 }
 
+std::vector<QRectF> clearingsOf(const Picture& picture)
+{
+    std::vector<QRectF> clearings;
+    if (picture.sides.empty())
+        return clearings;
+    for (const NodeShape& node : picture.nodes) {
+        if (const QRectF crown = picture.crownOf(node); !crown.isNull())
+            clearings.push_back(crown.adjusted(-4, -4, 4, 0));
+        if (picture.labelled)
+            clearings.push_back(picture.wordsOf(node).adjusted(-2, -2, 2, 6));
+    }
+    return clearings;
+}
+
 struct Tr {
     Q_DECLARE_TR_FUNCTIONS(ui::ClusterPainter)
 };
@@ -62,6 +76,7 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
     }
     drawFlows(painter, picture);
     drawRequestLines(painter, picture);
+    drawTrails(painter, picture, highlight.paused);
     for (const Subject* subject : {&highlight.hovered, &highlight.selected}) {
         if (const auto* ref = std::get_if<LinkRef>(subject))
             drawChosenLink(painter, picture, *ref);
@@ -75,6 +90,10 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
             if (isLeader == leads && isNear && picture.isInView(node.center, reach))
                 drawNode(painter, node, picture, highlight);
         }
+    }
+    for (const NodeShape& node : picture.nodes) {
+        if (picture.labelled)
+            drawLogMarks(painter, node, picture);
     }
     drawFlowCounts(painter, picture, highlight);
     drawTransfer(painter, picture);
@@ -102,10 +121,7 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     for (const LinkShape& link : picture.links)
         now.links.emplace_back(link.start, link.end, link.cut, link.held, link.impaired);
     now.sides = picture.sides;
-    for (const NodeShape& node : picture.nodes) {
-        if (!picture.sides.empty())
-            now.crowns.push_back(picture.crownOf(node));
-    }
+    now.clearings = clearingsOf(picture);
     for (const BoxShape& box : picture.boxes)
         now.boxes.emplace_back(box.rect, box.name);
     if (m_resting == now)
@@ -123,11 +139,22 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
     drawGround(painter, picture.size);
     for (const BoxShape& box : picture.boxes)
         drawBox(painter, box);
-    for (const SideShape& side : picture.sides)
-        drawSide(painter, side);
+    if (!picture.sides.empty()) {
+        QPainterPath open;
+        open.addRect(QRectF(QPointF(), picture.size));
+        for (const QRectF& clearing : clearingsOf(picture))
+            open.addRoundedRect(clearing, 8, 8);
+        painter.save();
+        painter.setClipPath(open, Qt::IntersectClip);
+        for (const SideShape& side : picture.sides)
+            drawSide(painter, side);
+        painter.restore();
+    }
+    // Idle links recede, so that the eye goes to the messages.
+    const QColor idle = m_theme.color(ColorRole::LinkFaint, m_theme.kind() == ThemeKind::HighContrast ? 1 : 0.45);
     for (const LinkShape& link : picture.links) {
         if (!link.cut && !link.held && !link.impaired)
-            drawLink(painter, link, m_theme.color(link.isOneWay ? ColorRole::Link : ColorRole::LinkFaint), 1.2);
+            drawLink(painter, link, link.isOneWay ? m_theme.color(ColorRole::Link) : idle, 1.2);
     }
     for (const LinkShape& link : picture.links) {
         if ((link.cut || link.held || link.impaired) && !link.walled)

@@ -38,11 +38,11 @@ public:
     void setShapesOnly(bool on) { m_shapesOnly = on; }
     void paint(QPainter& painter, const Picture& picture, const Highlight& highlight, double devicePixelRatio);
 
-    static QString status(const NodeShape& node); // the line under its name
-
     // Single symbols, for the legend.
     void drawSymbol(QPainter& painter, const NodeShape& node) const;
-    void drawCell(QPainter& painter, const Cell& cell) const;
+    void drawCell(QPainter& painter, const Cell& cell, bool showsTerm = true) const;
+    void drawOverwritten(QPainter& painter, const Cell& cell, bool showsTerm = true) const;
+    void drawBadge(QPainter& painter, const PacketShape& packet, bool showsTerms = true) const; // a large packet
     void drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const;
     void drawSide(QPainter& painter, const SideShape& side) const;
 
@@ -52,7 +52,7 @@ private:
         double ratio = 0;
         std::vector<std::tuple<QPointF, QPointF, bool, bool, bool>> links;
         std::vector<SideShape> sides;
-        std::vector<QRectF> crowns; // the labels of sides avoid them
+        std::vector<QRectF> clearings; // crowns and words, which the sides and their labels avoid
         std::vector<std::pair<QRectF, std::string>> boxes;
         friend bool operator==(const Resting&, const Resting&) = default;
     };
@@ -61,9 +61,8 @@ private:
         QPointF offset;
         QSizeF room;
         LabelSide side = LabelSide::Below;
-        raft::Role role = raft::Role::Follower;
-        std::tuple<bool, bool, bool, bool, bool, bool, bool, bool, bool> is; // the flags of the node and picture that its words depend on
-        std::size_t votes = 0, needed = 0;
+        scene::NodeLabel label;
+        std::tuple<bool, bool, bool, bool, bool> is; // the flags of the node and picture that its words depend on
         std::uint64_t hidden = 0;
         std::vector<std::tuple<raft::Index, raft::Term, bool, bool, bool>> cells;
         friend bool operator==(const Words&, const Words&) = default;
@@ -89,7 +88,11 @@ private:
     void drawRequestLines(QPainter& painter, const Picture& picture) const;
     void drawClient(QPainter& painter, const Picture& picture);
     static void drawHead(QPainter& painter, const LinkShape& link, double share, const QColor& color);
-    void drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken) const;
+    void drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken);
+    void drawTrails(QPainter& painter, const Picture& picture, bool isStill);
+    void stampBadge(QPainter& painter, PacketShape packet, bool showsTerms);
+    void stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color);
+    void drawLogMarks(QPainter& painter, const NodeShape& node, const Picture& picture);
     void drawGround(QPainter& painter, QSizeF size) const;
     void drawBox(QPainter& painter, const BoxShape& box) const;
     void drawBoxName(QPainter& painter, const BoxShape& box) const;

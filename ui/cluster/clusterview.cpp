@@ -104,6 +104,7 @@ void ClusterView::onOpened()
         m_moves.clear();
         m_movesBack.clear();
     }
+    m_news = {};
     m_travel.stop();
     showFit();
     Q_EMIT layoutChanged();
@@ -319,11 +320,14 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.frame = source.m_session.isRunning() ? source.m_session.clusterTimeFor(usualFrame) : raft::Duration::zero();
     look.show = source.m_show;
     look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
+    look.roles = m_session.header().knows(raft::trace::Known::Roles);
     look.votes = m_session.header().knows(raft::trace::Known::Votes);
     look.infersCommits = infersCommits(m_session.header());
     look.faults = m_session.header().knows(raft::trace::Known::Faults);
     look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.state().clients.empty());
-    look.isSlow = !source.m_session.isRunning() || source.m_session.rate() <= 0.05;
+    look.isSlow = !source.m_session.isRunning() || source.m_session.rate() <= scene::fastestSlowMotion;
+    if (m_session.isOpen())
+        look.news = m_news.at(*m_session.trace(), m_session.state().n, look.playhead, source.m_session.isRunning() ? source.m_session.rate() : 0);
     look.layout = source.m_layout;
     return look;
 }
@@ -437,7 +441,8 @@ bool ClusterView::event(QEvent* event)
 {
     if (event->type() == QEvent::ToolTip) {
         auto* help = static_cast<QHelpEvent*>(event);
-        const QString words = explain(m_picture.subjectAt(help->pos()));
+        const QString mark = explainMark(help->pos());
+        const QString words = mark.isEmpty() ? explain(m_picture.subjectAt(help->pos())) : mark;
         if (words.isEmpty())
             QToolTip::hideText();
         else

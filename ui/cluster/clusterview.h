@@ -135,6 +135,7 @@ private:
     void addWhy(QMenu* menu, const Subject& subject);
     void showPacketMenu(const PacketRef& packet, QPoint global);
     void showLinkMenu(const LinkRef& link, QPoint global);
+    QString explainMark(QPointF point) const; // one that cannot be selected; empty if there is none
     QString explainPacket(const raft::PacketId& id) const;
     QString explainLink(const LinkRef& link) const;
     QString explainFlows(const LinkRef& link) const;
@@ -146,6 +147,7 @@ private:
     ActionRegistry& m_actions;
     picture::ClusterPainter m_painter;
     picture::Picture m_picture;
+    mutable scene::NewsReader m_news;
     std::function<void(picture::Picture&)> m_edit;
     std::function<void(QPainter&, const picture::Picture&)> m_overlay;
     std::uint64_t m_builtAfter = 0; // the event that m_picture shows

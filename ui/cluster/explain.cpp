@@ -29,6 +29,34 @@ QString ClusterView::explain(const Subject& subject) const
                       subject);
 }
 
+QString ClusterView::explainMark(QPointF point) const
+{
+    for (const picture::NodeShape& node : m_picture.nodes) {
+        for (std::size_t i = 0; i < node.overwritten.size(); ++i) {
+            if (!node.overwritten[i].rect.contains(point))
+                continue;
+            const scene::LogNews news = lookAt(size(), m_themes.theme()).news;
+            if (const auto found = news.overwrites.find(node.id); found != news.overwrites.end() && i < found->second.entries.size())
+                return scene::aboutOverwritten(found->second.entries[i].first, *found->second.entries[i].second);
+        }
+        for (const picture::VoteMark& vote : node.votes) {
+            if (QLineF(vote.center, point).length() > node.radius * 0.16)
+                continue;
+            const QString voter = text::of(vote.voter);
+            switch (vote.standing) {
+            case VoteStanding::Unknown: return tr("%1 has not answered.").arg(voter);
+            case VoteStanding::Granted: return tr("%1 said yes.").arg(voter);
+            case VoteStanding::Refused: return tr("%1 said no.").arg(voter);
+            case VoteStanding::GrantedInFlight: return tr("%1 said yes, but its reply has not arrived.").arg(voter);
+            case VoteStanding::RefusedInFlight: return tr("%1 said no, but its reply has not arrived.").arg(voter);
+            }
+        }
+        if (node.timerLeft && std::abs(QLineF(node.center, point).length() - node.radius * 1.06) < node.radius * 0.1)
+            return scene::aboutTimer();
+    }
+    return {};
+}
+
 QString ClusterView::describeNode(const raft::NodeId& id) const
 {
     const NodeState* node = m_session.state().node(id);
@@ -110,7 +138,7 @@ QString ClusterView::explainPacket(const raft::PacketId& id) const
     const ClusterState& state = m_session.state();
     const auto describe = [](const PacketState& packet) {
         const QString way = tr("%1 → %2").arg(text::of(packet.from), text::of(packet.to));
-        return packet.msg ? way + QLatin1Char('\n') + Narrator::message(*packet.msg) : way;
+        return packet.msg ? way + QLatin1Char('\n') + scene::meaningOf(kindOf(*packet.msg)) + QLatin1Char('\n') + Narrator::message(*packet.msg) : way;
     };
     if (const auto found = state.inFlight.find(id); found != state.inFlight.end()) {
         const PacketState& packet = found->second;

@@ -93,6 +93,7 @@ double leastRadius(Lettering lettering, double scale)
 {
     switch (lettering) {
     case Lettering::Contents:
+    case Lettering::Large:
     case Lettering::Long: return 30 * std::sqrt(scale);
     case Lettering::Full: return 24 * std::sqrt(scale);
     case Lettering::Short: return 15 * std::sqrt(scale);

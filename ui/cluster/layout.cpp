@@ -119,8 +119,8 @@ void fitWords(Placement& placement, QSizeF size, double scale, bool isFree, bool
 {
     const std::size_t allowed = isFree ? placement.centers.size() / 4 : 0; // a person may put two nodes close together
     const bool isNear = placement.radius >= contentsFrom * std::sqrt(scale);
-    for (const Lettering lettering : {Lettering::Contents, Lettering::Long, Lettering::Full, Lettering::Short}) {
-        if (lettering == Lettering::Contents && !isNear)
+    for (const Lettering lettering : {Lettering::Contents, Lettering::Large, Lettering::Long, Lettering::Full, Lettering::Short}) {
+        if ((lettering == Lettering::Contents && !isNear) || (lettering == Lettering::Large && placement.centers.size() > maxNodesWithLargeCells))
             continue;
         static_cast<Letters&>(placement) = lettersOf(lettering, scale);
         if (layWords(placement, QRectF(QPointF(), size), isWhole) <= allowed)

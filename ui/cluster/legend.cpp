@@ -60,7 +60,17 @@ DrawSample nodeSample(raft::Role role, bool up = true)
 DrawSample messageSample(raft::MessageKind kind)
 {
     return [kind](QPainter& painter, const Theme& theme) {
-        picture::drawPacket(painter, theme, kind, raft::Term(1), 0, kind == raft::MessageKind::Heartbeat);
+        if (kind == raft::MessageKind::Heartbeat)
+            return picture::drawPacket(painter, theme, kind, raft::Term(1), 0, true);
+        picture::PacketShape packet;
+        packet.kind = kind;
+        packet.term = raft::Term(1);
+        scene::Cargo cargo;
+        if (kind == raft::MessageKind::AppendEntries)
+            cargo.entries.push_back({raft::Index(1), packet.term});
+        picture::enlarge(packet, cargo, 1);
+        painter.scale(0.68, 0.68);
+        ClusterPainter(theme).drawBadge(painter, packet);
     };
 }
 
@@ -70,6 +80,11 @@ DrawSample entrySample(bool durable, bool committed)
         ClusterPainter(theme).drawCell(painter,
                                        {{}, raft::Term(1), committed, durable, {-7, -7, 14, 14}, {}});
     };
+}
+
+void drawOverwrittenSample(QPainter& painter, const Theme& theme)
+{
+    ClusterPainter(theme).drawOverwritten(painter, {{}, raft::Term(1), false, true, {-7, -7, 14, 14}, {}});
 }
 
 void drawNextIndexSample(QPainter& painter, const Theme& theme)
@@ -130,7 +145,7 @@ void Legend::fill()
             grid->addWidget(label(name), cell / 4, cell % 4 + 1);
             cell += 2;
         }
-        grid->setRowMinimumHeight(grid->rowCount(), theme.pixels(SizeRole::Gap));
+        grid->setRowMinimumHeight(grid->rowCount(), theme.pixels(SizeRole::GapTiny));
     };
 
     QLabel* note = label(tr("Numbers and colors show the term. A node's outer ring is its election timer."));
@@ -139,26 +154,39 @@ void Legend::fill()
     grid->addWidget(note, 0, 0, 1, 4);
     using raft::MessageKind;
     using raft::Role;
-    addGroup(32,
+    addGroup(30,
              {{nodeSample(Role::Leader), tr("Leader")},
               {nodeSample(Role::Candidate), tr("Candidate")},
               {nodeSample(Role::Follower), tr("Follower")},
               {nodeSample(Role::Follower, false), tr("Down")}});
-    addGroup(22,
-             {{entrySample(true, true), tr("Committed entry")},
-              {entrySample(true, false), tr("Uncommitted")},
+    addGroup(20,
+             {{entrySample(true, true), tr("Known to be committed")},
+              {entrySample(true, false), tr("Not known to be committed")},
               {entrySample(false, false), tr("Not yet on disk")},
-              {drawNextIndexSample, tr("nextIndex")}});
-    addGroup(22,
+              {drawOverwrittenSample, tr("Overwritten")}});
+    addGroup(20,
              {{messageSample(MessageKind::RequestVote), tr("RequestVote")},
-              {messageSample(MessageKind::VoteAccepted), tr("Vote granted")},
               {messageSample(MessageKind::AppendEntries), tr("AppendEntries")},
+              {messageSample(MessageKind::VoteAccepted), tr("Vote granted")},
               {messageSample(MessageKind::EntriesAccepted), tr("Entries accepted")},
+              {messageSample(MessageKind::VoteRejected), tr("Vote denied")},
+              {messageSample(MessageKind::EntriesRejected), tr("Entries rejected")},
               {messageSample(MessageKind::Heartbeat), tr("Heartbeat")},
-              {messageSample(MessageKind::Forward), tr("Forwarded request")},
+              {drawNextIndexSample, tr("nextIndex")},
               {drawCutSample, tr("Cut link")},
               {drawSideSample, tr("Side of a partition")}});
     grid->setRowStretch(grid->rowCount() - 1, 1);
+}
+
+bool Legend::noteSeen(const raft::trace::ClusterState& state)
+{
+    bool isCalm = state.faults.empty() && state.leader() != nullptr;
+    for (const raft::trace::NodeState& node : state.nodes) {
+        m_sawEntry = m_sawEntry || !node.commitIndex.isZero();
+        m_sawDown = m_sawDown || (!node.up && !node.currentTerm.isZero());
+        isCalm = isCalm && node.up;
+    }
+    return isCalm && m_sawEntry && m_sawDown;
 }
 
 void Legend::changeEvent(QEvent* event)

@@ -3,6 +3,10 @@
 
 #include <QWidget>
 
+namespace raft::trace {
+class ClusterState;
+} // namespace raft::trace
+
 namespace ui {
 
 class ThemeManager;
@@ -14,6 +18,11 @@ class Legend : public QWidget {
 public:
     explicit Legend(ThemeManager& themes, QWidget* parent = nullptr);
 
+    // Notes the marks that the user sees in this state. True once a leader, a commit and a node that is down have been
+    // seen, at a moment when
+    // nothing is broken, so that a change of the layout does not distract from a fault.
+    bool noteSeen(const raft::trace::ClusterState& state);
+
 protected:
     void changeEvent(QEvent* event) override;
 
@@ -21,6 +30,7 @@ private:
     void fill();
 
     ThemeManager& m_themes;
+    bool m_sawEntry = false, m_sawDown = false;
 };
 
 } // namespace ui

@@ -4,6 +4,7 @@
 #include "raftcore/trace/import/importer.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/linkcondition.h"
+#include "ui/cluster/logmarks.h"
 #include "ui/cluster/sides.h"
 #include "ui/cluster/smalllog.h"
 #include "ui/cluster/traffic.h"
@@ -64,9 +65,7 @@ void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
 {
     if (!node.up || (node.role != Role::Candidate && node.role != Role::PreCandidate))
         return;
-    shape.votesHere = 1;
     for (const VoteView& vote : node.votes) {
-        shape.votesHere += vote.standing == VoteStanding::Granted ? 1 : 0;
         const NodeShape* voter = picture.node(vote.voter);
         if (!voter || vote.voter == node.id)
             continue;
@@ -170,6 +169,11 @@ QRectF Picture::crownOf(const NodeShape& shape) const
     return {shape.center.x() - r * 0.42, shape.center.y() - r * 1.58, r * 0.84, r * 0.5};
 }
 
+QRectF Picture::wordsOf(const NodeShape& shape) const
+{
+    return labelled ? textAreaOf(shape) | shape.logRect | shape.counter : shape.label;
+}
+
 bool Picture::isOnBody(const NodeShape& shape, QPointF point) const
 {
     return lengthOf(shape.center - point) <= shape.radius * 1.12 || crownOf(shape).contains(point);
@@ -182,7 +186,9 @@ Subject Picture::subjectAt(QPointF point) const
     const PacketShape* nearest = nullptr;
     double best = packetReach;
     for (const PacketShape& packet : packets) {
-        const double d = lengthOf(packet.center - point);
+        const QPointF off = packet.center - point;
+        const bool isOnIt = std::abs(off.x()) < packet.size.width() / 2 && std::abs(off.y()) < packet.size.height() / 2;
+        const double d = isOnIt ? std::min(lengthOf(off), packetReach - 1) : lengthOf(off);
         if (packet.fate != Fate::Delivered && d < best) {
             best = d;
             nearest = &packet;
@@ -263,8 +269,8 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
         shape.center = look.way < 1 ? onTheWay(look, shape.id, placement.centers[i]) : placement.centers[i];
         shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !canCommit(state, state.nodes[i], look.playhead);
         shape.side = placement.sides[i];
-        shape.votesNeeded = members.voters.size() / 2 + 1;
         shape.label = placement.labelled ? labelOf(shape.center, shape.radius, shape.side, placement) : nameOf(shape, picture, look.scale);
+        shape.words = scene::labelOf(state.nodes[i], known, {look.roles, look.votes, shape.lacksMajority});
         picture.nodes.push_back(std::move(shape));
     }
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
@@ -276,6 +282,8 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
             cell.inferred = look.infersCommits && isCommitInferred(state.nodes[i], cell.index);
             cell.committed = cell.committed && !cell.inferred;
         }
+        if (!picture.nodes[i].logRect.isNull())
+            addLogNews(picture.nodes[i], look.news, placement, look.size);
     }
 }
 

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/packetid.h"
+#include "raftcore/narration/lognews.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/why/selection.h"
 #include "ui/cluster/layout.h"
@@ -35,7 +37,17 @@ struct Cell { // one entry of the small log under a node
     QRectF rect;
     std::shared_ptr<const raft::Entry> entry; // null where there is no room for its contents
     bool inferred = false; // not seen to be committed, but Figure 2 says that it should be
+    bool showsTerm = false;
     friend bool operator==(const Cell&, const Cell&) = default;
+};
+
+inline constexpr double belowLog = 7; // from a small log to what has just happened to it
+
+struct CommitMark { // around the entries that a node has just committed
+    QRectF cells;   // empty if there are none
+    bool isDecision = false;
+    double strength = 0;
+    friend bool operator==(const CommitMark&, const CommitMark&) = default;
 };
 
 struct NodeShape {
@@ -54,12 +66,16 @@ struct NodeShape {
     bool lacksMajority = false;      // a leader that cannot commit
     bool member = true;              // of the configuration that counts now …
     bool voter = true;               // … with a vote, as far as it knows itself
+    scene::NodeLabel words;
     std::optional<double> timerLeft; // share of the election timer that is left, 0 … 1; none = not armed
     std::optional<raft::Duration> timerRest; // the same as cluster time
     std::vector<VoteMark> votes;     // while a candidate
-    std::size_t votesHere = 0, votesNeeded = 0; // its own among them
     std::vector<Cell> log;           // the last few entries
     std::uint64_t hiddenEntries = 0; // how many stand before them
+    std::vector<Cell> landing;       // on their way from a message into the log
+    std::vector<Cell> overwritten;   // a moment ago; they stand below the log
+    double overwriteStrength = 0;
+    CommitMark commit;
     raft::Index folded;              // entries up to here stand in a snapshot
     std::optional<double> received;  // of a snapshot that arrives: the share that is here
     std::size_t pendingWrites = 0;
@@ -101,6 +117,10 @@ struct PacketShape {
     bool faint = false;   // heartbeats and their answers
     bool isNamed = false; // it is slow enough to carry a label
     std::shared_ptr<const raft::Message> msg; // where it is to be read: from near, and of those shown apart
+    QSizeF size{0, 0};    // of a large one; a dot has none
+    std::vector<Cell> cargo; // the entries that a large one carries, around (0, 0)
+    std::size_t moreCargo = 0;
+    QPolygonF trail;      // the way that a named one has come
     friend bool operator==(const PacketShape&, const PacketShape&) = default;
 };
 
@@ -187,6 +207,7 @@ struct Picture {
     const NodeShape* node(const raft::NodeId& id) const;
     // The crown of the leader, which can be dragged to another node; empty where nobody leads.
     QRectF crownOf(const NodeShape& node) const;
+    QRectF wordsOf(const NodeShape& node) const; // the part of its label that its name, role and log usually fill
     bool isOnBody(const NodeShape& node, QPointF point) const; // its disc or crown, not its label
     bool isInView(QPointF point, double reach) const;
     // What is under the point: a packet before a node before a link; nothing is monostate. A flow is its link.
@@ -212,11 +233,13 @@ struct Look {
     double radiusBefore = 0;
     QRectF clientRoom; // stays where it was meanwhile
     double way = 1;
+    scene::LogNews news;
+    bool roles = true; // the trace knows who is a follower
     bool votes = true; // the trace knows every vote, so a candidate has a tally
     bool faults = true; // the trace knows its faults, so a leader without a majority is marked
     bool infersCommits = false;
     bool client = false;
-    bool isSlow = false; // messages carry labels
+    bool isSlow = false; // messages are large, and carry labels
 };
 
 // Where a node's short name stands without labels: outside of the ring, or below the node.
@@ -229,6 +252,9 @@ inline constexpr std::size_t mostSingle = 150; // packets on their way; beyond i
 // Where the words about a lost packet stand: on the outer side of its lane, so that those of a packet on the lane that leads back stand on
 // the other. `gap` from its middle to the words.
 QRectF roomForLoss(const PacketShape& packet, QSizeF words, double gap);
+
+// Makes a packet large, with the entries that it carries.
+void enlarge(PacketShape& packet, const scene::Cargo& cargo, double scale);
 
 // The curve that packets from one node to another fly along; each direction has a lane of its own.
 LinkShape linkBetween(const NodeShape& from, const NodeShape& to);

@@ -44,6 +44,11 @@ Letters lettersOf(Lettering lettering, double scale)
         letters.cellWidth = 56 * scale;
         letters.cells = 5;
         break;
+    case Lettering::Large:
+        letters.cell = letters.cellWidth = largeCell * scale;
+        letters.cells = 5;
+        letters.terms = true;
+        break;
     case Lettering::Long:
     case Lettering::Full:
         letters.cell = letters.cellWidth = 9.5 * scale;
@@ -110,7 +115,9 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
 Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled)
 {
     if (labelled && nodes > 2 && nodes <= mostWithRoles) {
-        for (const Lettering lettering : {Lettering::Long, Lettering::Full}) {
+        for (const Lettering lettering : {Lettering::Large, Lettering::Long, Lettering::Full}) {
+            if (lettering == Lettering::Large && nodes > maxNodesWithLargeCells)
+                continue;
             if (auto placement = placeWithWordsBeside(nodes, size, scale, lettering))
                 return *std::move(placement);
         }

@@ -7,6 +7,7 @@
 #include <QRectF>
 #include <QSizeF>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -18,6 +19,8 @@ inline constexpr double selectionRing = 1.24; // of a node's radius; labels stan
 inline constexpr double labelGap = 1.28;      // of a node's radius, and labelMargin more
 inline constexpr double labelMargin = 6;
 inline constexpr double crownReach = 1.62;    // of a node's radius: from its middle to above its crown
+inline constexpr double largeCell = 19;       // at scale 1; it has room for a term
+inline constexpr std::size_t maxNodesWithLargeCells = 5;
 
 // Where a node's name and log stand: outside of the ring, where no message flies.
 enum class LabelSide : std::uint8_t { Below, Above, Left, Right, UpperRight, LowerRight };
@@ -33,7 +36,7 @@ struct Datacentre {
 };
 
 // How much is told beside a node, from much to nothing.
-enum class Lettering : std::uint8_t { Contents, Long, Full, Short, None };
+enum class Lettering : std::uint8_t { Contents, Large, Long, Full, Short, None };
 
 // The words and cells beside a node, in pixels. Type keeps its size however near or far one looks.
 struct Letters {
@@ -44,7 +47,9 @@ struct Letters {
     int cells = 10;         // how many of them have room
     bool labelled = true;   // room for names with logs; else a short name alone
     bool roles = true;      // room for the role under the name
+    bool terms = false;     // room for an entry's term in its cell
     bool contents = false;  // room for what the entries hold
+    double gap() const { return contents ? 3 : std::max(1.0, cell * 0.12); } // between cells
     double block() const { return labelled ? labelHeight + cell * 1.2 + labelMargin : 0; } // height of it all
 };
 Letters lettersOf(Lettering lettering, double scale);

@@ -38,7 +38,7 @@ std::uint64_t cellsBeside(double counter, const Placement& placement, double pit
 void addLog(NodeShape& shape, const NodeState& node, const Placement& placement, double scale)
 {
     const double cell = placement.cellWidth;
-    const double gap = placement.contents ? 3 : std::max(1.0, cell * 0.12);
+    const double gap = placement.gap();
     const std::uint64_t last = node.log.lastIndex().value();
     double counter = widthOfCounter(last, scale);
     const std::uint64_t mostCells = cellsBeside(counter, placement, cell + gap, scale);
@@ -67,7 +67,7 @@ void addLog(NodeShape& shape, const NodeState& node, const Placement& placement,
         const double x = left + static_cast<double>(i - first) * (cell + gap);
         const std::shared_ptr<const raft::Entry>& entry = node.log.at(index);
         shape.log.push_back({index, entry->term, index <= node.commitIndex, !shape.isDiskKnown || index <= node.durableIndex, QRectF(x, top, cell, placement.cell),
-                             placement.contents ? entry : nullptr});
+                             placement.contents ? entry : nullptr, false, placement.terms});
     }
 }
 

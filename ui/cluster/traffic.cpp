@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/traffic.h"
 
+#include "ui/cluster/logmarks.h"
 #include "ui/cluster/sides.h"
 
 #include <algorithm>
 #include <map>
 #include <unordered_map>
+#include <utility>
 
 namespace ui::picture {
 
@@ -13,12 +15,6 @@ using namespace raft;
 using namespace raft::trace;
 
 namespace {
-
-bool isHeartbeatAnswer(const Message& msg)
-{
-    const auto* answer = std::get_if<EntriesAccepted>(&msg);
-    return answer && answer->matchIndex == answer->prevLogIndex;
-}
 
 bool isShown(const Show& show, MessageKind kind, bool faint)
 {
@@ -64,7 +60,7 @@ PacketShape packetOf(const PacketState& packet)
     if (packet.msg) {
         shape.kind = kindOf(*packet.msg);
         shape.term = termOf(*packet.msg);
-        shape.faint = shape.kind == MessageKind::Heartbeat || isHeartbeatAnswer(*packet.msg);
+        shape.faint = scene::isRoutine(*packet.msg);
     }
     return shape;
 }
@@ -137,23 +133,34 @@ public:
         if (m_isFast || m_state.inFlight.size() > mostSingle)
             addFlows();
         m_picture.packets.reserve(m_state.inFlight.size());
+        m_isLarge = hasRoomForLarge();
         addEnded();
         addFlying();
         nameThem();
     }
 
 private:
+    bool hasRoomForLarge() const
+    {
+        constexpr double smallestNode = 22; // Beside smaller ones, messages would look like nodes.
+        const auto isLarge = [](const auto& each) {
+            return each.second.where == PacketPlace::Link && each.second.msg && !scene::isRoutine(*each.second.msg);
+        };
+        return m_look.isSlow && m_picture.flows.empty() && m_picture.radius >= smallestNode && m_picture.nodes.size() <= scene::maxNodesWithLargeMessages
+            && std::cmp_less_equal(std::ranges::count_if(m_state.inFlight, isLarge), scene::maxLargeMessages);
+    }
+
     // Heartbeats are many and alike, so they are named only in a still picture.
     void nameThem()
     {
-        constexpr std::ptrdiff_t mostNamed = 16;
         const auto isWorthIt = [this](const PacketShape& packet) {
             return packet.fate == Fate::InFlight && (!packet.faint || m_look.frame <= Duration::zero());
         };
-        if (!m_look.isSlow || !m_picture.flows.empty() || std::ranges::count_if(m_picture.packets, isWorthIt) > mostNamed)
+        if (!m_look.isSlow || !m_picture.flows.empty())
             return;
+        const bool namesAll = std::cmp_less_equal(std::ranges::count_if(m_picture.packets, isWorthIt), scene::maxLargeMessages);
         for (PacketShape& packet : m_picture.packets)
-            packet.isNamed = isWorthIt(packet);
+            packet.isNamed = isWorthIt(packet) && (namesAll || !packet.size.isEmpty());
     }
 
     bool isRecent(const EndedPacket& ended) const
@@ -259,6 +266,23 @@ private:
         const LinkShape& lane = m_lanes.at(number);
         shape.center = lane.at(share);
         shape.bearing = lane.bearing(share);
+        // In a still, a message that has arrived is over, and its entries are in the log.
+        const bool isArriving = shape.fate == Fate::Delivered && m_look.frame > Duration::zero();
+        if (m_isLarge && packet.msg && !shape.faint && (shape.fate == Fate::InFlight || isArriving)) {
+            constexpr double usualNode = 40; // Messages shrink with smaller nodes.
+            enlarge(shape, scene::cargoOf(*packet.msg), m_look.scale * std::clamp(std::round(m_picture.radius / usualNode * 10) / 10, 0.8, 1.0));
+        }
+        if (m_isLarge && shape.fate == Fate::InFlight && (!shape.faint || m_look.frame <= Duration::zero())) {
+            constexpr int pieces = 6;
+            for (int i = 0; i <= pieces; ++i)
+                shape.trail << lane.at(share * i / pieces);
+        }
+        if (isArriving && !shape.size.isEmpty()) {
+            // A large one would hide its node, so it lands or fades in half the time.
+            shape.fade = 2 * shape.fade - 1;
+            if (shape.fade <= 0 || addLanding(m_picture.nodes[number % m_picture.nodes.size()], shape, 1 - shape.fade))
+                return;
+        }
         m_picture.packets.push_back(std::move(shape));
     }
 
@@ -317,9 +341,27 @@ private:
     Lanes m_lanes;
     std::unordered_map<Kind, FlowShape, HashOfKind> m_flows;
     bool m_isFast = false;
+    bool m_isLarge = false;
 };
 
 } // namespace
+
+void enlarge(PacketShape& packet, const scene::Cargo& cargo, double scale)
+{
+    constexpr double usual = 24, rim = 5, gap = 2, digit = 7;
+    packet.size = QSizeF(usual, usual) * scale;
+    if (cargo.entries.empty())
+        return;
+    packet.moreCargo = cargo.more;
+    const double counter = cargo.more > 0 ? digit * static_cast<double>(std::to_string(cargo.more).size() + 1) + gap : 0;
+    const double cells = static_cast<double>(cargo.entries.size()) * (largeCell + gap) - gap;
+    packet.size = QSizeF(cells + counter + 2 * rim, largeCell + 2 * rim) * scale;
+    QRectF rect(rim * scale - packet.size.width() / 2, -largeCell * scale / 2, largeCell * scale, largeCell * scale);
+    for (const scene::CarriedEntry& entry : cargo.entries) {
+        packet.cargo.push_back({entry.index, entry.term, entry.isCommitted, true, rect, nullptr, false, true});
+        rect.translate((largeCell + gap) * scale, 0);
+    }
+}
 
 void addTraffic(Picture& picture, const ClusterState& state, const Look& look)
 {

@@ -42,33 +42,10 @@ QString lossWords(raft::LossCause cause)
     return {};
 }
 
-QString shortName(const PacketShape& packet)
-{
-    using raft::MessageKind;
-    switch (packet.kind) {
-    case MessageKind::VoteAccepted: return PacketTr::tr("vote");
-    case MessageKind::PreVoteAccepted: return PacketTr::tr("pre-vote");
-    case MessageKind::VoteRejected:
-    case MessageKind::PreVoteRejected: return PacketTr::tr("denied");
-    case MessageKind::EntriesAccepted:
-    case MessageKind::SnapshotReceived: return PacketTr::tr("OK");
-    case MessageKind::EntriesRejected: return PacketTr::tr("rejected");
-    case MessageKind::Forward: return PacketTr::tr("request");
-    case MessageKind::ForwardResult: return PacketTr::tr("reply");
-    case MessageKind::RequestVote:
-    case MessageKind::PreVote:
-    case MessageKind::AppendEntries:
-    case MessageKind::Heartbeat:
-    case MessageKind::InstallSnapshot:
-    case MessageKind::TimeoutNow: break;
-    }
-    return Narrator::messageName(packet.kind);
-}
-
-// A triangle points by itself.
+// A triangle points by itself, and so does a trail.
 bool needsArrow(const PacketShape& packet)
 {
-    return packet.fate == Fate::InFlight && !packet.faint && !pointsSomewhere(packet.kind);
+    return packet.fate == Fate::InFlight && !packet.faint && packet.trail.isEmpty() && !pointsSomewhere(packet.kind);
 }
 
 QString position(raft::Index index, raft::Term term)
@@ -131,7 +108,8 @@ std::vector<QRectF> takenByNodes(const Picture& picture)
     for (const NodeShape& node : picture.nodes) {
         const QPointF reach(node.radius * 1.12, node.radius * 1.12);
         taken.emplace_back(node.center - reach, node.center + reach);
-        taken.push_back(picture.labelled ? node.label.united(node.logRect) : node.label);
+        taken.push_back(picture.wordsOf(node));
+        taken.push_back(picture.crownOf(node));
     }
     return taken;
 }
@@ -258,7 +236,10 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
         if (fades || faded)
             painter.setOpacity(fades ? std::min(1.0, packet.fade * (packet.fate == Fate::Lost ? 1.4 : 0.6)) : 1.0);
         faded = fades;
-        stampPacket(painter, packet);
+        if (packet.size.isEmpty())
+            stampPacket(painter, packet);
+        else
+            stampBadge(painter, packet, picture.nodes.front().showsTerm);
         if (packet.fate == Fate::Lost) {
             if (labels.empty())
                 labels = takenByNodes(picture);
@@ -274,7 +255,8 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
         if (highlight.hovered == me || highlight.selected == me) {
             painter.setPen(QPen(m_theme.color(ColorRole::Focus), 2));
             painter.setBrush(Qt::NoBrush);
-            painter.drawEllipse(packet.center, half * 0.8, half * 0.8);
+            const QSizeF ring = (packet.size + QSizeF(10, 10)).expandedTo(QSizeF(half, half) * 1.6);
+            painter.drawRoundedRect(QRectF(packet.center - QPointF(ring.width(), ring.height()) / 2, ring), ring.height() / 2, ring.height() / 2);
         }
         if (highlight.paused && needsArrow(packet) && picture.packets.size() < 60)
             drawArrow(painter, packet);
@@ -285,25 +267,41 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
     drawNotes(painter, picture, highlight);
 }
 
-void ClusterPainter::drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken) const
+void ClusterPainter::drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken)
 {
     if (std::ranges::none_of(picture.packets, &PacketShape::isNamed))
         return;
     if (taken.empty())
         taken = takenByNodes(picture);
     taken.insert(taken.end(), m_sideLabels.begin(), m_sideLabels.end());
-    const double gap = m_theme.size(SizeRole::Packet) * 0.7;
-    for (const PacketShape& packet : picture.packets)
-        taken.emplace_back(packet.center - QPointF(gap, gap) * 0.7, QSizeF(gap, gap) * 1.4);
-    painter.setFont(m_theme.font(FontRole::Caption));
-    painter.setPen(m_theme.color(ColorRole::Text));
+    taken.push_back(picture.client);
+    const auto sizeOf = [this](const PacketShape& packet) { return packet.size.expandedTo(QSizeF(1, 1) * m_theme.size(SizeRole::Packet)); };
     for (const PacketShape& packet : picture.packets) {
-        const QString words = packet.isNamed ? shortName(packet) : QString();
-        const QRectF room = roomForLoss(packet, QFontMetricsF(painter.font()).size(0, words), gap);
-        if (!packet.isNamed || !isFree(room, taken))
-            continue;
-        taken.push_back(room);
-        drawWords(painter, room, Qt::AlignCenter, words);
+        if (packet.fate != Fate::Delivered)
+            taken.emplace_back(packet.center - QPointF(sizeOf(packet).width(), sizeOf(packet).height()) / 2, sizeOf(packet));
+    }
+    for (const bool isFaint : {false, true}) { // heartbeats get the room that is left
+        const FontRole font = isFaint ? FontRole::Caption : FontRole::SmallStrong;
+        const QFontMetricsF metrics(m_theme.font(font));
+        for (const PacketShape& packet : picture.packets) {
+            if (!packet.isNamed || packet.faint != isFaint)
+                continue;
+            const QString words = scene::nameOf(packet.kind);
+            QRectF room(0, 0, metrics.horizontalAdvance(words), metrics.height());
+            const QSizeF apart = (room.size() + sizeOf(packet)) / 2 + QSizeF(6, 2);
+            // The outer side of the lane comes first, where no message flies the other way.
+            const QPointF outward = QLineF::fromPolar(1, -90 - packet.bearing).p2();
+            const QPointF beside(std::copysign(apart.width(), outward.x()), 0), beneath(0, std::copysign(apart.height(), outward.y()));
+            const bool isSteep = std::abs(outward.x()) > std::abs(outward.y());
+            for (const QPointF off : {isSteep ? beside : beneath, isSteep ? beneath : beside, isSteep ? -beside : -beneath, isSteep ? -beneath : -beside}) {
+                room.moveCenter(packet.center + off);
+                if (!isFree(room, taken))
+                    continue;
+                taken.push_back(room);
+                stampWords(painter, room, words, font, isFaint ? ColorRole::TextMuted : ColorRole::Text);
+                break;
+            }
+        }
     }
 }
 

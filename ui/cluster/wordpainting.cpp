@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 // What is told beside a node: its name, its role and its log.
-#include "raftcore/narration/narrator.h"
 #include "raftcore/narration/text.h"
 #include "ui/cluster/clusterpainter.h"
+#include "ui/theme/entryfill.h"
 
-#include <QCoreApplication>
 #include <QPainter>
 
 #include <cmath>
@@ -26,7 +25,7 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     const double overhang = m_theme.scaled(24); // large type may stand out of its room
     const QRectF room = node.label.united(node.logRect).united(node.counter).adjusted(-overhang, -4, overhang, 8);
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
-    Words words{node.label.topLeft() - corner, room.size(), node.side, node.role, {node.up, node.paused, node.member, node.hasOwnSettings, node.isImpaired, node.voter, node.isDiskKnown, picture.roles, node.lacksMajority}, node.votesHere, node.votesNeeded, node.hiddenEntries, {}};
+    Words words{node.label.topLeft() - corner, room.size(), node.side, node.words, {node.hasOwnSettings, node.isImpaired, node.isDiskKnown, picture.roles, node.showsTerm}, node.hiddenEntries, {}};
     words.cells.reserve(node.log.size());
     for (const Cell& cell : node.log)
         words.cells.emplace_back(cell.index, cell.term, cell.committed, cell.durable, cell.inferred);
@@ -51,26 +50,6 @@ QString ClusterPainter::markedName(const NodeShape& node)
     return text::of(node.id) + QLatin1String(node.hasOwnSettings ? "*" : "") + (node.isImpaired ? QStringLiteral(" ⚠") : QString());
 }
 
-QString ClusterPainter::status(const NodeShape& node)
-{
-    if (!node.up)
-        return QCoreApplication::translate("ui::ClusterPainter", "down");
-    if (node.paused)
-        return QCoreApplication::translate("ui::ClusterPainter", "paused");
-    if (!node.member)
-        return QCoreApplication::translate("ui::ClusterPainter", "not a member");
-    if (node.role == raft::Role::Learner && node.voter) // only a lost disk takes a voter's vote
-        return QCoreApplication::translate("ui::ClusterPainter", "recovering");
-    if (node.lacksMajority && node.role == raft::Role::Leader)
-        return QCoreApplication::translate("ui::ClusterPainter", "no majority");
-    if (node.votesHere == 0)
-        return Narrator::role(node.role);
-    const int votes = static_cast<int>(node.votesHere);
-    const QString tally = node.role == raft::Role::PreCandidate ? QCoreApplication::translate("ui::ClusterPainter", "%n pre-votes, needs %1", nullptr, votes)
-                                                                : QCoreApplication::translate("ui::ClusterPainter", "%n votes, needs %1", nullptr, votes);
-    return tally.arg(node.votesNeeded);
-}
-
 void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool withRole) const
 {
     const QFont name = m_theme.font(FontRole::NodeName), small = m_theme.font(FontRole::Small);
@@ -87,8 +66,8 @@ void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool wi
     if (!withRole)
         return;
     painter.setFont(small);
-    painter.setPen(m_theme.color(node.up && !node.paused && !node.lacksMajority ? ColorRole::TextMuted : ColorRole::Fault));
-    drawWords(painter, lower, align, status(node));
+    painter.setPen(m_theme.color(node.words.isTroubled ? ColorRole::Fault : ColorRole::TextMuted));
+    drawWords(painter, lower, align, node.words.tally.isEmpty() ? node.words.status : node.words.tally);
 }
 
 // On a breath of the ground's colour, so that no line runs through the words. In large type they may stand out of their room, but are
@@ -105,38 +84,49 @@ void ClusterPainter::drawWords(QPainter& painter, const QRectF& room, Qt::Alignm
     painter.drawText(room, flags, words);
 }
 
-void ClusterPainter::drawCell(QPainter& painter, const Cell& cell) const
+void ClusterPainter::stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color)
+{
+    room.moveTopLeft(room.topLeft().toPoint()); // so that words that move keep their stamp
+    const QString key = words + QChar(static_cast<int>(font)) + QChar(static_cast<int>(color));
+    stamp(painter, key, {room.topLeft() - QPointF(6, 1), (room.size() + QSizeF(12, 2)).toSize()}, [&](QPainter& on) {
+        on.setFont(m_theme.font(font));
+        on.setPen(m_theme.color(color));
+        drawWords(on, room, Qt::AlignCenter, words);
+    });
+}
+
+void ClusterPainter::drawCell(QPainter& painter, const Cell& cell, bool showsTerm) const
 {
     const QColor color = m_theme.termColor(cell.term.value());
-    const double corner = cell.entry ? 4 : 1.6;
+    const double corner = cell.entry ? 4 : cell.showsTerm ? 3 : 1.6;
     if (cell.committed) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(color);
         painter.drawRoundedRect(cell.rect, corner, corner);
     } else {
-        QPen dashes(color, 1.2, Qt::CustomDashLine);
+        QPen dashes(color, cell.showsTerm ? 1.6 : 1.2, Qt::CustomDashLine);
         dashes.setDashPattern({1.6, 1.4});
         painter.setPen(cell.inferred ? QPen(color, 1.2) : dashes);
-        painter.setBrush(cell.durable ? QBrush(m_theme.termFill(cell.term.value())) : QBrush(color, Qt::BDiagPattern));
+        painter.setBrush(cell.durable ? QBrush(entryFill(m_theme, cell.term.value())) : QBrush(m_theme.color(ColorRole::Canvas)));
         painter.drawRoundedRect(cell.rect.adjusted(0.6, 0.6, -0.6, -0.6), corner, corner);
+        if (!cell.durable)
+            painter.fillRect(cell.rect.adjusted(1, 1, -1, -1), QBrush(cell.showsTerm ? mixed(color, m_theme.color(ColorRole::Canvas), 0.4) : color, Qt::BDiagPattern));
     }
-    if (cell.entry)
+    constexpr std::uint64_t highestFitting = 999;
+    if (cell.entry) {
         drawContents(painter, cell);
+    } else if (cell.showsTerm && showsTerm && cell.term.value() <= highestFitting) {
+        QFont font = m_theme.font(FontRole::SmallStrong);
+        font.setPixelSize(static_cast<int>(cell.rect.height() * (cell.term.value() > 99 ? 0.48 : 0.66)));
+        painter.setFont(font);
+        painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
+        painter.drawText(cell.rect, Qt::AlignCenter, cell.term.isZero() ? QStringLiteral("?") : QString(text::of(cell.term)));
+    }
 }
 
 // Index and term above, what it holds below.
 void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
 {
-    using raft::EntryType;
-    const auto words = [&cell]() -> QString {
-        switch (cell.entry->type) {
-        case EntryType::Command: return text::plain(cell.entry->data, 16);
-        case EntryType::NoOp: return QCoreApplication::translate("ui::ClusterPainter", "no-op");
-        case EntryType::Configuration: return QCoreApplication::translate("ui::ClusterPainter", "config");
-        case EntryType::Session: return QCoreApplication::translate("ui::ClusterPainter", "session");
-        }
-        return QString();
-    };
     const QRectF room = cell.rect.adjusted(4, 1, -3, -1);
     const QColor ink = cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value());
     if (!cell.durable) { // stripes are no ground for words
@@ -148,7 +138,7 @@ void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
     painter.setFont(m_theme.font(FontRole::Caption));
     const QFontMetricsF metrics(painter.font());
     painter.drawText(room, Qt::AlignTop | Qt::AlignLeft, text::of(cell.index) + QStringLiteral("·") + text::of(cell.term));
-    painter.drawText(room, Qt::AlignBottom | Qt::AlignLeft, metrics.elidedText(words(), Qt::ElideRight, room.width()));
+    painter.drawText(room, Qt::AlignBottom | Qt::AlignLeft, metrics.elidedText(scene::wordsOf(*cell.entry), Qt::ElideRight, room.width()));
 }
 
 // The disk: cells stand above a line, which reaches as far as the log is durable.
@@ -162,7 +152,7 @@ void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Hig
     painter.drawRoundedRect(node.logRect.adjusted(-3, -2, 3, 5), 3, 3);
     for (const Cell& cell : node.log) {
         const bool hot = highlight.hovered == Subject(EntryRef{node.id, cell.index}) || highlight.selected == Subject(EntryRef{node.id, cell.index});
-        drawCell(painter, cell);
+        drawCell(painter, cell, node.showsTerm);
         if (hot) {
             painter.setPen(QPen(m_theme.color(ColorRole::Focus), 1.4));
             painter.setBrush(Qt::NoBrush);

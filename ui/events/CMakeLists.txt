@@ -9,5 +9,4 @@ raftarium_library(ui_events COLD
     eventsview.h
     headline.cpp
     headline.h
-    keymoments.cpp
   LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)

@@ -3,12 +3,13 @@
 
 #include "raftcore/index/runindex.h"
 #include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/keymoments.h"
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/rules.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
-#include "ui/events/keymoments.h"
 #include "ui/session/session.h"
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
@@ -145,7 +146,7 @@ void Headline::watchForKeyMoment()
         return;
     constexpr std::uint64_t mostPerFrame = 200; // More is a jump.
     const bool plays = m_session.isRunning() && !m_session.isPlayingBackwards() && !(m_session.isFollowing() && m_session.isClusterPaused());
-    const bool isTeaching = m_session.rate() <= 0.05 && m_session.rate() >= 0.01;
+    const bool isTeaching = m_session.rate() <= scene::fastestSlowMotion && m_session.rate() >= slowestLingering;
     const bool isWanted = m_lingers && isVisible() && plays && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
     m_key = isWanted ? nextKeyMoment(m_keysSeen, m_session.state(), *m_session.trace(), m_session.index()) : 0;
     m_keysSeen = m_key != 0 ? m_key : now;
@@ -177,7 +178,7 @@ std::uint64_t Headline::chosenEvent()
         found = 0;
     m_lookedTo = last;
     m_newest = found;
-    return chosen != 0 && found <= m_chosenAt ? chosen : found;
+    return chosen != 0 && found <= m_chosenAt ? chosen : captionFor(found, last, *m_session.trace());
 }
 
 QString Headline::present() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/film.h"
 
+#include "raftcore/narration/keymoments.h"
 #include "raftcore/narration/sides.h"
 #include "raftcore/narration/text.h"
 
@@ -46,7 +47,7 @@ FilmScene::FilmScene(std::shared_ptr<const raft::trace::TraceStore> run, const p
     m_look.scale = theme.scale();
     m_look.fade = Duration(static_cast<std::int64_t>(fadeSeconds * options.rate * 1e6));
     m_look.frame = Duration(static_cast<std::int64_t>(windowFrameSeconds * options.rate * 1e6)); // flows where the window would show them
-    m_look.isSlow = options.rate <= 0.05;
+    m_look.isSlow = options.rate <= scene::fastestSlowMotion;
 }
 
 QImage FilmScene::at(Time time)
@@ -58,13 +59,14 @@ QImage FilmScene::at(Time time)
             newest = event;
         return true;
     });
-    if (newest) {
+    if (newest && m_history.store().read(captionFor(newest->n, state.n, m_history.store()), *newest)) {
         const Story story = m_narrator.tell(*newest);
         m_headline = story.subject + QLatin1Char(' ') + story.sentence;
         m_headlineAt = newest->t;
     }
     m_read = std::max(m_read, state.n);
     m_look.playhead = time;
+    m_look.news = m_news.at(m_history.store(), state.n, time, m_options.rate);
     QImage frame(m_options.size, QImage::Format_RGB32);
     QPainter painter(&frame);
     m_painter.paint(painter, pictureOf(state), {}, 1);

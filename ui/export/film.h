@@ -42,6 +42,7 @@ private:
 
     raft::trace::History m_history;
     picture::Look m_look;
+    scene::NewsReader m_news;
     Theme m_theme;
     FilmOptions m_options;
     picture::ClusterPainter m_painter;

@@ -17,6 +17,32 @@ double leftOf(Index index, const Measures& m, double scrollX)
     return m.labelWidth + static_cast<double>(index.value() - 1) * m.pitch() - scrollX;
 }
 
+// An overwritten entry stays in its column, in the lower half of the row. The entry that has replaced it keeps the upper half.
+void addNews(RowShape& row, const scene::LogNews& news, const Layout& layout, const Measures& m, double scrollX)
+{
+    if (const auto found = news.overwrites.find(row.node); found != news.overwrites.end()) {
+        const double half = std::floor((m.cell - 1) / 2), top = row.top + (m.rowHeight - m.cell) / 2 - 2;
+        row.overwriteStrength = found->second.strength;
+        for (const auto& [index, entry] : found->second.entries) {
+            if (index < layout.first || index > layout.last || index <= row.foldedTo)
+                continue;
+            const QRectF rect(leftOf(index, m, scrollX), top + m.cell - half, m.cellWidth, half);
+            row.overwritten.push_back({.index = index, .term = entry->term, .rect = rect, .durable = true, .entry = entry, .isHalf = true});
+            if (const auto successor = std::ranges::find(row.cells, index, &CellShape::index); successor != row.cells.end()) {
+                successor->rect.setHeight(half);
+                successor->isHalf = true;
+            }
+        }
+    }
+    if (const auto found = news.commits.find(row.node); found != news.commits.end()) {
+        row.commitStrength = found->second.strength;
+        for (const CellShape& cell : row.cells) {
+            if (cell.committed && cell.index >= found->second.first && cell.index <= found->second.last)
+                row.justCommitted |= cell.rect;
+        }
+    }
+}
+
 } // namespace
 
 const NodeState* comparedWith(const ClusterState& state)
@@ -41,7 +67,7 @@ double contentWidth(Index last, const Measures& measures)
     return measures.labelWidth + static_cast<double>(last.value() + measures.emptyColumns) * measures.pitch();
 }
 
-Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, double scrollX, double scrollY)
+Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, double scrollX, double scrollY, const scene::LogNews& news)
 {
     Layout layout;
     const double room = std::max(0.0, viewport.width() - m.labelWidth);
@@ -84,6 +110,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
                 cell.entry = node.log.at(i);
             row.cells.push_back(cell);
         }
+        addNews(row, news, layout, m, scrollX);
         const auto block = [&](Index from, Index last) {
             const double left = leftOf(from, m, scrollX);
             return QRectF(left, row.top + (m.rowHeight - m.cell) / 2 - 2, leftOf(last, m, scrollX) + m.cellWidth - left, m.cell);

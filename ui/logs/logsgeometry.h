@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/narration/lognews.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/why/selection.h"
 
@@ -41,6 +42,7 @@ struct CellShape {
     bool configures = false; // the members change with it
     bool differs = false; // from what the leader (or the longest committed log) holds at this index
     raft::EntryPtr entry; // where there is room for its words
+    bool isHalf = false;  // an overwritten entry and its successor share their place
 };
 
 struct ArrivingShape { // a snapshot that comes in chunks, where its entries would stand
@@ -63,6 +65,9 @@ struct RowShape {
     raft::Index snapshotTo; // the newest snapshot reaches to here, which may be further; 0 = there is none …
     double snapshotEnd = 0; // … and ends at this x
     std::optional<ArrivingShape> arriving;
+    std::vector<CellShape> overwritten; // a moment ago; each has its entry
+    QRectF justCommitted;               // around those cells; empty if there are none
+    double overwriteStrength = 0, commitStrength = 0;
 };
 
 struct Layout {
@@ -79,6 +84,7 @@ const raft::trace::NodeState* comparedWith(const raft::trace::ClusterState& stat
 double contentWidth(raft::Index last, const Measures& measures);
 raft::Index lastIndexOf(const raft::trace::ClusterState& state);
 // `scrollX`, `scrollY`: how far the content is scrolled, in pixels.
-Layout layOut(const raft::trace::ClusterState& state, const Measures& measures, QSizeF viewport, double scrollX, double scrollY);
+Layout layOut(const raft::trace::ClusterState& state, const Measures& measures, QSizeF viewport, double scrollX, double scrollY,
+              const scene::LogNews& news = {});
 
 } // namespace ui::logs

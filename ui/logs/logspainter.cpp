@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/logspainter.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/narration/scene.h"
+#include "ui/theme/entryfill.h"
 #include "ui/theme/icons.h"
 
 #include <QCoreApplication>
@@ -27,18 +28,6 @@ std::uint64_t roundStep(double atLeast)
     for (int i = 0; static_cast<double>(step) < atLeast; ++i)
         step = i % 3 == 1 ? step / 2 * 5 : step * 2;
     return step;
-}
-
-// A few words for a cell; the tool tip and the inspector say it in full.
-QString wordsOf(const raft::Entry& entry)
-{
-    switch (entry.type) {
-    case raft::EntryType::Command: return text::plain(entry.data, 60); // without the quotes
-    case raft::EntryType::NoOp: return Tr::tr("no-op", "the entry of a new leader");
-    case raft::EntryType::Configuration: return Tr::tr("config");
-    case raft::EntryType::Session: return Tr::tr("session");
-    }
-    return {};
 }
 
 } // namespace
@@ -162,6 +151,7 @@ void LogsPainter::drawRow(const RowShape& row) const
         m_painter.drawLine(QPointF(row.durableFrom, y), QPointF(durableTo, y));
     }
     drawPointers(row);
+    drawNews(row);
     m_painter.restore();
 
     m_painter.setFont(m_theme.font(FontRole::BodyStrong));
@@ -183,13 +173,11 @@ void LogsPainter::drawFold(const RowShape& row) const
         return;
     const double corner = m_theme.size(SizeRole::RadiusSmall);
     m_painter.setPen(QPen(m_theme.color(ColorRole::Outline), 1.2));
-    m_painter.setBrush(m_theme.color(ColorRole::Sunken));
+    m_painter.setBrush(m_theme.color(ColorRole::DownFill));
     const QRectF fold(QPointF(std::max(row.fold.left(), m_measures.labelWidth - corner), row.fold.top()),
                       QPointF(std::min(row.fold.right(), m_size.width() + corner), row.fold.bottom()));
     m_painter.drawRoundedRect(fold, corner, corner);
     m_painter.setPen(Qt::NoPen);
-    m_painter.setBrush(QBrush(m_theme.color(ColorRole::Outline, 0.5), Qt::BDiagPattern));
-    m_painter.drawRoundedRect(fold, corner, corner);
     m_painter.setFont(m_theme.font(FontRole::Small));
     const QString to = text::of(std::uint64_t{row.foldedTo.value()});
     const QString long_ = row.snapshotTo > row.foldedTo    ? Tr::tr("compacted up to %1, snapshot up to %2").arg(to, text::of(std::uint64_t{row.snapshotTo.value()}))
@@ -198,7 +186,7 @@ void LogsPainter::drawFold(const RowShape& row) const
     drawPlate(seen, m_painter.fontMetrics().horizontalAdvance(long_) + 12 < seen.width() ? long_ : Tr::tr("≤ %1").arg(text::of(row.foldedTo)));
 }
 
-// Words on what is hatched or filled; none where they have no room.
+// Words on what is filled; none where they have no room.
 void LogsPainter::drawPlate(const QRectF& seen, const QString& words) const
 {
     const double corner = m_theme.size(SizeRole::RadiusSmall);
@@ -248,11 +236,13 @@ void LogsPainter::drawCell(const CellShape& cell, const raft::NodeId& node) cons
         m_painter.setBrush(m_theme.color(ColorRole::FaultSoft));
         m_painter.drawRect(cell.rect.adjusted(-m_measures.gap, -5, m_measures.gap, 5));
     }
-    if (m_sprites)
+    if (cell.isHalf)
+        drawHalf(cell);
+    else if (m_sprites)
         m_sprites->draw(m_painter, cell, [&](QPainter& on) { LogsPainter(on, m_theme, m_measures, m_size, {}).drawBody(cell); });
     else
         drawBody(cell);
-    if (cell.entry)
+    if (cell.entry && !cell.isHalf)
         drawWords(cell);
     const auto* hovered = std::get_if<EntryRef>(&m_marked.hovered);
     const bool isSelected = m_marked.selected == Subject(EntryRef{node, cell.index});
@@ -262,6 +252,42 @@ void LogsPainter::drawCell(const CellShape& cell, const raft::NodeId& node) cons
         m_painter.setBrush(Qt::NoBrush);
         m_painter.drawRoundedRect(cell.rect.adjusted(-1.5, -1.5, 1.5, 1.5), corner + 1, corner + 1);
     }
+}
+
+void LogsPainter::drawHalf(CellShape cell) const
+{
+    Measures measures = m_measures;
+    measures.cell = cell.rect.height();
+    measures.type = std::min(measures.type, m_theme.scaled(12));
+    if (!m_measures.hasCommands() || !measures.hasTerms())
+        cell.entry = nullptr;
+    const LogsPainter half(m_painter, m_theme, measures, m_size, {});
+    half.drawBody(cell);
+    if (cell.entry)
+        half.drawWords(cell);
+}
+
+void LogsPainter::drawNews(const RowShape& row) const
+{
+    m_painter.setOpacity(row.overwriteStrength);
+    for (const CellShape& cell : row.overwritten) {
+        drawHalf(cell);
+        m_painter.setPen(QPen(m_theme.color(ColorRole::Text), m_theme.scaled(1.2), Qt::SolidLine, Qt::RoundCap));
+        m_painter.drawLine(QLineF(cell.rect.left(), cell.rect.center().y(), cell.rect.right(), cell.rect.center().y()));
+    }
+    if (!row.overwritten.empty() && (row.cells.empty() || !(row.cells.back().index > row.overwritten.back().index))) {
+        const QRectF& last = row.overwritten.back().rect;
+        m_painter.setFont(m_theme.font(FontRole::SmallStrong));
+        m_painter.drawText(QRectF(last.topRight() + QPointF(8, 0), last.size()), Qt::AlignVCenter | Qt::TextDontClip, scene::overwrittenWord());
+    }
+    if (!row.justCommitted.isEmpty()) {
+        const double corner = m_theme.size(SizeRole::RadiusSmall) + 2;
+        m_painter.setOpacity(row.commitStrength);
+        m_painter.setPen(QPen(m_theme.color(ColorRole::Good), 2.5));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawRoundedRect(row.justCommitted.adjusted(-2, -2, 2, 2), corner, corner);
+    }
+    m_painter.setOpacity(1);
 }
 
 // What depends on its look alone.
@@ -276,7 +302,7 @@ void LogsPainter::drawBody(const CellShape& cell) const
     } else {
         const QRectF inner = cell.rect.adjusted(0.75, 0.75, -0.75, -0.75);
         m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(m_theme.termFill(cell.term.value()));
+        m_painter.setBrush(entryFill(m_theme, cell.term.value()));
         m_painter.drawRoundedRect(inner, corner, corner);
         if (!cell.durable) {
             QColor hatch = color;
@@ -324,7 +350,7 @@ void LogsPainter::drawWords(const CellShape& cell) const
     const QRectF room = isBelow ? cell.rect.adjusted(2, m_measures.cell * 0.46, -2, -2) : cell.rect.adjusted(2 * side + term, 0, -side / 2, 0);
     m_painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
     m_painter.setFont(m_theme.font(FontRole::Small));
-    m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), m_painter.fontMetrics().elidedText(wordsOf(*cell.entry), Qt::ElideRight, static_cast<int>(room.width())));
+    m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), m_painter.fontMetrics().elidedText(scene::wordsOf(*cell.entry), Qt::ElideRight, static_cast<int>(room.width())));
 }
 
 // The leader's view of this follower: ▲ under nextIndex, and a tick at the end of what it knows to match.

@@ -45,6 +45,8 @@ private:
     void drawPlate(const QRectF& seen, const QString& words) const;
     void drawSnapshotEnd(const RowShape& row) const;
     void drawCell(const CellShape& cell, const raft::NodeId& node) const;
+    void drawHalf(CellShape cell) const;
+    void drawNews(const RowShape& row) const;
     void drawBody(const CellShape& cell) const;
     void drawTerm(const CellShape& cell) const;
     void drawWords(const CellShape& cell) const;

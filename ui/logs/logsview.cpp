@@ -2,6 +2,7 @@
 #include "ui/logs/logsview.h"
 
 #include "raftcore/narration/narrator.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/narration/text.h"
 #include "ui/logs/logspainter.h"
 #include "ui/logs/minimapview.h"
@@ -54,10 +55,13 @@ LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
     connect(&m_themes, &ThemeManager::changed, this, &LogsView::takeTheme);
     connect(&m_session, &Session::refreshed, this, [this, shown = std::pair<const TraceStore*, std::uint64_t>()]() mutable {
         const std::pair now(m_session.trace().get(), m_session.state().n);
-        if (std::exchange(shown, now) != now || !m_session.isRunning()) // time alone changes no log
+        if (std::exchange(shown, now) != now || !m_session.isRunning() || m_showsNews) // time alone changes no log
             refresh();
     });
-    connect(&m_session, &Session::opened, this, [this] { m_following = true; });
+    connect(&m_session, &Session::opened, this, [this] {
+        m_following = true;
+        m_news = {};
+    });
     const auto repaint = [this] { viewport()->update(); };
     connect(&m_session, &Session::selectionChanged, this, repaint);
     connect(&m_session, &Session::hoverChanged, this, repaint);
@@ -158,6 +162,13 @@ void LogsView::goTo(raft::Index index)
     viewport()->update();
 }
 
+scene::LogNews LogsView::news() const
+{
+    if (!m_session.isOpen())
+        return {};
+    return m_news.at(*m_session.trace(), m_session.state().n, m_session.playhead(), m_session.isRunning() ? m_session.rate() : 0);
+}
+
 logs::Layout LogsView::layoutNow() const
 {
     return layOut(m_measures, viewport()->size(), horizontalScrollBar()->value(), verticalScrollBar()->value());
@@ -165,7 +176,7 @@ logs::Layout LogsView::layoutNow() const
 
 logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const
 {
-    logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY);
+    logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY, news());
     for (logs::RowShape& row : layout.rows) {
         if (!m_session.header().knows(Known::Progress))
             row.next = row.match = std::nullopt;
@@ -191,6 +202,7 @@ void LogsView::paintEvent(QPaintEvent*)
     m_sprites.use(theme, m_measures, viewport()->devicePixelRatioF());
     logs::LogsPainter(painter, theme, m_measures, viewport()->size(), {m_session.selected(), m_session.hovered(), m_session.selectedNode()}, &m_sprites)
         .draw(layoutNow());
+    m_showsNews = !news().isEmpty();
     if (logs::lastIndexOf(m_session.state()).isZero())
         drawEmpty(painter);
     m_focusFrame.paint(painter, viewport()->rect(), theme);
@@ -336,8 +348,8 @@ bool LogsView::viewportEvent(QEvent* event)
         return QAbstractScrollArea::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     const logs::Layout layout = layoutNow();
-    if (const logs::RowShape* row = layout.snapshotAt(help->pos())) {
-        QToolTip::showText(help->globalPos(), explainSnapshot(row->node), this);
+    if (const QString words = explainMark(layout, help->pos()); !words.isEmpty()) {
+        QToolTip::showText(help->globalPos(), words, this);
         return true;
     }
     const Subject subject = layout.subjectAt(help->pos(), m_measures);
@@ -354,6 +366,27 @@ bool LogsView::viewportEvent(QEvent* event)
                                 entryStanding(m_session.header(), *node, ref->index)),
                        this);
     return true;
+}
+
+QString LogsView::explainMark(const logs::Layout& layout, QPointF point) const
+{
+    if (const logs::RowShape* row = layout.snapshotAt(point))
+        return explainSnapshot(row->node);
+    constexpr double reach = 7;
+    for (const logs::RowShape& row : layout.rows) {
+        for (const logs::CellShape& cell : row.overwritten) {
+            if (cell.rect.contains(point))
+                return scene::aboutOverwritten(cell.index, *cell.entry);
+        }
+        const double belowCells = point.y() - (row.top + (m_measures.rowHeight + m_measures.cell) / 2 - 2);
+        if (belowCells < 0 || belowCells > m_measures.rowHeight - m_measures.cell)
+            continue;
+        if (row.next && std::abs(*row.next - point.x()) <= reach)
+            return scene::aboutNextIndex();
+        if (row.match && std::abs(*row.match - point.x()) <= reach)
+            return tr("matchIndex: the leader knows that this log matches its own up to here");
+    }
+    return {};
 }
 
 QString LogsView::explainSnapshot(const raft::NodeId& id) const

@@ -87,6 +87,8 @@ private:
     void zoomAt(int zoom, double x); // what stands there stays there
     void drawEmpty(QPainter& painter) const;
     QString explainSnapshot(const raft::NodeId& id) const;
+    QString explainMark(const logs::Layout& layout, QPointF point) const; // one that cannot be selected; empty if there is none
+    scene::LogNews news() const;
     void refresh();
     logs::Layout layoutNow() const;
     logs::Layout layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const;
@@ -96,6 +98,8 @@ private:
     ThemeManager& m_themes;
     logs::Measures m_measures;
     logs::CellSprites m_sprites;
+    mutable scene::NewsReader m_news;
+    bool m_showsNews = false;
     MinimapView* m_minimap;
     QLineEdit* m_field; // asks for an index
     int m_zoom = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulesetbox.h"
 
+#include "raftcore/narration/scene.h"
 #include "ui/rules/rulesets.h"
 
 #include <QEvent>
@@ -30,12 +31,12 @@ void RuleSetBox::fill()
 {
     clear();
     for (const raft::RuleSet set : raft::allRuleSets) {
-        addItem(rulesets::title(set));
+        addItem(scene::titleOf(set));
         setItemData(count() - 1, rulesets::description(set), Qt::ToolTipRole);
     }
     if (!m_set)
         addItem(tr("Custom"));
-    setCurrentIndex(m_set ? findText(rulesets::title(*m_set)) : count() - 1);
+    setCurrentIndex(m_set ? findText(scene::titleOf(*m_set)) : count() - 1);
     setToolTip(m_set ? rulesets::description(*m_set) : tr("Some rules were changed individually."));
     setAccessibleName(tr("Rule set"));
 }

@@ -2,6 +2,7 @@
 #include "ui/rules/rulesets.h"
 
 #include "raftcore/narration/rules.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
@@ -37,13 +38,6 @@ QString switched(Rule rule, bool on)
 }
 
 } // namespace
-
-QString title(RuleSet set)
-{
-    return set == RuleSet::Basic  ? SetsTr::tr("Basic")
-        : set == RuleSet::Figure2 ? SetsTr::tr("Optimized")
-                                  : SetsTr::tr("Production");
-}
 
 QString description(RuleSet set)
 {
@@ -111,7 +105,7 @@ QStringList badges(const raft::trace::ClusterState& state)
 {
     const raft::RuleBook book = state.rules();
     const RuleSet set = nearest(book);
-    QStringList parts{SetsTr::tr("Rules: %1").arg(title(set))};
+    QStringList parts{SetsTr::tr("Rules: %1").arg(scene::titleOf(set))};
     for (const Rule rule : differences(book, set)) {
         if (!isNeeded(rule))
             parts << switched(rule, book.isOn(rule));

@@ -9,7 +9,6 @@
 // How the window names and judges a choice of rules.
 namespace ui::rulesets {
 
-QString title(raft::RuleSet set);
 QString description(raft::RuleSet set);
 
 // The rule set that every node follows, if there is one.

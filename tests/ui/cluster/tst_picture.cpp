@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/narration/keymoments.h"
 #include "raftcore/trace/history.h"
+#include "tests/support/syntheticcluster.h"
 #include "tests/support/synthetictrace.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/lineparting.h"
@@ -37,6 +39,13 @@ Look lookAt(QSizeF size, Time playhead = {})
     look.playhead = playhead;
     look.fade = Duration(20'000);
     return look;
+}
+
+EntryPtr entryOf(unsigned term)
+{
+    Entry entry;
+    entry.term = Term(term);
+    return std::make_shared<const Entry>(entry);
 }
 
 PacketState packetFrom(const char* from, const char* to)
@@ -295,8 +304,8 @@ private Q_SLOTS:
         state.nodes[0].role = Role::PreCandidate;
         state.nodes[1].role = Role::Candidate;
         const Picture picture = build(state, lookAt({720, 540}));
-        QCOMPARE(ClusterPainter::status(picture.nodes[0]), QStringLiteral("1 pre-votes, needs 3"));
-        QCOMPARE(ClusterPainter::status(picture.nodes[1]), QStringLiteral("1 votes, needs 3"));
+        QCOMPARE(QString(picture.nodes[0].words.tally), QStringLiteral("1 pre-votes, needs 3"));
+        QCOMPARE(QString(picture.nodes[1].words.tally), QStringLiteral("1 votes, needs 3"));
     }
 
     // Each of five nodes is in one of three groups, and S1 is the leader.
@@ -371,8 +380,153 @@ private Q_SLOTS:
         reply.serial = 1;
         state.apply({2, Time(), NodeId("S2"), reply});
         QCOMPARE(build(state, look).requests.at(0).state, QStringLiteral("accepted"));
+        QVERIFY(!build(state, look).requests.at(0).line); // No reply leaves a node that is down …
+        state.nodes[1].up = true;
+        QVERIFY(build(state, look).requests.at(0).line);
+        look.playhead = state.nodes[1].roleSince = Time(1);
+        QVERIFY(!build(state, look).requests.at(0).line); // … or that has restarted since.
+        state.nodes[1].roleSince = Time();
         look.playhead = Time(1'000'000);
         QVERIFY(!build(state, look).requests.at(0).line);
+    }
+
+    void aClientsLineKeepsClearOfNodesCrownsAndWords()
+    {
+        for (const QSizeF size : {QSizeF(690, 450), QSizeF(1036, 510), QSizeF(1036, 680), QSizeF(1500, 850)}) {
+            for (const unsigned nodes : {3U, 4U, 5U, size.width() > 1000 ? 7U : 2U}) { // In a small picture, seven leave no gap.
+                for (unsigned code = 0; code < nodes * nodes; ++code) {
+                    ClusterState state = cluster(nodes);
+                    state.nodes[code / nodes].up = true;
+                    state.nodes[code / nodes].role = Role::Leader;
+                    Requested request;
+                    request.client = "you";
+                    state.apply({1, Time(), state.nodes[code % nodes].id, request});
+                    Look look = lookAt(size);
+                    look.client = true;
+                    const Picture picture = build(state, look);
+                    for (double share = 0.05; share < 1; share += 0.01) {
+                        const QPointF point = picture.requests.at(0).line.value().at(share);
+                        for (const NodeShape& node : picture.nodes) {
+                            QVERIFY2(!picture.isOnBody(node, point) && !picture.wordsOf(node).contains(point),
+                                     qPrintable(QStringLiteral("%1 wide, %2 nodes, case %3").arg(size.width()).arg(nodes).arg(code)));
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    void aMessageShowsItsEntriesOnlyInSlowMotion()
+    {
+        PacketState packet = packetFrom("S1", "S3");
+        AppendEntries append;
+        append.term = Term(4);
+        append.prevLogIndex = Index(6);
+        append.leaderCommit = Index(7);
+        for (const unsigned term : {2U, 3U, 4U, 4U, 4U})
+            append.entries.push_back(entryOf(term));
+        packet.msg = std::make_shared<const Message>(append);
+        const auto shown = [&packet](unsigned nodes, unsigned packets, bool isSlow) {
+            ClusterState state = cluster(nodes);
+            for (packet.id.number = 1; packet.id.number <= packets; ++packet.id.number)
+                state.inFlight.emplace(packet.id, packet);
+            Look look = lookAt({1036, 680}, Time(1'500));
+            look.isSlow = isSlow;
+            return build(state, look);
+        };
+        const Picture picture = shown(5, 1, true);
+        const PacketShape& large = picture.packets.at(0);
+        QByteArray cargo;
+        for (const Cell& cell : large.cargo)
+            cargo += QByteArray::number(qulonglong{cell.index.value()}) + ':' + QByteArray::number(qulonglong{cell.term.value()}) + (cell.committed ? "! " : " ");
+        QCOMPARE(cargo, "7:2! 8:3 9:4 ");
+        QCOMPARE(large.moreCargo, 2U);
+        QCOMPARE(large.trail.last(), large.center);
+        QCOMPARE(picture.subjectAt(large.center + large.cargo.front().rect.center()), ui::Subject(ui::PacketRef{large.id}));
+        for (const Picture& calm : {shown(5, 1, false), shown(5, 17, true), shown(10, 1, true)})
+            QVERIFY(calm.packets.at(0).size.isEmpty() && calm.packets.at(0).trail.isEmpty());
+    }
+
+    void onlyEntriesThatAreAcceptedLandInTheLog()
+    {
+        ClusterState state = cluster(5);
+        state.ended.push_back({packetFrom("S1", "S3"), std::nullopt, Time(2'000), 9});
+        const auto at = [&state](std::int64_t time) {
+            Look look = lookAt({1036, 680}, Time(time));
+            look.isSlow = true;
+            look.frame = Duration(100);
+            return build(state, look);
+        };
+        QVERIFY(at(3'000).nodes[2].landing.empty());
+        state.nodes[2].log.append(std::make_shared<const Entry>());
+        const Picture first = at(2'000), last = at(11'990);
+        QVERIFY(distanceOf(first.nodes[2].landing.at(0).rect.center(), linkBetween(first.nodes[0], first.nodes[2]).end) < 1);
+        QVERIFY(distanceOf(last.nodes[2].landing.at(0).rect.center(), last.nodes[2].log.at(0).rect.center()) < 1);
+        QVERIFY(at(12'000).nodes[2].landing.empty() && at(12'000).packets.empty());
+    }
+
+    // The fold knows what a log held before each truncation, and the reader has to find the same in the trace.
+    void whatWasOverwrittenIsStruckOutHoweverThePlayheadGotThere()
+    {
+        int truncations = 0;
+        for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+            raft::test::SyntheticCluster run({.nodes = 5, .seed = seed, .lossPpm = 50'000, .chaos = true});
+            run.runEvents(40'000);
+            const TraceStore& trace = *run.trace();
+            ClusterState state(trace.header());
+            ui::scene::NewsReader playing, jumping;
+            for (Event event; trace.read(state.n + 1, event);) {
+                const auto* truncated = std::get_if<LogTruncated>(&event.body);
+                const Log before = truncated ? state.node(event.node)->log : Log();
+                state.apply(event);
+                if (state.n % 50 == 0)
+                    playing.at(trace, state.n, state.t, 0);
+                if (!truncated)
+                    continue;
+                ++truncations;
+                jumping.at(trace, state.n + 500, state.t + Duration(50'000), 0);
+                Look look = lookAt(truncations % 2 == 0 ? QSizeF(1036, 680) : QSizeF(420, 300), state.t);
+                for (ui::scene::NewsReader* reader : {&playing, &jumping}) {
+                    look.news = reader->at(trace, state.n, state.t, 0);
+                    const auto& removed = look.news.overwrites.at(event.node).entries;
+                    QCOMPARE(removed.size(), std::min<std::size_t>(ui::scene::maxOverwrittenShown, before.lastIndex().value() + 1 - truncated->from.value()));
+                    QVERIFY(std::ranges::all_of(removed, [&](const auto& each) { return *before.at(each.first) == *each.second; }));
+                }
+                const NodeShape node = *build(state, look).node(event.node);
+                QCOMPARE(node.overwritten.at(0).index, truncated->from);
+                for (const Cell& cell : node.overwritten)
+                    QVERIFY(QRectF(QPointF(), look.size).contains(cell.rect) && !cell.rect.intersects(node.logRect));
+                QVERIFY(jumping.at(trace, state.n, state.t + ui::scene::overwriteStays, 0).isEmpty());
+            }
+        }
+        QVERIFY2(truncations >= 5, qPrintable(QString::number(truncations)));
+    }
+
+    void aCommitIsMarkedInSlowMotionAndAnOverwriteIsTheCaptionOfItsInstant()
+    {
+        const NodeId id("S1");
+        Header header;
+        header.nodes = {id, NodeId("S2"), NodeId("S3")};
+        const auto trace = std::make_shared<TraceStore>(header);
+        for (const unsigned index : {1U, 2U, 3U})
+            trace->append(Time(0), id, EntryAppended{Index(index), entryOf(1)});
+        const std::uint64_t commit = trace->append(Time(10), id, CommitAdvanced{Index(1), Index(2), raft::why::QuorumReached{}});
+        const std::uint64_t truncation = trace->append(Time(20), id, LogTruncated{Index(3), {}});
+        const std::uint64_t reply = trace->append(Time(20), id, Responded{});
+        const std::uint64_t later = trace->append(Time(21), id, Responded{});
+        QCOMPARE(ui::captionFor(reply, later, *trace), truncation);
+        QCOMPARE(ui::captionFor(later, later, *trace), later);
+
+        History history(trace);
+        const auto shown = [&](Time playhead, double rate) {
+            Look look = lookAt({1036, 680}, playhead);
+            look.news = ui::scene::NewsReader().at(*trace, commit, playhead, rate);
+            return build(history.stateAfter(commit), look).nodes[0];
+        };
+        const NodeShape node = shown(Time(10), 0.04);
+        QVERIFY(node.commit.isDecision && node.commit.cells == node.log.at(1).rect);
+        QVERIFY(shown(Time(10), 0.5).commit.cells.isEmpty());
+        QVERIFY(shown(Time(10) + ui::scene::commitStays, 0.04).commit.cells.isEmpty());
     }
 
     // Two leaders, one on each side of a partition: each server goes by the configuration that it has itself.

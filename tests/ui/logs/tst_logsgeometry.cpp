@@ -32,6 +32,21 @@ class LogsGeometryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void anOverwrittenEntrySharesItsColumnWithItsSuccessor()
+    {
+        ClusterState state = cluster(1);
+        for (const std::uint64_t term : {1U, 3U})
+            state.nodes[0].log.append(entryOf(term));
+        ui::scene::LogNews news;
+        news.overwrites[state.nodes[0].id].entries = {{Index(2), entryOf(2)}, {Index(3), entryOf(2)}};
+        const QRectF place = layOut(state, {}, {440, 300}, 0, 0).rows[0].cells[1].rect;
+        const RowShape row = layOut(state, {}, {440, 300}, 0, 0, news).rows[0];
+        QCOMPARE(row.overwritten.size(), 2U);
+        QCOMPARE(row.overwritten[0].term, Term(2));
+        QCOMPARE(row.overwritten[0].rect | row.cells[1].rect, place);
+        QVERIFY(!row.overwritten[0].rect.intersects(row.cells[1].rect) && !row.cells[0].isHalf);
+    }
+
     void anIndexStandsInTheSameColumnEverywhere()
     {
         ClusterState state = cluster(3);

@@ -168,7 +168,11 @@ private:
                 picture::Look look;
                 look.playhead = at;
                 look.size = size;
-                picture::ClusterPainter(theme).paint(painter, picture::build(session.state(), look), {}, ratio);
+                look.isSlow = true;
+                look.news = scene::NewsReader().at(*run, session.state().n, at, 0);
+                picture::Highlight still;
+                still.paused = true;
+                picture::ClusterPainter(theme).paint(painter, picture::build(session.state(), look), still, ratio);
             };
         };
         const auto logs = [this](QPainter& painter, QSizeF size, const Theme& theme, double) {

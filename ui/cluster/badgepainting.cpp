@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: MIT
+// Messages in slow motion: large enough to show what they carry and what they answer.
+#include "ui/cluster/clusterpainter.h"
+
+#include <QLineF>
+#include <QPainter>
+
+#include <algorithm>
+#include <cmath>
+
+namespace ui::picture {
+
+namespace {
+
+// Answers about votes are round, and those about entries are square like a cell. A "no" is in the color of text, so it
+// differs from every term, and from the orange cross of a lost message.
+void drawAnswer(QPainter& painter, const Theme& theme, const PacketShape& packet, bool isYes)
+{
+    using enum raft::MessageKind;
+    const bool isAboutEntries = packet.kind == EntriesAccepted || packet.kind == EntriesRejected;
+    const bool isHollow =
+        packet.kind == EntriesAccepted || packet.kind == PreVoteAccepted || packet.kind == PreVoteRejected;
+    const QColor color = isYes ? theme.termColor(packet.term.value()) : theme.color(ColorRole::Text);
+    const QColor ground = theme.color(ColorRole::Canvas);
+    const double radius = packet.size.height() / 2 * (isAboutEntries ? 0.82 : 0.92);
+    const double corner = isAboutEntries ? radius * 0.3 : radius;
+    painter.setPen(QPen(color, radius * 0.2));
+    painter.setBrush(isHollow ? ground : color);
+    painter.drawRoundedRect(QRectF(-radius, -radius, 2 * radius, 2 * radius), corner, corner);
+
+    const QColor ink = isHollow ? color : isYes ? theme.termText(packet.term.value()) : ground;
+    painter.setPen(QPen(ink, radius * 0.26, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    const double arm = radius * 0.44;
+    if (isYes) {
+        painter.drawPolyline(
+            QPolygonF{{QPointF(-1.1, 0.1) * arm, QPointF(-0.3, 0.9) * arm, QPointF(1.1, -0.8) * arm}});
+    } else {
+        painter.drawLine(QPointF(-arm, -arm), QPointF(arm, arm));
+        painter.drawLine(QPointF(-arm, arm), QPointF(arm, -arm));
+    }
+}
+
+} // namespace
+
+void ClusterPainter::drawBadge(QPainter& painter, const PacketShape& packet, bool showsTerms) const
+{
+    using enum raft::MessageKind;
+    const QColor color = m_theme.termColor(packet.term.value());
+    const raft::MessageKind kind = packet.kind;
+    painter.save();
+    painter.translate(packet.center);
+    if (!packet.cargo.empty()) {
+        const QRectF frame =
+            QRectF(QPointF(), packet.size).translated(-packet.size.width() / 2, -packet.size.height() / 2);
+        painter.setPen(QPen(color, m_theme.scaled(2)));
+        painter.setBrush(m_theme.color(ColorRole::Canvas));
+        painter.drawRoundedRect(frame.adjusted(1, 1, -1, -1), m_theme.scaled(6), m_theme.scaled(6));
+        for (const Cell& cell : packet.cargo)
+            drawCell(painter, cell, showsTerms);
+        if (packet.moreCargo > 0) {
+            painter.setFont(m_theme.font(FontRole::Caption));
+            painter.setPen(m_theme.color(ColorRole::Text));
+            painter.drawText(
+                QRectF(QPointF(packet.cargo.back().rect.right(), frame.top()), frame.bottomRight()),
+                Qt::AlignCenter, QStringLiteral("+%1").arg(packet.moreCargo));
+        }
+    } else if (kind == VoteAccepted || kind == PreVoteAccepted || kind == EntriesAccepted) {
+        drawAnswer(painter, m_theme, packet, true);
+    } else if (kind == VoteRejected || kind == PreVoteRejected || kind == EntriesRejected) {
+        drawAnswer(painter, m_theme, packet, false);
+    } else {
+        painter.rotate(pointsSomewhere(kind) ? packet.bearing : 0);
+        drawPacketShape(painter, kind, color, m_theme.color(ColorRole::Canvas),
+                        packet.size.height() / 2 * 0.95);
+    }
+    painter.restore();
+}
+
+void ClusterPainter::stampBadge(QPainter& painter, PacketShape packet, bool showsTerms)
+{
+    // Whole pixels and steps of the bearing let a message keep its stamp while it flies.
+    constexpr double turnStep = 10;
+    packet.center = packet.center.toPoint();
+    packet.bearing = pointsSomewhere(packet.kind) ? std::round(packet.bearing / turnStep) * turnStep : 0;
+    QString key = QStringLiteral("badge %1 %2 %3 %4 %5")
+                      .arg(static_cast<int>(packet.kind))
+                      .arg(packet.term.value())
+                      .arg(packet.bearing)
+                      .arg(packet.moreCargo)
+                      .arg(static_cast<int>(showsTerms));
+    for (const Cell& cell : packet.cargo)
+        key += (cell.committed ? u'+' : u'-') + QString::number(cell.term.value());
+    const QPointF reach =
+        QPointF(packet.size.width() / 2 + packet.size.height() / 3, packet.size.height() * 0.8).toPoint();
+    stamp(painter, key, {packet.center - reach, packet.center + reach},
+          [&](QPainter& on) { drawBadge(on, packet, showsTerms); });
+}
+
+// A tail shows where a message comes from. In a still, a line also leads back to its sender. While messages fly, Qt
+// would take too long to draw such lines, whereas the stamp of a tail costs next to nothing.
+void ClusterPainter::drawTrails(QPainter& painter, const Picture& picture, bool isStill)
+{
+    constexpr double lengthStep = 12, longestTail = 84, turnStep = 2;
+    for (const PacketShape& packet : picture.packets) {
+        if (packet.trail.isEmpty())
+            continue;
+        QColor color = m_theme.termColor(packet.term.value());
+        color.setAlphaF(packet.faint ? 0.35F : 0.55F);
+        if (isStill) {
+            painter.setPen(QPen(color, packet.faint ? 1 : 1.5));
+            painter.drawPolyline(packet.trail);
+        }
+
+        const double flown = QLineF(packet.trail.first(), packet.center).length();
+        const double length = std::min(std::floor(flown / lengthStep) * lengthStep,
+                                       packet.faint ? longestTail / 3 : longestTail);
+        if (length <= 0)
+            continue;
+        // The lane is curved, so the tail points at where the message was, and not against its bearing.
+        const double back = (1 - length / flown) * static_cast<double>(packet.trail.size() - 1);
+        const auto piece = static_cast<qsizetype>(back);
+        const QPointF was =
+            QLineF(packet.trail[piece], packet.trail[piece + 1]).pointAt(back - std::floor(back));
+        const double angle = std::round(QLineF(packet.center, was).angle() / turnStep) * turnStep;
+        const QPointF head = packet.center.toPoint();
+        const QPointF across = QLineF::fromPolar(m_theme.scaled(packet.faint ? 2 : 5), angle + 90).p2();
+        const QPolygonF tail{{head + across, head + QLineF::fromPolar(length, angle).p2(), head - across}};
+        const QString key = QStringLiteral("tail %1 %2 %3").arg(color.rgba()).arg(angle).arg(length);
+        stamp(painter, key, tail.boundingRect().toAlignedRect(), [&](QPainter& on) {
+            on.setPen(Qt::NoPen);
+            on.setBrush(color);
+            on.drawPolygon(tail);
+        });
+    }
+}
+
+} // namespace ui::picture
