@@ -91,6 +91,11 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
         const double around = 2 * std::numbers::pi * std::sqrt((rx * rx + ry * ry) / 2);
         radius = std::min(radius, around / n * 0.31);
     }
+    // Large cells are worth a ring that is a little lower than its room.
+    if (const double lower = rx / 0.81; lettering == Lettering::Large && lower < ry && lower > 0.8 * ry) {
+        top += (ry - lower) * (1 + lowest) / 2;
+        ry = lower;
+    }
     const double between = ry * 2 * std::numbers::pi / n; // neighbours at the sides, in height
     const double roundest = lettering == Lettering::Long ? 0.94 : 0.8; // rather fewer entries than a narrow ring
     if (ry < radius * 1.6 || rx < ry * roundest || between < placement.block() + 4)

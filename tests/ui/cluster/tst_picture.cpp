@@ -222,7 +222,7 @@ private Q_SLOTS:
         QVERIFY(right.logRect.right() <= right.label.right() + 0.5);
         QVERIFY(left.logRect.left() - room >= small.nodes[4].logRect.left() - 31);
         QCOMPARE(right.hiddenEntries + right.log.size(), std::uint64_t{48'477});
-        QVERIFY(right.log.size() >= 5);
+        QVERIFY(right.log.size() >= 3 && right.log.front().showsTerm);
         for (const NodeShape& node : large.nodes) { // "+48,467" stands right before the cells
             QVERIFY(node.counter.width() >= room - 7);
             QVERIFY(node.counter.right() < node.logRect.left() && node.counter.right() > node.logRect.left() - 8);
