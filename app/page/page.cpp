@@ -65,8 +65,8 @@ std::string document(const std::string& title, Value::Members data, const Option
     };
     const QString style = text("page.css");
     QString script;
-    for (const char* name : {"film.js", "engine.js", "picture.js", "panels.js", "inspector.js", "commands.js",
-                             "exercise.js", "player.js", "pages.js"})
+    for (const char* name : {"film.js", "engine.js", "picture.js", "messages.js", "panels.js", "inspector.js",
+                             "commands.js", "exercise.js", "player.js", "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(

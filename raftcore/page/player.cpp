@@ -7,6 +7,7 @@
 #include "raftcore/course/submission.h"
 #include "raftcore/files/input.h"
 #include "raftcore/narration/labels.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/page/labels.h"
 #include "raftcore/page/lesson.h"
 #include "raftcore/page/menus.h"
@@ -72,10 +73,9 @@ std::unique_ptr<cluster::Lab> watchedLab(cluster::LabOptions options)
 
 Value ruleSets()
 {
-    const std::array titles{PageTr::tr("Basic"), PageTr::tr("Optimized"), PageTr::tr("Production")};
     Values sets;
-    for (std::size_t i = 0; i < allRuleSets.size(); ++i)
-        sets.push_back(Value::object({{"id", toString(allRuleSets.at(i))}, {"title", titles.at(i)}}));
+    for (const RuleSet set : allRuleSets)
+        sets.push_back(Value::object({{"id", toString(set)}, {"title", ui::scene::titleOf(set)}}));
     return sets;
 }
 

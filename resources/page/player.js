@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
 /* global COMMANDS, Picture, button, byId, countWhile, drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend,
-   filled, go, hideMenu, html, kept, labels, notify, questionParts, remember, seconds, sequelOf, showMenu, visit */
+   filled, go, hideMenu, html, kept, keyMomentIn, labels, notify, questionParts, remember, seconds, sequelOf, showMenu,
+   visit */
 /* exported Player */
 "use strict";
 
@@ -36,6 +37,8 @@ class Player {
     this.step = -1; // the caption; several can share a frame
     this.leftAt = -1; // the caption at which the user changed the run
     this.animation = 0;
+    /** @type {{key: number[], until: number} | undefined} */
+    this.lingering = undefined;
     this.isTurning = false; // on the way to the next caption, after Next
     this.drawn = {frame: -1, step: -2, sentences: -1, controlsAt: 0};
     /** @type {Subject} */
@@ -76,6 +79,7 @@ class Player {
   change(request, details) {
     const reply = this.ask(request, details);
     if (reply.error) return reply.error;
+    this.lingering = undefined;
     if (reply.isAsked) return void this.turn();
     if (!this.isLive) [this.leftAt, this.captions, this.isLive] = [this.step, [], true];
     this.film = extend(reply.isNew ? undefined : this.film, reply.film);
@@ -194,13 +198,17 @@ class Player {
     let before = performance.now();
     const tick = () => {
       const now = performance.now();
-      const time = this.time + Math.min(now - before, 250) * 1000 * speed();
+      if (this.lingering && now > this.lingering.until) [this.lingering, this.drawn.step] = [undefined, -2];
+      const {frame} = this;
+      const time = this.time + Math.min(now - before, 250) * 1000 * (this.lingering ? 0.001 : speed());
       const stop = this.captions[target];
       before = now;
       const goesOn = time <= this.film.end || (this.isLive && this.advance(time));
       if (stop && time >= stop.time) this.seekStep(target);
       else this.seek(time);
       if (stop ? time >= stop.time : !goesOn) return this.pause();
+      const key = this.isLive && !this.exercise && keyMomentIn(this.film, frame, this.frame, speed());
+      if (key) this.lingering = {key, until: now + key[3]};
       this.animation = requestAnimationFrame(tick);
       this.draw();
     };
@@ -212,6 +220,7 @@ class Player {
     cancelAnimationFrame(this.animation);
     this.animation = 0;
     this.isTurning = false;
+    this.lingering = undefined;
   }
 
   pause() {
@@ -317,7 +326,7 @@ class Player {
   headline() {
     const {sentences, texts} = this.film;
     for (let i = countWhile(sentences, row => row[0] <= this.frame) - 1; i >= 0; --i) {
-      const [, subject, rest, weight] = sentences[i];
+      const [, subject, rest, weight] = this.lingering ? this.lingering.key : sentences[i];
       if (weight > 0 && this.time > 0) return `${texts[subject]} ${texts[rest]}.`.replace(/^./, x => x.toUpperCase());
     }
     return labels.begin;
@@ -370,6 +379,7 @@ class Player {
       {show: undefined};
     /** @type {View} */
     const view = {film, frame, time, highlight: caption ? caption.highlight : [], selected: this.selected,
+      speed: this.animation ? Number(speedBox.value) : 0,
       shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;

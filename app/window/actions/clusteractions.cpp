@@ -7,6 +7,7 @@
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/runcontroller.h"
 #include "app/window/tr.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/narration/text.h"
 #include "ui/dialogs/partitiondialog.h"
 #include "ui/dialogs/streamdialog.h"
@@ -27,7 +28,7 @@ void declareRuleSets(const WindowContext& context, RunController& runs)
     const ActionMenu menu(context.actions, "cluster/rules", QT_TRANSLATE_NOOP("app::actions", "Rule set"));
     for (const raft::RuleSet set : raft::allRuleSets) {
         menu.action(ModeBar::actionFor(set))
-            .title([set] { return Tr::tr("Use %1 rules", "a rule set").arg(ui::rulesets::title(set)); })
+            .title([set] { return Tr::tr("Use %1 rules", "a rule set").arg(ui::scene::titleOf(set)); })
             .description([set] { return ui::rulesets::description(set); })
             .checkedIf([&context, set] { return context.session.header().knows(raft::trace::Known::Rules) && ui::rulesets::inUse(context.session.state()) == set; })
             .unless(needsSupport(context.session, command::SetRule{}))

@@ -40,10 +40,13 @@ void keepParts(Picture& picture, const QStringList& parts)
             node.timerLeft.reset();
         if (hides("votes")) {
             node.votes.clear();
-            node.votesHere = 0;
+            node.words.tally.clear();
         }
         if (hides("logs")) {
             node.log.clear();
+            node.landing.clear();
+            node.overwritten.clear();
+            node.commit = {};
             node.hiddenEntries = 0;
         }
     }

@@ -123,6 +123,23 @@ class Engine(BrowserTest):
         self.open(self.course, address.split("#")[1])
         self.assertEqual(self.find("#events").text, shown)
 
+    def test_playback_lingers_on_key_moments(self):
+        self.open(self.course, "nodes=5&rules=basic&seed=1")
+        # The page's clock and frames are ours, so that a busy machine changes nothing.
+        durations = self.browser.execute_script("""
+            let now = 0, next;
+            performance.now = () => now;
+            window.requestAnimationFrame = tick => (next = tick, 1);
+            document.querySelector("#play").click();
+            const durations = {};
+            for (; now < 20000; now += 50, next()) {
+              const text = document.querySelector("#caption .text").textContent;
+              durations[text] = (durations[text] || 0) + 50;
+            }
+            return durations""")
+        for words in ("starts an election", "votes for", "becomes leader"):
+            self.assertGreaterEqual(max(time for text, time in durations.items() if words in text), 1500, durations)
+
     def test_rewind_undo_packets_rules_and_forms(self):
         self.open(self.course, "nodes=3&rules=basic&seed=2")
         self.command("S1", "Start an election")

@@ -140,6 +140,27 @@ class Page(BrowserTest):
         self.press("1")
         self.assertRegex(self.find("#inspector").text, r"(?s)currentTerm\s+2.*nextIndex matchIndex\nS2 2 1")
 
+    def test_the_picture_shows_cargo_commits_and_overwrites(self):
+        self.cli("scenario", "run", "stale-leader", "--variant", "standard", "--trace", "run.raftlog")
+        self.open(self.cli("trace", "export", "run.raftlog", "--format", "html"))
+        events = [json.loads(line) for line in (self.folder / "run.raftlog").read_text(encoding="utf-8").splitlines()]
+
+        def count(selector, event, later=0):
+            self.browser.execute_async_script(SHOWN_AT, f"t={(event['t'] + later) / 1e6:.7f}")
+            return len(self.browser.find_elements("css selector", selector))
+
+        append, commit, overwrite = (next(each for each in events if each.get("kind") == kind)
+                                     for kind in ("append", "commit", "truncate"))
+        self.assertEqual(count(".message .cargo .cell", append, 6000), 1)  # The other three were lost.
+        self.assertEqual(self.find(".message.large .caption").get_attribute("textContent"), "AppendEntries")
+        self.assertEqual(len(self.browser.find_elements("css selector", "#logs .next")), 4)
+        self.assertEqual([count(".news.commit, #logs .fresh", commit, later) for later in (-1, 0)], [0, 2])
+        struck = ".news.overwrite, #logs .replaced"
+        self.assertEqual([count(struck, overwrite, later) > 1 for later in (0, -1)], [True, False])
+        self.assertEqual(count(".node.stranded", commit, -2), 1)
+        self.press(self.find(".node.stranded").get_attribute("data-node")[1])
+        self.assertRegex(self.find("#inspector").text, r"Role\s+leader")
+
     def test_the_course_is_small_and_keeps_its_solutions(self):
         page = self.cli("scenario", "export", "all")
         self.assertLess(len(page.encode()), 3_000_000)

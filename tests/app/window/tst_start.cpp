@@ -141,6 +141,29 @@ private Q_SLOTS:
         QCOMPARE(second.panels(), "legend logs time");
     }
 
+    void theLogsGetTheLegendsRoomOnceItsMarksWereSeen()
+    {
+        Program program(pausedLab);
+        program.window.resize(1440, 900);
+        QVERIFY(program.run("view.resetLayout"));
+        ui::Session& session = program.window.session();
+        auto* logs = program.window.findChild<QDockWidget*>(QStringLiteral("logs"));
+        auto* legend = program.window.findChild<QDockWidget*>(QStringLiteral("legend"));
+        QTRY_VERIFY_WITH_TIMEOUT(session.isOpen(), patience);
+        session.setRate(0.2);
+        session.play();
+        QTRY_VERIFY_WITH_TIMEOUT(session.state().leader(), patience);
+        QVERIFY(program.run("cluster.append"));
+        QTRY_VERIFY_WITH_TIMEOUT(!session.state().highestCommit.isZero(), patience);
+        QVERIFY(program.run("cluster.killLeader"));
+        QTRY_VERIFY_WITH_TIMEOUT(!session.state().faults.empty() && session.state().leader(), patience);
+        QVERIFY(!program.window.tabifiedDockWidgets(logs).contains(legend));
+        const int height = logs->height();
+        QVERIFY(program.run("faults.healAll"));
+        QTRY_VERIFY_WITH_TIMEOUT(program.window.tabifiedDockWidgets(logs).contains(legend), patience);
+        QTRY_COMPARE_GT(logs->height(), height * 3 / 2);
+    }
+
     void learnShowsTheTimelineOnceTheUserLooksBack()
     {
         Program program(QStringLiteral("--lab --rate 1"));
