@@ -2263,16 +2263,6 @@
         <translation>Die Lektion passt nicht in eine Szenariodatei: %1</translation>
     </message>
     <message>
-        <source>The exercise has problems:
-%1
-
-Save it anyway?</source>
-        <translation>Die Übung hat Mängel:
-%1
-
-Trotzdem speichern?</translation>
-    </message>
-    <message>
         <source>After your changes, the lesson is saved as one fixed run, without its variants and conditions. Choose a new name to keep the original.</source>
         <translation>Nach Ihren Änderungen wird die Lektion als fester Lauf ohne Varianten und Bedingungen gespeichert. Wählen Sie einen neuen Namen, um das Original zu behalten.</translation>
     </message>
@@ -2299,6 +2289,24 @@ Trotzdem speichern?</translation>
     <message>
         <source>Saved %1, without the solution and the answers.</source>
         <translation>%1 ohne Lösung und Antworten gespeichert.</translation>
+    </message>
+    <message>
+        <source>Saved %1. The solution works for %2 student IDs.</source>
+        <translation>%1 gespeichert. Die Lösung funktioniert für %2 Matrikelnummern.</translation>
+    </message>
+    <message>
+        <source>Saved %1. The solution works.</source>
+        <translation>%1 gespeichert. Die Lösung funktioniert.</translation>
+    </message>
+    <message>
+        <source>Checking the solution…</source>
+        <translation>Die Lösung wird geprüft…</translation>
+    </message>
+    <message>
+        <source>%1 is saved, but the exercise has problems:
+%2</source>
+        <translation>%1 ist gespeichert, aber die Übung hat Probleme:
+%2</translation>
     </message>
 </context>
 <context>
@@ -3063,10 +3071,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Anzuhängender Eintrag</translation>
     </message>
     <message>
-        <source>LEADER</source>
-        <translation>LEADER</translation>
-    </message>
-    <message>
         <source>TERM</source>
         <translation>TERM</translation>
     </message>
@@ -3215,8 +3219,8 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>%1 ist Leader von Term %2.</translation>
     </message>
     <message>
-        <source>LEADERS</source>
-        <translation>LEADER</translation>
+        <source>Click to ask why.</source>
+        <translation>Klicken Sie, um nach dem Grund zu fragen.</translation>
     </message>
 </context>
 <context>
@@ -5188,19 +5192,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
 <context>
     <name>app::page</name>
     <message>
-        <source>down</source>
-        <translation>ausgefallen</translation>
-    </message>
-    <message>
-        <source>role unknown</source>
-        <translation>Rolle unbekannt</translation>
-    </message>
-    <message>
-        <source>%1, paused</source>
-        <comment>a role</comment>
-        <translation>%1, angehalten</translation>
-    </message>
-    <message>
         <source>there is nothing in this range; the run ends at %1</source>
         <translation>dieser Bereich ist leer; der Lauf endet bei %1</translation>
     </message>
@@ -5219,10 +5210,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Committed</source>
         <translation>Committet</translation>
-    </message>
-    <message>
-        <source>Uncommitted</source>
-        <translation>Nicht committet</translation>
     </message>
     <message>
         <source>Not yet on disk</source>
@@ -5391,10 +5378,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Save this exercise to solve it in Raftarium</source>
         <translation>Übung speichern, um sie in Raftarium zu lösen</translation>
-    </message>
-    <message>
-        <source>This page needs a current browser with JavaScript.</source>
-        <translation>Diese Seite braucht einen aktuellen Browser mit JavaScript.</translation>
     </message>
     <message>
         <source>Standard</source>
@@ -5653,18 +5636,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Füllen Sie alle Felder aus.</translation>
     </message>
     <message>
-        <source>Basic</source>
-        <translation>Basis</translation>
-    </message>
-    <message>
-        <source>Optimized</source>
-        <translation>Optimiert</translation>
-    </message>
-    <message>
-        <source>Production</source>
-        <translation>Produktion</translation>
-    </message>
-    <message>
         <source>The run is too long for a web page. Undo a command, or start over.</source>
         <translation>Der Lauf ist zu lang für eine Webseite. Machen Sie einen Befehl rückgängig, oder beginnen Sie neu.</translation>
     </message>
@@ -5705,16 +5676,128 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Nicht jede Frage ist beantwortet.</translation>
     </message>
     <message>
-        <source>Saved %1. Upload this file to your course.</source>
-        <translation>%1 gespeichert. Laden Sie diese Datei in Ihrem Kurs hoch.</translation>
-    </message>
-    <message>
         <source>Retries</source>
         <translation>Wiederholungen</translation>
     </message>
     <message>
         <source>Serial number</source>
         <translation>Seriennummer</translation>
+    </message>
+    <message>
+        <source>Known to be committed</source>
+        <translation>Commit bekannt</translation>
+    </message>
+    <message>
+        <source>Not known to be committed</source>
+        <translation>Commit nicht bekannt</translation>
+    </message>
+    <message>
+        <source>Overwritten</source>
+        <translation>Überschrieben</translation>
+    </message>
+    <message>
+        <source>This discards your solution, your moves and your answers.</source>
+        <translation>Das verwirft Ihre Lösung, Ihre Züge und Ihre Antworten.</translation>
+    </message>
+    <message>
+        <source>This run does not reach the goal, but your solution is kept.</source>
+        <translation>Dieser Lauf erreicht das Ziel nicht, aber Ihre Lösung bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Back to my solution</source>
+        <translation>Zurück zu meiner Lösung</translation>
+    </message>
+    <message>
+        <source>Your last run did not reach the goal, so this hands in your solution.</source>
+        <translation>Ihr letzter Lauf hat das Ziel nicht erreicht. Deshalb geben Sie Ihre Lösung ab.</translation>
+    </message>
+    <message>
+        <source>Continue my later attempt</source>
+        <translation>Meinen späteren Versuch fortsetzen</translation>
+    </message>
+    <message>
+        <source>Use my attempt at another version</source>
+        <translation>Meinen Versuch aus einer anderen Fassung übernehmen</translation>
+    </message>
+    <message>
+        <source>Back to my attempt</source>
+        <translation>Zurück zu meinem Versuch</translation>
+    </message>
+    <message>
+        <source>Open the attempt of “%1”</source>
+        <translation>Versuch von „%1“ öffnen</translation>
+    </message>
+    <message>
+        <source>This attempt belongs to “%1”.</source>
+        <translation>Dieser Versuch gehört „%1“.</translation>
+    </message>
+    <message>
+        <source>Make “%1” my ID</source>
+        <translation>„%1“ als meine Matrikelnummer verwenden</translation>
+    </message>
+    <message>
+        <source>This closes the attempt of “%1” and starts your own.</source>
+        <translation>Das schließt den Versuch von „%1“ und beginnt Ihren eigenen.</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each student, so this attempt counts only for this ID.</source>
+        <translation>Die Übung ist für jede Person anders. Dieser Versuch zählt deshalb nur für diese Matrikelnummer.</translation>
+    </message>
+    <message>
+        <source>This browser cannot keep your attempt. Hand it in before you close the page.</source>
+        <translation>Dieser Browser kann Ihren Versuch nicht speichern. Geben Sie ihn ab, bevor Sie die Seite schließen.</translation>
+    </message>
+    <message>
+        <source>Look for %1 in your downloads.</source>
+        <translation>Suchen Sie %1 in Ihren Downloads.</translation>
+    </message>
+    <message>
+        <source>Upload that file to your course. It has the student ID “%1”.</source>
+        <translation>Laden Sie diese Datei in Ihrem Kurs hoch. Sie trägt die Matrikelnummer „%1“.</translation>
+    </message>
+    <message>
+        <source>If it is not there, copy this text and save it in a text file.</source>
+        <translation>Falls sie fehlt, kopieren Sie diesen Text und speichern Sie ihn als Textdatei.</translation>
+    </message>
+    <message>
+        <source>Or copy the link, open it in a new browser tab, and try again there.</source>
+        <translation>Oder kopieren Sie den Link, öffnen Sie ihn in einem neuen Tab und versuchen Sie es dort.</translation>
+    </message>
+    <message>
+        <source>Text of the file</source>
+        <translation>Inhalt der Datei</translation>
+    </message>
+    <message>
+        <source>Copy text</source>
+        <translation>Text kopieren</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>Link kopieren</translation>
+    </message>
+    <message>
+        <source>Text copied</source>
+        <translation>Text kopiert</translation>
+    </message>
+    <message>
+        <source>The browser does not let the page copy. Copy the selected text yourself.</source>
+        <translation>Der Browser lässt die Seite nichts kopieren. Kopieren Sie den markierten Text selbst.</translation>
+    </message>
+    <message>
+        <source>Copy a link to this exercise</source>
+        <translation>Link zu dieser Übung kopieren</translation>
+    </message>
+    <message>
+        <source>The link is damaged or incomplete.</source>
+        <translation>Der Link ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>This page needs a current browser with JavaScript. Phones often show a downloaded page without it. Open the page at its web address, or open the file on a computer.</source>
+        <translation>Diese Seite braucht einen aktuellen Browser mit JavaScript. Smartphones zeigen eine heruntergeladene Seite oft ohne JavaScript an. Öffnen Sie die Seite unter ihrer Webadresse oder die Datei auf einem Computer.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Wird geladen…</translation>
     </message>
 </context>
 <context>
@@ -6790,22 +6873,12 @@ Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist 
         <translation>--points: „%1“ ist keine Punktzahl; erwartet wird eine Liste wie 8,1,0.5</translation>
     </message>
     <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A course stands for its exercises, and a folder or zip file for all files in it. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
-Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a missing file, 3 = the table could not be written.</source>
-        <translation>Spielt jede Abgabe mit der Lehrfassung der Übung nach. Ein Kurs steht für seine Übungen, ein Ordner oder eine Zip-Datei für alle Dateien darin. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged oder over-limit.
-Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung oder eine fehlende Datei, 3 = die Tabelle ließ sich nicht schreiben.</translation>
-    </message>
-    <message>
         <source>Grade this exercise too. You can repeat the option.</source>
         <translation>Bewertet auch diese Übung. Die Option lässt sich wiederholen.</translation>
     </message>
     <message>
         <source>The points for the goal and for each question, such as 8,1,1. Repeat it for each exercise. The default is 1 each.</source>
         <translation>Die Punkte für das Ziel und für jede Frage, etwa 8,1,1. Für jede Übung wiederholbar. Standard ist je 1.</translation>
-    </message>
-    <message>
-        <source>The class list, as CSV. Adds a table with one row per student, which --csv then writes.</source>
-        <translation>Die Teilnehmerliste als CSV. Ergänzt eine Tabelle mit einer Zeile pro Person, die --csv dann schreibt.</translation>
     </message>
     <message>
         <source>Accept submissions that were made for another goal, other limits or other allowed commands.</source>
@@ -6828,20 +6901,12 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung o
         <translation>Schreibt die results.json von Gradescope für die Dateien einer Person.</translation>
     </message>
     <message>
-        <source>this is not a readable zip file</source>
-        <translation>das ist keine lesbare Zip-Datei</translation>
-    </message>
-    <message>
         <source>the zip file has more than %1 files</source>
         <translation>die Zip-Datei enthält mehr als %1 Dateien</translation>
     </message>
     <message>
         <source>zip files may be nested %1 deep</source>
         <translation>Zip-Dateien dürfen %1 Ebenen tief verschachtelt sein</translation>
-    </message>
-    <message>
-        <source>the file is damaged or encrypted</source>
-        <translation>die Datei ist beschädigt oder verschlüsselt</translation>
     </message>
     <message>
         <source>the file is too large for a submission</source>
@@ -6878,6 +6943,272 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung o
     <message>
         <source>%1 lists no students; it needs a column such as “Student ID”, “ID number”, “SIS User ID”, “Username” or “Email”, or one ID on each line</source>
         <translation>%1 nennt niemanden; nötig ist eine Spalte wie „Matrikelnummer“, „ID-Nummer“, „SIS User ID“, „Anmeldename“ oder „Email“, oder eine Kennung pro Zeile</translation>
+    </message>
+    <message>
+        <source>Unpack the zip file with another program, and grade the folder.</source>
+        <translation>Entpacken Sie die Zip-Datei mit einem anderen Programm und bewerten Sie den Ordner.</translation>
+    </message>
+    <message>
+        <source>Look at it, or ask for the file that “Hand in” saved.</source>
+        <translation>Sehen Sie sich die Datei an oder bitten Sie um die Datei, die „Abgeben“ gespeichert hat.</translation>
+    </message>
+    <message>
+        <source>If you changed the exercise, add --regrade.</source>
+        <translation>Falls Sie die Übung geändert haben, geben Sie --regrade an.</translation>
+    </message>
+    <message>
+        <source>If you changed the exercise, grade with the version that you handed out.</source>
+        <translation>Falls Sie die Übung geändert haben, bewerten Sie mit der ausgegebenen Fassung.</translation>
+    </message>
+    <message>
+        <source>If it should count, grade both exercises and both downloads in one command.</source>
+        <translation>Soll sie zählen, bewerten Sie beide Übungen und beide Downloads in einem Aufruf.</translation>
+    </message>
+    <message>
+        <source>Not graded: %1. %2</source>
+        <translation>Nicht bewertet: %1. %2</translation>
+    </message>
+    <message>
+        <source>The platform could not identify %1, whose ID is shared or of another kind than the others&apos;. Use its export as the roster, or enter the grade by hand.</source>
+        <translation>Die Plattform könnte %1 nicht zuordnen: Die Kennung ist doppelt oder von anderer Art als die übrigen. Nehmen Sie den Export der Plattform als Teilnehmerliste oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>Students without a grade, who are in no upload: %1 of %2</source>
+        <translation>Personen ohne Bewertung, die in keiner Importdatei stehen: %1 von %2</translation>
+    </message>
+    <message>
+        <source>It is for “%1”, but the rest of its download is for “%2”.</source>
+        <translation>Sie gehört zu „%1“, der Rest des Downloads aber zu „%2“.</translation>
+    </message>
+    <message>
+        <source>Alone, it could replace a better grade. If it should count, add that exercise&apos;s download, or enter the grade by hand.</source>
+        <translation>Allein könnte sie eine bessere Bewertung ersetzen. Soll sie zählen, geben Sie auch den Download jener Übung an oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>It counts if it is the student&apos;s best; check whether it came too late.</source>
+        <translation>Sie zählt, wenn sie die beste Abgabe der Person ist; prüfen Sie, ob sie zu spät kam.</translation>
+    </message>
+    <message>
+        <source>Its points (%1) are not in the upload.</source>
+        <translation>Ihre Punkte (%1) fehlen in der Importdatei.</translation>
+    </message>
+    <message>
+        <source>Gradescope&apos;s results are for one student, but the files have %1 senders.</source>
+        <translation>Die Ergebnisse für Gradescope gelten für eine Person, aber die Dateien stammen von %1 Personen.</translation>
+    </message>
+    <message>
+        <source>The upload has the IDs as the students typed them. To check them, add --roster.</source>
+        <translation>Die Importdatei enthält die Kennungen so, wie sie eingetippt wurden. Mit --roster werden sie geprüft.</translation>
+    </message>
+    <message>
+        <source>Files graded: %1 of %2</source>
+        <translation>Bewertete Dateien: %1 von %2</translation>
+    </message>
+    <message>
+        <source>Files whose points are not in the upload: %1 graded, %2 not graded</source>
+        <translation>Dateien, deren Punkte in der Importdatei fehlen: %1 bewertet, %2 nicht bewertet</translation>
+    </message>
+    <message>
+        <source>this is not a readable zip file (it has 0 bytes)</source>
+        <translation>dies ist keine lesbare Zip-Datei (sie hat 0 Bytes)</translation>
+    </message>
+    <message>
+        <source>its end is missing</source>
+        <translation>ihr Ende fehlt</translation>
+    </message>
+    <message>
+        <source>this is not a readable zip file (%1)</source>
+        <translation>dies ist keine lesbare Zip-Datei (%1)</translation>
+    </message>
+    <message>
+        <source>the file is encrypted</source>
+        <translation>die Datei ist verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Raftarium lacks the compression method %1</source>
+        <translation>Raftarium kennt das Kompressionsverfahren %1 nicht</translation>
+    </message>
+    <message>
+        <source>the file is damaged (%1)</source>
+        <translation>die Datei ist beschädigt (%1)</translation>
+    </message>
+    <message>
+        <source>its size is wrong</source>
+        <translation>ihre Größe stimmt nicht</translation>
+    </message>
+    <message>
+        <source>it was made for “%1”, which may now be “%2” or “%3”</source>
+        <translation>sie wurde für „%1“ erstellt, was jetzt „%2“ oder „%3“ sein kann</translation>
+    </message>
+    <message>
+        <source>that would overwrite a table of your own; choose another name, or add --force</source>
+        <translation>das würde eine Ihrer eigenen Tabellen überschreiben; wählen Sie einen anderen Namen oder geben Sie --force an</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A course, or “all” for the built-in one, stands for its exercises, and a folder or zip file for all files in it. Each file gets a row: solved, unsolved, forbidden, changed, damaged, unsupported or over-limit. It counts for the student who sent it, and a warning names each file whose points are not in the upload.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missing file or a damaged download, 3 = the table could not be written.</source>
+        <translation>Spielt jede Abgabe mit der Lehrfassung der Übung nach. Ein Kurs („all“ ist der eingebaute) steht für seine Übungen, ein Ordner oder eine Zip-Datei für alle Dateien darin. Jede Datei erhält eine Zeile: solved, unsolved, forbidden, changed, damaged, unsupported oder over-limit. Sie zählt für die Person, die sie hochgeladen hat. Eine Warnung nennt jede Datei, deren Punkte in der Importdatei fehlen.
+Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, eine fehlende Datei oder ein beschädigter Download, 3 = die Tabelle ließ sich nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>The class list, as CSV. Adds a table with one row per student, which --csv then writes. Repeat it for each section.</source>
+        <translation>Die Teilnehmerliste als CSV. Ergänzt eine Tabelle mit einer Zeile pro Person, die --csv dann schreibt. Wiederholen Sie die Option für jede Gruppe.</translation>
+    </message>
+    <message>
+        <source>%1. Nothing was written; download it again.</source>
+        <translation>%1. Es wurde nichts geschrieben; laden Sie die Datei erneut herunter.</translation>
+    </message>
+    <message>
+        <source>the file cannot be read</source>
+        <translation>die Datei lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>the zip file is empty, or has only hidden files</source>
+        <translation>die Zip-Datei ist leer oder enthält nur versteckte Dateien</translation>
+    </message>
+    <message>
+        <source>%1: the download holds more than %2 files or %3 GiB. Grade it in parts.</source>
+        <translation>%1: Der Download enthält mehr als %2 Dateien oder %3 GiB. Bewerten Sie ihn in Teilen.</translation>
+    </message>
+    <message>
+        <source>the folder is empty, or has only hidden files</source>
+        <translation>der Ordner ist leer oder enthält nur versteckte Dateien</translation>
+    </message>
+    <message>
+        <source>Sent “%1”, which was not graded.</source>
+        <translation>Hat „%1“ abgegeben; die Datei wurde nicht bewertet.</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>Übung</translation>
+    </message>
+    <message>
+        <source>Add the assignment&apos;s grading worksheet with --roster, or enter the grade by hand.</source>
+        <translation>Geben Sie die Bewertungstabelle der Aufgabe mit --roster an oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>Use the platform&apos;s export as the roster, or enter the grade by hand.</source>
+        <translation>Nehmen Sie den Export der Plattform als Teilnehmerliste oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>Several students are named %1. By the ID in the file, it counts for %2.</source>
+        <translation>Mehrere Personen heißen %1. Nach der Kennung in der Datei zählt sie für %2.</translation>
+    </message>
+    <message>
+        <source>Several students are named %1, and the ID “%2” does not say which one sent it.</source>
+        <translation>Mehrere Personen heißen %1, und die Kennung „%2“ zeigt nicht, von wem die Datei stammt.</translation>
+    </message>
+    <message>
+        <source>The roster has no %1. By the ID in the file, it counts for %2; check that this is the sender.</source>
+        <translation>%1 steht nicht auf der Teilnehmerliste. Nach der Kennung in der Datei zählt sie für %2; prüfen Sie, ob das dieselbe Person ist.</translation>
+    </message>
+    <message>
+        <source>Its sender, %1, is not on the roster. Add the sender&apos;s section with --roster, or enter the grade by hand.</source>
+        <translation>Sie stammt von %1, doch diese Person steht nicht auf der Teilnehmerliste. Geben Sie deren Gruppe mit --roster an oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>It has no student ID. Grade the platform&apos;s download with --roster, or enter the grade by hand.</source>
+        <translation>Sie enthält keine Kennung. Bewerten Sie den Download der Plattform mit --roster oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>The ID “%1” is not on the roster. Add it there, or enter the grade by hand.</source>
+        <translation>Die Kennung „%1“ steht nicht auf der Teilnehmerliste. Ergänzen Sie sie dort oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>Several students have the ID “%1”. Correct the roster.</source>
+        <translation>Mehrere Personen haben die Kennung „%1“. Korrigieren Sie die Teilnehmerliste.</translation>
+    </message>
+    <message>
+        <source>Several senders typed the ID “%1”, and only the lowest of their grades counts for %2.</source>
+        <translation>Mehrere Personen haben die Kennung „%1“ eingetippt; für %2 zählt nur die niedrigste ihrer Punktzahlen.</translation>
+    </message>
+    <message>
+        <source>Files whose typed IDs could not be checked, because the roster has no ID numbers for their senders: %1.</source>
+        <translation>Dateien, deren eingetippte Kennung sich nicht prüfen ließ, weil in der Teilnehmerliste die Matrikelnummer fehlt: %1.</translation>
+    </message>
+    <message>
+        <source>%1 sent it, but it has the ID of %2. Check whose work it is.</source>
+        <translation>Sie stammt von %1, enthält aber die Kennung von %2. Prüfen Sie, wessen Arbeit es ist.</translation>
+    </message>
+    <message>
+        <source>%1 sent it, and a file of %2 has the same ID, “%3”. Check whose work it is.</source>
+        <translation>Sie stammt von %1, und eine Datei von %2 enthält dieselbe Kennung „%3“. Prüfen Sie, wessen Arbeit es ist.</translation>
+    </message>
+    <message>
+        <source>%1 sent it, but Gradescope does not know the ID “%2” as theirs.</source>
+        <translation>Sie stammt von %1, aber Gradescope kennt die Kennung „%2“ für diese Person nicht.</translation>
+    </message>
+    <message>
+        <source>It counts for %1, but nobody on the roster has its ID, “%2”. Check that the sender is not a namesake from another section.</source>
+        <translation>Sie zählt für %1, doch ihre Kennung „%2“ steht nicht in der Teilnehmerliste. Prüfen Sie, ob sie von einer gleichnamigen Person aus einer anderen Gruppe stammt.</translation>
+    </message>
+    <message>
+        <source>%1: line %2: %3</source>
+        <translation>%1: Zeile %2: %3</translation>
+    </message>
+    <message>
+        <source>%1 has no ID, and is left out.</source>
+        <translation>%1 hat keine Kennung und wird ausgelassen.</translation>
+    </message>
+    <message>
+        <source>the row has more cells than the header. Check that a name with a comma is in quotes.</source>
+        <translation>die Zeile hat mehr Zellen als die Kopfzeile. Prüfen Sie, ob ein Name mit Komma in Anführungszeichen steht.</translation>
+    </message>
+    <message>
+        <source>a quote (&quot;) is closed only in a later row; remove it</source>
+        <translation>ein Anführungszeichen (&quot;) wird erst in einer späteren Zeile geschlossen; entfernen Sie es</translation>
+    </message>
+    <message>
+        <source>a spreadsheet has rounded the ID to “%1”; use the file as you downloaded it</source>
+        <translation>eine Tabellenkalkulation hat die Kennung zu „%1“ gerundet; nehmen Sie die Datei so, wie Sie sie heruntergeladen haben</translation>
+    </message>
+    <message>
+        <source>The roster has the ID “%1”, but the student typed “%2”. If a spreadsheet has dropped the leading zeros, the upload&apos;s IDs are wrong too; use the roster as you downloaded it.</source>
+        <translation>In der Teilnehmerliste steht die Kennung „%1“, eingetippt wurde aber „%2“. Hat eine Tabellenkalkulation die führenden Nullen entfernt, sind auch die Kennungen der Importdatei falsch; nehmen Sie die Liste so, wie Sie sie heruntergeladen haben.</translation>
+    </message>
+    <message>
+        <source>In Moodle, identify users by %1.</source>
+        <translation>Ordnen Sie die Personen in Moodle über %1 zu.</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <translation> oder </translation>
+    </message>
+    <message>
+        <source>The upload for %1 has no grades. Do not import it.</source>
+        <translation>Die Importdatei für %1 enthält keine Bewertung. Importieren Sie sie nicht.</translation>
+    </message>
+    <message>
+        <source>The upload for %1 leaves out the exercises without any grade: %2.</source>
+        <translation>Die Importdatei für %1 lässt die Übungen ohne jede Bewertung aus: %2.</translation>
+    </message>
+    <message>
+        <source>The upload lowers the roster&apos;s grade in “%1” for %2.</source>
+        <translation>Die Importdatei senkt in „%1“ die bisherige Punktzahl von %2.</translation>
+    </message>
+    <message>
+        <source>The upload replaces a grade that is not a number in “%1” for %2.</source>
+        <translation>Die Importdatei ersetzt in „%1“ eine Bewertung, die keine Zahl ist, bei %2.</translation>
+    </message>
+    <message>
+        <source>The upload keeps “EX” (excused) in “%1” for %2. To give points instead, enter them by hand.</source>
+        <translation>Die Importdatei behält in „%1“ „EX“ (entschuldigt) für %2 bei. Sollen stattdessen Punkte gelten, tragen Sie sie von Hand ein.</translation>
+    </message>
+    <message>
+        <source>Cells of “%1” that repeat the roster&apos;s grade, because the student has no file: %2.</source>
+        <translation>Zellen in „%1“, die mangels Abgabe die Punktzahl aus der Teilnehmerliste wiederholen: %2.</translation>
+    </message>
+    <message>
+        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, grade one exercise at a time.</source>
+        <translation>Leere Zellen in „%1“: %2. %3 löscht dort jede vorhandene Bewertung dieser Personen. Um das zu vermeiden, bewerten Sie jede Übung einzeln.</translation>
+    </message>
+    <message>
+        <source>Canvas may ask which assignment “%1” is.</source>
+        <translation>Canvas fragt eventuell, welche Aufgabe „%1“ ist.</translation>
+    </message>
+    <message>
+        <source>“%1” has %2 points in Canvas, but the exercise gives at most %3. Set --points to match.</source>
+        <translation>„%1“ hat in Canvas %2 Punkte, aber die Übung gibt höchstens %3. Passen Sie --points an.</translation>
     </message>
 </context>
 <context>
@@ -7859,6 +8190,10 @@ Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungül
         <source>Most items could not be staged, so this result says little.</source>
         <translation>Die meisten Prüffälle ließen sich nicht nachstellen, daher sagt dieses Ergebnis wenig aus.</translation>
     </message>
+    <message>
+        <source>“%1” is a selector, so it cannot be the name of a new node. Choose a name such as S%2.</source>
+        <translation>„%1“ ist ein Selektor und kann daher nicht der Name eines neuen Knotens sein. Wählen Sie einen Namen wie S%2.</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7944,12 +8279,6 @@ Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungül
     <message>
         <source>Write a lesson or a course as a web page.</source>
         <translation>Eine Lektion oder einen Kurs als Webseite speichern.</translation>
-    </message>
-    <message>
-        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
-Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
-        <translation>Die Seite ist eine einzelne HTML-Datei und läuft offline. Geben Sie eine Lektion, einen Ordner mit Lektionen, eine Kursdatei oder „all“ für den mitgelieferten Kurs an. Übungen erscheinen ohne Antwortschlüssel und Lösungen.
-Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nicht schreibbar.</translation>
     </message>
     <message>
         <source>Options</source>
@@ -8060,6 +8389,16 @@ Exit-Code: 0 = keine Fehler, 2 = ungültige Argumente oder Dateien.</translation
     <message>
         <source>  the solution works</source>
         <translation>  die Lösung funktioniert</translation>
+    </message>
+    <message>
+        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. The page contains no solutions, and no answers to homework.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
+        <translation>Die Seite ist eine einzelne HTML-Datei und läuft offline. Geben Sie eine Lektion, einen Ordner mit Lektionen, eine Kursdatei oder „all“ für den mitgelieferten Kurs an. Die Seite enthält keine Lösungen und keine Antworten zu Hausaufgaben.
+Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nicht schreibbar.</translation>
+    </message>
+    <message>
+        <source>practice tells students whether an answer is right, and homework does not. With auto, the built-in course and its exercises are practice, and your own are homework.</source>
+        <translation>Mit practice erfahren Studierende, ob eine Antwort richtig ist, mit homework nicht. Bei auto gilt practice für den mitgelieferten Kurs und seine Übungen und homework für Ihre eigenen.</translation>
     </message>
 </context>
 <context>
@@ -9456,10 +9795,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>fehlt oder ist ungültig</translation>
     </message>
     <message>
-        <source>this is not a submission; “Hand in” in the window saves one</source>
-        <translation>dies ist keine Abgabe; „Abgeben“ im Fenster speichert eine</translation>
-    </message>
-    <message>
         <source>%1.%2 ms</source>
         <extracomment>A decimal number of milliseconds. Use your language&apos;s decimal separator.</extracomment>
         <translation>%1,%2 ms</translation>
@@ -9844,6 +10179,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The run did not reach its first caption within %1.</source>
         <translation>Der Lauf erreichte seine erste Erläuterung nicht innerhalb von %1.</translation>
+    </message>
+    <message>
+        <source>this is not a submission; “Hand in” saves one</source>
+        <translation>dies ist keine Abgabe; „Abgeben“ speichert eine</translation>
+    </message>
+    <message>
+        <source>line %1: a quote (&quot;) is not closed; remove it, or close it in the same cell</source>
+        <translation>Zeile %1: ein Anführungszeichen (&quot;) wird nicht geschlossen; entfernen Sie es oder schließen Sie es in derselben Zelle</translation>
     </message>
 </context>
 <context>
@@ -11135,6 +11478,108 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <comment>nodes</comment>
         <translation>Mehrheit nur für %1</translation>
     </message>
+    <message>
+        <source>role unknown</source>
+        <translation>Rolle unbekannt</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>überschrieben</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>committet</translation>
+    </message>
+    <message>
+        <source>Entry %1 of term %2 has just been removed from this log: %3</source>
+        <translation>Eintrag %1 aus Term %2 wurde soeben aus diesem Log entfernt: %3</translation>
+    </message>
+    <message>
+        <source>nextIndex: the next entry that the leader will send to this node</source>
+        <translation>nextIndex: der nächste Eintrag, den der Leader an diesen Knoten sendet</translation>
+    </message>
+    <message>
+        <source>This ring is the election timer. When it runs out, the node starts an election.</source>
+        <translation>Dieser Ring ist der Wahl-Timer. Läuft er ab, beginnt der Knoten eine Wahl.</translation>
+    </message>
+    <message>
+        <source>A candidate asks for a vote.</source>
+        <translation>Ein Kandidat bittet um eine Stimme.</translation>
+    </message>
+    <message>
+        <source>A node asks whether it would get a vote.</source>
+        <translation>Ein Knoten fragt, ob er eine Stimme bekäme.</translation>
+    </message>
+    <message>
+        <source>The sender grants its vote.</source>
+        <translation>Der Absender gibt seine Stimme.</translation>
+    </message>
+    <message>
+        <source>The sender would grant its vote.</source>
+        <translation>Der Absender würde seine Stimme geben.</translation>
+    </message>
+    <message>
+        <source>The sender denies its vote.</source>
+        <translation>Der Absender verweigert seine Stimme.</translation>
+    </message>
+    <message>
+        <source>The sender would deny its vote.</source>
+        <translation>Der Absender würde seine Stimme verweigern.</translation>
+    </message>
+    <message>
+        <source>A leader sends entries for the receiver&apos;s log.</source>
+        <translation>Ein Leader sendet Einträge für das Log des Empfängers.</translation>
+    </message>
+    <message>
+        <source>A leader shows that it is still there.</source>
+        <translation>Ein Leader zeigt, dass er noch da ist.</translation>
+    </message>
+    <message>
+        <source>The sender&apos;s log matches the leader&apos;s up to an index.</source>
+        <translation>Das Log des Absenders stimmt bis zu einem Index mit dem des Leaders überein.</translation>
+    </message>
+    <message>
+        <source>The sender&apos;s log does not match, or its term is higher.</source>
+        <translation>Das Log des Absenders passt nicht, oder sein Term ist höher.</translation>
+    </message>
+    <message>
+        <source>A leader sends a part of its snapshot.</source>
+        <translation>Ein Leader sendet einen Teil seines Snapshots.</translation>
+    </message>
+    <message>
+        <source>The sender asks for the next part of a snapshot.</source>
+        <translation>Der Absender bittet um den nächsten Teil eines Snapshots.</translation>
+    </message>
+    <message>
+        <source>A leader tells its successor to start an election.</source>
+        <translation>Ein Leader fordert seinen Nachfolger auf, eine Wahl zu beginnen.</translation>
+    </message>
+    <message>
+        <source>A node forwards a client&apos;s request to the leader.</source>
+        <translation>Ein Knoten leitet die Anfrage eines Clients an den Leader weiter.</translation>
+    </message>
+    <message>
+        <source>The reply to a forwarded request.</source>
+        <translation>Die Antwort auf eine weitergeleitete Anfrage.</translation>
+    </message>
+    <message>
+        <source>majority only for bridge %1</source>
+        <comment>a node</comment>
+        <translation>Mehrheit nur für Brücke %1</translation>
+    </message>
+    <message>
+        <source>each node reaches %1 of %2</source>
+        <translation>jeder Knoten erreicht %1 von %2</translation>
+    </message>
+    <message>
+        <source>each node reaches at least %1 of %2</source>
+        <translation>jeder Knoten erreicht mindestens %1 von %2</translation>
+    </message>
+    <message>
+        <source>majority, %1, bridge %2</source>
+        <comment>3 of 5, a node</comment>
+        <translation>Mehrheit, %1, Brücke %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -11377,6 +11822,26 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Its side of the partition: %1 (%2).</source>
         <translation>Seine Seite der Partition: %1 (%2).</translation>
+    </message>
+    <message>
+        <source>%1 has not answered.</source>
+        <translation>%1 hat nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>%1 said yes.</source>
+        <translation>%1 hat zugestimmt.</translation>
+    </message>
+    <message>
+        <source>%1 said no.</source>
+        <translation>%1 hat abgelehnt.</translation>
+    </message>
+    <message>
+        <source>%1 said yes, but its reply has not arrived.</source>
+        <translation>%1 hat zugestimmt, aber die Antwort ist nicht angekommen.</translation>
+    </message>
+    <message>
+        <source>%1 said no, but its reply has not arrived.</source>
+        <translation>%1 hat abgelehnt, aber die Antwort ist nicht angekommen.</translation>
     </message>
 </context>
 <context>
@@ -11807,8 +12272,8 @@ Zum Neustarten klicken.</translation>
         <translation>In diesem Lauf sind nicht alle Befehle verfügbar. Strg+K zeigt die verfügbaren.</translation>
     </message>
     <message>
-        <source>None. Cut a link below, or press L to kill the leader.</source>
-        <translation>Keine. Unten lässt sich eine Verbindung trennen, und L lässt den Leader abstürzen.</translation>
+        <source>None. Cut a link above, or press L to kill the leader.</source>
+        <translation>Keine. Oben lässt sich eine Verbindung trennen, und L lässt den Leader abstürzen.</translation>
     </message>
 </context>
 <context>
@@ -12251,14 +12716,6 @@ Zum Neustarten klicken.</translation>
         <translation>Ausgefallen</translation>
     </message>
     <message>
-        <source>Committed entry</source>
-        <translation>Committet</translation>
-    </message>
-    <message>
-        <source>Uncommitted</source>
-        <translation>Nicht committet</translation>
-    </message>
-    <message>
         <source>Not yet on disk</source>
         <translation>Nicht persistent</translation>
     </message>
@@ -12291,12 +12748,28 @@ Zum Neustarten klicken.</translation>
         <translation>Verbindung trennen</translation>
     </message>
     <message>
-        <source>Forwarded request</source>
-        <translation>Weitergeleitete Anfrage</translation>
-    </message>
-    <message>
         <source>Side of a partition</source>
         <translation>Seite einer Partition</translation>
+    </message>
+    <message>
+        <source>Known to be committed</source>
+        <translation>Commit bekannt</translation>
+    </message>
+    <message>
+        <source>Not known to be committed</source>
+        <translation>Commit nicht bekannt</translation>
+    </message>
+    <message>
+        <source>Overwritten</source>
+        <translation>Überschrieben</translation>
+    </message>
+    <message>
+        <source>Vote denied</source>
+        <translation>Stimme verweigert</translation>
+    </message>
+    <message>
+        <source>Entries rejected</source>
+        <translation>Einträge abgelehnt</translation>
     </message>
 </context>
 <context>
@@ -12360,10 +12833,6 @@ Zum Neustarten klicken.</translation>
         <translation>Nach dem Warum fragen</translation>
     </message>
     <message>
-        <source>session</source>
-        <translation>Sitzung</translation>
-    </message>
-    <message>
         <source>Go to index</source>
         <translation>Zu Index gehen</translation>
     </message>
@@ -12374,15 +12843,6 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>Narrower cells</source>
         <translation>Schmalere Zellen</translation>
-    </message>
-    <message>
-        <source>no-op</source>
-        <comment>the entry of a new leader</comment>
-        <translation>No-op</translation>
-    </message>
-    <message>
-        <source>config</source>
-        <translation>Konfig.</translation>
     </message>
     <message>
         <source>compacted up to %1, snapshot up to %2</source>
@@ -12447,6 +12907,10 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>Log of %1, as far as known: last index %2, last term %3, committed up to %4</source>
         <translation>Log von %1, soweit bekannt: letzter Index %2, letzter Term %3, committet bis %4</translation>
+    </message>
+    <message>
+        <source>matchIndex: the leader knows that this log matches its own up to here</source>
+        <translation>matchIndex: Der Leader weiß, dass dieses Log bis hierher mit seinem übereinstimmt</translation>
     </message>
 </context>
 <context>
@@ -12874,24 +13338,8 @@ Zum Neustarten klicken.</translation>
         <translation>Pakete</translation>
     </message>
     <message>
-        <source>%1 from %2 to %3</source>
-        <translation>%1 von %2 zu %3</translation>
-    </message>
-    <message>
-        <source>the next %1 %2</source>
-        <translation>ab jetzt %1 × %2</translation>
-    </message>
-    <message>
         <source>%1 (one in %2)</source>
         <translation>%1 (jedes %2.)</translation>
-    </message>
-    <message>
-        <source>%1: dropped</source>
-        <translation>%1: verworfen</translation>
-    </message>
-    <message>
-        <source>%1: held</source>
-        <translation>%1: zurückgehalten</translation>
     </message>
     <message>
         <source>before its term or vote is durable</source>
@@ -13242,37 +13690,8 @@ Zum Neustarten klicken.</translation>
         <translation>erzwingen die Wiederherstellung aus dem Log von %1; dort fehlende committete Einträge gehen verloren</translation>
     </message>
     <message>
-        <source>any node</source>
-        <translation>beliebigen Knoten</translation>
-    </message>
-    <message>
-        <source>packet</source>
-        <translation>Paket</translation>
-    </message>
-    <message>
-        <source>the next %1</source>
-        <comment>packet from … to …</comment>
-        <translation>das nächste %1</translation>
-    </message>
-    <message>
         <source>%1 (%2% of them)</source>
         <translation>%1 (%2 % davon)</translation>
-    </message>
-    <message>
-        <source>%1: delayed by %2</source>
-        <translation>%1: um %2 verzögert</translation>
-    </message>
-    <message>
-        <source>%1: duplicated</source>
-        <translation>%1: dupliziert</translation>
-    </message>
-    <message>
-        <source>%1: corrupted</source>
-        <translation>%1: beschädigt</translation>
-    </message>
-    <message>
-        <source>%1: reordered</source>
-        <translation>%1: umgeordnet</translation>
     </message>
     <message>
         <source>once</source>
@@ -13476,11 +13895,6 @@ Zum Neustarten klicken.</translation>
         <source>corrupt %1% of packets %2</source>
         <comment>you …</comment>
         <translation>beschädigen %1 % der Pakete %2</translation>
-    </message>
-    <message>
-        <source>add a packet rule (%1)</source>
-        <comment>you …</comment>
-        <translation>fügen eine Paketregel hinzu (%1)</translation>
     </message>
     <message>
         <source>set %1 to crash %2</source>
@@ -14475,6 +14889,67 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>tester:</source>
         <translation>Tester:</translation>
+    </message>
+    <message>
+        <source>heartbeats</source>
+        <translation>Heartbeats</translation>
+    </message>
+    <message>
+        <source>%1 replies</source>
+        <comment>a message type</comment>
+        <translation>%1-Antworten</translation>
+    </message>
+    <message>
+        <source>%1 messages</source>
+        <comment>a message type</comment>
+        <translation>%1-Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <comment>packets, nodes</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>packets, nodes</comment>
+        <translation>%1 an %2</translation>
+    </message>
+    <message>
+        <source>%1 (only the next one)</source>
+        <translation>%1 (nur einmal)</translation>
+    </message>
+    <message>
+        <source>%1 (only the next %2)</source>
+        <translation>%1 (nur die nächsten %2)</translation>
+    </message>
+    <message>
+        <source>a packet rule that drops %1</source>
+        <translation>eine Paketregel, die %1 verwirft</translation>
+    </message>
+    <message>
+        <source>a packet rule that delays %1 by %2</source>
+        <translation>eine Paketregel, die %1 um %2 verzögert</translation>
+    </message>
+    <message>
+        <source>a packet rule that duplicates %1</source>
+        <translation>eine Paketregel, die %1 dupliziert</translation>
+    </message>
+    <message>
+        <source>a packet rule that corrupts %1</source>
+        <translation>eine Paketregel, die %1 beschädigt</translation>
+    </message>
+    <message>
+        <source>a packet rule that reorders %1</source>
+        <translation>eine Paketregel, die %1 umordnet</translation>
+    </message>
+    <message>
+        <source>a packet rule that holds %1</source>
+        <translation>eine Paketregel, die %1 zurückhält</translation>
+    </message>
+    <message>
+        <source>add %1</source>
+        <comment>you …; a packet rule that …</comment>
+        <translation>ergänzen %1</translation>
     </message>
 </context>
 <context>
@@ -19263,6 +19738,10 @@ ab %2</translation>
         <comment>number and title of a scenario</comment>
         <translation>%1  %2</translation>
     </message>
+    <message>
+        <source>Exercise</source>
+        <translation>Übung</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::StoryPanel</name>
@@ -19885,11 +20364,6 @@ ab %2</translation>
         <translation>auf %1 dauert ein Schreibvorgang %2</translation>
     </message>
     <message>
-        <source>%1 (same for %2)</source>
-        <comment>a fault of one node, other nodes</comment>
-        <translation>%1 (ebenso bei %2)</translation>
-    </message>
-    <message>
         <source>%1 (ended at %2)</source>
         <comment>a fault, time</comment>
         <translation>%1 (endete bei %2)</translation>
@@ -20289,18 +20763,6 @@ ab %2</translation>
         <translation>Die Antwort brauchte %1.</translation>
     </message>
     <message>
-        <source>The request from %1 has been waiting at %2 for %3. It gets a reply once its entry is committed and applied.</source>
-        <translation>Die Anfrage von %1 wartet seit %3 bei %2. Die Antwort folgt, sobald ihr Eintrag committet und angewendet ist.</translation>
-    </message>
-    <message>
-        <source>The request from %1 has been waiting at %2 for %3.</source>
-        <translation>Die Anfrage von %1 wartet seit %3 bei %2.</translation>
-    </message>
-    <message>
-        <source>The read from %1 has been waiting at %2 for %3. It gets a reply once the leader has confirmed its leadership.</source>
-        <translation>Der Lesezugriff von %1 wartet seit %3 bei %2. Die Antwort folgt, sobald der Leader bestätigt ist.</translation>
-    </message>
-    <message>
         <source>It has not been appended to any log.</source>
         <translation>Die Anfrage wurde an kein Log angehängt.</translation>
     </message>
@@ -20382,20 +20844,8 @@ ab %2</translation>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>%1 may have to wait about %2 for a heartbeat, but its election timeout is only %3.</source>
-        <translation>%1 wartet womöglich etwa %2 auf einen Heartbeat, sein Wahl-Timeout beträgt aber nur %3.</translation>
-    </message>
-    <message>
         <source>It sends no heartbeats while it is paused, so the other nodes may elect another leader.</source>
         <translation>Solange er angehalten ist, sendet er keine Heartbeats; die anderen können daher einen neuen Leader wählen.</translation>
-    </message>
-    <message>
-        <source>It no longer has a majority.</source>
-        <translation>Er hat keine Mehrheit mehr.</translation>
-    </message>
-    <message>
-        <source>It waits about %1 for replies from a majority.</source>
-        <translation>Er wartet etwa %1 auf die Antworten einer Mehrheit.</translation>
     </message>
     <message>
         <source>%1 may start an election unless a heartbeat arrives in time.</source>
@@ -20582,10 +21032,6 @@ ab %2</translation>
         <translation>Kein Knoten kann eine Wahl gewinnen: Nötig sind %1 von %2 Stimmen, erreichbar höchstens %3.</translation>
     </message>
     <message>
-        <source>A candidate needs about %1 to collect a majority of votes, but its election timeout is only %2.</source>
-        <translation>Ein Kandidat braucht etwa %1, um eine Mehrheit zu sammeln, sein Wahl-Timeout beträgt aber nur %2.</translation>
-    </message>
-    <message>
         <source>Even without faults, a message takes %1 and a disk write takes %2.</source>
         <translation>Schon ohne Störungen braucht eine Nachricht %1 und ein Schreibvorgang %2.</translation>
     </message>
@@ -20596,10 +21042,6 @@ ab %2</translation>
     <message>
         <source>Of the nodes that can win, %1 times out next, in %2.</source>
         <translation>Von den Knoten, die gewinnen können, erreicht %1 als Nächster den Timeout, in %2.</translation>
-    </message>
-    <message>
-        <source>%1 also started an election in term %2, and each voter has only one vote per term.</source>
-        <translation>In Term %2 wurde auch von %1 eine Wahl gestartet, und jeder Voter hat nur eine Stimme pro Term.</translation>
     </message>
     <message>
         <source>Randomized timeouts are off, so the candidates time out together, every %1, and split the vote.</source>
@@ -20938,10 +21380,6 @@ ab %2</translation>
         <translation>Der Commit-Index von %1 hat Eintrag %2 bei %3 erreicht.</translation>
     </message>
     <message>
-        <source>It is paused.</source>
-        <translation>Er ist pausiert.</translation>
-    </message>
-    <message>
         <source>This run does not record the entries in its nodes&apos; logs.</source>
         <translation>Dieser Lauf zeichnet die Einträge in den Logs seiner Knoten nicht auf.</translation>
     </message>
@@ -20976,11 +21414,6 @@ ab %2</translation>
         <translation>Geschätzte Ursache: %1</translation>
     </message>
     <message>
-        <source>“%1”</source>
-        <comment>a fault or rule</comment>
-        <translation>„%1“</translation>
-    </message>
-    <message>
         <source>without %1</source>
         <comment>faults</comment>
         <translation>Ohne %1</translation>
@@ -20989,11 +21422,6 @@ ab %2</translation>
         <source>with %1 on</source>
         <comment>rules</comment>
         <translation>Mit %1</translation>
-    </message>
-    <message>
-        <source>without %1 and with %2 on</source>
-        <comment>faults, rules</comment>
-        <translation>Ohne %1 und mit %2</translation>
     </message>
     <message>
         <source>Checked in the Lab: %1, %2.</source>
@@ -21023,16 +21451,8 @@ ab %2</translation>
         <translation>Es gibt keinen Leader.</translation>
     </message>
     <message>
-        <source>Leader %1 still has a majority that replies in time, so the cluster can commit.</source>
-        <translation>Leader %1 hat noch eine Mehrheit, die rechtzeitig antwortet, also kann der Cluster committen.</translation>
-    </message>
-    <message>
         <source>Leader %1 cannot commit new entries.</source>
         <translation>Leader %1 kann keine neuen Einträge committen.</translation>
-    </message>
-    <message>
-        <source>Leader %1 needs about %2 to commit an entry.</source>
-        <translation>Leader %1 braucht etwa %2, um einen Eintrag zu committen.</translation>
     </message>
     <message>
         <source>This fault is not active at the playhead.</source>
@@ -21059,10 +21479,6 @@ ab %2</translation>
         <translation>Er hatte die Stimmen von %1.</translation>
     </message>
     <message>
-        <source>A candidate needs about %1 to collect a majority of votes, and its election timeout of %2 can expire first.</source>
-        <translation>Ein Kandidat braucht etwa %1, um eine Mehrheit der Stimmen zu sammeln, und sein Wahl-Timeout von %2 kann vorher ablaufen.</translation>
-    </message>
-    <message>
         <source>The cause is an estimate, because this run is too long to repeat.</source>
         <translation>Die Ursache ist geschätzt, weil dieser Lauf zu lang ist, um ihn zu wiederholen.</translation>
     </message>
@@ -21077,10 +21493,6 @@ ab %2</translation>
     <message>
         <source>Why are there two leaders?</source>
         <translation>Warum gibt es zwei Leader?</translation>
-    </message>
-    <message>
-        <source>What does the fault “%1” do?</source>
-        <translation>Was bewirkt die Störung „%1“?</translation>
     </message>
     <message>
         <source>Why does %1 have a warning sign?</source>
@@ -21998,6 +22410,736 @@ ab %2</translation>
     <message>
         <source>the winner increments its term again. A node does that only when it starts an election (Figure 2, Candidates).</source>
         <translation>der Gewinner erhöht seinen Term noch einmal. Das tut ein Knoten nur, wenn er eine Wahl startet (Abbildung 2, Kandidaten).</translation>
+    </message>
+    <message>
+        <source>Basic goes back one entry per rejection.</source>
+        <comment>the rule set</comment>
+        <translation>Mit den Basisregeln geht der Leader pro Ablehnung nur einen Eintrag zurück.</translation>
+    </message>
+    <message>
+        <source>The leader goes back one entry per rejection.</source>
+        <translation>Der Leader geht pro Ablehnung nur einen Eintrag zurück.</translation>
+    </message>
+    <message>
+        <source>In search of the last entry that %2 shares with it, %1 has gone back from index %3 to %4 since %5.</source>
+        <translation>%1 sucht den letzten Eintrag, den auch %2 hat, und ist dabei seit %5 von Index %3 auf %4 zurückgegangen.</translation>
+    </message>
+    <message>
+        <source>The rest will take an estimated %1.</source>
+        <translation>Der Rest dauert geschätzt %1.</translation>
+    </message>
+    <message>
+        <source>the rule “%1” is off</source>
+        <translation>die Regel „%1“ ist aus</translation>
+    </message>
+    <message>
+        <source>Turn on “%1” in the Rules panel.</source>
+        <translation>Schalten Sie „%1“ im Bereich „Regeln“ ein.</translation>
+    </message>
+    <message>
+        <source>Adjust the timers in the Timers panel.</source>
+        <translation>Passen Sie die Werte im Bereich „Timer“ an.</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <comment>a rule</comment>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>with %1</source>
+        <comment>timer settings</comment>
+        <translation>Mit %1</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 ist angehalten</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because it is paused.</source>
+        <translation>%1 kann nicht committen, weil er angehalten ist.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters down</source>
+        <translation>%1 von %2 Votern aus</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many voters are down.</source>
+        <translation>%1 kann nicht committen, weil zu viele Voter ausgefallen sind.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters paused</source>
+        <translation>%1 von %2 angehalten</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many voters are paused.</source>
+        <translation>%1 kann nicht committen, weil zu viele Voter angehalten sind.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 disks lost</source>
+        <translation>%1 von %2 Platten verloren</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many voters have lost their disks.</source>
+        <translation>%1 kann nicht committen, weil zu viele Voter ihre Platte verloren haben.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 disks stalled</source>
+        <translation>%1 von %2 Platten blockiert</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many disks are stalled.</source>
+        <translation>%1 kann nicht committen, weil zu viele Platten blockiert sind.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 disks failing</source>
+        <translation>%1 von %2 Platten gestört</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many disks are full or broken.</source>
+        <translation>%1 kann nicht committen, weil zu viele Platten voll oder defekt sind.</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 of %3</source>
+        <translation>%1 erreicht %2 von %3</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because it is cut off from the majority.</source>
+        <translation>%1 kann nicht committen, weil er von der Mehrheit getrennt ist.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s term is over</source>
+        <translation>Term von %1 ist vorbei</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because voters that it needs are in a later term.</source>
+        <translation>%1 kann nicht committen, weil Voter, die er braucht, schon in einem späteren Term sind.</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 can reply</source>
+        <translation>nur %1 von %2 antworten</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too few voters can acknowledge an entry.</source>
+        <translation>%1 kann nicht committen, weil zu wenige Voter einen Eintrag bestätigen können.</translation>
+    </message>
+    <message>
+        <source>no leader yet</source>
+        <translation>noch kein Leader</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 running</source>
+        <comment>voters</comment>
+        <translation>nur %1 von %2 laufen</translation>
+    </message>
+    <message>
+        <source>no majority anywhere</source>
+        <translation>nirgends eine Mehrheit</translation>
+    </message>
+    <message>
+        <source>election under way</source>
+        <translation>Wahl läuft</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>kein Leader</translation>
+    </message>
+    <message>
+        <source>Cannot commit</source>
+        <translation>Kein Commit möglich</translation>
+    </message>
+    <message>
+        <source>No known leader</source>
+        <translation>Kein Leader bekannt</translation>
+    </message>
+    <message>
+        <source>%1 can commit</source>
+        <translation>%1 kann committen</translation>
+    </message>
+    <message>
+        <source>%1 leads</source>
+        <translation>%1 ist Leader</translation>
+    </message>
+    <message>
+        <source>leader of term %1</source>
+        <translation>Leader von Term %1</translation>
+    </message>
+    <message>
+        <source>%1 also acts as leader</source>
+        <translation>auch %1 agiert als Leader</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more act as leaders</source>
+        <translation>
+            <numerusform>%n weiterer Leader</numerusform>
+            <numerusform>%n weitere Leader</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a property is violated</source>
+        <translation>eine Eigenschaft ist verletzt</translation>
+    </message>
+    <message>
+        <source>every property holds</source>
+        <translation>alle Eigenschaften gelten</translation>
+    </message>
+    <message>
+        <source>there is no leader</source>
+        <translation>es gibt keinen Leader</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit</source>
+        <translation>%1 kann nicht committen</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2</source>
+        <translation>%1 ist Leader von Term %2</translation>
+    </message>
+    <message>
+        <source>term %1 has no leader</source>
+        <translation>Term %1 hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>the highest commit index is %1</source>
+        <translation>der höchste Commit-Index ist %1</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>%1 has stored its log up to index %2</source>
+        <translation>%1 hat sein Log bis Index %2 gespeichert</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2</source>
+        <translation>%1 ist in Term %2</translation>
+    </message>
+    <message>
+        <source>%1&apos;s commit index is %2</source>
+        <translation>der Commit-Index von %1 ist %2</translation>
+    </message>
+    <message>
+        <source>%1 acts as leader</source>
+        <translation>%1 agiert als Leader</translation>
+    </message>
+    <message>
+        <source>%1 follows %2</source>
+        <translation>%1 folgt %2</translation>
+    </message>
+    <message>
+        <source>%1 has no leader</source>
+        <translation>%1 hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>the request is still waiting</source>
+        <translation>die Anfrage wartet noch</translation>
+    </message>
+    <message>
+        <source>the request has its reply</source>
+        <translation>die Anfrage ist beantwortet</translation>
+    </message>
+    <message>
+        <source>The run on the right goes on %1, but it looks the same so far.</source>
+        <translation>Der rechte Lauf (%1) sieht bisher genauso aus.</translation>
+    </message>
+    <message>
+        <source>At %1, %2 on the left, but %4 on the right, %3.</source>
+        <comment>time, a clause, a change, a clause</comment>
+        <translation>Links bei %1: %2 – rechts dagegen (%3): %4.</translation>
+    </message>
+    <message>
+        <source>%1 gets no entries, because it is not a member.</source>
+        <translation>%1 erhält keine Einträge, weil er kein Mitglied ist.</translation>
+    </message>
+    <message>
+        <source>%1 gets no entries, because it is down.</source>
+        <translation>%1 erhält keine Einträge, weil er ausgefallen ist.</translation>
+    </message>
+    <message>
+        <source>%1 gets no entries, because it is paused.</source>
+        <translation>%1 erhält keine Einträge, weil er angehalten ist.</translation>
+    </message>
+    <message>
+        <source>%1 and the leader cannot exchange entries.</source>
+        <translation>%1 und der Leader können keine Einträge austauschen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot store entries, because its disk is stalled.</source>
+        <translation>%1 kann keine Einträge speichern, weil seine Platte blockiert ist.</translation>
+    </message>
+    <message>
+        <source>%1 rejects the leader, because it is in a later term.</source>
+        <translation>%1 lehnt den Leader ab, weil er in einem späteren Term ist.</translation>
+    </message>
+    <message>
+        <source>%1 is so far behind that it needs a snapshot.</source>
+        <translation>%1 liegt so weit zurück, dass er einen Snapshot braucht.</translation>
+    </message>
+    <message>
+        <source>Replication to %1 is being held up.</source>
+        <translation>Die Replikation zu %1 stockt.</translation>
+    </message>
+    <message>
+        <source>The newest entries are still on their way to %1.</source>
+        <translation>Die neuesten Einträge sind noch unterwegs zu %1.</translation>
+    </message>
+    <message>
+        <source>Replication to the majority is being held up.</source>
+        <translation>Die Replikation zur Mehrheit stockt.</translation>
+    </message>
+    <message>
+        <source>%1 can still commit, because a majority replies in time.</source>
+        <translation>%1 kann weiter committen, weil eine Mehrheit rechtzeitig antwortet.</translation>
+    </message>
+    <message>
+        <source>Commits are slow: %1 needs an estimated %2 for each.</source>
+        <translation>Commits sind langsam: %1 braucht für jeden geschätzt %2.</translation>
+    </message>
+    <message>
+        <source>%1 is a stale leader.</source>
+        <translation>%1 ist ein veralteter Leader.</translation>
+    </message>
+    <message numerus="yes">
+        <source>a partition splits the cluster into %n overlapping groups</source>
+        <translation>
+            <numerusform>eine Partition teilt den Cluster in %n überlappende Gruppe</numerusform>
+            <numerusform>eine Partition teilt den Cluster in %n überlappende Gruppen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the rest</source>
+        <translation>%1 ist von den anderen getrennt</translation>
+    </message>
+    <message numerus="yes">
+        <source>a partition splits the cluster into %n groups</source>
+        <translation>
+            <numerusform>eine Partition teilt den Cluster in %n Gruppe</numerusform>
+            <numerusform>eine Partition teilt den Cluster in %n Gruppen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a partition separates %1 from %2</source>
+        <translation>eine Partition trennt %1 von %2</translation>
+    </message>
+    <message>
+        <source>a partition splits the cluster</source>
+        <translation>eine Partition teilt den Cluster</translation>
+    </message>
+    <message>
+        <source>all links are cut</source>
+        <translation>alle Verbindungen sind getrennt</translation>
+    </message>
+    <message>
+        <source>the links from %1 are cut</source>
+        <translation>die Verbindungen von %1 sind getrennt</translation>
+    </message>
+    <message>
+        <source>the links to %1 are cut</source>
+        <translation>die Verbindungen zu %1 sind getrennt</translation>
+    </message>
+    <message>
+        <source>the link from %1 to %2 is cut</source>
+        <translation>die Verbindung von %1 zu %2 ist getrennt</translation>
+    </message>
+    <message>
+        <source>the links from %1 to %2 are cut</source>
+        <translation>die Verbindungen von %1 zu %2 sind getrennt</translation>
+    </message>
+    <message>
+        <source>%1 are down</source>
+        <translation>%1 sind ausgefallen</translation>
+    </message>
+    <message>
+        <source>%1 are paused</source>
+        <translation>%1 sind angehalten</translation>
+    </message>
+    <message>
+        <source>each of %1 crashes %2</source>
+        <translation>%1 stürzen jeweils ab, %2</translation>
+    </message>
+    <message>
+        <source>%1 take %2 to handle each input</source>
+        <translation>%1 brauchen %2 pro Eingabe</translation>
+    </message>
+    <message>
+        <source>the clocks of %1 run at %2% speed</source>
+        <translation>die Uhren von %1 laufen mit %2 % Tempo</translation>
+    </message>
+    <message>
+        <source>the election timers of %1 are held</source>
+        <translation>die Wahl-Timer von %1 sind angehalten</translation>
+    </message>
+    <message>
+        <source>the disks of %1 are stalled</source>
+        <translation>die Platten von %1 sind blockiert</translation>
+    </message>
+    <message>
+        <source>the disks of %1 are full</source>
+        <translation>die Platten von %1 sind voll</translation>
+    </message>
+    <message>
+        <source>the disks of %1 have I/O errors</source>
+        <translation>die Platten von %1 haben E/A-Fehler</translation>
+    </message>
+    <message>
+        <source>the disks of %1 were wiped</source>
+        <translation>die Platten von %1 wurden gelöscht</translation>
+    </message>
+    <message>
+        <source>the disks of %1 are corrupt</source>
+        <translation>die Platten von %1 sind beschädigt</translation>
+    </message>
+    <message>
+        <source>the crash of %1</source>
+        <comment>without …</comment>
+        <translation>den Absturz von %1</translation>
+    </message>
+    <message>
+        <source>the pause of %1</source>
+        <comment>without …</comment>
+        <translation>das Anhalten von %1</translation>
+    </message>
+    <message>
+        <source>the slowdown of %1</source>
+        <comment>without …</comment>
+        <translation>die Verlangsamung von %1</translation>
+    </message>
+    <message>
+        <source>the clock fault on %1</source>
+        <comment>without …</comment>
+        <translation>die Störung der Uhr von %1</translation>
+    </message>
+    <message>
+        <source>the disk delay on %1</source>
+        <comment>without …</comment>
+        <translation>die Verzögerung der Platte von %1</translation>
+    </message>
+    <message>
+        <source>the disk stall on %1</source>
+        <comment>without …</comment>
+        <translation>die Blockade der Platte von %1</translation>
+    </message>
+    <message>
+        <source>the disk fault on %1</source>
+        <comment>without …</comment>
+        <translation>die Störung der Platte von %1</translation>
+    </message>
+    <message>
+        <source>the partition</source>
+        <comment>without …</comment>
+        <translation>die Partition</translation>
+    </message>
+    <message>
+        <source>the isolation of %1</source>
+        <comment>without …</comment>
+        <translation>die Isolation von %1</translation>
+    </message>
+    <message>
+        <source>the cut</source>
+        <comment>without …</comment>
+        <translation>die Trennung</translation>
+    </message>
+    <message>
+        <source>the hold on packets</source>
+        <comment>without …</comment>
+        <translation>das Zurückhalten von Paketen</translation>
+    </message>
+    <message>
+        <source>the packet loss</source>
+        <comment>without …</comment>
+        <translation>den Paketverlust</translation>
+    </message>
+    <message>
+        <source>the delay</source>
+        <comment>without …</comment>
+        <translation>die Verzögerung</translation>
+    </message>
+    <message>
+        <source>the duplication of packets</source>
+        <comment>without …</comment>
+        <translation>das Duplizieren von Paketen</translation>
+    </message>
+    <message>
+        <source>the reordering of packets</source>
+        <comment>without …</comment>
+        <translation>das Umordnen von Paketen</translation>
+    </message>
+    <message>
+        <source>the rate limit</source>
+        <comment>without …</comment>
+        <translation>die Ratenbegrenzung</translation>
+    </message>
+    <message>
+        <source>the corruption of packets</source>
+        <comment>without …</comment>
+        <translation>die Beschädigung von Paketen</translation>
+    </message>
+    <message>
+        <source>the packet rule</source>
+        <comment>without …</comment>
+        <translation>die Paketregel</translation>
+    </message>
+    <message>
+        <source>the network fault</source>
+        <comment>without …</comment>
+        <translation>die Netzstörung</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <comment>a fault, nodes, nodes</comment>
+        <translation>%1 auf dem Weg von %2 zu %3</translation>
+    </message>
+    <message>
+        <source>%1 on the links from %2</source>
+        <translation>%1 auf den Verbindungen von %2</translation>
+    </message>
+    <message>
+        <source>%1 on the links to %2</source>
+        <translation>%1 auf den Verbindungen zu %2</translation>
+    </message>
+    <message>
+        <source>these cuts</source>
+        <comment>without …</comment>
+        <translation>diese Trennungen</translation>
+    </message>
+    <message>
+        <source>It waits an estimated %1 for replies from a majority.</source>
+        <translation>Er wartet geschätzt %1 auf die Antworten einer Mehrheit.</translation>
+    </message>
+    <message>
+        <source>It no longer hears from a majority.</source>
+        <translation>Er hört keine Mehrheit mehr.</translation>
+    </message>
+    <message>
+        <source>An entry is committed only when a majority has stored it and acknowledged it.</source>
+        <translation>Ein Eintrag wird erst committet, wenn eine Mehrheit ihn gespeichert und bestätigt hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms have begun since %1, and none has had a leader.</source>
+        <translation>
+            <numerusform>Seit %1 hat %n Term begonnen, und er hatte keinen Leader.</numerusform>
+            <numerusform>Seit %1 haben %n Terms begonnen, und keiner hatte einen Leader.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Too many messages get lost for an election to finish in time.</source>
+        <translation>Es gehen zu viele Nachrichten verloren, als dass eine Wahl rechtzeitig enden könnte.</translation>
+    </message>
+    <message>
+        <source>Elections are so slow that timers can expire first.</source>
+        <translation>Wahlen sind so langsam, dass vorher Timer ablaufen können.</translation>
+    </message>
+    <message>
+        <source>Elections take longer than the election timeout.</source>
+        <translation>Wahlen dauern länger als der Wahl-Timeout.</translation>
+    </message>
+    <message>
+        <source>A candidate needs an estimated %1 to collect a majority of votes, and its election timeout is %2.</source>
+        <translation>Ein Kandidat braucht geschätzt %1, um die Mehrheit der Stimmen zu sammeln, und sein Wahl-Timeout beträgt %2.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because it does not reach a majority.</source>
+        <translation>%1 kann nicht gewinnen, weil er keine Mehrheit erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 keeps getting votes that never reach it.</source>
+        <translation>%1 bekommt immer wieder Stimmen, die ihn nie erreichen.</translation>
+    </message>
+    <message>
+        <source>Each vote resets the voter&apos;s election timer, which keeps the others from starting an election of their own.</source>
+        <translation>Jede Stimmabgabe setzt den Wahl-Timer des Voters zurück, daher beginnt kein anderer eine Wahl.</translation>
+    </message>
+    <message>
+        <source>An election is under way.</source>
+        <translation>Eine Wahl läuft.</translation>
+    </message>
+    <message>
+        <source>Why is there no new leader yet?</source>
+        <translation>Warum gibt es noch keinen neuen Leader?</translation>
+    </message>
+    <message>
+        <source>Why is the request at %1 still waiting?</source>
+        <translation>Warum wartet die Anfrage bei %1 noch?</translation>
+    </message>
+    <message>
+        <source>What does %1 do?</source>
+        <comment>a fault, as after “without”</comment>
+        <translation>Was ändert sich durch %1?</translation>
+    </message>
+    <message>
+        <source>Why does the leader keep changing?</source>
+        <translation>Warum wechselt der Leader ständig?</translation>
+    </message>
+    <message>
+        <source>Why can&apos;t %1 commit?</source>
+        <translation>Warum kann %1 nicht committen?</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is paused.</source>
+        <translation>Die Anfrage wartet bei %1, der angehalten ist.</translation>
+    </message>
+    <message>
+        <source>The request went to %1, which is down.</source>
+        <translation>Die Anfrage ging an %1, der ausgefallen ist.</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is cut off.</source>
+        <translation>Die Anfrage wartet bei %1, der abgeschnitten ist.</translation>
+    </message>
+    <message>
+        <source>The request waits for a leader.</source>
+        <translation>Die Anfrage wartet auf einen Leader.</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is cut off from the leader.</source>
+        <translation>Die Anfrage wartet bei %1, der vom Leader getrennt ist.</translation>
+    </message>
+    <message>
+        <source>The request waits for %1, a leader that cannot commit.</source>
+        <translation>Die Anfrage wartet auf %1, einen Leader, der nicht committen kann.</translation>
+    </message>
+    <message>
+        <source>The request was lost on its way to the leader.</source>
+        <translation>Die Anfrage ging auf dem Weg zum Leader verloren.</translation>
+    </message>
+    <message>
+        <source>%1 forwarded it to %2, but that message was lost at %3: %4.</source>
+        <translation>%1 hat sie an %2 weitergeleitet, aber diese Nachricht ging bei %3 verloren: %4.</translation>
+    </message>
+    <message>
+        <source>The client has had no reply for %1.</source>
+        <translation>Der Client wartet seit %1 auf eine Antwort.</translation>
+    </message>
+    <message>
+        <source>A request gets its reply once its entry is committed and applied.</source>
+        <translation>Eine Anfrage wird beantwortet, sobald ihr Eintrag committet und angewendet ist.</translation>
+    </message>
+    <message>
+        <source>A read gets its reply once the leader has confirmed its leadership.</source>
+        <translation>Eine Leseanfrage wird beantwortet, sobald der Leader seine Führung bestätigt hat.</translation>
+    </message>
+    <message>
+        <source>The request waits for its entry to be committed.</source>
+        <translation>Die Anfrage wartet darauf, dass ihr Eintrag committet wird.</translation>
+    </message>
+    <message>
+        <source>%1 voted for %2.</source>
+        <translation>%1 haben für %2 gestimmt.</translation>
+    </message>
+    <message>
+        <source>%1 compete for the same votes.</source>
+        <translation>%1 konkurrieren um dieselben Stimmen.</translation>
+    </message>
+    <message>
+        <source>The vote is split between %1.</source>
+        <translation>Die Stimmen sind zwischen %1 geteilt.</translation>
+    </message>
+    <message>
+        <source>They became candidates for term %1 at the same moment.</source>
+        <translation>Sie wurden im selben Moment Kandidaten für Term %1.</translation>
+    </message>
+    <message>
+        <source>They became candidates for term %1 within %2 of each other.</source>
+        <translation>Sie wurden innerhalb von %2 Kandidaten für Term %1.</translation>
+    </message>
+    <message>
+        <source>Each voter has only one vote per term.</source>
+        <translation>Jeder Voter hat pro Term nur eine Stimme.</translation>
+    </message>
+    <message>
+        <source>Each voter has only one vote per term, and too few are left for any candidate to win. A new election must decide.</source>
+        <translation>Jeder Voter hat pro Term nur eine Stimme, und die übrigen reichen keinem Kandidaten zum Sieg. Eine neue Wahl muss entscheiden.</translation>
+    </message>
+    <message>
+        <source>the leader can commit</source>
+        <translation>kann der Leader committen</translation>
+    </message>
+    <message>
+        <source>there are at most half as many elections</source>
+        <translation>gibt es höchstens halb so viele Wahlen</translation>
+    </message>
+    <message>
+        <source>an election timeout of %1 to %2</source>
+        <translation>Wahl-Timeout %1 bis %2</translation>
+    </message>
+    <message>
+        <source>an election timeout of %1</source>
+        <translation>Wahl-Timeout %1</translation>
+    </message>
+    <message>
+        <source>a heartbeat interval of %1</source>
+        <translation>Heartbeat-Intervall %1</translation>
+    </message>
+    <message>
+        <source>One lost heartbeat is enough to start an election.</source>
+        <translation>Ein einziger verlorener Heartbeat genügt, um eine Wahl auszulösen.</translation>
+    </message>
+    <message>
+        <source>Heartbeats are %1 apart, so losing one leaves a gap of %2, and a follower may time out after %3.</source>
+        <translation>Heartbeats kommen alle %1; fehlt einer, entsteht eine Lücke von %2, und der Timer eines Followers kann schon nach %3 ablaufen.</translation>
+    </message>
+    <message>
+        <source>no leader hears from a majority in time</source>
+        <comment>because …</comment>
+        <translation>kein Leader rechtzeitig von einer Mehrheit hört</translation>
+    </message>
+    <message>
+        <source>%1 is not a member but keeps starting elections</source>
+        <comment>because …</comment>
+        <translation>%1 kein Mitglied ist, aber immer wieder Wahlen beginnt</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot hear each other</source>
+        <comment>because …</comment>
+        <translation>%1 und %2 einander nicht hören</translation>
+    </message>
+    <message>
+        <source>%1 cannot hear the leader</source>
+        <comment>because …</comment>
+        <translation>%1 den Leader nicht hört</translation>
+    </message>
+    <message>
+        <source>no leader is heard by all nodes</source>
+        <comment>because …</comment>
+        <translation>kein Leader von allen Knoten gehört wird</translation>
+    </message>
+    <message>
+        <source>heartbeats get lost</source>
+        <comment>because …</comment>
+        <translation>Heartbeats verloren gehen</translation>
+    </message>
+    <message>
+        <source>%1 times out before it gets a heartbeat</source>
+        <comment>because …</comment>
+        <translation>der Timer von %1 vor dem nächsten Heartbeat abläuft</translation>
+    </message>
+    <message>
+        <source>followers time out before they get a heartbeat</source>
+        <comment>because …</comment>
+        <translation>die Timer der Follower vor dem nächsten Heartbeat ablaufen</translation>
+    </message>
+    <message>
+        <source>%1 may have to wait an estimated %2 for a heartbeat, but its election timeout is only %3.</source>
+        <translation>%1 muss womöglich geschätzt %2 auf einen Heartbeat warten, aber sein Wahl-Timeout beträgt nur %3.</translation>
+    </message>
+    <message>
+        <source>No leader stays in office for long.</source>
+        <translation>Kein Leader bleibt lange im Amt.</translation>
+    </message>
+    <message>
+        <source>The leader keeps changing, because %1.</source>
+        <translation>Der Leader wechselt ständig, weil %1.</translation>
+    </message>
+    <message>
+        <source>%1 keeps losing its leadership, because %2.</source>
+        <translation>%1 verliert immer wieder die Führung, weil %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Leaders have stepped down %n times since %1.</source>
+        <translation>
+            <numerusform>Seit %1 ist %n-mal ein Leader zurückgetreten.</numerusform>
+            <numerusform>Seit %1 ist %n-mal ein Leader zurückgetreten.</numerusform>
+        </translation>
     </message>
 </context>
 </TS>

@@ -2258,16 +2258,6 @@
         <translation>此课程无法存为场景文件：%1</translation>
     </message>
     <message>
-        <source>The exercise has problems:
-%1
-
-Save it anyway?</source>
-        <translation>练习存在问题：
-%1
-
-仍要保存吗？</translation>
-    </message>
-    <message>
         <source>After your changes, the lesson is saved as one fixed run, without its variants and conditions. Choose a new name to keep the original.</source>
         <translation>更改后，课程将保存为一次固定的运行，不含变体和条件。如需保留原课程，请使用新名称。</translation>
     </message>
@@ -2294,6 +2284,24 @@ Save it anyway?</source>
     <message>
         <source>Saved %1, without the solution and the answers.</source>
         <translation>已保存 %1，不含解法和答案。</translation>
+    </message>
+    <message>
+        <source>Saved %1. The solution works for %2 student IDs.</source>
+        <translation>已保存 %1。该解法对 %2 个学号都有效。</translation>
+    </message>
+    <message>
+        <source>Saved %1. The solution works.</source>
+        <translation>已保存 %1。解法有效。</translation>
+    </message>
+    <message>
+        <source>Checking the solution…</source>
+        <translation>正在检查解法…</translation>
+    </message>
+    <message>
+        <source>%1 is saved, but the exercise has problems:
+%2</source>
+        <translation>%1 已保存，但练习有问题：
+%2</translation>
     </message>
 </context>
 <context>
@@ -3055,10 +3063,6 @@ The file may have been moved or changed since the import.</source>
         <translation>要追加的条目</translation>
     </message>
     <message>
-        <source>LEADER</source>
-        <translation>领导者</translation>
-    </message>
-    <message>
         <source>TERM</source>
         <translation>任期</translation>
     </message>
@@ -3207,8 +3211,8 @@ The file may have been moved or changed since the import.</source>
         <translation>%1 是任期 %2 的领导者。</translation>
     </message>
     <message>
-        <source>LEADERS</source>
-        <translation>领导者</translation>
+        <source>Click to ask why.</source>
+        <translation>点击查看原因。</translation>
     </message>
 </context>
 <context>
@@ -5180,19 +5184,6 @@ The file may have been moved or changed since the import.</source>
 <context>
     <name>app::page</name>
     <message>
-        <source>down</source>
-        <translation>已宕机</translation>
-    </message>
-    <message>
-        <source>role unknown</source>
-        <translation>角色未知</translation>
-    </message>
-    <message>
-        <source>%1, paused</source>
-        <comment>a role</comment>
-        <translation>%1，已暂停</translation>
-    </message>
-    <message>
         <source>there is nothing in this range; the run ends at %1</source>
         <translation>此范围内没有内容；运行结束于 %1</translation>
     </message>
@@ -5211,10 +5202,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Committed</source>
         <translation>已提交</translation>
-    </message>
-    <message>
-        <source>Uncommitted</source>
-        <translation>未提交</translation>
     </message>
     <message>
         <source>Not yet on disk</source>
@@ -5383,10 +5370,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Save this exercise to solve it in Raftarium</source>
         <translation>保存此练习，到 Raftarium 中解答</translation>
-    </message>
-    <message>
-        <source>This page needs a current browser with JavaScript.</source>
-        <translation>此网页需要启用了 JavaScript 的新版浏览器。</translation>
     </message>
     <message>
         <source>Standard</source>
@@ -5645,18 +5628,6 @@ The file may have been moved or changed since the import.</source>
         <translation>请填写所有字段。</translation>
     </message>
     <message>
-        <source>Basic</source>
-        <translation>基础</translation>
-    </message>
-    <message>
-        <source>Optimized</source>
-        <translation>优化</translation>
-    </message>
-    <message>
-        <source>Production</source>
-        <translation>生产环境</translation>
-    </message>
-    <message>
         <source>The run is too long for a web page. Undo a command, or start over.</source>
         <translation>这次运行对网页来说太长了。请撤销命令或重新开始。</translation>
     </message>
@@ -5697,16 +5668,128 @@ The file may have been moved or changed since the import.</source>
         <translation>还有问题没有回答。</translation>
     </message>
     <message>
-        <source>Saved %1. Upload this file to your course.</source>
-        <translation>已保存 %1。请把这个文件上传到你的课程。</translation>
-    </message>
-    <message>
         <source>Retries</source>
         <translation>重试次数</translation>
     </message>
     <message>
         <source>Serial number</source>
         <translation>序列号</translation>
+    </message>
+    <message>
+        <source>Known to be committed</source>
+        <translation>已知已提交</translation>
+    </message>
+    <message>
+        <source>Not known to be committed</source>
+        <translation>尚不知是否已提交</translation>
+    </message>
+    <message>
+        <source>Overwritten</source>
+        <translation>已被覆盖</translation>
+    </message>
+    <message>
+        <source>This discards your solution, your moves and your answers.</source>
+        <translation>这会丢弃你的解答、操作和答案。</translation>
+    </message>
+    <message>
+        <source>This run does not reach the goal, but your solution is kept.</source>
+        <translation>这次运行没有达成目标，但你的解答仍然保留。</translation>
+    </message>
+    <message>
+        <source>Back to my solution</source>
+        <translation>回到我的解答</translation>
+    </message>
+    <message>
+        <source>Your last run did not reach the goal, so this hands in your solution.</source>
+        <translation>你最近一次运行没有达成目标，因此提交的是你之前的解答。</translation>
+    </message>
+    <message>
+        <source>Continue my later attempt</source>
+        <translation>继续我之后的尝试</translation>
+    </message>
+    <message>
+        <source>Use my attempt at another version</source>
+        <translation>沿用我在另一版本中的尝试</translation>
+    </message>
+    <message>
+        <source>Back to my attempt</source>
+        <translation>回到我的尝试</translation>
+    </message>
+    <message>
+        <source>Open the attempt of “%1”</source>
+        <translation>打开“%1”的尝试</translation>
+    </message>
+    <message>
+        <source>This attempt belongs to “%1”.</source>
+        <translation>这次尝试属于“%1”。</translation>
+    </message>
+    <message>
+        <source>Make “%1” my ID</source>
+        <translation>将“%1”设为我的学号</translation>
+    </message>
+    <message>
+        <source>This closes the attempt of “%1” and starts your own.</source>
+        <translation>这会关闭“%1”的尝试，并开始你自己的尝试。</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each student, so this attempt counts only for this ID.</source>
+        <translation>每位学生的练习都不同，因此这次尝试只对这个学号有效。</translation>
+    </message>
+    <message>
+        <source>This browser cannot keep your attempt. Hand it in before you close the page.</source>
+        <translation>此浏览器无法保存你的尝试。请在关闭网页前交作业。</translation>
+    </message>
+    <message>
+        <source>Look for %1 in your downloads.</source>
+        <translation>请在下载内容中查找 %1。</translation>
+    </message>
+    <message>
+        <source>Upload that file to your course. It has the student ID “%1”.</source>
+        <translation>请把该文件上传到你的课程。其中的学号是“%1”。</translation>
+    </message>
+    <message>
+        <source>If it is not there, copy this text and save it in a text file.</source>
+        <translation>如果找不到，请复制这段文本并保存为文本文件。</translation>
+    </message>
+    <message>
+        <source>Or copy the link, open it in a new browser tab, and try again there.</source>
+        <translation>也可以复制链接，在新标签页中打开后再试。</translation>
+    </message>
+    <message>
+        <source>Text of the file</source>
+        <translation>文件内容</translation>
+    </message>
+    <message>
+        <source>Copy text</source>
+        <translation>复制文本</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>复制链接</translation>
+    </message>
+    <message>
+        <source>Text copied</source>
+        <translation>文本已复制</translation>
+    </message>
+    <message>
+        <source>The browser does not let the page copy. Copy the selected text yourself.</source>
+        <translation>浏览器不允许网页复制。请自行复制选中的文本。</translation>
+    </message>
+    <message>
+        <source>Copy a link to this exercise</source>
+        <translation>复制此练习的链接</translation>
+    </message>
+    <message>
+        <source>The link is damaged or incomplete.</source>
+        <translation>链接已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>This page needs a current browser with JavaScript. Phones often show a downloaded page without it. Open the page at its web address, or open the file on a computer.</source>
+        <translation>此网页需要启用了 JavaScript 的新版浏览器。手机打开下载的网页时常常不运行 JavaScript。请通过网址打开，或在电脑上打开该文件。</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
     </message>
 </context>
 <context>
@@ -6782,22 +6865,12 @@ A run that the format cannot express is refused. The file - is standard input. d
         <translation>--points：“%1”不是分数；应为 8,1,0.5 这样的列表</translation>
     </message>
     <message>
-        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A course stands for its exercises, and a folder or zip file for all files in it. Each file gets a row: solved, unsolved, forbidden, changed, damaged or over-limit.
-Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a missing file, 3 = the table could not be written.</source>
-        <translation>用练习的教师版重放每份提交。课程代表其中的所有练习，文件夹或 zip 文件代表其中的所有文件。每个文件占一行：solved、unsolved、forbidden、changed、damaged 或 over-limit。
-退出码：0 = 每个文件都有一行，2 = 参数或练习无效，或文件不存在，3 = 无法写入表格。</translation>
-    </message>
-    <message>
         <source>Grade this exercise too. You can repeat the option.</source>
         <translation>同时批改这个练习。该选项可重复使用。</translation>
     </message>
     <message>
         <source>The points for the goal and for each question, such as 8,1,1. Repeat it for each exercise. The default is 1 each.</source>
         <translation>目标和各个问题的分数，例如 8,1,1。可为每个练习重复给出。默认各为 1。</translation>
-    </message>
-    <message>
-        <source>The class list, as CSV. Adds a table with one row per student, which --csv then writes.</source>
-        <translation>CSV 格式的班级名单。会增加一张每位学生一行的表，--csv 将写入这张表。</translation>
     </message>
     <message>
         <source>Accept submissions that were made for another goal, other limits or other allowed commands.</source>
@@ -6820,20 +6893,12 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a mis
         <translation>为一位学生的文件写出 Gradescope 的 results.json。</translation>
     </message>
     <message>
-        <source>this is not a readable zip file</source>
-        <translation>这不是可读取的 zip 文件</translation>
-    </message>
-    <message>
         <source>the zip file has more than %1 files</source>
         <translation>zip 文件包含超过 %1 个文件</translation>
     </message>
     <message>
         <source>zip files may be nested %1 deep</source>
         <translation>zip 文件最多嵌套 %1 层</translation>
-    </message>
-    <message>
-        <source>the file is damaged or encrypted</source>
-        <translation>文件已损坏或已加密</translation>
     </message>
     <message>
         <source>the file is too large for a submission</source>
@@ -6870,6 +6935,272 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, or a mis
     <message>
         <source>%1 lists no students; it needs a column such as “Student ID”, “ID number”, “SIS User ID”, “Username” or “Email”, or one ID on each line</source>
         <translation>%1 中没有学生；需要有“学号”“ID number”“SIS User ID”“Username”或“Email”这样的列，或者每行一个学号</translation>
+    </message>
+    <message>
+        <source>Unpack the zip file with another program, and grade the folder.</source>
+        <translation>请用其他程序解压 zip 文件，再对文件夹评分。</translation>
+    </message>
+    <message>
+        <source>Look at it, or ask for the file that “Hand in” saved.</source>
+        <translation>请查看该文件，或请学生提供“交作业”保存的文件。</translation>
+    </message>
+    <message>
+        <source>If you changed the exercise, add --regrade.</source>
+        <translation>如果您修改过练习，请加上 --regrade。</translation>
+    </message>
+    <message>
+        <source>If you changed the exercise, grade with the version that you handed out.</source>
+        <translation>如果您修改过练习，请用当初发布的版本评分。</translation>
+    </message>
+    <message>
+        <source>If it should count, grade both exercises and both downloads in one command.</source>
+        <translation>如需计分，请在同一条命令中给出两个练习及其下载包。</translation>
+    </message>
+    <message>
+        <source>Not graded: %1. %2</source>
+        <translation>未评分：%1。%2</translation>
+    </message>
+    <message>
+        <source>The platform could not identify %1, whose ID is shared or of another kind than the others&apos;. Use its export as the roster, or enter the grade by hand.</source>
+        <translation>平台将无法识别 %1：其标识与他人重复，或与其他人的类型不同。请用平台导出的名单，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>Students without a grade, who are in no upload: %1 of %2</source>
+        <translation>没有成绩、未写入导入文件的学生：%1 人（共 %2 人）</translation>
+    </message>
+    <message>
+        <source>It is for “%1”, but the rest of its download is for “%2”.</source>
+        <translation>它属于“%1”，而下载包中的其余文件属于“%2”。</translation>
+    </message>
+    <message>
+        <source>Alone, it could replace a better grade. If it should count, add that exercise&apos;s download, or enter the grade by hand.</source>
+        <translation>单独导入可能覆盖更高的成绩。如需计分，请加上该练习的下载包，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>It counts if it is the student&apos;s best; check whether it came too late.</source>
+        <translation>若它是该学生得分最高的文件，则会计分；请检查是否迟交。</translation>
+    </message>
+    <message>
+        <source>Its points (%1) are not in the upload.</source>
+        <translation>它的得分（%1）不在导入文件中。</translation>
+    </message>
+    <message>
+        <source>Gradescope&apos;s results are for one student, but the files have %1 senders.</source>
+        <translation>Gradescope 的结果只针对一名学生，但这些文件来自 %1 名提交者。</translation>
+    </message>
+    <message>
+        <source>The upload has the IDs as the students typed them. To check them, add --roster.</source>
+        <translation>导入文件中的学号是学生自己填写的。加上 --roster 可以核对。</translation>
+    </message>
+    <message>
+        <source>Files graded: %1 of %2</source>
+        <translation>已评分的文件：%1 个（共 %2 个）</translation>
+    </message>
+    <message>
+        <source>Files whose points are not in the upload: %1 graded, %2 not graded</source>
+        <translation>得分不在导入文件中的文件：已评分 %1 个，未评分 %2 个</translation>
+    </message>
+    <message>
+        <source>this is not a readable zip file (it has 0 bytes)</source>
+        <translation>这不是可读的 zip 文件（大小为 0 字节）</translation>
+    </message>
+    <message>
+        <source>its end is missing</source>
+        <translation>缺少结尾部分</translation>
+    </message>
+    <message>
+        <source>this is not a readable zip file (%1)</source>
+        <translation>这不是可读的 zip 文件（%1）</translation>
+    </message>
+    <message>
+        <source>the file is encrypted</source>
+        <translation>文件已加密</translation>
+    </message>
+    <message>
+        <source>Raftarium lacks the compression method %1</source>
+        <translation>Raftarium 不支持 %1 压缩方法</translation>
+    </message>
+    <message>
+        <source>the file is damaged (%1)</source>
+        <translation>文件已损坏（%1）</translation>
+    </message>
+    <message>
+        <source>its size is wrong</source>
+        <translation>大小不符</translation>
+    </message>
+    <message>
+        <source>it was made for “%1”, which may now be “%2” or “%3”</source>
+        <translation>它对应的是“%1”，而该练习现在可能是“%2”或“%3”</translation>
+    </message>
+    <message>
+        <source>that would overwrite a table of your own; choose another name, or add --force</source>
+        <translation>这会覆盖你自己的表格；请换一个名称，或加上 --force</translation>
+    </message>
+    <message>
+        <source>Replays each submission against the lecturer&apos;s copy of the exercise. A course, or “all” for the built-in one, stands for its exercises, and a folder or zip file for all files in it. Each file gets a row: solved, unsolved, forbidden, changed, damaged, unsupported or over-limit. It counts for the student who sent it, and a warning names each file whose points are not in the upload.
+Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missing file or a damaged download, 3 = the table could not be written.</source>
+        <translation>用练习的教师版重放每份提交。课程（“all”表示内置课程）代表其中的所有练习，文件夹或 zip 文件代表其中的所有文件。每个文件占一行：solved、unsolved、forbidden、changed、damaged、unsupported 或 over-limit。成绩记给提交者；得分不在导入文件中的文件都会有警告。
+退出码：0 = 每个文件都有一行，2 = 参数或练习无效、文件不存在或下载的文件已损坏，3 = 无法写入表格。</translation>
+    </message>
+    <message>
+        <source>The class list, as CSV. Adds a table with one row per student, which --csv then writes. Repeat it for each section.</source>
+        <translation>CSV 格式的班级名单。会增加一张每位学生一行的表，--csv 将写入这张表。有多个班时可重复此选项。</translation>
+    </message>
+    <message>
+        <source>%1. Nothing was written; download it again.</source>
+        <translation>%1。未写入任何内容，请重新下载。</translation>
+    </message>
+    <message>
+        <source>the file cannot be read</source>
+        <translation>无法读取文件</translation>
+    </message>
+    <message>
+        <source>the zip file is empty, or has only hidden files</source>
+        <translation>zip 文件是空的，或只有隐藏文件</translation>
+    </message>
+    <message>
+        <source>%1: the download holds more than %2 files or %3 GiB. Grade it in parts.</source>
+        <translation>%1：下载的内容超过 %2 个文件或 %3 GiB。请分批评分。</translation>
+    </message>
+    <message>
+        <source>the folder is empty, or has only hidden files</source>
+        <translation>文件夹是空的，或只有隐藏文件</translation>
+    </message>
+    <message>
+        <source>Sent “%1”, which was not graded.</source>
+        <translation>提交了“%1”，但该文件未评分。</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Add the assignment&apos;s grading worksheet with --roster, or enter the grade by hand.</source>
+        <translation>请用 --roster 加上该作业的评分表，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>Use the platform&apos;s export as the roster, or enter the grade by hand.</source>
+        <translation>请用平台导出的名单，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>Several students are named %1. By the ID in the file, it counts for %2.</source>
+        <translation>有多名学生叫 %1。根据文件中的学号，成绩记给 %2。</translation>
+    </message>
+    <message>
+        <source>Several students are named %1, and the ID “%2” does not say which one sent it.</source>
+        <translation>有多名学生叫 %1，凭学号“%2”无法确定是谁提交的。</translation>
+    </message>
+    <message>
+        <source>The roster has no %1. By the ID in the file, it counts for %2; check that this is the sender.</source>
+        <translation>名单中没有 %1。根据文件中的学号，成绩记给 %2；请确认是同一个人。</translation>
+    </message>
+    <message>
+        <source>Its sender, %1, is not on the roster. Add the sender&apos;s section with --roster, or enter the grade by hand.</source>
+        <translation>提交者 %1 不在名单中。请用 --roster 加上其所在班级，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>It has no student ID. Grade the platform&apos;s download with --roster, or enter the grade by hand.</source>
+        <translation>文件中没有学号。请加上 --roster 对从平台下载的文件评分，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>The ID “%1” is not on the roster. Add it there, or enter the grade by hand.</source>
+        <translation>学号“%1”不在名单中。请把它加入名单，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>Several students have the ID “%1”. Correct the roster.</source>
+        <translation>有多名学生的学号是“%1”。请更正名单。</translation>
+    </message>
+    <message>
+        <source>Several senders typed the ID “%1”, and only the lowest of their grades counts for %2.</source>
+        <translation>有多名提交者填写了学号“%1”，%2 只记其中的最低分。</translation>
+    </message>
+    <message>
+        <source>Files whose typed IDs could not be checked, because the roster has no ID numbers for their senders: %1.</source>
+        <translation>名单中缺少提交者的学号，因此有 %1 个文件中填写的学号无法核对。</translation>
+    </message>
+    <message>
+        <source>%1 sent it, but it has the ID of %2. Check whose work it is.</source>
+        <translation>提交者是 %1，但文件中是 %2 的学号。请核实这是谁做的。</translation>
+    </message>
+    <message>
+        <source>%1 sent it, and a file of %2 has the same ID, “%3”. Check whose work it is.</source>
+        <translation>提交者是 %1，而 %2 的文件中也是学号“%3”。请核实这是谁做的。</translation>
+    </message>
+    <message>
+        <source>%1 sent it, but Gradescope does not know the ID “%2” as theirs.</source>
+        <translation>提交者是 %1，但 Gradescope 中此人的学号不是“%2”。</translation>
+    </message>
+    <message>
+        <source>It counts for %1, but nobody on the roster has its ID, “%2”. Check that the sender is not a namesake from another section.</source>
+        <translation>它计入 %1 的成绩，但名单中没有其中填写的学号“%2”。请确认提交者不是其他班级的同名学生。</translation>
+    </message>
+    <message>
+        <source>%1: line %2: %3</source>
+        <translation>%1：第 %2 行：%3</translation>
+    </message>
+    <message>
+        <source>%1 has no ID, and is left out.</source>
+        <translation>%1 没有学号，已略过。</translation>
+    </message>
+    <message>
+        <source>the row has more cells than the header. Check that a name with a comma is in quotes.</source>
+        <translation>该行的单元格比表头多。请检查含逗号的姓名是否加了引号。</translation>
+    </message>
+    <message>
+        <source>a quote (&quot;) is closed only in a later row; remove it</source>
+        <translation>有一个引号（&quot;）到后面的行才闭合；请删除它</translation>
+    </message>
+    <message>
+        <source>a spreadsheet has rounded the ID to “%1”; use the file as you downloaded it</source>
+        <translation>电子表格把学号舍入成了“%1”；请使用下载的原始文件</translation>
+    </message>
+    <message>
+        <source>The roster has the ID “%1”, but the student typed “%2”. If a spreadsheet has dropped the leading zeros, the upload&apos;s IDs are wrong too; use the roster as you downloaded it.</source>
+        <translation>名单中的学号是“%1”，而学生填写的是“%2”。如果电子表格删掉了前导零，导入文件中的学号也是错的；请使用下载后未经修改的名单。</translation>
+    </message>
+    <message>
+        <source>In Moodle, identify users by %1.</source>
+        <translation>在 Moodle 中，请用%1识别用户。</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <translation>或</translation>
+    </message>
+    <message>
+        <source>The upload for %1 has no grades. Do not import it.</source>
+        <translation>%1 的导入文件中没有任何成绩，请勿导入。</translation>
+    </message>
+    <message>
+        <source>The upload for %1 leaves out the exercises without any grade: %2.</source>
+        <translation>%1 的导入文件不包含没有任何成绩的练习：%2。</translation>
+    </message>
+    <message>
+        <source>The upload lowers the roster&apos;s grade in “%1” for %2.</source>
+        <translation>导入后，%2 在“%1”中的成绩会低于名单中的现有成绩。</translation>
+    </message>
+    <message>
+        <source>The upload replaces a grade that is not a number in “%1” for %2.</source>
+        <translation>导入后，%2 在“%1”中的非数字成绩会被替换。</translation>
+    </message>
+    <message>
+        <source>The upload keeps “EX” (excused) in “%1” for %2. To give points instead, enter them by hand.</source>
+        <translation>导入文件保留了 %2 在“%1”中的“EX”（免交）。如需改为给分，请手动录入。</translation>
+    </message>
+    <message>
+        <source>Cells of “%1” that repeat the roster&apos;s grade, because the student has no file: %2.</source>
+        <translation>“%1”中因学生没有提交而沿用名单中成绩的单元格：%2 个。</translation>
+    </message>
+    <message>
+        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, grade one exercise at a time.</source>
+        <translation>“%1”中有 %2 个空单元格。%3 会清除这些学生在该项的已有成绩。为避免这种情况，请每次只评一个练习。</translation>
+    </message>
+    <message>
+        <source>Canvas may ask which assignment “%1” is.</source>
+        <translation>Canvas 可能会询问“%1”对应哪个作业。</translation>
+    </message>
+    <message>
+        <source>“%1” has %2 points in Canvas, but the exercise gives at most %3. Set --points to match.</source>
+        <translation>“%1”在 Canvas 中满分为 %2，但该练习最多只有 %3 分。请相应设置 --points。</translation>
     </message>
 </context>
 <context>
@@ -7846,6 +8177,10 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
         <source>Most items could not be staged, so this result says little.</source>
         <translation>大多数考题未能构造，因此这个结果说明不了多少问题。</translation>
     </message>
+    <message>
+        <source>“%1” is a selector, so it cannot be the name of a new node. Choose a name such as S%2.</source>
+        <translation>“%1”是选择器，不能用作新节点的名称。请改用 S%2 这样的名称。</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -7929,12 +8264,6 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
     <message>
         <source>Write a lesson or a course as a web page.</source>
         <translation>将一节或整套课程导出为网页。</translation>
-    </message>
-    <message>
-        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. Exercises appear without answer keys and solutions.
-Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
-        <translation>网页是可离线播放的单个 HTML 文件。可指定一节课程、课程文件夹、课程集文件，或用“all”表示内置课程集。练习不含答案和解法。
-退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入网页。</translation>
     </message>
     <message>
         <source>Options</source>
@@ -8045,6 +8374,16 @@ Exit code: 0 = no errors, 2 = invalid arguments or files.</source>
     <message>
         <source>  the solution works</source>
         <translation>  解法有效</translation>
+    </message>
+    <message>
+        <source>The page is one HTML file that plays offline. Give a lesson, a folder of lessons, a course file, or “all” for the built-in course. The page contains no solutions, and no answers to homework.
+Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not be written.</source>
+        <translation>网页是可离线播放的单个 HTML 文件。可指定一节课程、课程文件夹、课程集文件，或用“all”表示内置课程集。网页不含解法，也不含作业的答案。
+退出码：0 = 已写入，2 = 参数或文件无效，3 = 无法写入网页。</translation>
+    </message>
+    <message>
+        <source>practice tells students whether an answer is right, and homework does not. With auto, the built-in course and its exercises are practice, and your own are homework.</source>
+        <translation>practice 会告诉学生答案是否正确，homework 则不会。使用 auto 时，内置课程集及其练习按 practice 处理，你自己的练习按 homework 处理。</translation>
     </message>
 </context>
 <context>
@@ -9436,10 +9775,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>缺失或无效</translation>
     </message>
     <message>
-        <source>this is not a submission; “Hand in” in the window saves one</source>
-        <translation>这不是作业文件；可用窗口中的“交作业”生成</translation>
-    </message>
-    <message>
         <source>%1.%2 ms</source>
         <extracomment>A decimal number of milliseconds. Use your language&apos;s decimal separator.</extracomment>
         <translation>%1.%2 ms</translation>
@@ -9824,6 +10159,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The run did not reach its first caption within %1.</source>
         <translation>运行没有在 %1 内到达第一条解说。</translation>
+    </message>
+    <message>
+        <source>this is not a submission; “Hand in” saves one</source>
+        <translation>这不是作业文件；可用“交作业”生成</translation>
+    </message>
+    <message>
+        <source>line %1: a quote (&quot;) is not closed; remove it, or close it in the same cell</source>
+        <translation>第 %1 行：有一个引号（&quot;）没有闭合；请删除它，或在同一单元格内闭合</translation>
     </message>
 </context>
 <context>
@@ -11112,6 +11455,108 @@ forked from %2 at %3, ends at %4</source>
         <comment>nodes</comment>
         <translation>只有 %1 能联系多数派</translation>
     </message>
+    <message>
+        <source>role unknown</source>
+        <translation>角色未知</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>已被覆盖</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Entry %1 of term %2 has just been removed from this log: %3</source>
+        <translation>任期 %2 的条目 %1 刚从此日志中删除：%3</translation>
+    </message>
+    <message>
+        <source>nextIndex: the next entry that the leader will send to this node</source>
+        <translation>nextIndex：领导者接下来要发给此节点的条目</translation>
+    </message>
+    <message>
+        <source>This ring is the election timer. When it runs out, the node starts an election.</source>
+        <translation>这个环是选举定时器。定时器到期时，节点发起选举。</translation>
+    </message>
+    <message>
+        <source>A candidate asks for a vote.</source>
+        <translation>候选者请求投票。</translation>
+    </message>
+    <message>
+        <source>A node asks whether it would get a vote.</source>
+        <translation>节点询问自己能否得到选票。</translation>
+    </message>
+    <message>
+        <source>The sender grants its vote.</source>
+        <translation>发送方同意投票。</translation>
+    </message>
+    <message>
+        <source>The sender would grant its vote.</source>
+        <translation>发送方表示会同意投票。</translation>
+    </message>
+    <message>
+        <source>The sender denies its vote.</source>
+        <translation>发送方拒绝投票。</translation>
+    </message>
+    <message>
+        <source>The sender would deny its vote.</source>
+        <translation>发送方表示会拒绝投票。</translation>
+    </message>
+    <message>
+        <source>A leader sends entries for the receiver&apos;s log.</source>
+        <translation>领导者发送要写入接收方日志的条目。</translation>
+    </message>
+    <message>
+        <source>A leader shows that it is still there.</source>
+        <translation>领导者表明自己仍在运行。</translation>
+    </message>
+    <message>
+        <source>The sender&apos;s log matches the leader&apos;s up to an index.</source>
+        <translation>发送方的日志到某个索引为止与领导者一致。</translation>
+    </message>
+    <message>
+        <source>The sender&apos;s log does not match, or its term is higher.</source>
+        <translation>发送方的日志不匹配，或者它的任期更高。</translation>
+    </message>
+    <message>
+        <source>A leader sends a part of its snapshot.</source>
+        <translation>领导者发送快照的一部分。</translation>
+    </message>
+    <message>
+        <source>The sender asks for the next part of a snapshot.</source>
+        <translation>发送方请求快照的下一部分。</translation>
+    </message>
+    <message>
+        <source>A leader tells its successor to start an election.</source>
+        <translation>领导者通知继任者发起选举。</translation>
+    </message>
+    <message>
+        <source>A node forwards a client&apos;s request to the leader.</source>
+        <translation>节点把客户端的请求转发给领导者。</translation>
+    </message>
+    <message>
+        <source>The reply to a forwarded request.</source>
+        <translation>对转发请求的响应。</translation>
+    </message>
+    <message>
+        <source>majority only for bridge %1</source>
+        <comment>a node</comment>
+        <translation>只有桥接节点 %1 能联系多数派</translation>
+    </message>
+    <message>
+        <source>each node reaches %1 of %2</source>
+        <translation>每个节点能联系 %2 个中的 %1 个</translation>
+    </message>
+    <message>
+        <source>each node reaches at least %1 of %2</source>
+        <translation>每个节点至少能联系 %2 个中的 %1 个</translation>
+    </message>
+    <message>
+        <source>majority, %1, bridge %2</source>
+        <comment>3 of 5, a node</comment>
+        <translation>多数派，%1，桥接节点 %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -11354,6 +11799,26 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Its side of the partition: %1 (%2).</source>
         <translation>它所在的分区一侧：%1（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 has not answered.</source>
+        <translation>%1 尚未答复。</translation>
+    </message>
+    <message>
+        <source>%1 said yes.</source>
+        <translation>%1 已同意。</translation>
+    </message>
+    <message>
+        <source>%1 said no.</source>
+        <translation>%1 已拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 said yes, but its reply has not arrived.</source>
+        <translation>%1 已同意，但响应尚未到达。</translation>
+    </message>
+    <message>
+        <source>%1 said no, but its reply has not arrived.</source>
+        <translation>%1 已拒绝，但响应尚未到达。</translation>
     </message>
 </context>
 <context>
@@ -11784,8 +12249,8 @@ Click to restart it.</source>
         <translation>部分命令在这次运行中不可用。按 Ctrl+K 查看可用命令。</translation>
     </message>
     <message>
-        <source>None. Cut a link below, or press L to kill the leader.</source>
-        <translation>无。可在下方切断一条链路，或按 L 杀死领导者。</translation>
+        <source>None. Cut a link above, or press L to kill the leader.</source>
+        <translation>无。可在上方切断一条链路，或按 L 杀死领导者。</translation>
     </message>
 </context>
 <context>
@@ -12227,14 +12692,6 @@ Click to restart it.</source>
         <translation>宕机</translation>
     </message>
     <message>
-        <source>Committed entry</source>
-        <translation>已提交条目</translation>
-    </message>
-    <message>
-        <source>Uncommitted</source>
-        <translation>未提交</translation>
-    </message>
-    <message>
         <source>Not yet on disk</source>
         <translation>尚未落盘</translation>
     </message>
@@ -12267,12 +12724,28 @@ Click to restart it.</source>
         <translation>切断链路</translation>
     </message>
     <message>
-        <source>Forwarded request</source>
-        <translation>转发的请求</translation>
-    </message>
-    <message>
         <source>Side of a partition</source>
         <translation>分区的一侧</translation>
+    </message>
+    <message>
+        <source>Known to be committed</source>
+        <translation>已知已提交</translation>
+    </message>
+    <message>
+        <source>Not known to be committed</source>
+        <translation>尚不知是否已提交</translation>
+    </message>
+    <message>
+        <source>Overwritten</source>
+        <translation>已被覆盖</translation>
+    </message>
+    <message>
+        <source>Vote denied</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>Entries rejected</source>
+        <translation>条目被拒绝</translation>
     </message>
 </context>
 <context>
@@ -12336,10 +12809,6 @@ Click to restart it.</source>
         <translation>询问原因</translation>
     </message>
     <message>
-        <source>session</source>
-        <translation>会话</translation>
-    </message>
-    <message>
         <source>Go to index</source>
         <translation>前往索引</translation>
     </message>
@@ -12350,15 +12819,6 @@ Click to restart it.</source>
     <message>
         <source>Narrower cells</source>
         <translation>收窄单元格</translation>
-    </message>
-    <message>
-        <source>no-op</source>
-        <comment>the entry of a new leader</comment>
-        <translation>空操作</translation>
-    </message>
-    <message>
-        <source>config</source>
-        <translation>配置</translation>
     </message>
     <message>
         <source>compacted up to %1, snapshot up to %2</source>
@@ -12423,6 +12883,10 @@ Click to restart it.</source>
     <message>
         <source>Log of %1, as far as known: last index %2, last term %3, committed up to %4</source>
         <translation>%1 的日志（已知部分）：最后索引 %2，最后任期 %3，已提交至 %4</translation>
+    </message>
+    <message>
+        <source>matchIndex: the leader knows that this log matches its own up to here</source>
+        <translation>matchIndex：领导者知道此日志到这里为止与自己的一致</translation>
     </message>
 </context>
 <context>
@@ -12849,24 +13313,8 @@ Click to restart it.</source>
         <translation>数据包</translation>
     </message>
     <message>
-        <source>%1 from %2 to %3</source>
-        <translation>从 %2 到 %3 的 %1</translation>
-    </message>
-    <message>
-        <source>the next %1 %2</source>
-        <translation>接下来 %1 个%2</translation>
-    </message>
-    <message>
         <source>%1 (one in %2)</source>
         <translation>%1（每 %2 个中的一个）</translation>
-    </message>
-    <message>
-        <source>%1: dropped</source>
-        <translation>%1：丢弃</translation>
-    </message>
-    <message>
-        <source>%1: held</source>
-        <translation>%1：暂扣</translation>
     </message>
     <message>
         <source>before its term or vote is durable</source>
@@ -13215,37 +13663,8 @@ Click to restart it.</source>
         <translation>以 %1 的日志强制恢复，其中缺少的已提交条目将丢失</translation>
     </message>
     <message>
-        <source>any node</source>
-        <translation>任意节点</translation>
-    </message>
-    <message>
-        <source>packet</source>
-        <translation>数据包</translation>
-    </message>
-    <message>
-        <source>the next %1</source>
-        <comment>packet from … to …</comment>
-        <translation>下一个%1</translation>
-    </message>
-    <message>
         <source>%1 (%2% of them)</source>
         <translation>%1（其中 %2%）</translation>
-    </message>
-    <message>
-        <source>%1: delayed by %2</source>
-        <translation>%1：延迟 %2</translation>
-    </message>
-    <message>
-        <source>%1: duplicated</source>
-        <translation>%1：重复</translation>
-    </message>
-    <message>
-        <source>%1: corrupted</source>
-        <translation>%1：损坏</translation>
-    </message>
-    <message>
-        <source>%1: reordered</source>
-        <translation>%1：乱序</translation>
     </message>
     <message>
         <source>once</source>
@@ -13444,11 +13863,6 @@ Click to restart it.</source>
         <source>corrupt %1% of packets %2</source>
         <comment>you …</comment>
         <translation>损坏%2上 %1% 的数据包</translation>
-    </message>
-    <message>
-        <source>add a packet rule (%1)</source>
-        <comment>you …</comment>
-        <translation>添加数据包规则（%1）</translation>
     </message>
     <message>
         <source>set %1 to crash %2</source>
@@ -14444,6 +14858,67 @@ Click to restart it.</source>
     <message>
         <source>tester:</source>
         <translation>测试程序：</translation>
+    </message>
+    <message>
+        <source>heartbeats</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>%1 replies</source>
+        <comment>a message type</comment>
+        <translation>%1 响应</translation>
+    </message>
+    <message>
+        <source>%1 messages</source>
+        <comment>a message type</comment>
+        <translation>%1 消息</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <comment>packets, nodes</comment>
+        <translation>来自 %2 的%1</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>packets, nodes</comment>
+        <translation>发往 %2 的%1</translation>
+    </message>
+    <message>
+        <source>%1 (only the next one)</source>
+        <translation>%1（仅下一个）</translation>
+    </message>
+    <message>
+        <source>%1 (only the next %2)</source>
+        <translation>%1（仅接下来的 %2 个）</translation>
+    </message>
+    <message>
+        <source>a packet rule that drops %1</source>
+        <translation>丢弃%1的数据包规则</translation>
+    </message>
+    <message>
+        <source>a packet rule that delays %1 by %2</source>
+        <translation>将%1延迟 %2 的数据包规则</translation>
+    </message>
+    <message>
+        <source>a packet rule that duplicates %1</source>
+        <translation>复制%1的数据包规则</translation>
+    </message>
+    <message>
+        <source>a packet rule that corrupts %1</source>
+        <translation>损坏%1的数据包规则</translation>
+    </message>
+    <message>
+        <source>a packet rule that reorders %1</source>
+        <translation>使%1乱序的数据包规则</translation>
+    </message>
+    <message>
+        <source>a packet rule that holds %1</source>
+        <translation>暂扣%1的数据包规则</translation>
+    </message>
+    <message>
+        <source>add %1</source>
+        <comment>you …; a packet rule that …</comment>
+        <translation>添加%1</translation>
     </message>
 </context>
 <context>
@@ -19218,6 +19693,10 @@ since %2</source>
         <comment>number and title of a scenario</comment>
         <translation>%1  %2</translation>
     </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::StoryPanel</name>
@@ -19835,11 +20314,6 @@ since %2</source>
         <translation>%1 的一次磁盘写入耗时 %2</translation>
     </message>
     <message>
-        <source>%1 (same for %2)</source>
-        <comment>a fault of one node, other nodes</comment>
-        <translation>%1（%2 也是如此）</translation>
-    </message>
-    <message>
         <source>%1 (ended at %2)</source>
         <comment>a fault, time</comment>
         <translation>%1（已于 %2 结束）</translation>
@@ -20231,18 +20705,6 @@ since %2</source>
         <translation>响应耗时 %1。</translation>
     </message>
     <message>
-        <source>The request from %1 has been waiting at %2 for %3. It gets a reply once its entry is committed and applied.</source>
-        <translation>%1 的请求已在 %2 等待 %3。其条目提交并应用后才会得到响应。</translation>
-    </message>
-    <message>
-        <source>The request from %1 has been waiting at %2 for %3.</source>
-        <translation>%1 的请求已在 %2 等待 %3。</translation>
-    </message>
-    <message>
-        <source>The read from %1 has been waiting at %2 for %3. It gets a reply once the leader has confirmed its leadership.</source>
-        <translation>%1 的读请求已在 %2 等待 %3。领导者确认领导权后才会响应。</translation>
-    </message>
-    <message>
         <source>It has not been appended to any log.</source>
         <translation>它尚未追加到任何日志。</translation>
     </message>
@@ -20324,16 +20786,8 @@ since %2</source>
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>%1 may have to wait about %2 for a heartbeat, but its election timeout is only %3.</source>
-        <translation>%1 可能要等约 %2 才能收到心跳，而其选举超时只有 %3。</translation>
-    </message>
-    <message>
         <source>It sends no heartbeats while it is paused, so the other nodes may elect another leader.</source>
         <translation>它暂停期间不发送心跳，其他节点可能选出新的领导者。</translation>
-    </message>
-    <message>
-        <source>It no longer has a majority.</source>
-        <translation>它已失去多数派。</translation>
     </message>
     <message>
         <source>%1 may start an election unless a heartbeat arrives in time.</source>
@@ -20520,10 +20974,6 @@ since %2</source>
         <translation>没有节点能赢得选举：需要 %2 票中的 %1 票，而任何节点最多只能得 %3 票。</translation>
     </message>
     <message>
-        <source>A candidate needs about %1 to collect a majority of votes, but its election timeout is only %2.</source>
-        <translation>候选者收集多数选票约需 %1，而其选举超时只有 %2。</translation>
-    </message>
-    <message>
         <source>Even without faults, a message takes %1 and a disk write takes %2.</source>
         <translation>即使没有故障，一条消息也需 %1，一次磁盘写入需 %2。</translation>
     </message>
@@ -20534,10 +20984,6 @@ since %2</source>
     <message>
         <source>Of the nodes that can win, %1 times out next, in %2.</source>
         <translation>在可能胜出的节点中，%1 将在 %2 后最先超时。</translation>
-    </message>
-    <message>
-        <source>%1 also started an election in term %2, and each voter has only one vote per term.</source>
-        <translation>%1 也在任期 %2 发起了选举，而每个投票成员每任期只有一票。</translation>
     </message>
     <message>
         <source>Randomized timeouts are off, so the candidates time out together, every %1, and split the vote.</source>
@@ -20839,10 +21285,6 @@ since %2</source>
         <translation>%2 发出的“%1”正在发往 %3 的途中。</translation>
     </message>
     <message>
-        <source>It waits about %1 for replies from a majority.</source>
-        <translation>它收到多数派的响应约需 %1。</translation>
-    </message>
-    <message>
         <source>%1 has entry %2, and its reply is in flight to %3.</source>
         <translation>%1 已有条目 %2，响应正在发往 %3 的途中。</translation>
     </message>
@@ -20888,10 +21330,6 @@ since %2</source>
         <translation>%1 的提交索引于 %3 到达条目 %2。</translation>
     </message>
     <message>
-        <source>It is paused.</source>
-        <translation>它已暂停。</translation>
-    </message>
-    <message>
         <source>This run does not record the entries in its nodes&apos; logs.</source>
         <translation>此次运行没有记录各节点日志中的条目。</translation>
     </message>
@@ -20926,11 +21364,6 @@ since %2</source>
         <translation>估计的原因：%1</translation>
     </message>
     <message>
-        <source>“%1”</source>
-        <comment>a fault or rule</comment>
-        <translation>“%1”</translation>
-    </message>
-    <message>
         <source>without %1</source>
         <comment>faults</comment>
         <translation>没有%1</translation>
@@ -20939,11 +21372,6 @@ since %2</source>
         <source>with %1 on</source>
         <comment>rules</comment>
         <translation>启用%1</translation>
-    </message>
-    <message>
-        <source>without %1 and with %2 on</source>
-        <comment>faults, rules</comment>
-        <translation>没有%1且启用%2</translation>
     </message>
     <message>
         <source>Checked in the Lab: %1, %2.</source>
@@ -20973,16 +21401,8 @@ since %2</source>
         <translation>没有领导者。</translation>
     </message>
     <message>
-        <source>Leader %1 still has a majority that replies in time, so the cluster can commit.</source>
-        <translation>领导者 %1 仍有能及时响应的多数派，所以集群可以提交。</translation>
-    </message>
-    <message>
         <source>Leader %1 cannot commit new entries.</source>
         <translation>领导者 %1 无法提交新条目。</translation>
-    </message>
-    <message>
-        <source>Leader %1 needs about %2 to commit an entry.</source>
-        <translation>领导者 %1 提交一个条目约需 %2。</translation>
     </message>
     <message>
         <source>This fault is not active at the playhead.</source>
@@ -21009,10 +21429,6 @@ since %2</source>
         <translation>它得到了 %1 的选票。</translation>
     </message>
     <message>
-        <source>A candidate needs about %1 to collect a majority of votes, and its election timeout of %2 can expire first.</source>
-        <translation>候选者收集多数选票约需 %1，而它 %2 的选举超时可能先到期。</translation>
-    </message>
-    <message>
         <source>The cause is an estimate, because this run is too long to repeat.</source>
         <translation>原因只是估计，因为这次运行太长，无法重现。</translation>
     </message>
@@ -21027,10 +21443,6 @@ since %2</source>
     <message>
         <source>Why are there two leaders?</source>
         <translation>为什么有两个领导者？</translation>
-    </message>
-    <message>
-        <source>What does the fault “%1” do?</source>
-        <translation>故障“%1”有什么影响？</translation>
     </message>
     <message>
         <source>Why does %1 have a warning sign?</source>
@@ -21948,6 +22360,731 @@ since %2</source>
     <message>
         <source>the winner increments its term again. A node does that only when it starts an election (Figure 2, Candidates).</source>
         <translation>获胜者再次增加了任期。节点只在发起选举时才这样做（图 2，候选者）。</translation>
+    </message>
+    <message>
+        <source>Basic goes back one entry per rejection.</source>
+        <comment>the rule set</comment>
+        <translation>在基础规则下，每被拒绝一次只回退一个条目。</translation>
+    </message>
+    <message>
+        <source>The leader goes back one entry per rejection.</source>
+        <translation>领导者每被拒绝一次只回退一个条目。</translation>
+    </message>
+    <message>
+        <source>In search of the last entry that %2 shares with it, %1 has gone back from index %3 to %4 since %5.</source>
+        <translation>为了找到与 %2 一致的最后一个条目，%1 自 %5 起已从索引 %3 回退到 %4。</translation>
+    </message>
+    <message>
+        <source>The rest will take an estimated %1.</source>
+        <translation>估计还需要 %1。</translation>
+    </message>
+    <message>
+        <source>the rule “%1” is off</source>
+        <translation>规则“%1”已关闭</translation>
+    </message>
+    <message>
+        <source>Turn on “%1” in the Rules panel.</source>
+        <translation>在“规则”面板中启用“%1”。</translation>
+    </message>
+    <message>
+        <source>Adjust the timers in the Timers panel.</source>
+        <translation>在“定时器”面板中调整定时器。</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <comment>a rule</comment>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>with %1</source>
+        <comment>timer settings</comment>
+        <translation>改用%1</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 已暂停</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because it is paused.</source>
+        <translation>%1 已暂停，因此无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters down</source>
+        <translation>%2 个成员中 %1 个宕机</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many voters are down.</source>
+        <translation>宕机的投票成员太多，%1 无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters paused</source>
+        <translation>%2 个成员中 %1 个暂停</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many voters are paused.</source>
+        <translation>暂停的投票成员太多，%1 无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 disks lost</source>
+        <translation>%2 块磁盘中 %1 块丢失</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many voters have lost their disks.</source>
+        <translation>丢失磁盘的投票成员太多，%1 无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 disks stalled</source>
+        <translation>%2 块磁盘中 %1 块卡住</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many disks are stalled.</source>
+        <translation>卡住的磁盘太多，%1 无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 disks failing</source>
+        <translation>%2 块磁盘中 %1 块故障</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too many disks are full or broken.</source>
+        <translation>已满或损坏的磁盘太多，%1 无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 of %3</source>
+        <translation>%1 只能联系 %3 个中的 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because it is cut off from the majority.</source>
+        <translation>%1 与多数派隔离，因此无法提交。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s term is over</source>
+        <translation>%1 的任期已过</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because voters that it needs are in a later term.</source>
+        <translation>%1 所需的投票成员已进入更高的任期，因此它无法提交。</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 can reply</source>
+        <translation>%2 个中只有 %1 个能响应</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because too few voters can acknowledge an entry.</source>
+        <translation>能确认条目的投票成员太少，%1 无法提交。</translation>
+    </message>
+    <message>
+        <source>no leader yet</source>
+        <translation>尚无领导者</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 running</source>
+        <comment>voters</comment>
+        <translation>%2 个中只有 %1 个在运行</translation>
+    </message>
+    <message>
+        <source>no majority anywhere</source>
+        <translation>各方都没有多数派</translation>
+    </message>
+    <message>
+        <source>election under way</source>
+        <translation>正在选举</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>Cannot commit</source>
+        <translation>无法提交</translation>
+    </message>
+    <message>
+        <source>No known leader</source>
+        <translation>没有已知的领导者</translation>
+    </message>
+    <message>
+        <source>%1 can commit</source>
+        <translation>%1 可以提交</translation>
+    </message>
+    <message>
+        <source>%1 leads</source>
+        <translation>%1 是领导者</translation>
+    </message>
+    <message>
+        <source>leader of term %1</source>
+        <translation>任期 %1 的领导者</translation>
+    </message>
+    <message>
+        <source>%1 also acts as leader</source>
+        <translation>%1 也自认为是领导者</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more act as leaders</source>
+        <translation>
+            <numerusform>另有 %n 个自认为是领导者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a property is violated</source>
+        <translation>有性质被违反</translation>
+    </message>
+    <message>
+        <source>every property holds</source>
+        <translation>所有性质都成立</translation>
+    </message>
+    <message>
+        <source>there is no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit</source>
+        <translation>%1 无法提交</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2</source>
+        <translation>%1 是任期 %2 的领导者</translation>
+    </message>
+    <message>
+        <source>term %1 has no leader</source>
+        <translation>任期 %1 没有领导者</translation>
+    </message>
+    <message>
+        <source>the highest commit index is %1</source>
+        <translation>最高提交索引是 %1</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 has stored its log up to index %2</source>
+        <translation>%1 的日志已保存到索引 %2</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2</source>
+        <translation>%1 处于任期 %2</translation>
+    </message>
+    <message>
+        <source>%1&apos;s commit index is %2</source>
+        <translation>%1 的提交索引是 %2</translation>
+    </message>
+    <message>
+        <source>%1 acts as leader</source>
+        <translation>%1 自认为是领导者</translation>
+    </message>
+    <message>
+        <source>%1 follows %2</source>
+        <translation>%1 跟随 %2</translation>
+    </message>
+    <message>
+        <source>%1 has no leader</source>
+        <translation>%1 没有领导者</translation>
+    </message>
+    <message>
+        <source>the request is still waiting</source>
+        <translation>请求仍在等待</translation>
+    </message>
+    <message>
+        <source>the request has its reply</source>
+        <translation>请求已得到响应</translation>
+    </message>
+    <message>
+        <source>The run on the right goes on %1, but it looks the same so far.</source>
+        <translation>右侧的运行（%1）目前看起来没有区别。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 on the left, but %4 on the right, %3.</source>
+        <comment>time, a clause, a change, a clause</comment>
+        <translation>在 %1，左侧%2；而右侧（%3）%4。</translation>
+    </message>
+    <message>
+        <source>%1 gets no entries, because it is not a member.</source>
+        <translation>%1 不是成员，因此收不到条目。</translation>
+    </message>
+    <message>
+        <source>%1 gets no entries, because it is down.</source>
+        <translation>%1 已宕机，因此收不到条目。</translation>
+    </message>
+    <message>
+        <source>%1 gets no entries, because it is paused.</source>
+        <translation>%1 已暂停，因此收不到条目。</translation>
+    </message>
+    <message>
+        <source>%1 and the leader cannot exchange entries.</source>
+        <translation>%1 与领导者之间无法传递条目。</translation>
+    </message>
+    <message>
+        <source>%1 cannot store entries, because its disk is stalled.</source>
+        <translation>%1 的磁盘卡住，无法保存条目。</translation>
+    </message>
+    <message>
+        <source>%1 rejects the leader, because it is in a later term.</source>
+        <translation>%1 处于更高的任期，因此拒绝该领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is so far behind that it needs a snapshot.</source>
+        <translation>%1 落后太多，需要快照。</translation>
+    </message>
+    <message>
+        <source>Replication to %1 is being held up.</source>
+        <translation>向 %1 的复制受阻。</translation>
+    </message>
+    <message>
+        <source>The newest entries are still on their way to %1.</source>
+        <translation>最新的条目还在发往 %1 的途中。</translation>
+    </message>
+    <message>
+        <source>Replication to the majority is being held up.</source>
+        <translation>向多数派的复制受阻。</translation>
+    </message>
+    <message>
+        <source>%1 can still commit, because a majority replies in time.</source>
+        <translation>多数派能及时响应，因此 %1 仍可提交。</translation>
+    </message>
+    <message>
+        <source>Commits are slow: %1 needs an estimated %2 for each.</source>
+        <translation>提交很慢：%1 每次估计需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is a stale leader.</source>
+        <translation>%1 是过时的领导者。</translation>
+    </message>
+    <message numerus="yes">
+        <source>a partition splits the cluster into %n overlapping groups</source>
+        <translation>
+            <numerusform>分区把集群分成 %n 个相互重叠的组</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the rest</source>
+        <translation>%1 与其余节点隔离</translation>
+    </message>
+    <message numerus="yes">
+        <source>a partition splits the cluster into %n groups</source>
+        <translation>
+            <numerusform>分区把集群分成 %n 个组</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a partition separates %1 from %2</source>
+        <translation>分区把 %1 与 %2 隔开</translation>
+    </message>
+    <message>
+        <source>a partition splits the cluster</source>
+        <translation>分区把集群分开</translation>
+    </message>
+    <message>
+        <source>all links are cut</source>
+        <translation>所有链路都已切断</translation>
+    </message>
+    <message>
+        <source>the links from %1 are cut</source>
+        <translation>从 %1 发出的链路已切断</translation>
+    </message>
+    <message>
+        <source>the links to %1 are cut</source>
+        <translation>通往 %1 的链路已切断</translation>
+    </message>
+    <message>
+        <source>the link from %1 to %2 is cut</source>
+        <translation>从 %1 到 %2 的链路已切断</translation>
+    </message>
+    <message>
+        <source>the links from %1 to %2 are cut</source>
+        <translation>从 %1 到 %2 的链路已切断</translation>
+    </message>
+    <message>
+        <source>%1 are down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 are paused</source>
+        <translation>%1 已暂停</translation>
+    </message>
+    <message>
+        <source>each of %1 crashes %2</source>
+        <translation>%1 各自在%2崩溃</translation>
+    </message>
+    <message>
+        <source>%1 take %2 to handle each input</source>
+        <translation>%1 处理每个输入耗时 %2</translation>
+    </message>
+    <message>
+        <source>the clocks of %1 run at %2% speed</source>
+        <translation>%1 的时钟以 %2% 的速度运行</translation>
+    </message>
+    <message>
+        <source>the election timers of %1 are held</source>
+        <translation>%1 的选举定时器被冻结</translation>
+    </message>
+    <message>
+        <source>the disks of %1 are stalled</source>
+        <translation>%1 的磁盘卡住</translation>
+    </message>
+    <message>
+        <source>the disks of %1 are full</source>
+        <translation>%1 的磁盘已满</translation>
+    </message>
+    <message>
+        <source>the disks of %1 have I/O errors</source>
+        <translation>%1 的磁盘出现 I/O 错误</translation>
+    </message>
+    <message>
+        <source>the disks of %1 were wiped</source>
+        <translation>%1 的磁盘已被清空</translation>
+    </message>
+    <message>
+        <source>the disks of %1 are corrupt</source>
+        <translation>%1 的磁盘已损坏</translation>
+    </message>
+    <message>
+        <source>the crash of %1</source>
+        <comment>without …</comment>
+        <translation>%1 的崩溃</translation>
+    </message>
+    <message>
+        <source>the pause of %1</source>
+        <comment>without …</comment>
+        <translation>%1 的暂停</translation>
+    </message>
+    <message>
+        <source>the slowdown of %1</source>
+        <comment>without …</comment>
+        <translation>%1 的减速</translation>
+    </message>
+    <message>
+        <source>the clock fault on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的时钟故障</translation>
+    </message>
+    <message>
+        <source>the disk delay on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的磁盘延迟</translation>
+    </message>
+    <message>
+        <source>the disk stall on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的磁盘卡顿</translation>
+    </message>
+    <message>
+        <source>the disk fault on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的磁盘故障</translation>
+    </message>
+    <message>
+        <source>the partition</source>
+        <comment>without …</comment>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>the isolation of %1</source>
+        <comment>without …</comment>
+        <translation>对 %1 的隔离</translation>
+    </message>
+    <message>
+        <source>the cut</source>
+        <comment>without …</comment>
+        <translation>链路切断</translation>
+    </message>
+    <message>
+        <source>the hold on packets</source>
+        <comment>without …</comment>
+        <translation>数据包暂扣</translation>
+    </message>
+    <message>
+        <source>the packet loss</source>
+        <comment>without …</comment>
+        <translation>丢包</translation>
+    </message>
+    <message>
+        <source>the delay</source>
+        <comment>without …</comment>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>the duplication of packets</source>
+        <comment>without …</comment>
+        <translation>数据包重复</translation>
+    </message>
+    <message>
+        <source>the reordering of packets</source>
+        <comment>without …</comment>
+        <translation>数据包乱序</translation>
+    </message>
+    <message>
+        <source>the rate limit</source>
+        <comment>without …</comment>
+        <translation>限速</translation>
+    </message>
+    <message>
+        <source>the corruption of packets</source>
+        <comment>without …</comment>
+        <translation>数据包损坏</translation>
+    </message>
+    <message>
+        <source>the packet rule</source>
+        <comment>without …</comment>
+        <translation>该数据包规则</translation>
+    </message>
+    <message>
+        <source>the network fault</source>
+        <comment>without …</comment>
+        <translation>网络故障</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <comment>a fault, nodes, nodes</comment>
+        <translation>从 %2 到 %3 的%1</translation>
+    </message>
+    <message>
+        <source>%1 on the links from %2</source>
+        <translation>从 %2 发出的链路上的%1</translation>
+    </message>
+    <message>
+        <source>%1 on the links to %2</source>
+        <translation>通往 %2 的链路上的%1</translation>
+    </message>
+    <message>
+        <source>these cuts</source>
+        <comment>without …</comment>
+        <translation>这些链路切断</translation>
+    </message>
+    <message>
+        <source>It waits an estimated %1 for replies from a majority.</source>
+        <translation>它估计要等 %1 才能收到多数派的响应。</translation>
+    </message>
+    <message>
+        <source>It no longer hears from a majority.</source>
+        <translation>它已收不到多数派的消息。</translation>
+    </message>
+    <message>
+        <source>An entry is committed only when a majority has stored it and acknowledged it.</source>
+        <translation>条目只有在多数派保存并确认之后才会提交。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms have begun since %1, and none has had a leader.</source>
+        <translation>
+            <numerusform>自 %1 起已开始 %n 个任期，都没有选出领导者。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Too many messages get lost for an election to finish in time.</source>
+        <translation>丢失的消息太多，选举无法及时完成。</translation>
+    </message>
+    <message>
+        <source>Elections are so slow that timers can expire first.</source>
+        <translation>选举太慢，定时器可能先到期。</translation>
+    </message>
+    <message>
+        <source>Elections take longer than the election timeout.</source>
+        <translation>选举耗时超过了选举超时。</translation>
+    </message>
+    <message>
+        <source>A candidate needs an estimated %1 to collect a majority of votes, and its election timeout is %2.</source>
+        <translation>候选人估计需要 %1 才能获得多数票，而它的选举超时是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because it does not reach a majority.</source>
+        <translation>%1 联系不到多数派，因此无法当选。</translation>
+    </message>
+    <message>
+        <source>%1 keeps getting votes that never reach it.</source>
+        <translation>%1 不断得到选票，却始终收不到。</translation>
+    </message>
+    <message>
+        <source>Each vote resets the voter&apos;s election timer, which keeps the others from starting an election of their own.</source>
+        <translation>每次投票都会重置投票者的选举定时器，因此其他节点不会自己发起选举。</translation>
+    </message>
+    <message>
+        <source>An election is under way.</source>
+        <translation>选举正在进行。</translation>
+    </message>
+    <message>
+        <source>Why is there no new leader yet?</source>
+        <translation>为什么还没有新的领导者？</translation>
+    </message>
+    <message>
+        <source>Why is the request at %1 still waiting?</source>
+        <translation>为什么 %1 上的请求仍在等待？</translation>
+    </message>
+    <message>
+        <source>What does %1 do?</source>
+        <comment>a fault, as after “without”</comment>
+        <translation>%1有什么影响？</translation>
+    </message>
+    <message>
+        <source>Why does the leader keep changing?</source>
+        <translation>为什么领导者不断更换？</translation>
+    </message>
+    <message>
+        <source>Why can&apos;t %1 commit?</source>
+        <translation>为什么 %1 无法提交？</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is paused.</source>
+        <translation>请求在已暂停的 %1 上等待。</translation>
+    </message>
+    <message>
+        <source>The request went to %1, which is down.</source>
+        <translation>请求发给了已宕机的 %1。</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is cut off.</source>
+        <translation>请求在被隔离的 %1 上等待。</translation>
+    </message>
+    <message>
+        <source>The request waits for a leader.</source>
+        <translation>请求在等待领导者。</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is cut off from the leader.</source>
+        <translation>请求在 %1 上等待，而它与领导者隔离。</translation>
+    </message>
+    <message>
+        <source>The request waits for %1, a leader that cannot commit.</source>
+        <translation>请求在等待 %1，但这个领导者无法提交。</translation>
+    </message>
+    <message>
+        <source>The request was lost on its way to the leader.</source>
+        <translation>请求在发往领导者的途中丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 forwarded it to %2, but that message was lost at %3: %4.</source>
+        <translation>%1 把它转发给了 %2，但该消息在 %3 丢失：%4。</translation>
+    </message>
+    <message>
+        <source>The client has had no reply for %1.</source>
+        <translation>客户端已有 %1 没有收到响应。</translation>
+    </message>
+    <message>
+        <source>A request gets its reply once its entry is committed and applied.</source>
+        <translation>请求的条目提交并应用之后，请求才会得到响应。</translation>
+    </message>
+    <message>
+        <source>A read gets its reply once the leader has confirmed its leadership.</source>
+        <translation>领导者确认自己的领导地位之后，读请求才会得到响应。</translation>
+    </message>
+    <message>
+        <source>The request waits for its entry to be committed.</source>
+        <translation>请求在等待其条目被提交。</translation>
+    </message>
+    <message>
+        <source>%1 voted for %2.</source>
+        <translation>%1 投票给了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 compete for the same votes.</source>
+        <translation>%1 在争夺同一批选票。</translation>
+    </message>
+    <message>
+        <source>The vote is split between %1.</source>
+        <translation>选票被 %1 瓜分。</translation>
+    </message>
+    <message>
+        <source>They became candidates for term %1 at the same moment.</source>
+        <translation>它们在同一时刻成为任期 %1 的候选人。</translation>
+    </message>
+    <message>
+        <source>They became candidates for term %1 within %2 of each other.</source>
+        <translation>它们在 %2 之内相继成为任期 %1 的候选人。</translation>
+    </message>
+    <message>
+        <source>Each voter has only one vote per term.</source>
+        <translation>每个投票成员在一个任期内只有一票。</translation>
+    </message>
+    <message>
+        <source>Each voter has only one vote per term, and too few are left for any candidate to win. A new election must decide.</source>
+        <translation>每个投票成员在一个任期内只有一票，剩下的票不够任何候选人当选，只能重新选举。</translation>
+    </message>
+    <message>
+        <source>the leader can commit</source>
+        <translation>领导者可以提交</translation>
+    </message>
+    <message>
+        <source>there are at most half as many elections</source>
+        <translation>选举次数至少减半</translation>
+    </message>
+    <message>
+        <source>an election timeout of %1 to %2</source>
+        <translation>%1 到 %2 的选举超时</translation>
+    </message>
+    <message>
+        <source>an election timeout of %1</source>
+        <translation>%1 的选举超时</translation>
+    </message>
+    <message>
+        <source>a heartbeat interval of %1</source>
+        <translation>%1 的心跳间隔</translation>
+    </message>
+    <message>
+        <source>One lost heartbeat is enough to start an election.</source>
+        <translation>丢失一次心跳就足以引发选举。</translation>
+    </message>
+    <message>
+        <source>Heartbeats are %1 apart, so losing one leaves a gap of %2, and a follower may time out after %3.</source>
+        <translation>心跳间隔为 %1，丢失一次就会留下 %2 的空档，而跟随者在 %3 后就可能超时。</translation>
+    </message>
+    <message>
+        <source>no leader hears from a majority in time</source>
+        <comment>because …</comment>
+        <translation>没有领导者能及时收到多数派的消息</translation>
+    </message>
+    <message>
+        <source>%1 is not a member but keeps starting elections</source>
+        <comment>because …</comment>
+        <translation>%1 不是成员，却不断发起选举</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot hear each other</source>
+        <comment>because …</comment>
+        <translation>%1 和 %2 互相收不到消息</translation>
+    </message>
+    <message>
+        <source>%1 cannot hear the leader</source>
+        <comment>because …</comment>
+        <translation>%1 收不到领导者的消息</translation>
+    </message>
+    <message>
+        <source>no leader is heard by all nodes</source>
+        <comment>because …</comment>
+        <translation>没有哪个领导者能被所有节点听到</translation>
+    </message>
+    <message>
+        <source>heartbeats get lost</source>
+        <comment>because …</comment>
+        <translation>心跳丢失</translation>
+    </message>
+    <message>
+        <source>%1 times out before it gets a heartbeat</source>
+        <comment>because …</comment>
+        <translation>%1 在收到心跳之前就超时</translation>
+    </message>
+    <message>
+        <source>followers time out before they get a heartbeat</source>
+        <comment>because …</comment>
+        <translation>跟随者在收到心跳之前就超时</translation>
+    </message>
+    <message>
+        <source>%1 may have to wait an estimated %2 for a heartbeat, but its election timeout is only %3.</source>
+        <translation>%1 估计可能要等 %2 才能收到心跳，但它的选举超时只有 %3。</translation>
+    </message>
+    <message>
+        <source>No leader stays in office for long.</source>
+        <translation>没有领导者能长久在位。</translation>
+    </message>
+    <message>
+        <source>The leader keeps changing, because %1.</source>
+        <translation>领导者不断更换，因为%1。</translation>
+    </message>
+    <message>
+        <source>%1 keeps losing its leadership, because %2.</source>
+        <translation>%1 不断失去领导地位，因为%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Leaders have stepped down %n times since %1.</source>
+        <translation>
+            <numerusform>自 %1 起，领导者已退位 %n 次。</numerusform>
+        </translation>
     </message>
 </context>
 </TS>

@@ -44,6 +44,11 @@ Letters lettersOf(Lettering lettering, double scale)
         letters.cellWidth = 56 * scale;
         letters.cells = 5;
         break;
+    case Lettering::Large:
+        letters.cell = letters.cellWidth = largeCell * scale;
+        letters.cells = 5;
+        letters.terms = true;
+        break;
     case Lettering::Long:
     case Lettering::Full:
         letters.cell = letters.cellWidth = 9.5 * scale;
@@ -86,6 +91,11 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
         const double around = 2 * std::numbers::pi * std::sqrt((rx * rx + ry * ry) / 2);
         radius = std::min(radius, around / n * 0.31);
     }
+    // Large cells are worth a ring that is a little lower than its room.
+    if (const double lower = rx / 0.81; lettering == Lettering::Large && lower < ry && lower > 0.8 * ry) {
+        top += (ry - lower) * (1 + lowest) / 2;
+        ry = lower;
+    }
     const double between = ry * 2 * std::numbers::pi / n; // neighbours at the sides, in height
     const double roundest = lettering == Lettering::Long ? 0.94 : 0.8; // rather fewer entries than a narrow ring
     if (ry < radius * 1.6 || rx < ry * roundest || between < placement.block() + 4)
@@ -110,7 +120,9 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
 Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled)
 {
     if (labelled && nodes > 2 && nodes <= mostWithRoles) {
-        for (const Lettering lettering : {Lettering::Long, Lettering::Full}) {
+        for (const Lettering lettering : {Lettering::Large, Lettering::Long, Lettering::Full}) {
+            if (lettering == Lettering::Large && nodes > maxNodesWithLargeCells)
+                continue;
             if (auto placement = placeWithWordsBeside(nodes, size, scale, lettering))
                 return *std::move(placement);
         }
