@@ -333,9 +333,10 @@ void LogsPainter::drawTerm(const CellShape& cell) const
     QFont font = m_theme.font(FontRole::LogCell);
     font.setPixelSize(static_cast<int>(m_measures.type));
     m_painter.setFont(font);
-    if (cell.entry && m_measures.hasTwoLines())
+    const bool hasWords = cell.entry && !scene::wordsOf(*cell.entry).isEmpty();
+    if (hasWords && m_measures.hasTwoLines())
         m_painter.drawText(cell.rect.adjusted(0, 2, 0, -m_measures.cell * 0.44), Qt::AlignCenter, text::of(cell.term));
-    else if (cell.entry) // its words follow
+    else if (hasWords) // its words follow
         m_painter.drawText(cell.rect.adjusted(m_measures.cell * 0.25, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, text::of(cell.term));
     else
         m_painter.drawText(cell.rect, Qt::AlignCenter, text::of(cell.term));

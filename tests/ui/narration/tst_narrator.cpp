@@ -8,8 +8,10 @@
 #include "raftcore/narration/narrator.h"
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/rules.h"
+#include "raftcore/narration/scene.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/narration/timing.h"
+#include "raftcore/scenario/clustersetup.h"
 #include "raftcore/text/language.h"
 #include "raftcore/trace/store.h"
 
@@ -348,6 +350,16 @@ private Q_SLOTS:
         QVERIFY(!QString(ui::text::plain("a\x1b[31mb")).contains(QChar(0x1b)));
         QVERIFY(QString(ui::text::plain(std::string(5'000, 'x'))).size() <= 300);
         QVERIFY(QString(ui::text::data("\xD7\xA9\xD7\x9C\xD7\x95\xD7\x9D")).contains(QChar(0x2068))); // Hebrew stays in its place
+    }
+
+    void aCellLeavesOutWhatOnlyFillsALog()
+    {
+        Entry entry = *scenario::plainEntry(Term(2), Index(14));
+        QVERIFY(ui::scene::wordsOf(entry).isEmpty());
+        for (const char* command : {"set e t2", "set e14 t3", "set e14", "set", "set x 1"}) {
+            entry.data = command;
+            QVERIFY2(!ui::scene::wordsOf(entry).isEmpty(), command);
+        }
     }
 
     void durationsAreShortAndByLocale()
