@@ -17,6 +17,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMouseEvent>
+#include <QScopedValueRollback>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -279,6 +280,9 @@ void TopBar::resizeEvent(QResizeEvent* event)
 // Gives up words where there is no room for them, the least needed first.
 void TopBar::fit()
 {
+    if (m_isFitting) // Showing a widget can resize the bar. Hiding it from in there would leave it half shown.
+        return;
+    const QScopedValueRollback fitting(m_isFitting, true);
     constexpr int folded = 10;
     for (int level = 0; level <= folded; ++level) {
         fold(level);

@@ -74,6 +74,7 @@ private:
     Figure m_term, m_committed, m_safety, m_otherSafety;
     QToolButton* m_find;
     std::vector<ui::ActionButton*> m_buttons;
+    bool m_isFitting = false;
 };
 
 } // namespace app

@@ -162,7 +162,7 @@ void CommandPalette::explain()
         m_hint->setText(m_model->rowCount() == 0 ? tr("No matching action. Try another word.")
                                                  : tr("No exact match. Press Down to select a suggestion."));
         m_field->setAccessibleDescription(m_hint->text());
-        return;
+        return place();
     }
     const PaletteRow& row = m_model->row(current.row());
     QString about = row.description.isEmpty() ? row.title : row.description;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/clients/requestwatch.h"
 
+#include "raftcore/cluster/coresetup.h"
 #include "raftcore/narration/text.h"
 #include "ui/clients/requestsmodel.h"
 
@@ -73,7 +74,10 @@ QString RequestWatch::tell(const ClusterState& state, const TraceStore& trace, d
     const QString why = reason(waits->request, *asked, state);
     if (!asked->requestTimer || asked->requestTimer->deadline <= state.t)
         return why;
-    const Duration left = asked->requestTimer->deadline - state.t;
+    // The node has one timer for all requests, and it may still be set for an earlier one that has been answered.
+    const Header& header = trace.header();
+    const Duration patience = header.requestTimeout > Duration::zero() ? header.requestTimeout : cluster::usualRequestTimeout(header);
+    const Duration left = std::max(asked->requestTimer->deadline, waits->askedAt + patience) - state.t;
     const Duration here(static_cast<std::int64_t>(static_cast<double>(left.count()) / rate));
     const QString end = rate < 1 ? tr("The request times out in %1 (%2 at this speed).").arg(text::duration(left), text::duration(here))
                                  : tr("The request times out in %1.").arg(text::duration(left));

@@ -34,6 +34,7 @@ namespace fault = raft::trace::fault;
 
 namespace {
 
+constexpr int hintLines = 5; // Nearly every hint fits, so the controls below stay in place.
 constexpr int mostDelayMs = 400;
 constexpr int mostJitterMs = 200;
 constexpr int mostLossPercent = 60;
@@ -100,6 +101,7 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry&
     m_hintHeading = addHeading(layout); // the first: it is for those who do not know what to look for
     m_hint = new QLabel(this);
     m_hint->setWordWrap(true);
+    m_hint->setAlignment(Qt::AlignTop);
     layout->addWidget(m_hint);
     m_scenarios = new QPushButton(this);
     setKind(m_scenarios, "link");
@@ -398,6 +400,7 @@ void FaultsPanel::dress()
         knob->value->setPalette(palette);
     }
     m_hint->setFont(theme.font(FontRole::Small));
+    m_hint->setMinimumHeight(hintLines * m_hint->fontMetrics().lineSpacing());
     m_sums->setFont(theme.font(FontRole::Caption));
     QPalette faint = m_sums->palette();
     faint.setColor(QPalette::WindowText, theme.color(ColorRole::TextMuted));

@@ -64,7 +64,7 @@ QString hintFor(const ClusterState& state, bool isAlive)
     if (state.highestTerm.value() <= 1)
         return HintTr::tr("Press L to kill the leader %1, and watch who takes over.").arg(text::of(leader->id));
     if (running.up < running.all)
-        return HintTr::tr("Press H to restart the node. It returns as a follower, with the log from its disk.");
+        return HintTr::tr("Press H to restart the node. It returns with whatever is on its disk.");
     return HintTr::tr("Drag a line across the picture to partition the cluster.");
 }
 

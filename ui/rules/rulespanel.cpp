@@ -35,7 +35,7 @@ RulesPanel::RulesPanel(Session& session, ThemeManager& themes, QWidget* parent)
     top->setContentsMargins(12, 6, 12, 0);
     top->addWidget(m_target);
     layout->addLayout(top);
-    layout->addWidget(m_browser);
+    layout->addWidget(m_browser, 1); // The length of a description must not squeeze the row above.
     connect(m_target, &QComboBox::activated, this, &RulesPanel::refresh);
     connect(m_browser, &RulesBrowser::ruleSetAsked, this, [this](raft::RuleSet set) { applyRuleSet(set, target()); });
     connect(m_browser, &RulesBrowser::switchAsked, this,

@@ -206,7 +206,8 @@ private Q_SLOTS:
             ++used;
             if (control && control->isVisible() && control->mapToGlobal(QPoint()) != before)
                 moved << control->metaObject()->className() + control->accessibleName()
-                        + control->property("text").toString();
+                        + control->property("text").toString()
+                        + QDebug::toString(control->mapToGlobal(QPoint()) - before);
             if (QWidget* popup = QApplication::activePopupWidget())
                 popup->close();
         }

@@ -79,7 +79,7 @@ private Q_SLOTS:
         request.serial = 1;
         request.entries = {"set x 3"};
         builder.add("S2", request);
-        builder.add("S2", TimerSet{Timer::Request, builder.now() + Duration(3'000'000)});
+        builder.add("S2", TimerSet{Timer::Request, builder.now() + Duration(1'500'000)}); // for an earlier request
         QCOMPARE(watch.tell(stateOf(store), store, 0.04), QString()); // it has only just been asked
         Forward forward;
         forward.entries = {ForwardedEntry{EntryType::Command, "you", 1, {}, 0, "set x 3"}};
