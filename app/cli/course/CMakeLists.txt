@@ -3,7 +3,7 @@
 raftarium_library(app_cli_course COLD
   SOURCES
     account.cpp archive.cpp columns.cpp gradecommand.cpp gradefiles.cpp gradetables.cpp names.cpp owners.cpp
-    publishcommands.cpp roster.cpp senders.cpp uploads.cpp
+    pastedtext.cpp publishcommands.cpp roster.cpp senders.cpp strays.cpp uploads.cpp
   LINK app_cli app_page raftcore_course Qt6::Core
   PRIVATE_LINK ${ZIP_LIBRARY})
 target_include_directories(app_cli_course SYSTEM PRIVATE ${ZIP_INCLUDE_DIR})

@@ -18,7 +18,7 @@ QString adviceFor(const Gradebook& book, const GradedFile& file)
         return GradeTr::tr("If you changed the exercise, add --regrade.");
     return file.madeFor == book.exercises[file.exercise].title()
         ? GradeTr::tr("If you changed the exercise, grade with the version that you handed out.")
-        : GradeTr::tr("If it should count, grade both exercises and both downloads in one command.");
+        : GradeTr::tr("If it should count, grade its exercise too, with all downloads.");
 }
 
 // A report or a picture beside a student's submission needs no warning, and the files of a project need only one.
@@ -29,14 +29,15 @@ void warnOfUngraded(Gradebook& book)
     };
     std::set<QString> settled;
     for (const GradedFile& file : book.files) {
-        if (file.isGraded())
+        if (file.isGraded() || file.isForOtherUpload)
             settled.insert(senderOf(file));
     }
     for (GradedFile& file : book.files) {
         const QString path = QString::fromStdString(file.path);
-        const bool mayBeWork = file.isSubmission || file.isUnsupported
+        const bool mayBeWork = file.isSubmission || file.isUnsupported || file.isPasted
             || path.contains(u".json", Qt::CaseInsensitive) || path.endsWith(u".zip", Qt::CaseInsensitive);
-        if (!file.isGraded() && (settled.insert(senderOf(file)).second || mayBeWork))
+        if (!file.isGraded() && !file.isForOtherUpload
+            && (settled.insert(senderOf(file)).second || mayBeWork))
             file.warnings.prepend(GradeTr::tr("Not graded: %1. %2")
                                       .arg(QString::fromStdString(file.grade.reason), adviceFor(book, file)));
     }
@@ -52,7 +53,7 @@ bool reachesStudents(const Gradebook& book, GradedFile& file, const std::vector<
             uploads, [owner](const Upload& upload) { return upload.students.contains(owner); });
         const bool isExcused = std::ranges::any_of(
             uploads, [&](const Upload& upload) { return upload.excused.contains({owner, file.exercise}); });
-        const bool hasGrade = uploads.empty() ? student.isListed : book.hasGrade(student, file.exercise);
+        const bool hasGrade = uploads.empty() ? student.isListed : book.hasGrade(owner, file.exercise);
         if (hasGrade && !hasRow)
             file.warnings
                 << GradeTr::tr("The platform could not identify %1, whose ID is shared or of another kind "
@@ -65,79 +66,20 @@ bool reachesStudents(const Gradebook& book, GradedFile& file, const std::vector<
 
 QString withoutGrades(const Gradebook& book)
 {
-    const auto isListed = [](const Student& student) { return student.isListed; };
-    const auto lacksGrades = [](const Student& student) {
-        return student.isListed && std::ranges::count(student.best, nullptr) == std::ssize(student.best);
-    };
+    const auto listed = std::ranges::count(book.students, true, &Student::isListed);
+    std::set<std::size_t> graded;
+    for (const GradedFile& file : book.files) {
+        for (const std::size_t owner : file.owners) {
+            if (book.hasGrade(owner, file.exercise))
+                graded.insert(owner);
+        }
+    }
     return GradeTr::tr("Students without a grade, who are in no upload: %1 of %2")
-        .arg(std::ranges::count_if(book.students, lacksGrades))
-        .arg(std::ranges::count_if(book.students, isListed));
+        .arg(listed - std::ssize(graded))
+        .arg(listed);
 }
-
-// A download is for one assignment, which may have several exercises. A sender who did not fail counts twice, so
-// that a solution outweighs a draft also in a small download.
-class Downloads {
-public:
-    void add(const GradedFile& file)
-    {
-        std::size_t& weight = m_senders[{file.senders.front().key(), topicOf(file)}];
-        const bool hasFailed = file.isGraded() && file.grade.verdict != raft::course::Verdict::Solved;
-        const std::size_t before = std::exchange(weight, std::max<std::size_t>(weight, hasFailed ? 1 : 2));
-        m_weights[file.senders.front().download][topicOf(file)] += weight - before;
-    }
-
-    // The title of the download's exercise, if only a few sent the file's.
-    [[nodiscard]] std::optional<QString> otherTitle(const GradedFile& file) const
-    {
-        const auto& weights = m_weights.at(file.senders.front().download);
-        const auto& [topic, most] =
-            *std::ranges::max_element(weights, {}, [](const auto& each) { return each.second; });
-        const bool areFew = weights.at(topicOf(file)) <= std::min(most / 2, 2 + (most / 5));
-        return areFew ? std::optional(topic.second) : std::nullopt;
-    }
-
-private:
-    using Topic = std::pair<std::size_t, QString>;
-    static Topic topicOf(const GradedFile& file) { return {file.exercise, file.madeFor}; }
-
-    std::map<std::pair<QString, Topic>, std::size_t> m_senders;
-    std::map<QString, std::map<Topic, std::size_t>> m_weights;
-};
 
 } // namespace
-
-void findStrays(Gradebook& book)
-{
-    const auto isInDownload = [](const GradedFile& file) {
-        return file.isSubmission && !file.senders.empty() && !file.senders.front().download.isEmpty();
-    };
-    Downloads downloads;
-    for (const GradedFile& file : book.files) {
-        if (isInDownload(file))
-            downloads.add(file);
-    }
-    std::set<std::size_t> expected;
-    std::vector<std::pair<GradedFile*, QString>> strays;
-    for (GradedFile& file : book.files) {
-        if (!file.isGraded())
-            continue;
-        if (const auto title = isInDownload(file) ? downloads.otherTitle(file) : std::nullopt)
-            strays.emplace_back(&file, *title);
-        else
-            expected.insert(file.exercise);
-    }
-    for (const auto& [file, title] : strays) {
-        const bool isAlone = !expected.contains(file->exercise);
-        book.exercises[file->exercise].hasOnlyStrays = isAlone;
-        file->warnings
-            << GradeTr::tr("It is for “%1”, but the rest of its download is for “%2”.")
-                   .arg(file->madeFor, title)
-            << (isAlone
-                    ? GradeTr::tr("Alone, it could replace a better grade. If it should count, add that "
-                                  "exercise's download, or enter the grade by hand.")
-                    : GradeTr::tr("It counts if it is the student's best; check whether it came too late."));
-    }
-}
 
 Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms)
 {

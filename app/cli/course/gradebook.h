@@ -25,7 +25,6 @@ inline raft::Error gradeError(const QString& message)
 struct GradedExercise {
     raft::scenario::Scenario scenario;
     std::vector<double> weights{}; // of the goal, and then of each question
-    bool hasOnlyStrays = false;    // all its files came in the downloads of other exercises
 
     [[nodiscard]] QString title() const { return QString::fromStdString(scenario.title); }
     [[nodiscard]] double mostPoints() const;
@@ -36,6 +35,7 @@ struct GradedFile {
     std::vector<Sender> senders{};
     std::optional<raft::Result<raft::course::Submission>> contents{}; // none: the path is a file to read
     bool isUnsupported = false; // It may be intact, but is packed in a way that we cannot read.
+    bool isPasted = false;      // into a platform's text box
 
     bool isSubmission = false;
     std::size_t exercise = 0; // the nearest one, if the file is not graded
@@ -47,6 +47,8 @@ struct GradedFile {
     QStringList warnings{};            // each says what to do
     bool isDuplicate = false;          // another file for this exercise has the same student ID or owner
     std::string sameMovesAs{};         // the path of another student's file
+    bool isStray = false;              // Its download is not known to be for its exercise.
+    bool isForOtherUpload = false;     // Its whole download is for an exercise that is not being graded.
 
     [[nodiscard]] double total() const;
     // If not, its 0 points say nothing about the student's work, and must not replace a grade.
@@ -65,11 +67,14 @@ struct Gradebook {
     std::vector<CanvasAssignment> assignments{};
     bool hasRoster = false;
     QStringList warnings{}; // that are not about one file
+    std::set<std::pair<std::size_t, std::size_t>>
+        withheld{}; // students and exercises whose strays do not count
 
-    // For an upload. A stray file, such as an old draft, must not alone replace the grades of an earlier week.
-    [[nodiscard]] bool hasGrade(const Student& student, std::size_t exercise) const
+    // For an upload.
+    [[nodiscard]] bool hasGrade(std::size_t student, std::size_t exercise) const
     {
-        return student.isListed && student.best[exercise] != nullptr && !exercises[exercise].hasOnlyStrays;
+        return students[student].isListed && students[student].best[exercise] != nullptr
+            && !withheld.contains({student, exercise});
     }
 };
 
@@ -79,7 +84,7 @@ raft::Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments,
 
 // Gives each graded file to its student, and compares it with those of the others.
 void findOwners(Gradebook& book);
-// Reports the files that are for another exercise than the rest of their download.
+// Reports the files that are for another exercise than their download, and keeps them from lowering a grade.
 void findStrays(Gradebook& book);
 
 using Table = QList<QVariantList>; // The first row names the columns.

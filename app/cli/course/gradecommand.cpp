@@ -277,7 +277,7 @@ int checkFiles(const app::CommandLine& line, const Gradebook& book)
     for (const QString& path : line.words().mid(1) + line.values(u"roster"_s))
         files.protectInput(path.toStdString());
     for (const GradedFile& file : book.files) {
-        if (!file.contents)
+        if (!file.contents || QFileInfo::exists(QString::fromStdString(file.path)))
             files.protectInput(file.path); // An unreadable file in a folder gets a row.
     }
     for (const GradeOutput& output : gradeOutputs) {

@@ -3,6 +3,7 @@
 #include "app/cli/course/archive.h"
 #include "app/cli/course/gradebook.h"
 #include "app/cli/course/names.h"
+#include "app/cli/course/pastedtext.h"
 #include "raftcore/files/input.h"
 
 #include <QDir>
@@ -29,6 +30,11 @@ constexpr Allowance allowanceOfDownload{200'000, std::uint64_t{16} << 30U};
 bool isArchive(const std::string& path)
 {
     return QString::fromStdString(path).endsWith(u".zip", Qt::CaseInsensitive);
+}
+
+bool isWebPage(const std::string& path)
+{
+    return QFileInfo(QString::fromStdString(path)).suffix().startsWith(u"htm", Qt::CaseInsensitive);
 }
 
 // A file or folder, and what the names on the way to it say.
@@ -173,6 +179,10 @@ private:
 
     void addFile(const Place& place, bool isArgument)
     {
+        if (const auto html = isWebPage(place.path)
+                ? raft::files::readText(place.path, raft::files::limit::scenarioBytes)
+                : raft::Error{})
+            return addPasted(place, *html);
         if (!isArchive(place.path)) {
             if (!isMetadata(place)
                 || !addMetadata(place, raft::files::readText(place.path, maxMetadataBytes)))
@@ -251,8 +261,21 @@ private:
         if (isZip)
             return unpack(*bytes, place, depth + 1, false, allowance);
         const std::string text = raft::files::cleanText(*bytes);
+        if (isWebPage(place.path))
+            return addPasted(place, text);
         if (!isMetadata(place) || !addMetadata(place, text))
             addRow(place).contents = raft::course::submissionFromJson(text);
+    }
+
+    void addPasted(const Place& place, const std::string& html)
+    {
+        const std::vector<std::string> submissions = submissionsInHtml(html);
+        if (submissions.empty())
+            refuse(place, GradeTr::tr("the text contains no submission"));
+        for (const std::string& text : submissions) {
+            addRow(place).contents = raft::course::submissionFromJson(text);
+            m_rows.back().isPasted = true;
+        }
     }
 
     void noteSender(const Place& place)

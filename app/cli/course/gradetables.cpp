@@ -9,6 +9,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QVariant>
 
 #include <numeric>
@@ -162,19 +163,33 @@ QJsonArray objectsOf(const Table& table)
     return objects;
 }
 
+// A terminal gives an East Asian character two columns, and a combining accent none.
+qsizetype widthInTerminal(const QString& text)
+{
+    static const QRegularExpression wide(
+        uR"([\p{Han}\x{3000}-\x{30FF}\x{AC00}-\x{D7A3}\x{FF01}-\x{FF60}])"_s);
+    static const QRegularExpression mark(uR"(\p{Mn})"_s);
+    return QString(text).remove(mark).replace(wide, u"##"_s).toUcs4().size();
+}
+
 void printTable(const Table& table)
 {
-    constexpr qsizetype widestColumn = 48;
+    // This fits a platform's paths. Longer cells lose their middle, so that one of them cannot widen all rows further.
+    constexpr qsizetype longestCell = 160;
     QList<QStringList> lines(table.size());
     for (qsizetype column = 0; column < table.first().size(); ++column) {
         qsizetype width = 0;
-        for (const QVariantList& row : table)
-            width = std::clamp(cellText(row[column]).size(), width, widestColumn);
-        for (qsizetype row = 0; row < table.size(); ++row)
-            lines[row] << app::console::oneLine(table[row][column].typeId() == QMetaType::QString
-                                                    ? table[row][column].toString()
-                                                    : cellText(table[row][column]))
-                              .leftJustified(width);
+        for (qsizetype row = 0; row < table.size(); ++row) {
+            const QVariant& value = table[row][column];
+            QString cell = app::console::oneLine(value.typeId() == QMetaType::QString ? value.toString()
+                                                                                      : cellText(value));
+            if (cell.size() > longestCell && column + 1 < table.first().size())
+                cell = cell.first(longestCell / 2) + u'…' + cell.last(longestCell / 2);
+            width = std::max(width, widthInTerminal(cell));
+            lines[row] << cell;
+        }
+        for (QStringList& cells : lines)
+            cells.last() += QString(width - widthInTerminal(cells.last()), u' ');
     }
     for (const QStringList& cells : lines)
         print(cells.join(u"  "_s).trimmed() + u'\n');

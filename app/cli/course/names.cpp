@@ -108,4 +108,10 @@ bool containsPartOf(const QString& other, const QString& name)
     });
 }
 
+QStringList partsOfTitle(const QString& title)
+{
+    static const QRegularExpression between(uR"([:：–—|(（]| - )"_s);
+    return title.split(between);
+}
+
 } // namespace cli

@@ -5,7 +5,7 @@
 
 #include <string_view>
 
-// People's names, as platforms, zip files and lecturers write them.
+// The names of people and exercises, as platforms, zip files and lecturers write them.
 namespace cli {
 
 // The ways to read a file name, the likeliest first. One that is not UTF-8 is in some code page of Windows.
@@ -19,5 +19,8 @@ QString nameKey(const QString& name);
 QStringList nameKeys(const QString& name, Spelling spelling);
 // Whether `other` contains a part of the name, as after a marriage or with a nickname.
 bool containsPartOf(const QString& other, const QString& name);
+
+// "Homework 1" and " Leaders" for "Homework 1: Leaders".
+QStringList partsOfTitle(const QString& title);
 
 } // namespace cli

@@ -24,11 +24,6 @@ QString typedIn(const GradedFile& file)
     return QString::fromStdString(file.grade.student);
 }
 
-QString labelOf(const Student& student)
-{
-    return student.name.isEmpty() ? student.id : u"%1 (%2)"_s.arg(student.name, student.id);
-}
-
 QString adviceToTellApart(const Sender& sender)
 {
     return sender.platform == Platform::Moodle
@@ -341,7 +336,7 @@ private:
         if (typed.size() == 1 && match.students.contains(*typed.begin())) {
             file.warnings << GradeTr::tr(
                                  "Several students are named %1. By the ID in the file, it counts for %2.")
-                                 .arg(sender.label(), labelOf(m_book.students[*typed.begin()]));
+                                 .arg(sender.label(), m_book.students[*typed.begin()].label());
             return claim(file, sender, *typed.begin());
         }
         file.warnings << GradeTr::tr(
@@ -370,7 +365,7 @@ private:
                 file.warnings << GradeTr::tr(
                                      "The roster has no %1. By the ID in the file, it counts for %2; check "
                                      "that this is the sender.")
-                                     .arg(sender->label(), labelOf(student));
+                                     .arg(sender->label(), student.label());
             return claim(file, *sender, *typed.begin());
         }
         if (sender != nullptr && m_book.hasRoster)
@@ -438,7 +433,7 @@ private:
                 each.file->warnings = {
                     GradeTr::tr("Several senders typed the ID “%1”, and only the lowest of their grades "
                                 "counts for %2.")
-                        .arg(typedIn(*each.file), labelOf(m_book.students[std::get<0>(key)])),
+                        .arg(typedIn(*each.file), m_book.students[std::get<0>(key)].label()),
                     adviceToTellApart(*each.sender)};
                 if (each.sender->number != lowest) {
                     std::erase(each.file->owners, std::get<0>(key));
@@ -485,14 +480,14 @@ private:
         const Student* owner =
             m_book.hasRoster && !file.owners.empty() ? &m_book.students[file.owners.front()] : nullptr;
         const bool isListed = owner != nullptr && owner->isListed;
-        const QString sender = isListed && file.owners.size() == 1 ? labelOf(*owner) : file.senderLabel();
+        const QString sender = isListed && file.owners.size() == 1 ? owner->label() : file.senderLabel();
         if (!holders.empty())
             file.warnings << GradeTr::tr("%1 sent it, but it has the ID of %2. Check whose work it is.")
-                                 .arg(sender, labelOf(m_book.students[*holders.begin()]));
+                                 .arg(sender, m_book.students[*holders.begin()].label());
         else if (!others.empty())
             file.warnings
                 << GradeTr::tr("%1 sent it, and a file of %2 has the same ID, “%3”. Check whose work it is.")
-                       .arg(sender, labelOf(m_book.students[*others.begin()]), typedIn(file));
+                       .arg(sender, m_book.students[*others.begin()].label(), typedIn(file));
         else if (isGradescope && !m_book.hasRoster)
             file.warnings << GradeTr::tr("%1 sent it, but Gradescope does not know the ID “%2” as theirs.")
                                  .arg(sender, typedIn(file));

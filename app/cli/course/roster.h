@@ -18,6 +18,10 @@ struct Student {
     std::vector<const GradedFile*> best{}; // for each exercise; null if no file was graded
     QStringList participants{};            // Moodle's numbers for the student, one for each assignment
 
+    [[nodiscard]] QString label() const
+    {
+        return name.isEmpty() ? id : QStringLiteral("%1 (%2)").arg(name, id);
+    }
     [[nodiscard]] QString cell(Column column) const; // the first of its kind that is filled
     void set(Column column, const QString& value) { cells[keysOf(column).first()] = value; }
     void addBareId(const QString& value); // from a list or a submission, which do not say of which kind it is

@@ -2,8 +2,7 @@
 // The tables that Moodle and Canvas import. Both take an empty cell as the removal of a grade, so an exercise or a
 // student without any grade is left out. So are students who are not on the roster: one makes Moodle refuse the table.
 #include "app/cli/course/gradebook.h"
-
-#include <QRegularExpression>
+#include "app/cli/course/names.h"
 
 namespace cli {
 
@@ -121,8 +120,7 @@ std::optional<double> numberIn(QString cell)
 // "Homework 1" is "Homework 1: the lost write", but not "Homework 10" or "Homework 1: another task".
 bool isPartOfTitle(const QString& part, const QString& title)
 {
-    static const QRegularExpression between(uR"([:：–—|(（]| - )"_s);
-    return std::ranges::any_of(title.split(between), [key = columnKey(part)](const QString& each) {
+    return std::ranges::any_of(partsOfTitle(title), [key = columnKey(part)](const QString& each) {
         return !key.isEmpty() && columnKey(each) == key;
     });
 }
@@ -162,7 +160,7 @@ public:
     {
         for (std::size_t i = 0; i < m_book.students.size(); ++i) {
             for (std::size_t exercise = 0; exercise < m_book.exercises.size(); ++exercise) {
-                if (m_book.hasGrade(m_book.students[i], exercise))
+                if (m_book.hasGrade(i, exercise))
                     m_upload.students.insert(i);
             }
         }
@@ -177,9 +175,8 @@ public:
             m_upload.table.append(identityOf(m_book.students[student], m_platform));
         QStringList leftOut;
         for (std::size_t exercise = 0; exercise < m_book.exercises.size(); ++exercise) {
-            if (std::ranges::any_of(m_upload.students, [&](std::size_t each) {
-                    return m_book.hasGrade(m_book.students[each], exercise);
-                }))
+            if (std::ranges::any_of(m_upload.students,
+                                    [&](std::size_t each) { return m_book.hasGrade(each, exercise); }))
                 addColumn(exercise);
             else
                 leftOut << u"“%1”"_s.arg(m_book.exercises[exercise].title());
@@ -207,8 +204,8 @@ private:
         m_upload.table.first() << title;
         if (m_platform == Platform::Canvas)
             addPointsPossible(exercise, assignment, title);
-        int empty = 0;
         int repeated = 0;
+        QStringList empty;
         QStringList lowered;
         QStringList replaced;
         QStringList excused;
@@ -217,9 +214,12 @@ private:
             const auto present =
                 assignment != nullptr ? student.cells.find(columnKey(title)) : student.cells.end();
             const QString kept = present != student.cells.end() ? present->second : QString();
-            if (!m_book.hasGrade(student, index)) {
+            if (!m_book.hasGrade(place, index)) {
                 m_upload.table[row++] << kept;
-                ++(kept.isEmpty() ? empty : repeated);
+                if (kept.isEmpty())
+                    empty << student.label();
+                else
+                    ++repeated;
             } else if (kept.compare(u"EX", Qt::CaseInsensitive) == 0) {
                 m_upload.table[row++] << kept;
                 m_upload.excused.insert({place, index});
@@ -246,11 +246,12 @@ private:
                                   "Cells of “%1” that repeat the roster's grade, because the student has no "
                                   "file: %2.")
                                   .arg(title, QString::number(repeated));
-        if (empty > 0)
+        if (!empty.isEmpty())
             m_upload.notes << GradeTr::tr(
                                   "Empty cells in “%1”: %2. %3 will erase any grade that these students have "
-                                  "there. To avoid that, grade one exercise at a time.")
-                                  .arg(title, QString::number(empty), m_name);
+                                  "there. To avoid that, write one upload for each exercise: name only that "
+                                  "exercise, and keep all downloads in the command.")
+                                  .arg(title, empty.join(u"; "), m_name);
     }
 
     void addPointsPossible(const GradedExercise& exercise, const CanvasAssignment* assignment,

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Grades classes as Moodle, Canvas and Gradescope hand them over. usage: class_test.py RAFTARIUM_CLI"""
 import csv
+import html
 import io
 import json
 import random
@@ -264,6 +265,92 @@ class Downloads(Case):
         self.assertRegex(self.said, "Deflate64. Unpack")
 
 
+class PastedText(Case):
+    def test_a_submission_in_a_text_box_is_graded(self) -> None:
+        text = json.dumps(json.loads(work('<b>&amp;"}')), indent=2)
+        lines = html.escape(text, quote=False).replace("  ", "&nbsp;\u00a0").splitlines()
+        for body in (html.escape(text).replace("\n", "<br>"), "".join(f'<p dir="ltr">{each}</p>' for each in lines),
+                     f"Here {{it}} is:<pre>{html.escape(text).replace('&quot;', '&#34;')}</pre>Thanks :-}}"):
+            page = f"<html><head><style>p {{}}</style></head><body><h1>Homework: Bo</h1>{body}</body></html>"
+            for name in ("Bo Li_1_assignsubmission_onlinetext/onlinetext.html", "libo_42_text.html"):
+                self.assertEqual(self.totals({name: page}, "Name,ID number\nBo Li,008"), {"008": 1}, body)
+            [row] = self.grade("e01", self.write("a.html", page))["submissions"]
+            self.assertEqual((row["student"], row["result"]), ('<b>&amp;"}', "solved"))
+
+    def test_each_pasted_submission_is_accounted_for(self) -> None:
+        page = "<p>".join(html.escape(each) for each in (work("8", is_solved=False), work("8")[:50], work("8")))
+        self.write("all.zip", zipped({moodle("Bo Li", 1, "a.html"): page, moodle("Eve", 2, "a.html"): "<p>Sorry"}))
+        self.assertEqual([row["result"] for row in self.grade("e01", "all.zip")["submissions"]],
+                         ["unsolved", "damaged", "solved", "damaged"])
+        self.assertRegex(self.said, "Bo Li.*Not graded.*\n.*Eve.*contains no submission")
+
+
+class Strays(Case):
+    NAMES = ["Ada", "Bo", "Cy", "Dee", "Eve", "Fay"]
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.write("r.csv", as_csv([["Name", "ID number"], *([name, name] for name in self.NAMES)]))
+        for week in (1, 2):
+            exercise = json.loads(next(EXERCISES.glob(f"e0{week}*.json")).read_bytes())
+            self.write(f"course/week{week}.json", json.dumps({**exercise, "title": f"Homework {week}: Raft"}))
+
+    def download(self, name: str, files: str) -> str:
+        """In the files, "Ada1+" is Ada's solution for week 1, and "Ada1-" her draft."""
+        return self.write(name, zipped({moodle(who, self.NAMES.index(who), f"{week}{mark}.json"):
+                                        work(who, int(week) - 1, mark == "+")
+                                        for who, week, mark in re.findall(r"(\w+)(\d)([+-])", files)}))
+
+    def upload(self, *arguments: str, points: str = "8,0") -> str:
+        """The upload's grades, written like the files."""
+        self.run_grade(*arguments, "--roster", "r.csv", "--points", points, "--moodle", "up.csv")
+        header, *rows = self.table()
+        return " ".join(row[0] + title.split()[1][0] + ("-" if cell == "0" else "+")
+                        for row in rows for title, cell in zip(header[3:], row[3:]) if cell)
+
+    def test_the_name_says_what_a_download_is_for(self) -> None:
+        for name in ("DS-Homework 2-4711.zip", "homework_02.zip", "week1/Week 2 (1).zip"):
+            for exercises in ("course", "course/week1.json"):
+                self.assertEqual(self.upload(exercises, self.download(name, "Cy1-")), "", name)
+                self.assertIn("could replace a better grade", self.said)
+            self.assertEqual(self.upload("course", self.download(name, "Ada2- Bo1+ Cy1-")), "Ada2-")
+        for name in ("DS-Homework 1-2.zip", "Raft.zip", "Homework-4711.zip", "week2/late.zip"):
+            self.assertEqual(self.upload("course", self.download(name, "Cy1-")), "Cy1-", name)
+
+    def test_a_mixed_download_is_reported_and_lowers_no_grade(self) -> None:
+        crowd = " ".join(f"{name}1- {name}2+" for name in self.NAMES)
+        for name, files, uploaded in (("a.zip", "Ada2+ Bo2- Cy1-", "Ada2+ Bo2-"), ("a.zip", "Ada2- Dee1+", ""),
+                                      ("a.zip", "Ada1+ Ada2+ Bo2+ Cy1-", ""), ("a.zip", crowd, crowd),
+                                      ("Homework 1, Homework 2.zip", "Ada1- Bo2-", "Ada1- Bo2-")):
+            self.assertEqual(self.upload("course", self.download(name, files)), uploaded, files)
+            self.assertIn(f"{name} mixes exercises", self.said)
+
+    def test_a_stray_needs_full_points_or_its_students_own_download(self) -> None:
+        second = self.download("b.zip", "Ada2+ Bo2+ Eve2+ Cy1- Dee1+")
+        late = self.download("late.zip", "Fay1+")
+        self.assertEqual(self.upload("course", second, late), "Ada2+ Bo2+ Dee1+ Eve2+ Fay1+")
+        self.assertEqual(self.upload("course/week1.json", second), "Dee1+")
+        self.assertEqual(self.upload("course/week1.json", second, late, points="8,2"), "Fay1+")
+        self.assertRegex(self.said, r"Dee.*Its points \(8\) are not in the upload.*could replace a better grade")
+        first = self.download("a.zip", "Cy1+ Dee1-")
+        self.assertEqual(self.upload("course/week1.json", first, second, points="8,2"), "Cy1+ Dee1+")
+
+    def test_the_advice_on_empty_cells_works(self) -> None:
+        downloads = self.download("a.zip", "Ada1+ Bo1+ Dee1-"), self.download("b.zip", "Ada2+ Bo2- Dee1+")
+        self.upload("course", *downloads)
+        self.assertRegex(self.said, r"Empty cells in “Homework 2: Raft”: Dee \(Dee\)\..* one upload for each exercise")
+        for week, uploaded, other in ((1, "Ada1+ Bo1+ Dee1+", "b.zip"), (2, "Ada2+ Bo2-", "a.zip")):
+            self.assertEqual(self.upload(f"course/week{week}.json", *downloads), uploaded)
+            self.assertNotRegex(self.said, "Empty cells|(Ada|Bo)_.*Not graded")
+            self.assertIn(f"{other}: The files for other exercises", self.said)
+
+    def test_the_printed_table_stays_in_line(self) -> None:
+        self.write("a.zip", zipped({f"{name}.json": work("007") for name in ("a", "b" * 70, "c" * 900, "陈伟")}))
+        header, *rows = self.run_grade("e01", "a.zip").replace("陈伟", "wide").splitlines()[:5]
+        self.assertEqual([row.index("solved") for row in rows], [header.index("Result")] * 4)
+        self.assertLess(len(header), 300)
+
+
 class Uploads(Case):
     def test_no_grade_is_erased_silently(self) -> None:
         self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008", 1), "c.json": work("009", 1)}))
@@ -272,37 +359,12 @@ class Uploads(Case):
         self.run_grade("all", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")
         self.assertEqual([row[5:] for row in self.table()],
                          [["Choose the leader (51)", TITLES[1]], ["5", "2"], ["1", ""], ["EX", "1"], ["", "1"]])
-        for note in ("Empty cells in “Choose the leader (51)”: 1. Canvas will erase", "has 5 points in Canvas",
-                     "lowers the roster's grade in “Choose the leader (51)” for 007"):
+        for note in ("Empty cells in “Choose the leader (51)”: S9 (009). Canvas will erase",
+                     "has 5 points in Canvas", "lowers the roster's grade in “Choose the leader (51)” for 007"):
             self.assertIn(note, self.said)
         # A file for another exercise is no reason to upload 0 points.
         self.run_grade("e01", "all.zip", "--roster", "r.csv", "--moodle", "up.csv")
         self.assertEqual(self.table()[1:], [["007", "s7", "", "1"]])
-
-    def test_a_stray_file_alone_makes_no_column(self) -> None:
-        self.write("r.csv", "Name,ID number\nZoë Ng,007\nBo Li,008")
-        self.write("1.zip", zipped({moodle("Zoë Ng", 1): work("007")}))
-        zoe = {moodle("Zoë Ng", 3): work("007", 1)}
-        options = ("--roster", "r.csv", "--moodle", "up.csv")
-        warning = f"It is for “{TITLES[0]}”, but the rest of its download is for “{TITLES[1]}”"
-        self.write("2.zip", zipped({**zoe, moodle("Zoë Ng", 3, "draft.json"): work("007", is_solved=False)}))
-        self.assertRegex(self.run_grade("all", "2.zip", *options), f"draft.json .* {TITLES[0]}")
-        self.assertEqual(self.table()[0][3:], TITLES[1:])
-        self.assertIn(warning, self.said)
-        self.run_grade("e01", "2.zip", *options)
-        self.assertEqual(self.table()[1:], [])
-        self.assertIn(warning, self.said)
-        self.write("2.zip", zipped({**zoe, moodle("Bo Li", 4): work("008", 1),
-                                    moodle("Bo Li", 4, "1.json"): work("008")}))
-        self.assertEqual(self.grade("all", "2.zip", *options)["not_uploaded"], 1)
-        self.assertEqual(self.grade("all", "1.zip", "2.zip", *options)["not_uploaded"], 0)
-        self.assertEqual([row[3:] for row in self.table()], [TITLES, ["1", "1"], ["1", "1"]])
-        self.assertIn(warning, self.said)
-        # One assignment may have two exercises.
-        self.write("2.zip", zipped({**zoe, moodle("Zoë Ng", 3, "1.json"): work("007")}))
-        self.run_grade("all", "2.zip", *options)
-        self.assertEqual(self.table()[0][3:], TITLES)
-        self.assertNotIn("rest of its download", self.said)
 
     def test_an_excuse_stays_and_another_word_is_reported(self) -> None:
         self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008")}))
@@ -329,7 +391,7 @@ class Uploads(Case):
         self.assertEqual([row[2:] for row in self.table()[1:]],
                          [["missing", "", "0", "Sent “hw.json”, which was not graded."],
                           ["missing", "", "0", "Sent “hw.pdf”, which was not graded."], ["missing", "", "0", ""]])
-        self.assertIn("both exercises and both downloads", self.said)
+        self.assertIn("grade its exercise too, with all downloads", self.said)
         exercise = json.loads(next(EXERCISES.glob("e02*.json")).read_bytes())
         exercise["exercise"]["moves"] = 99
         printed = self.run_grade(self.write("hw.json", json.dumps(exercise)), "all.zip", "--moodle", "m.csv")
@@ -440,7 +502,7 @@ class GeneratedClasses(Case):
         for person in people:  # Nothing could tell an unlisted student from a namesake who hands in nothing.
             person.is_listed |= sum((each.first, each.last) == (person.first, person.last) for each in people) > 1
         option = "--canvas" if platform == "canvas" else "--moodle"
-        report = self.grade("e01", *self.hand_in(chance, platform, people), "--exercise", "e02",
+        report = self.grade("e01", *self.hand_in(chance, platform, people), "--exercise", "e02", "--points", "1,0",
                             "--roster", self.roster(chance, platform, people), option, "up.csv")
         header, *rows = self.table()
         uploaded = {(row[2], TITLES.index(title)): cell for row in rows if row[0] != "Points Possible"
@@ -464,6 +526,9 @@ class GeneratedClasses(Case):
                     if cell != "1":
                         self.assertRegex(warnings[path], "not in the upload|counts for|named", path)
                         self.assertIn(path, self.said)
+                if is_clear and cell == "0":
+                    self.assertTrue(any(path.startswith(f"{exercise}.zip") for path, _, _ in person.files)
+                                    or platform == "gradescope", person)
                 if cell == "1" and not earned:
                     self.assertRegex(self.said, rf"counts for [^\n]*\(({'|'.join(person.ids)})\)")
         return seen

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace cli {
+
+// The submissions that a student pasted into a platform's text box, which the download holds as a web page.
+std::vector<std::string> submissionsInHtml(const std::string& html);
+
+} // namespace cli
