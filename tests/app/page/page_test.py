@@ -165,7 +165,7 @@ class Page(BrowserTest):
         events = [json.loads(line) for line in (self.folder / "run.raftlog").read_text(encoding="utf-8").splitlines()]
 
         def count(selector, event, later=0):
-            self.browser.execute_async_script(SHOWN_AT, f"t={(event['t'] + later) / 1e6:.7f}")
+            self.follow(f"t={(event['t'] + later) / 1e6:.7f}")
             return len(self.browser.find_elements("css selector", selector))
 
         append, commit, overwrite = (next(each for each in events if each.get("kind") == kind)
