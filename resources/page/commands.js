@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Menus, forms and gestures that give commands. The engine says which ones there are.
 /* global button, byId, go, html, labels, saveFile */
-/* exported askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps */
+/* exported closeDialog, askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps */
 "use strict";
 
 /**
@@ -35,6 +35,10 @@ function askFor(title, parts, action, accept) {
   dialog.replaceChildren(form);
   if (dialog.open) submit.focus();
   else dialog.showModal();
+}
+
+function closeDialog() {
+  /** @type {HTMLDialogElement} */ (byId("dialog")).close();
 }
 
 function hideMenu() {

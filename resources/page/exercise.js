@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 // An exercise: its goal, hints and questions, and handing it in.
-/* global Engine, Notebook, askFor, button, engine, filled, go, html, kept, labels, notify, player, saveFile,
-   sequelOf, visit */
+/* global Engine, Notebook, askFor, button, courseVersionOf, engine, filled, go, html, kept, labels, movesOf, notify,
+   player, saveFile, sequelOf, stageLesson, visit */
 /* exported ExercisePanel, askForStudent */
 "use strict";
 
 /**
  * @param {string} title
- * @param {string[]} help
+ * @param {(Node | string)[]} help
  * @param {string} action
  * @param {(student: string) => void} proceed
  * @param {string} [fixed] the ID, if it cannot be changed here
@@ -22,6 +22,16 @@ function askForStudent(title, help, action, proceed, fixed) {
     if (!fixed) kept.set("student", input.value.trim());
     proceed(input.value.trim());
   });
+}
+
+/**
+ * Tells attempts at one exercise apart.
+ * @param {Work} work
+ */
+function summaryOf({latest, solved, answers}) {
+  const given = answers.filter(answer => answer !== null).length;
+  return [solved && labels.done, filled(labels.moves, movesOf(solved || latest).length),
+    given > 0 && filled(labels.answered, given)].filter(Boolean).join(" · ");
 }
 
 class ExercisePanel {
@@ -39,6 +49,8 @@ class ExercisePanel {
     this.isGuest = !notebook.belongsTo(Notebook.readersId(lesson)); // The attempt has another ID than the reader.
     this.isSolved = false; // at the playhead
     this.keptUntil = shown.film.end;
+    this.stamp = ""; // of the work that is shown
+    this.courseVersion = engine && courseVersionOf(lesson, this.submission().file);
     this.goal = exercise.goal.map(part => html("li", "", part));
     this.moves = html("span", "", exercise.moves > 0 ? filled(labels.budget, exercise.moves) : "");
     this.message = Object.assign(html("p", ""), {id: "verdict"});
@@ -51,8 +63,6 @@ class ExercisePanel {
     this.actions = engine ? [Object.assign(button(labels.handIn, () => this.handIn(), "primary"), {id: "hand-in"}),
       button(labels.again, () => this.startOver()), this.next]
       : [button(labels.download, () => saveFile(labels.exercise, `${lesson.id}.json`, lesson.file)), this.next];
-    const changeId = () => askForStudent(labels.studentId, [labels.studentHelp], labels.start,
-      () => visit(new URLSearchParams({lesson: lesson.id})));
     this.parts = [
       html("p", "text", about || labels.exercise),
       html("p", "why", captions.length > 0 ? captions[captions.length - 1].text : ""),
@@ -62,7 +72,7 @@ class ExercisePanel {
       this.moral,
       html("p", "why", filled(labels.allowed, exercise.allowed), " · ", this.moves),
       html("p", "", engine && exercise.varies && !this.isGuest ?
-        button(`${labels.studentId}: ${notebook.owner}`, changeId, "plain") : ""),
+        button(`${labels.studentId}: ${notebook.owner}`, () => this.changeId(), "plain") : ""),
       ...this.questions.map(question => question.element),
       ...exercise.hints.map((hint, i) => html("details", "", html("summary", "why", filled(labels.hint, i + 1)), hint)),
       html("p", "why", engine ? "" : labels.noEngine),
@@ -95,6 +105,7 @@ class ExercisePanel {
       if (!this.notebook.read().latest) this.notebook.keep(this.submission().file, false);
       if (!this.notebook.answer(this.exercise.questions.map((_, k) => k === place ? i : null))) notify(labels.notKept);
       show(i);
+      this.drawNotes();
     });
     return {show, element: html("fieldset", "", html("legend", "question", question.text), ...choices, feedback)};
   }
@@ -102,43 +113,78 @@ class ExercisePanel {
   /** Shows what is in the notebook, which another tab may have changed. */
   refresh() {
     if (!engine) return;
-    const {answers} = this.notebook.read();
+    const {answers, stamp} = this.notebook.read();
+    if (this.stamp && stamp !== this.stamp) return void this.reopen();
     this.questions.forEach((question, i) => question.show(answers[i]));
     this.drawNotes();
   }
 
-  /** Says whose attempt this is, what is not kept, and which other attempts there are. */
+  /** A dialog, unlike a notice, is still there when the reader returns to this tab. */
+  async reopen() {
+    await visit(this.player.place());
+    askFor(labels.exercise, [html("p", "", labels.replacedElsewhere)], labels.close);
+  }
+
+  /** Says whose attempt this is, what is not kept, and which other attempts and versions there are. */
   drawNotes() {
     const {lesson, notebook, isGuest} = this;
-    const {latest, solved} = notebook.read();
+    const {latest, solved, stamp} = notebook.read();
+    this.stamp = stamp;
     const {isSolved} = this.submission();
     const [shelf] = Notebook.shelves([lesson.file]);
-    const own = new URLSearchParams({lesson: lesson.id});
+    const current = Notebook.on(shelf, notebook.owner);
     /** @type {(text: string, label: string, action: () => unknown, look?: string) => HTMLElement} */
     const note = (text, label, action, look = "") => html("p", look, text, " ", button(label, action, "plain"));
+    /** @param {Notebook} other */
+    const opener = other => {
+      const label = other.aside ? filled(labels.toAside, summaryOf(other.read()))
+        : other.belongsTo(Notebook.readersId(lesson)) ? labels.toOwn : filled(labels.toOther, other.owner);
+      const summary = notebook.aside && other.key === current.key ? ` (${summaryOf(other.read())})` : "";
+      return note("", label + summary, () => go(other.link(lesson)));
+    };
     const notes = [];
     if (!notebook.isDurable()) notes.push(html("p", "wrong", labels.notKept));
+    if (this.courseVersion) notes.push(this.versionNote(this.courseVersion));
     if (isGuest) {
       notes.push(note(filled(labels.belongsTo, notebook.owner), filled(labels.claim, notebook.owner),
         () => this.claim(), "wrong"));
     }
+    if (notebook.aside) {
+      notes.push(note(labels.isAside, labels.adopt,
+        () => notebook.exchangeWith(current) ? go(current.link(lesson)) : notify(labels.notKept), "wrong"));
+    }
     if (solved && !isSolved) notes.push(note(labels.solutionKept, labels.toSolution, () => visit(this.player.place())));
     if (solved && isSolved && latest !== solved)
       notes.push(note("", labels.toLater, () => visit(this.player.place(), latest)));
-    for (const other of shelf.same.filter(each => !each.belongsTo(notebook.owner))) {
-      notes.push(other.belongsTo(Notebook.readersId(lesson)) ? note("", labels.toOwn, () => go(own))
-        : note("", filled(labels.toOther, other.owner),
-          () => go(new URLSearchParams({lesson: lesson.id, student: other.owner}))));
-    }
+    const others = shelf.same.filter(each => each.key !== notebook.key);
+    notes.push(...others.filter(each => !each.aside || each.belongsTo(notebook.owner)).map(opener));
     const similar = shelf.similar.filter(each => each.belongsTo(notebook.owner)).map(each => each.read());
     const best = similar.find(work => work.solved) || similar[0];
-    if (best && !solved && !isSolved) {
-      notes.push(note("", labels.toSimilar, () => {
-        if (notebook.read().answers.length === 0) notebook.answer(best.answers);
-        visit(this.player.place(), best.solved || best.latest);
-      }));
-    }
+    if (best && !solved && !isSolved && !this.courseVersion)
+      notes.push(note("", labels.toSimilar, () => this.carryOver(best, lesson)));
     this.notes.replaceChildren(...notes);
+  }
+
+  /** @param {{lesson: Lesson, takesMoves: boolean}} version the course's */
+  versionNote({lesson, takesMoves}) {
+    const action = takesMoves && this.notebook.read().latest
+      ? button(labels.continueInCourse, () => this.carryOver(this.notebook.read(), lesson), "plain")
+      : button(labels.openInCourse, () => go(new URLSearchParams({lesson: lesson.id})), "plain");
+    return html("p", "wrong", labels.outdated, " ", action);
+  }
+
+  /**
+   * Replays work in another version of its exercise, as far as that allows, and opens it there.
+   * @param {Work} work
+   * @param {Lesson} lesson
+   */
+  async carryOver({latest, solved, answers}, lesson) {
+    const {owner} = this.notebook;
+    this.player.leave();
+    const {error} = await stageLesson(lesson, "", lesson.varies ? owner : "", solved || latest);
+    if (error) return notify(error);
+    const {file, isSolved} = this.submission();
+    go(Notebook.receive(lesson.file, owner, {latest: file, solved: isSolved ? file : "", answers}).link(lesson));
   }
 
   /** Shows the goal at the playhead, and returns whether it has just been reached. */
@@ -181,23 +227,25 @@ class ExercisePanel {
   /** The reader says that the attempt is their own, from another computer for example. */
   claim() {
     const {lesson, notebook} = this;
-    const {latest, solved, answers} = notebook.read();
     kept.set("student", notebook.owner);
-    if (!lesson.varies) {
-      const own = Notebook.on(Notebook.shelves([lesson.file])[0], "");
-      if (own.write(solved ? {latest, solved} : {latest}) && own.answer(answers)) notebook.discard();
-    }
-    visit(new URLSearchParams({lesson: lesson.id}), solved || latest);
+    const own = lesson.varies ? notebook : Notebook.receive(lesson.file, "", notebook.read());
+    if (own !== notebook && own.isDurable()) notebook.discard();
+    visit(own.link(lesson));
+  }
+
+  changeId() {
+    askForStudent(labels.studentId, [filled(labels.changeIdHelp, this.notebook.owner)], labels.start,
+      () => visit(new URLSearchParams({lesson: this.lesson.id})));
   }
 
   startOver() {
     const {lesson, notebook, isGuest} = this;
     this.player.pause();
-    const warning = isGuest ? filled(labels.leaveOther, notebook.owner)
+    const warning = isGuest ? filled(labels.leaveOther, notebook.owner) : notebook.aside ? labels.discardAside
       : notebook.read().solved ? labels.discardSolution : labels.discard;
     askFor(labels.again, [html("p", "", warning)], labels.again, () => {
       if (!isGuest) notebook.discard();
-      visit(new URLSearchParams({lesson: lesson.id}), "");
+      visit(new URLSearchParams({lesson: lesson.id}), isGuest || notebook.aside ? undefined : "");
     });
   }
 
@@ -214,9 +262,17 @@ class ExercisePanel {
     this.player.seek(Infinity);
     this.player.pause();
     const {answers} = notebook.read();
+    /** @type {(Node | string)[]} */
     const help = [this.submission().isSolved ? remark : labels.unsolved,
       exercise.questions.every((_, i) => typeof answers[i] === "number") ? "" : labels.unanswered,
-      isGuest ? filled(labels.belongsTo, notebook.owner) : exercise.varies ? labels.fixedId : ""];
+      this.courseVersion ? this.versionNote(this.courseVersion) : "",
+      notebook.aside ? labels.isAside : ""];
+    if (isGuest) {
+      help.push(filled(labels.belongsTo, notebook.owner),
+        button(labels.toOwn, () => go(new URLSearchParams({lesson: lesson.id})), "plain"));
+    } else if (exercise.varies) {
+      help.push(labels.fixedId, button(labels.changeId, () => this.changeId(), "plain"));
+    }
     askForStudent(labels.handIn, help, labels.handIn, student => {
       const name = `${lesson.id}-${student.replace(/[^\p{L}\p{N}]+/gu, "-")}.json`;
       saveFile(labels.handIn, name, this.submission(student).file, filled(labels.upload, student));

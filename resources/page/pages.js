@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The links that lead to a lesson or a run, and the controls.
 /* global COMMANDS, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf, askForStudent, byId,
-   copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, fileOfLink, followPointer, hideMenu, kept,
-   labels, notify, page, picture, scrubber, setLabel, speedBox, switchTheme, unpack */
-/* exported sequelOf */
+   closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, fileOfLink, followPointer,
+   hideMenu, kept, labels, notify, page, picture, scrubber, setLabel, speedBox, switchTheme, unpack */
+/* exported courseVersionOf, sequelOf */
 "use strict";
 
 const SPEEDS = [0.005, 0.01, 0.02, 0.04, 0.1, 0.2, 0.5, 1, 2, 10];
@@ -95,6 +95,12 @@ function measureStage() {
   picture.aspect = (byId("stage").clientWidth || 1) / (byId("stage").clientHeight || 1);
 }
 
+/** Says so while a part of an exercise is below the edge of its area, or behind the buttons. */
+function pointBelow() {
+  const hiddenHeight = byId("caption").getBoundingClientRect().bottom - byId("turn").getBoundingClientRect().top;
+  byId("below").hidden = !player || !player.exercise || hiddenHeight < 6;
+}
+
 /**
  * A browser scrolls back when content gets shorter, which would move the control that was just used. So before each
  * click, whatever scrolls is made to keep the height that is in view.
@@ -127,8 +133,9 @@ async function stageLesson(lesson, variant, student = "", attempt = "") {
 async function openLesson(lesson, link, attempt) {
   const [shelf = {key: "", same: [], similar: []}] = lesson.isExercise ? Notebook.shelves([lesson.file]) : [];
   const named = link.get("student");
-  const notebook = (named && shelf.same.find(each => each.belongsTo(named))) ||
-    Notebook.on(shelf, Notebook.readersId(lesson));
+  const owner = named && shelf.same.find(each => each.belongsTo(named));
+  const notebook = shelf.same.find(each => each.aside && each.aside === link.get("attempt")) ||
+    Notebook.on(shelf, owner ? owner.owner : Notebook.readersId(lesson));
   if (lesson.varies && engine && !notebook.owner)
     return void askForStudent(labels.studentId, [labels.studentHelp], labels.start, () => visit(link, attempt));
   const {solved, latest} = notebook.read();
@@ -138,7 +145,6 @@ async function openLesson(lesson, link, attempt) {
   const shown = new Player(reply.piece, "", lesson);
   const {exercise} = shown.story;
   if (exercise) shown.exercise = new ExercisePanel(shown, lesson, exercise, notebook);
-  if (shown.exercise && attempt) shown.exercise.keep();
   return shown;
 }
 
@@ -168,6 +174,7 @@ async function playerFor(link, attempt) {
  */
 async function visit(link, attempt) {
   latestLink = link;
+  closeDialog();
   if (player) player.leave();
   if (opening) opening.close();
   document.body.setAttribute("aria-busy", "true");
@@ -182,6 +189,7 @@ async function visit(link, attempt) {
   byId("unsupported").hidden = true;
   present(shown);
   if (player) player.follow(link);
+  pointBelow();
 }
 
 /**
@@ -201,8 +209,24 @@ function lessonFor({file, studentsCopy, key, title, isExercise, varies, attempt}
 }
 
 /**
- * Opens a scenario or a submission, and returns the problem if there is one. A submission with another ID than the
- * reader's is kept apart: it changes neither that ID nor the reader's own attempt.
+ * The course's version of an exercise that was opened from a file, if it has one.
+ * @param {Lesson} lesson
+ * @param {string} attempt at `lesson`
+ * @returns {{lesson: Lesson, takesMoves: boolean} | undefined}
+ */
+function courseVersionOf(lesson, attempt) {
+  if (!engine || lesson !== dropped) return undefined;
+  const exercises = course.chapters.flat().filter(each => each.isExercise);
+  /** @type {{similar: number[]}[]} */
+  const relations = engine.call("relate", {files: exercises.map(each => each.file), attempts: [attempt]});
+  const versions = exercises.map((each, i) => ({lesson: each, takesMoves: relations[i].similar.length > 0}));
+  const namesakes = versions.filter(each => each.lesson.title === lesson.title);
+  return [...namesakes, ...versions].find(each => each.takesMoves) || namesakes[0];
+}
+
+/**
+ * Opens a scenario or a submission, and returns the problem if there is one. A submission changes neither the
+ * reader's ID nor any work that the browser keeps.
  * @param {string} file
  * @param {URLSearchParams} [address] that brought it along
  */
@@ -212,19 +236,18 @@ function openText(file, address) {
   if (found.error) return found.error;
   const lesson = lessonFor(found);
   if (lesson === dropped) kept.set("dropped", JSON.stringify(dropped));
-  const link = new URLSearchParams(address);
+  let link = new URLSearchParams(address);
   link.delete("file");
   link.set("lesson", lesson.id);
   const student = Engine.normalized(found.student);
   // Without an ID, an exercise that varies has a seed that no student gets.
-  const attempt = found.attempt && (student || !found.varies) ? found.attempt : undefined;
-  if (attempt) {
+  if (found.attempt && (student || !found.varies)) {
     const isOwn = !student || student === Engine.normalized(kept.get("student"));
-    Notebook.receive({...found, file: lesson.file}, isOwn ? Notebook.readersId(found) : found.student);
-    if (!isOwn) link.set("student", found.student);
+    const owner = isOwn ? Notebook.readersId(found) : found.student;
+    link = Notebook.receiveFile({...found, file: lesson.file}, owner).link(lesson, link);
   }
   remember(link, !address);
-  visit(link, attempt);
+  visit(link);
 }
 
 /** @param {File | undefined} file */
@@ -337,6 +360,11 @@ function connectControls() {
     measureStage();
     if (picture.view) picture.draw(picture.view, true);
   }).observe(byId("stage"));
+  byId("below").onclick = () => byId("caption").scrollIntoView({block: "end"});
+  addEventListener("scroll", pointBelow, true);
+  addEventListener("resize", pointBelow);
+  const sizes = new ResizeObserver(pointBelow);
+  for (const id of ["caption", "story", "log-panel"]) sizes.observe(byId(id));
 }
 
 /** @param {string} code */

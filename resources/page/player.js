@@ -262,8 +262,7 @@ class Player {
     const {lesson, story: {variant, variants}} = this;
     const link = new URLSearchParams(lesson ? {lesson: lesson.id} : {});
     if (variant && variant !== variants[0].id) link.set("variant", variant);
-    if (this.exercise && this.exercise.isGuest) link.set("student", this.exercise.notebook.owner);
-    return link;
+    return this.exercise ? this.exercise.notebook.link(this.exercise.lesson, link) : link;
   }
 
   returnToLesson() {
@@ -302,6 +301,7 @@ class Player {
   link() {
     const link = this.place();
     link.delete("student");
+    link.delete("attempt");
     if (this.exercise) return link;
     if (this.isLive) return new URLSearchParams(String(this.ask("link").link || link).replace("#", ""));
     const {times, events} = this.film;

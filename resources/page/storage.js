@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // What the browser keeps for the page. All tabs share it, and so do all pages of a site, such as each week's homework.
 /* global Engine, engine */
-/* exported kept, Notebook */
+/* exported kept, movesOf, Notebook */
 "use strict";
 
 const STORAGE_PREFIX = "raftarium ";
@@ -56,7 +56,10 @@ const kept = {
 
 /**
  * `latest` and `solved` are submissions. The answers are apart from them, so that giving one never replaces a run.
- * @typedef {{owner: string, latest: string, solved: string, answers: (number | null)[]}} Work
+ * @typedef {{latest: string, solved: string, answers: (number | null)[]}} Work
+ *
+ * `stamp` stays the same until the work is discarded or exchanged for another.
+ * @typedef {Work & {owner: string, stamp: string}} KeptWork
  *
  * The engine's description of a file.
  * @typedef {{file: string, studentsCopy: string, key: string, title: string, isExercise: boolean, varies: boolean,
@@ -65,7 +68,26 @@ const kept = {
  * @typedef {{key: string, same: Notebook[], similar: Notebook[]}} Shelf All notebooks for one exercise.
  */
 
-/** One student's work on one exercise. */
+/**
+ * @param {string} attempt
+ * @returns {string[]}
+ */
+function movesOf(attempt) {
+  try {
+    return JSON.parse(attempt).moves.map((/** @type {object} */ move) => JSON.stringify(move));
+  } catch (error) {
+    return [];
+  }
+}
+
+function newStamp() {
+  return Date.now().toString(36) + Math.random().toString(36).slice(2, 8);
+}
+
+/**
+ * One student's work on one exercise. Each student has one current notebook for it. Work that comes from elsewhere
+ * and would replace some of that is set aside in a notebook of its own.
+ */
 class Notebook {
   /**
    * @param {string} key
@@ -73,6 +95,7 @@ class Notebook {
    */
   constructor(key, owner) {
     this.key = key;
+    this.aside = key.startsWith("aside ") ? key.slice("aside ".length) : ""; // its name in a link
     this.owner = owner === undefined ? this.read().owner : owner;
   }
 
@@ -81,7 +104,7 @@ class Notebook {
    * @returns {Shelf[]}
    */
   static shelves(files) {
-    const all = kept.keys("work ").map(key => new Notebook(key));
+    const all = [...kept.keys("work "), ...kept.keys("aside ")].map(key => new Notebook(key));
     /** @type {{key: string, same: number[], similar: number[]}[]} */
     const relations = engine ? engine.call("relate", {files, attempts: all.map(each => each.read().latest)}) : [];
     return relations.map(({key, same, similar}) =>
@@ -89,13 +112,13 @@ class Notebook {
   }
 
   /**
-   * The owner's notebook, which may still be empty.
+   * The owner's current notebook, which may still be empty.
    * @param {Shelf} shelf
    * @param {string} owner
    */
   static on(shelf, owner) {
     const key = `work ${shelf.key} ${Engine.normalized(owner)}`;
-    const owned = shelf.same.filter(each => each.belongsTo(owner));
+    const owned = shelf.same.filter(each => !each.aside && each.belongsTo(owner));
     return new Notebook((owned.find(each => each.key === key) || owned[0] || {key}).key, owner);
   }
 
@@ -105,14 +128,25 @@ class Notebook {
   }
 
   /**
-   * Adds a submission to its owner's notebook.
+   * Keeps work without replacing any, and returns the notebook that has it.
+   * @param {string} exercise
+   * @param {string} owner
+   * @param {Work} work
+   */
+  static receive(exercise, owner, {latest, solved, answers}) {
+    const [shelf] = Notebook.shelves([exercise]);
+    const asides = shelf.same.filter(each => each.aside && each.belongsTo(owner));
+    const fresh = new Notebook(`aside ${newStamp()}`, owner);
+    return [Notebook.on(shelf, owner), ...asides, fresh].find(each => each.absorb({latest, solved, answers})) || fresh;
+  }
+
+  /**
    * @param {Found} found
    * @param {string} owner
    */
-  static receive({file, attempt, student, answers}, owner) {
-    const notebook = Notebook.on(Notebook.shelves([file])[0], owner);
+  static receiveFile({file, attempt, student, answers}, owner) {
     const isSolved = engine && engine.call("judge", {attempt, normalized: Engine.normalized(student)});
-    return notebook.keep(attempt, isSolved === true) && notebook.answer(answers);
+    return Notebook.receive(file, owner, {latest: attempt, solved: isSolved === true ? attempt : "", answers});
   }
 
   /**
@@ -126,7 +160,7 @@ class Notebook {
       if (!engine || kept.get(`received ${key}`) === mark) continue;
       /** @type {Found} */
       const found = engine.call("identify", {file});
-      if (found.attempt && Notebook.receive(found, found.varies ? found.student : ""))
+      if (found.attempt && Notebook.receiveFile(found, found.varies ? found.student : "").isDurable())
         kept.set(`received ${key}`, mark);
     }
   }
@@ -136,9 +170,21 @@ class Notebook {
     return Engine.normalized(student) === Engine.normalized(this.owner);
   }
 
-  /** @returns {Work} */
+  /**
+   * @param {Lesson} lesson
+   * @param {URLSearchParams} [start] other parts of the link
+   */
+  link(lesson, start) {
+    const link = new URLSearchParams(start);
+    link.set("lesson", lesson.id);
+    if (!this.belongsTo(Notebook.readersId(lesson))) link.set("student", this.owner);
+    if (this.aside) link.set("attempt", this.aside);
+    return link;
+  }
+
+  /** @returns {KeptWork} */
   read() {
-    const empty = {owner: "", latest: "", solved: "", answers: []};
+    const empty = {owner: "", stamp: "", latest: "", solved: "", answers: []};
     try {
       return {...empty, ...JSON.parse(kept.get(this.key) || "{}")};
     } catch (error) {
@@ -148,10 +194,43 @@ class Notebook {
 
   /**
    * Returns whether the browser has stored it.
-   * @param {Partial<Work>} changes
+   * @param {Partial<KeptWork>} changes
    */
   write(changes) {
-    return kept.set(this.key, JSON.stringify({...this.read(), ...changes, owner: this.owner}));
+    const work = {...this.read(), ...changes, owner: this.owner};
+    return kept.set(this.key, JSON.stringify({...work, stamp: work.stamp || newStamp()}));
+  }
+
+  /**
+   * Takes the work if it only repeats or continues what is here, and returns whether it does.
+   * @param {Work} work
+   */
+  absorb(work) {
+    const held = this.read();
+    if (held.answers.some((answer, place) => answer !== null && answer !== work.answers[place])) return false;
+    /** @type {(one: string, other: string) => boolean} */
+    const isSame = (one, other) => String(movesOf(one)) === String(movesOf(other));
+    const [ours, theirs] = [held.solved || held.latest, work.solved || work.latest];
+    const isRepeated = Boolean(ours) && Boolean(held.solved) === Boolean(work.solved) && isSame(ours, theirs) &&
+      (isSame(work.latest, theirs) || isSame(work.latest, held.latest));
+    const moves = movesOf(theirs);
+    const isContinued = !held.solved && movesOf(ours).every((move, i) => move === moves[i]);
+    if (isRepeated || isContinued) this.write(isRepeated ? {answers: work.answers} : work);
+    return isRepeated || isContinued;
+  }
+
+  /**
+   * Returns false, and changes nothing, if the other's work would no longer be stored.
+   * @param {Notebook} other
+   */
+  exchangeWith(other) {
+    const [ours, theirs] = [this.read(), other.read()];
+    if (theirs.latest && !this.write(theirs) && other.isDurable()) {
+      this.write(ours);
+      return false;
+    }
+    if (other.write(ours) && !theirs.latest) this.discard();
+    return true;
   }
 
   /**

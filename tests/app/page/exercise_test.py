@@ -15,6 +15,9 @@ FILL_STORAGE = """for (let size = 1 << 22, i = 0; size > 0; ++i) {
 MENU_COVERS = """const {left, right, top, bottom} = document.getElementById("menu").getBoundingClientRect();
 const [x, y] = arguments;
 return [left <= x && x <= right && top <= y && y <= bottom, left < 0 || right > 390 || top < 0 || bottom > 844]"""
+LAST_ANSWER_IS_ON_TOP = """const box = [...document.querySelectorAll("#caption input")].pop();
+const {x, y} = box.getBoundingClientRect();
+return document.elementFromPoint(x + 9, y + 9) === box"""
 
 
 def built_in(name):
@@ -75,6 +78,15 @@ class Exercises(CourseTest):
         self.browser.execute_script("navigator.clipboard.writeText = async text => window.copied = text")
         self.find("#link").click()
         return self.browser.execute_script("return copied").split("#")[1]
+
+    def drop_text(self, file):
+        (self.folder / "dropped.json").write_text(file, encoding="utf-8")
+        self.drop("dropped.json")
+
+    def state(self):
+        """Whether the goal is reached, the nodes that are down, and the answer."""
+        boxes = "return [...document.getElementsByName('question-0')].findIndex(box => box.checked)"
+        return self.is_solved(), self.with_role("down"), self.browser.execute_script(boxes)
 
     def test_three_exercises_are_solved_and_graded(self):
         self.open(self.course, E01)
@@ -155,7 +167,7 @@ class Exercises(CourseTest):
         # A corrected version offers the old moves, as far as they are still allowed.
         second["exercise"]["allow"] = ["time-out"]
         self.open(self.publish(second))
-        self.choose("Use my attempt", "#notes")
+        self.choose("Bring over my moves", "#notes")
         self.assertEqual(self.with_role("down"), [])
 
     def test_attempts_of_the_first_release_are_found_once(self):
@@ -199,6 +211,123 @@ class Exercises(CourseTest):
         self.assertTrue(self.is_solved())
         self.assertIn("discards your solution", self.start_over())
         self.assertFalse(self.is_solved() or self.is_completed())
+
+    def test_an_older_file_replaces_no_newer_work(self):
+        self.open(self.course, E01)
+        self.command("S2", "Kill")
+        one_move = self.hand_in("ada")[1]
+        self.drop_text(one_move)
+        self.assertEqual(self.text("#notes"), "")
+        self.command("S3", "Kill")
+        self.drop_text(one_move)
+        self.assertEqual((self.state(), self.copied_link()), ((False, ["S2"], -1), E01))
+        self.assertIn("Both are kept", self.text("#notes"))
+        self.choose("Start over", "#turn")
+        self.choose("Start over", "dialog")
+        self.assertEqual((self.state(), self.text("#notes")), ((False, ["S2", "S3"], -1), ""))
+
+        self.start_over()
+        self.elect_s4()
+        self.answer(0)
+        early = self.hand_in()[1]
+        self.answer(1)
+        for _ in range(2):
+            self.drop_text(early)
+            self.assertEqual(self.state(), (True, [], 0))
+        self.open(self.course, E01)
+        self.assertEqual(self.grade("e01", self.hand_in()[1]), ("ada", "solved", 1))
+        self.assertEqual(self.text("#notes").count("another kept attempt"), 1)
+        self.choose("Open another kept attempt", "#notes")
+        self.choose("Make this the current attempt", "#notes")
+        self.follow(E01)
+        self.assertEqual(self.state(), (True, [], 0))
+        self.choose("Open another kept attempt", "#notes")
+        self.assertEqual(self.state(), (True, [], 1))
+
+    def test_a_claimed_id_and_the_first_release_replace_no_work(self):
+        self.cli("scenario", "handout", "e01", "--solution", "--student", "bob", "-o", "bob.json")
+        self.open(self.course, E01)
+        self.command("S3", "Kill")
+        old = self.hand_in("ada")[1]
+        self.start_over()
+        self.command("S2", "Kill")
+        self.drop("bob.json")
+        self.choose("Make “bob”", "#notes")
+        self.assertTrue(self.is_solved())
+        self.browser.execute_script("localStorage['raftarium attempt e01 '] = arguments[0]", old)
+        self.open(self.course, E01)
+        self.assertEqual(self.state(), (False, ["S2"], -1))
+        self.assertEqual(self.text("#notes").count("another kept attempt"), 2)
+        self.choose("Open another kept attempt (Moves", "#notes")
+        self.assertEqual(self.with_role("down"), ["S3"])
+
+    def test_a_file_from_before_a_correction_continues_in_the_course(self):
+        exercise = built_in("e01")
+        exercise["exercise"]["moves"] = 2
+        self.open(self.publish(exercise))
+        self.elect_s4()
+        self.answer(1)
+        file = self.hand_in("ada")[1]
+        exercise["exercise"]["moves"] = 3
+        self.open(self.publish(exercise))
+        self.drop_text(file)
+        self.assertIn("another version", self.text("#notes"))
+        self.find("#hand-in").click()
+        self.choose("Continue there with these moves", "dialog")
+        self.assertEqual(self.grade("homework.json", self.hand_in()[1]), ("ada", "solved", 1))
+
+        exercise["cluster"]["seed"] = 77  # The moves mean nothing here.
+        self.open(self.publish(exercise))
+        self.drop_text(file)
+        self.choose("Open the course's version", "#notes")
+        self.assertEqual((self.state(), self.text("#notes")), ((False, [], -1), ""))
+
+    def test_another_id_says_that_it_starts_anew(self):
+        exercise = built_in("e03")
+        exercise["exercise"]["seedByStudent"] = True
+        self.open(self.publish(exercise), ready="dialog[open] #student")
+        self.find("#student").send_keys("adda", Keys.ENTER)
+        self.answer(0)
+        self.find("#hand-in").click()
+        self.choose("Use another ID", "dialog")
+        self.assertRegex(self.text("body > dialog"), "from the beginning. The attempt of “adda” is kept")
+        self.find("#student").send_keys(Keys.CONTROL, "a", Keys.NULL, "ada", Keys.ENTER)
+        self.assertEqual(self.state(), (False, [], -1))
+        self.choose("Open the attempt of “adda”", "#notes")
+        self.assertEqual(self.state(), (False, [], 0))
+
+    def test_starting_over_reaches_other_tabs_and_a_dialog_stays_with_its_lesson(self):
+        self.open(self.course, E01)
+        self.elect_s4()
+        self.answer(1)
+        first = self.browser.current_window_handle
+        self.browser.switch_to.new_window("tab")
+        self.open(self.course, E01)
+        self.start_over()
+        self.browser.close()
+        self.browser.switch_to.window(first)
+        self.wait(lambda: self.find("dialog[open]"))
+        self.assertIn("In another tab", self.text("dialog p"))
+        self.assertEqual(self.state(), (False, [], -1))
+        self.follow("lesson=e03-two-leaders")
+        self.assertFalse(self.find("body > dialog").is_displayed())
+
+    def test_questions_out_of_view_are_pointed_at(self):
+        exercise = built_in("e01")
+        exercise["exercise"]["questions"] *= 3
+        exercise["exercise"]["allow"].append("append")
+        exercise["cluster"]["off"] = ["noOpAtTermStart"]
+        exercise["steps"][1]["until"] = {"node": "S1", "role": "leader"}
+        self.open(self.publish(exercise))
+        for size in ((1366, 700), (390, 844)):
+            self.resize(*size)
+            self.follow("lesson=homework")
+            self.assertEqual(self.find("#logs").is_displayed(), size[0] > 390)  # They are empty.
+            self.find("#below").click()
+            self.wait(lambda: not self.find("#below").is_displayed())
+            self.assertTrue(self.browser.execute_script(LAST_ANSWER_IS_ON_TOP))
+        self.command("S1", "Append at", "touch")
+        self.assertTrue(self.find("#logs").is_displayed())
 
     def test_a_classmates_file_changes_neither_the_id_nor_the_attempt(self):
         self.cli("scenario", "handout", "e01", "--solution", "--student", "bob", "-o", "bob.json")
