@@ -44,7 +44,7 @@ QString settingOf(const raft::scenario::Scenario& exercise, const std::string& s
 {
     const QByteArray key =
         QByteArray::fromStdString(exercise.title + '\n' + (exercise.exercise->seedByStudent ? student : ""));
-    const QString first = attemptSettings + u'/'
+    QString first = attemptSettings + u'/'
         + QString::fromLatin1(QCryptographicHash::hash(key, QCryptographicHash::Sha1).toHex());
     const QStringList taken = QSettings().allKeys().filter(first);
     for (const QString& setting : taken) {
