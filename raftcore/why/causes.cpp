@@ -130,7 +130,11 @@ Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<Time
         claim.suspicions.push_back({{}, {}, true, timer.change});
         faults.emplace_back();
     }
-    Checked checked = check(evidence, claim, faults, answer);
+    // A step that takes longer than the timeout that limits it is started over, and may never finish.
+    const Estimate& estimate = diagnosis.estimate;
+    const bool isOnlyLate =
+        diagnosis.isOver || (estimate.takes != never && (!estimate.node || estimate.strain() < 1));
+    Checked checked = check(evidence, claim, faults, answer, isOnlyLate);
     std::vector<TimerSuspect> confirmed;
     for (std::size_t i = 0; i < timers.size(); ++i) {
         if (checked.isNamed[groups.size() + i])

@@ -77,7 +77,21 @@ bool tellSuspicions(const Evidence& evidence, const Claim& claim, SuspectedFault
     return std::ranges::count(checked.isNamed, true) > 0;
 }
 
-Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const SuspectedFaults& suspected)
+Text outcomeWords(const ClusterState& state, const Symptom& symptom, bool isOnlyLate)
+{
+    if (symptom.kind == Kind::Uncommitted && symptom.index <= state.highestCommit)
+        return Tr::tr("%1 learns that the entry is committed").arg(text::of(symptom.node));
+    if (isOnlyLate && symptom.kind == Kind::Uncommitted)
+        return Tr::tr("the entry is committed sooner");
+    if (isOnlyLate && symptom.kind == Kind::Unanswered)
+        return Tr::tr("the request is answered sooner");
+    if (isOnlyLate && symptom.kind == Kind::NoLeader)
+        return Tr::tr("the cluster has a working leader sooner");
+    return reliefWords(symptom);
+}
+
+Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const SuspectedFaults& suspected,
+                        const Text& outcome)
 {
     std::vector<Fault> faults;
     for (const std::size_t each : cause.suspicions)
@@ -94,10 +108,10 @@ Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const Sus
         parts.push_back(Tr::tr("with %1", "timer settings").arg(timerNames(cause.change.timers)));
     const Text change = Text::list(parts);
     Reason reason;
-    reason.sentence = Tr::tr("Checked in the Lab: %1, %2.", "a change, what happens then")
-                          .arg(change, reliefWords(claim.symptom));
+    reason.sentence =
+        Tr::tr("Checked in the Lab: %1, %2.", "a change, what happens then").arg(change, outcome);
     if (cause.suspicions.size() > 1)
-        addSentence(reason.sentence, Tr::tr("It takes these changes together."));
+        addSentence(reason.sentence, Tr::tr("None of these changes is enough by itself."));
     Symptom timeless = claim.symptom; // Otherwise the answer would differ at each step of the playhead.
     timeless.from = timeless.until = {};
     reason.experiment = Experiment{cause.change, change, timeless};
@@ -163,7 +177,8 @@ std::uint64_t settledBefore(const Evidence& evidence, const Symptom& symptom)
     return evidence.firstAt(symptom.from - 2 * evidence.state.tuning.electionTimeoutMax) - 1;
 }
 
-Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faults, Answer& answer)
+Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faults, Answer& answer,
+              bool isOnlyLate)
 {
     const Symptom& symptom = claim.symptom;
     claim.lastCommand =
@@ -179,7 +194,8 @@ Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faul
     for (const Proof::Cause& cause : proof.causes) {
         for (const std::size_t each : cause.suspicions)
             checked.isNamed[each] = true;
-        checked.experiments.push_back(experimentReason(claim, cause, faults));
+        checked.experiments.push_back(
+            experimentReason(claim, cause, faults, outcomeWords(evidence.state, symptom, isOnlyLate)));
     }
     return checked;
 }

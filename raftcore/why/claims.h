@@ -22,7 +22,9 @@ struct Checked {
 };
 // `faults` lists those of each suspicion. For an estimate, the answer's limit says why it is one.
 using SuspectedFaults = std::vector<std::vector<raft::trace::Fault>>;
-Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faults, Answer& answer);
+// With `isOnlyLate`, the symptom would also end without any change.
+Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faults, Answer& answer,
+              bool isOnlyLate = false);
 // The event after which a changed rule or timer has time to take effect before the symptom.
 std::uint64_t settledBefore(const Evidence& evidence, const Symptom& symptom);
 

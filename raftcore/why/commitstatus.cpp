@@ -2,6 +2,8 @@
 #include "raftcore/why/commitstatus.h"
 
 #include "raftcore/index/commitcheck.h"
+#include "raftcore/why/leader.h"
+#include "raftcore/why/replication.h"
 
 #include <algorithm>
 
@@ -47,13 +49,23 @@ Blockage blockageOf(const ClusterState& state, const NodeState& leader)
     if (blocks(Obstacle::LostDisk))
         return told(Obstacle::LostDisk, Tr::tr("%1 of %2 disks lost"),
                     Tr::tr("%1 cannot commit, because too many voters have lost their disks."));
+    if (voters == std::vector{leader.id} && blocks(Obstacle::StalledDisk))
+        return {Tr::tr("%1's disk is stalled").arg(who),
+                Tr::tr("%1 cannot commit, because its disk is stalled.").arg(who)};
+    if (voters == std::vector{leader.id} && blocks(Obstacle::FailingDisk))
+        return {Tr::tr("%1's disk is failing").arg(who),
+                Tr::tr("%1 cannot commit, because its disk is full or broken.").arg(who)};
     if (blocks(Obstacle::StalledDisk))
         return told(Obstacle::StalledDisk, Tr::tr("%1 of %2 disks stalled"),
                     Tr::tr("%1 cannot commit, because too many disks are stalled."));
     if (blocks(Obstacle::FailingDisk))
         return told(Obstacle::FailingDisk, Tr::tr("%1 of %2 disks failing"),
                     Tr::tr("%1 cannot commit, because too many disks are full or broken."));
-    if (!check.reachesMajority(leader.id, leader.configuration) && count(Obstacle::Link) > 0) {
+    if (const auto heard = hearsOnly(state, leader))
+        return {Tr::tr("%1 hears %2 of %3").arg(who, heard->size(), voters.size()),
+                Tr::tr("%1 cannot commit, because it does not hear from a majority.").arg(who)};
+    if (!check.reachesMajority(leader.id, leader.configuration) && count(Obstacle::Link) > 0
+        && !reachesInVain(state, leader)) {
         const auto reached =
             std::ranges::count_if(voters, [&](const NodeId& id) { return check.reaches(leader.id, id); });
         return {Tr::tr("%1 reaches %2 of %3").arg(who, reached, voters.size()),
@@ -62,7 +74,9 @@ Blockage blockageOf(const ClusterState& state, const NodeState& leader)
     if (count(Obstacle::LaterTerm) > 0)
         return {Tr::tr("%1's term is over").arg(who),
                 Tr::tr("%1 cannot commit, because voters that it needs are in a later term.").arg(who)};
-    return told(Obstacle::None, Tr::tr("only %1 of %2 can reply"),
+    return told(Obstacle::None,
+                count(Obstacle::LostDisk) > 0 ? Tr::tr("only %1 of %2 count", "voters")
+                                              : Tr::tr("only %1 of %2 can reply"),
                 Tr::tr("%1 cannot commit, because too few voters can acknowledge an entry."));
 }
 
@@ -84,6 +98,26 @@ Text whyNoLeaderBriefly(const ClusterState& state)
         return Tr::tr("no majority anywhere");
     return std::ranges::any_of(state.nodes, isCampaigning) ? Tr::tr("election under way")
                                                            : Tr::tr("no leader");
+}
+
+// What qualifies "can commit".
+Text provisoOf(const ClusterState& state, const NodeState& committer, bool isKnown)
+{
+    std::vector<NodeId> others;
+    for (const NodeState& node : state.nodes) {
+        if (node.up && node.role == Role::Leader && &node != &committer)
+            others.push_back(node.id);
+    }
+    if (isTransferring(committer))
+        return Tr::tr("transfer blocks writes");
+    if (others.size() == 1)
+        return Tr::tr("%1 also acts as leader").arg(text::of(others.front()));
+    if (!others.empty())
+        return Tr::tr("%n more act as leaders", nullptr, static_cast<int>(others.size()));
+    return isKnown && holdsOnlyOldEntries(state, committer)
+            && isOn(state, Rule::CommitOwnTermOnly, committer.id)
+        ? Tr::tr("new entries only", "can commit")
+        : Tr::tr("leader of term %1").arg(text::of(committer.currentTerm));
 }
 
 } // namespace
@@ -117,17 +151,9 @@ CommitStatus commitStatusOf(const ClusterState& state, const Header& header)
     }
     if (committer == nullptr)
         return {Cannot, Tr::tr("Cannot commit"), blockageOf(state, *newest).brief};
-    std::vector<NodeId> others;
-    for (const NodeState& node : state.nodes) {
-        if (node.up && node.role == Role::Leader && &node != committer)
-            others.push_back(node.id);
-    }
     return {isKnown ? Can : Unknown,
             (isKnown ? Tr::tr("%1 can commit") : Tr::tr("%1 leads")).arg(text::of(committer->id)),
-            others.empty() ? Tr::tr("leader of term %1").arg(text::of(committer->currentTerm))
-                : others.size() == 1
-                ? Tr::tr("%1 also acts as leader").arg(text::of(others.front()))
-                : Tr::tr("%n more act as leaders", nullptr, static_cast<int>(others.size()))};
+            provisoOf(state, *committer, isKnown)};
 }
 
 } // namespace ui::why

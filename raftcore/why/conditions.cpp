@@ -53,6 +53,23 @@ bool disturbs(const ClusterState& state, const Fault& fault, const LinkRef& link
     return !std::holds_alternative<fault::Duplicate>(fault) && covers(fault, link.from, link.to);
 }
 
+bool isStopped(const ClusterState& state, const LinkRef& link, MessageKind kind)
+{
+    const auto stops = [&](const ActiveFault& active) {
+        if (const auto* corrupt = std::get_if<fault::Corrupt>(&active.fault))
+            return shareOf(corrupt->ppm) >= 1 && covers(active.fault, link.from, link.to);
+        const auto* rule = std::get_if<fault::PacketRule>(&active.fault);
+        if (rule == nullptr || shareOf(rule->ppm) < 1 || rule->nth > 1 || rule->count != 0)
+            return false;
+        Parties parties = partiesOf(state);
+        parties.leader = kind == MessageKind::EntriesAccepted ? link.to : link.from;
+        return (rule->deed == PacketDeed::Drop || rule->deed == PacketDeed::Corrupt
+                || rule->deed == PacketDeed::Hold)
+            && fits(cluster::toNetwork(0, *rule), state.t, link.from, link.to, kind, parties);
+    };
+    return blockOf(state, link.from, link.to) != nullptr || std::ranges::any_of(state.faults, stops);
+}
+
 Conditions::Conditions(const Evidence& evidence, const std::vector<Suspect>& suspects)
     : acts(suspects.size())
     , now(evidence.state.t)

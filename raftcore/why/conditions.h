@@ -71,4 +71,7 @@ private:
     raft::Parties m_parties;
 };
 
+// Whether no message of this kind gets from a leader to a follower or back.
+bool isStopped(const raft::trace::ClusterState& state, const LinkRef& link, raft::MessageKind kind);
+
 } // namespace ui::why

@@ -17,6 +17,7 @@ namespace {
 struct Sight {
     Text clause;
     std::uint64_t amount = 0;
+    Text figure{}; // is enough after a clause of the same form
 };
 using Facet = std::function<Sight(const ClusterState&)>;
 
@@ -49,7 +50,7 @@ Sight termSight(const ClusterState& state)
 Sight progressSight(const ClusterState& state)
 {
     return {Tr::tr("the highest commit index is %1").arg(text::of(state.highestCommit)),
-            state.highestCommit.value()};
+            state.highestCommit.value(), text::of(state.highestCommit)};
 }
 
 Sight nodeSight(const NodeState& node, Symptom::Kind kind)
@@ -60,12 +61,14 @@ Sight nodeSight(const NodeState& node, Symptom::Kind kind)
         return {(node.up ? Tr::tr("%1 is paused") : Tr::tr("%1 is down")).arg(who)};
     if (kind == Lagging)
         return {Tr::tr("%1 has stored its log up to index %2").arg(who, text::of(node.durableIndex)),
-                node.durableIndex.value()};
+                node.durableIndex.value(),
+                Tr::tr("up to index %1", "has stored its log").arg(text::of(node.durableIndex))};
     if (kind == TermAhead)
-        return {Tr::tr("%1 is in term %2").arg(who, text::of(node.currentTerm)), node.currentTerm.value()};
+        return {Tr::tr("%1 is in term %2").arg(who, text::of(node.currentTerm)), node.currentTerm.value(),
+                Tr::tr("in term %1", "a node is").arg(text::of(node.currentTerm))};
     if (kind != Unheard && kind != StaysLeader)
         return {Tr::tr("%1's commit index is %2").arg(who, text::of(node.commitIndex)),
-                node.commitIndex.value()};
+                node.commitIndex.value(), text::of(node.commitIndex)};
     if (node.role == Role::Leader)
         return {Tr::tr("%1 acts as leader").arg(who), 2};
     return node.leader && !isCampaigning(node)
@@ -125,11 +128,13 @@ Contrast contrastOf(const Experiment& experiment, History& real, History& change
     Contrast best{
         until,
         Tr::tr("The run on the right goes on %1, but it looks the same so far.").arg(experiment.words)};
+    // The last instant may hold further commands, which the changed run did not get.
+    const std::uint64_t last = std::max(experiment.change.last, real.store().firstAtOrAfter(until) - 1);
     std::size_t bestFacet = facets.size();
     std::uint64_t bestGap = 0;
     for (int i = 1; i <= samples; ++i) {
         const Time at = from + (until - from) * i / samples;
-        const ClusterState& left = real.stateAt(at);
+        const ClusterState& left = at < until ? real.stateAt(at) : real.stateAfter(last);
         const ClusterState& right = changed.stateAt(at);
         for (std::size_t k = 0; k < facets.size() && k <= bestFacet; ++k) {
             const Sight here = facets[k](left);
@@ -140,10 +145,12 @@ Contrast contrastOf(const Experiment& experiment, History& real, History& change
                 continue;
             bestFacet = k;
             bestGap = gap;
+            const bool isAlike = !here.figure.isEmpty() && !there.figure.isEmpty();
             best = {at,
                     Tr::tr("At %1, %2 on the left, but %4 on the right, %3.",
                            "time, a clause, a change, a clause")
-                        .arg(text::clock(at), here.clause, experiment.words, there.clause)};
+                        .arg(text::clock(at), here.clause, experiment.words,
+                             isAlike ? there.figure : there.clause)};
         }
     }
     return best;

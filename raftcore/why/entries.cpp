@@ -68,7 +68,7 @@ void tellLag(const Evidence& evidence, const NodeState& leader, const NodeState&
     }
     beginWith(answer, lagPattern(evidence.state, leader, follower));
     if (tellDiagnosis(evidence, diagnose(evidence, replicationGoal(evidence, leader, follower), period), lastingSymptom(evidence, Symptom::Kind::Lagging, follower.id, index, period.from), answer))
-        beginWith(answer, Tr::tr("Replication to %1 is being held up.").arg(text::of(follower.id)));
+        beginWith(answer, Tr::tr("%1 cannot keep up with the leader.").arg(text::of(follower.id)));
     else if (!period.hasFailed && isRunning(&leader))
         beginWith(answer, Tr::tr("The newest entries are still on their way to %1.").arg(text::of(follower.id)));
     tellLostWrites(evidence, follower, answer.reasons);
@@ -116,6 +116,8 @@ Text shortfall(const Evidence& evidence, const NodeState& leader, Index index)
              : has(halves.back()) ? Tr::tr("Entry %1 has a majority in the new configuration but not in the old one. Joint consensus needs both.").arg(entry)
                                    : Tr::tr("Entry %1 has a majority in neither the old nor the new configuration. Joint consensus needs both.").arg(entry);
     }
+    if (half.voters.size() == 1)
+        return Tr::tr("%2, the only voter, has not stored entry %1 yet.").arg(entry, text::of(half.voters.front()));
     return Tr::tr("Entry %1 has been acknowledged by %2 of %3 voters and needs %4.")
         .arg(entry, text::of(countOf(half, holds)), text::of(half.voters.size()), text::of(half.needed));
 }
@@ -132,7 +134,7 @@ void tellShortfall(const Evidence& evidence, const NodeState& leader, Index inde
         return;
     const Period period = replicationPeriod(evidence, leader, index);
     if (tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, leader, index), period), lastingSymptom(evidence, Symptom::Kind::Uncommitted, leader.id, index, period.from), answer) && isOpening)
-        beginWith(answer, Tr::tr("Replication to the majority is being held up."));
+        beginWith(answer, Tr::tr("The leader is still waiting for a majority."));
     tellMinority(evidence, leader, answer);
 }
 

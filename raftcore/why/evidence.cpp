@@ -2,6 +2,7 @@
 #include "raftcore/why/evidence.h"
 
 #include "raftcore/narration/citationtext.h"
+#include "raftcore/narration/reasons.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
 
@@ -13,6 +14,20 @@ namespace ui::why {
 
 using namespace raft;
 using namespace raft::trace;
+
+namespace {
+
+// Whether a node acts on the one election timeout that was shortened to get the run going.
+bool followsShortenedTimeout(const Evidence& evidence, const trace::Event& event)
+{
+    const Duration shortened = evidence.store.header().firstElectionAfter;
+    const auto* timeout = std::get_if<raft::why::ElectionTimeout>(ui::reasons::whyOf(event.body));
+    if (!timeout || shortened == Duration::zero() || timeout->waited < shortened || timeout->waited >= evidence.store.header().electionTimeoutMin)
+        return false;
+    return evidence.causeOf(event) == evidence.all<TimerFired>(event.node).after(0);
+}
+
+} // namespace
 
 Evidence::Evidence(const ClusterState& now, Time at, const TraceStore& trace, const raft::index::RunIndex& index, Memory* remembered)
     : state(now), playhead(at), store(trace), run(index), memory(remembered)
@@ -176,6 +191,8 @@ std::uint64_t Evidence::causeOf(const trace::Event& event) const
 Text Evidence::whyOf(std::uint64_t n, const Why& why) const
 {
     const auto event = std::holds_alternative<raft::why::ElectionTimeout>(why) ? this->event(n) : std::nullopt;
+    if (event && followsShortenedTimeout(*this, *event))
+        return Tr::tr("its first election timeout was shortened to get the run going");
     return event && as<AdminGiven>(causeOf(*event)) ? Tr::tr("its election timer was triggered manually") : Narrator::why(why);
 }
 
@@ -369,7 +386,10 @@ Reason ruleOff(const ClusterState& state, Rule rule, const NodeId& node)
 Reason eventReason(const Evidence& evidence, const trace::Event& event)
 {
     const Story story = evidence.narrator().tell(event);
-    return {Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence), story.citation, event.n, EventRef{event.n}, {}, Reason::Weight::Plain};
+    Text words = Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence);
+    if (followsShortenedTimeout(evidence, event))
+        addSentence(words, Tr::tr("This first election timeout was shortened to get the run going."));
+    return {words, story.citation, event.n, EventRef{event.n}, {}, Reason::Weight::Plain};
 }
 
 Text told(const Story& story)

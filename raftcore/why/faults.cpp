@@ -28,7 +28,7 @@ void tellFault(const Evidence& evidence, const ActiveFault& fault, Answer& answe
     if (command == 0 || !evidence.run.knows(Known::Inputs))
         return;
     const Text change = Tr::tr("without %1", "faults").arg(faultNames({fault.fault}));
-    reason.sentence = Tr::tr("The Lab can repeat this run %1.", "a change").arg(change);
+    reason.sentence = Tr::tr("To see what it changes, compare this run with one %1.", "a change").arg(change);
     reason.weight = Reason::Weight::Plain;
     reason.experiment = Experiment{{command - 1, evidence.state.n, {command}}, change};
     answer.reasons.push_back(reason);
@@ -48,6 +48,8 @@ void tellEffect(const Evidence& evidence, Answer& answer)
     const Diagnosis next = diagnose(evidence, majorityGoal(evidence, *leader, leader->log.lastIndex().next()),
                                     {state.n, state.n});
     Text effect = cannotCommitWords(state, *leader);
+    if (effect.isEmpty())
+        effect = transferWords(*leader);
     if (effect.isEmpty())
         effect = next.isEmpty() ? Tr::tr("%1 can still commit, because a majority replies in time.").arg(who)
             : next.estimate.takes == never ? Tr::tr("Leader %1 cannot commit new entries.").arg(who)

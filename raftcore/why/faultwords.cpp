@@ -88,8 +88,16 @@ Text kindName(const Fault& what)
         return Tr::tr("the pause of %1", "without …");
     if (is.operator()<fault::SlowNode>())
         return Tr::tr("the slowdown of %1", "without …");
-    if (is.operator()<fault::Drift, fault::Skew, fault::HoldTimer>())
-        return Tr::tr("the clock fault on %1", "without …");
+    if (is.operator()<fault::Drift>())
+        return Tr::tr("the clock drift on %1", "without …");
+    if (is.operator()<fault::Skew>())
+        return Tr::tr("the clock skew on %1", "without …");
+    if (is.operator()<fault::HoldTimer>())
+        return Tr::tr("the held election timer on %1", "without …");
+    if (is.operator()<fault::Wipe>())
+        return Tr::tr("the disk wipe on %1", "without …");
+    if (is.operator()<fault::FullDisk>())
+        return Tr::tr("the full disk on %1", "without …");
     if (is.operator()<fault::SlowDisk>())
         return Tr::tr("the disk delay on %1", "without …");
     if (is.operator()<fault::StallDisk>())

@@ -90,7 +90,51 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
     }
 }
 
+void tellTransfer(const Evidence& evidence, const NodeState& leader, const NodeId& to, Answer& answer)
+{
+    const ClusterState& state = evidence.state;
+    answer.reasons.push_back({Tr::tr("A leader takes no new entries during a transfer, so that its successor can catch up."), cite::dissertation("3.10"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
+    if (const NodeState* target = state.node(to); target && !isRunning(target))
+        answer.reasons.push_back(notRunning(evidence, *target));
+    else if (const ActiveFault* block = blockOf(state, leader.id, to))
+        answer.reasons.push_back(blockReason(*block, leader.id, to));
+    if (leader.transferTimer)
+        answer.reasons.push_back({Tr::tr("Unless %1 takes over, %2 gives up the transfer in %3.").arg(text::of(to), text::of(leader.id), text::duration(std::max(Duration::zero(), leader.transferTimer->deadline - evidence.playhead))),
+                                  cite::dissertation("3.10"), 0, NodeRef{leader.id}, {}, Weight::Plain});
+}
+
+Text minorityWords(const ClusterState& state, const NodeState& leader)
+{
+    const raft::index::CommitCheck check(state);
+    std::vector<NodeId> reached = votersOf(leader.configuration);
+    std::erase_if(reached, [&](const NodeId& id) { return !check.reaches(leader.id, id); });
+    const auto heard = hearsOnly(state, leader);
+    std::vector<NodeId> others = heard.value_or(reached);
+    std::erase(others, leader.id);
+    const Text who = text::of(leader.id);
+    if (heard)
+        return others.empty() ? Tr::tr("%1 hears from no other voter, so it cannot commit new entries.").arg(who) : Tr::tr("%1 hears only from %2, too few for a majority.").arg(who, nodesInRows(others));
+    if (reachesInVain(state, leader))
+        return others.empty() ? Tr::tr("%1 can count on no other voter, so it cannot commit new entries.").arg(who) : Tr::tr("%1 can count only on %2, too few for a majority.").arg(who, nodesInRows(others));
+    return others.empty() ? Tr::tr("%1 reaches no other voter, so it cannot commit new entries.").arg(who) : Tr::tr("%1 reaches only %2, too few for a majority.").arg(who, nodesInRows(others));
+}
+
 } // namespace
+
+bool isTransferring(const NodeState& leader)
+{
+    return leader.transfer && leader.transfer->isUnderWay();
+}
+
+Text transferWords(const NodeState& leader)
+{
+    return leader.transfer && leader.transfer->isUnderWay() ? Tr::tr("%1 takes no writes while it transfers its leadership to %2.").arg(text::of(leader.id), text::of(leader.transfer->to)) : Text();
+}
+
+bool holdsOnlyOldEntries(const ClusterState& state, const NodeState& leader)
+{
+    return leader.log.lastIndex() > std::max(leader.commitIndex, state.highestCommit) && leader.log.lastTerm() < leader.currentTerm;
+}
 
 bool hearsLeader(const ClusterState& state, const NodeState& node)
 {
@@ -119,15 +163,8 @@ void tellMinority(const Evidence& evidence, const NodeState& leader, Answer& ans
     const raft::index::CommitCheck check(state);
     if (check.reachesMajority(leader.id, leader.configuration))
         return;
-    std::vector<NodeId> reached = votersOf(leader.configuration);
-    std::erase_if(reached, [&](const NodeId& id) { return !check.reaches(leader.id, id); });
-    const auto heard = hearsOnly(state, leader);
-    std::vector<NodeId> others = heard.value_or(reached);
-    std::erase(others, leader.id);
     const Text who = text::of(leader.id);
-    const Text words = others.empty() ? (heard ? Tr::tr("%1 hears from no other voter, so it cannot commit new entries.") : Tr::tr("%1 reaches no other voter, so it cannot commit new entries.")).arg(who)
-                                         : (heard ? Tr::tr("%1 hears only from %2, too few for a majority.") : Tr::tr("%1 reaches only %2, too few for a majority.")).arg(who, nodesInRows(others));
-    reasons.push_back({words, cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
+    reasons.push_back({minorityWords(state, leader), cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Blocks});
     if (state.leader() != &leader && mayStillCommit(state, leader, leader.commitIndex.next()))
         reasons.push_back({Tr::tr("%1 may still commit entry %2: a majority has either acknowledged it or not seen a later term.").arg(who, text::of(leader.commitIndex.next())),
                            cite::paper("5.3"), 0, EntryRef{leader.id, leader.commitIndex.next()}, {}, Weight::Helps});
@@ -229,6 +266,7 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
                                       NodeRef{other.id}, Rule::StepDownOnHigherTerm, Weight::Blocks});
     }
     addSentence(answer.verdict, cannotCommitWords(state, leader));
+    addSentence(answer.verdict, transferWords(leader));
     tellHold(evidence, leader, answer);
     tellRecentLeaderLoss(evidence, won, answer);
 }
@@ -239,6 +277,10 @@ void answerCannotCommit(const Evidence& evidence, const NodeId& id, Answer& answ
     if (!leader.up || leader.role != Role::Leader)
         return tellNoLeader(evidence, answer);
     beginWith(answer, cannotCommitWords(evidence.state, leader));
+    if (answer.pattern.isEmpty() && isTransferring(leader)) {
+        beginWith(answer, transferWords(leader));
+        return tellTransfer(evidence, leader, leader.transfer->to, answer);
+    }
     answer.pattern.isEmpty() ? answerLeads(evidence, id, answer) : tellHold(evidence, leader, answer);
 }
 

@@ -20,4 +20,9 @@ void tellMinority(const Evidence& evidence, const raft::trace::NodeState& leader
 // A node follows a leader that runs, leads its term, and can be heard.
 bool hearsLeader(const raft::trace::ClusterState& state, const raft::trace::NodeState& node);
 
+bool isTransferring(const raft::trace::NodeState& leader);
+Text transferWords(const raft::trace::NodeState& leader); // empty unless it is transferring
+// It has uncommitted entries, but none from its own term, so it cannot commit them (§5.4.2).
+bool holdsOnlyOldEntries(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
+
 } // namespace ui::why

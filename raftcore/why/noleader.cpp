@@ -21,13 +21,27 @@ namespace {
 
 using Weight = Reason::Weight;
 
-// The election to describe if there are several: the highest term, a real one before a pre-vote, the newest.
-const NodeState* frontRunner(const ClusterState& state)
+// It can get enough votes from nodes that have not moved on to a later term.
+bool mayWin(const ClusterState& state, const std::vector<Chance>& chances, const NodeState& node)
 {
+    const auto chance = std::ranges::find(chances, node.id, &Chance::candidate);
+    return chance != chances.end() && chance->wins
+        && isQuorum(halvesOf(node.configuration, state, node.id), [&](const NodeId& id) {
+               return isAmong(chance->voters, id) && state.node(id)->currentTerm <= node.currentTerm;
+           });
+}
+
+// The election to describe if there are several: one that can be won, the highest term, a real one before a
+// pre-vote, the newest.
+const NodeState* frontRunner(const Evidence& evidence)
+{
+    const ClusterState& state = evidence.state;
+    const std::vector<Chance> chances = chancesOf(evidence);
     const NodeState* found = nullptr;
-    const auto rank = [](const NodeState& node) {
+    const auto rank = [&](const NodeState& node) {
         const bool isReal = node.role == Role::Candidate;
-        return std::tuple(isReal ? node.currentTerm : node.currentTerm.next(), isReal, node.roleSince);
+        return std::tuple(mayWin(state, chances, node), isReal ? node.currentTerm : node.currentTerm.next(),
+                          isReal, node.roleSince);
     };
     for (const NodeState& node : state.nodes) {
         if (isCampaigning(node) && (!found || rank(node) > rank(*found)))
@@ -276,7 +290,7 @@ void tellHopeless(const ClusterState& state, const NodeId& candidate, Answer& an
 // whether one is in progress.
 bool tellElection(const Evidence& evidence, Answer& answer)
 {
-    const NodeState* candidate = frontRunner(evidence.state);
+    const NodeState* candidate = frontRunner(evidence);
     const auto campaign = lastCampaign(evidence, candidate ? std::optional(candidate->id) : std::nullopt);
     const bool isOpen = candidate && campaign && campaign->ended == 0;
     const bool hasRivals = tellRivals(evidence, answer);
@@ -292,7 +306,21 @@ bool tellElection(const Evidence& evidence, Answer& answer)
     tellBallots(evidence, *campaign, answer.reasons);
     if (const auto end = endOf(evidence, *campaign))
         answer.reasons.push_back(*end);
-    for (const Chance& chance : chancesOf(evidence)) {
+    const std::vector<Chance> chances = chancesOf(evidence);
+    std::vector<NodeId> hopeless;
+    for (const Chance& chance : chances) {
+        if (!chance.reachesMajority && isCampaigning(*evidence.state.node(chance.candidate))
+            && isRunning(evidence.state.node(chance.candidate)))
+            hopeless.push_back(chance.candidate);
+    }
+    if (isOpen && !hasRivals && !hopeless.empty() && mayWin(evidence.state, chances, *candidate)) {
+        std::ranges::sort(hopeless);
+        beginWith(answer, Tr::tr("%1 is campaigning and reaches a majority.").arg(text::of(candidate->id)));
+        addSentence(answer.verdict,
+                    Tr::tr("%1 cannot win without reaching a majority.", "one or more candidates")
+                        .arg(nodesInRows(hopeless)));
+    }
+    for (const Chance& chance : chances) {
         if (chance.candidate == campaign->candidate && !chance.reachesMajority && isOpen)
             tellHopeless(evidence.state, chance.candidate, answer);
         if (chance.candidate == campaign->candidate && chance.reachesMajority && !chance.wins) {
@@ -335,7 +363,7 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
     const std::uint64_t elected = lastElected(evidence);
     const std::uint64_t since = std::max(elected, tellLastLeader(evidence, answer.reasons));
     if (tellBlockedElection(evidence, answer)) {
-        const NodeState* candidate = frontRunner(state);
+        const NodeState* candidate = frontRunner(evidence);
         if (const auto campaign = candidate ? lastCampaign(evidence, candidate->id) : std::nullopt)
             answer.reasons.push_back(campaignReason(evidence, *campaign));
         return;

@@ -50,7 +50,7 @@ Question aboutCommit(const ClusterState& state, const NodeState& leader)
 // An old leader may still wear its crown.
 Question aboutNoLeader(const ClusterState& state)
 {
-    return make(Ask::NoLeader, {}, state.leader() ? Tr::tr("Why is there no new leader yet?") : Tr::tr("Why is there no leader?"));
+    return make(Ask::NoLeader, {}, state.leader() ? Tr::tr("Why is there no new leader?") : Tr::tr("Why is there no leader?"));
 }
 
 Question aboutBehind(const NodeState& node, const NodeState& leader)
@@ -92,14 +92,14 @@ std::optional<Question> aboutTwoLeaders(const ClusterState& state)
 
 Question aboutFault(const ActiveFault& fault)
 {
-    return make(Ask::Fault, FaultRef{fault.id}, Tr::tr("What does %1 do?", "a fault, as after “without”").arg(faultNames({fault.fault})));
+    return make(Ask::Fault, FaultRef{fault.id}, Tr::tr("How does %1 affect the cluster?", "a fault, as after “without”").arg(faultNames({fault.fault})));
 }
 
 // What stands still or crawls although there is a leader.
 void askOfProgress(const ClusterState& state, const NodeState& leader, bool isOurs, std::vector<Question>& list)
 {
     const bool canCommit = raft::index::canCommit(state, leader);
-    if (isOurs && !canCommit)
+    if (isOurs && (!canCommit || isTransferring(leader)))
         list.push_back(aboutCommitting(state));
     constexpr std::uint64_t longWayBack = 3; // entries; fewer take only a moment
     for (const NodeState& node : state.nodes) {
@@ -308,8 +308,11 @@ Question aboutCommitting(const ClusterState& state)
     if (!leader)
         return aboutNoLeader(state);
     const NodeRef ref{leader->id};
-    if (raft::index::canCommit(state, *leader))
-        return aboutTwoLeaders(state).value_or(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    const bool canCommit = raft::index::canCommit(state, *leader);
+    if (canCommit && isTransferring(*leader))
+        return make(Ask::CannotCommit, ref, Tr::tr("Why does %1 reject writes?").arg(text::of(leader->id)));
+    if (canCommit)
+        return aboutTwoLeaders(state).value_or(holdsOnlyOldEntries(state, *leader) ? aboutCommit(state, *leader) : make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
     return leader->log.lastIndex() > leader->commitIndex ? aboutCommit(state, *leader) : make(Ask::CannotCommit, ref, Tr::tr("Why can't %1 commit?").arg(text::of(leader->id)));
 }
 
@@ -443,6 +446,10 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     case Ask::Span: answerSpan(evidence, question.span, answer); break;
     case Ask::Failure: break;
     }
+    // Parts of an answer may rest on the same fact. A comparison that proves nothing is an offer, and comes last.
+    for (const Reason& reason : std::exchange(answer.reasons, {}))
+        addOnce(answer.reasons, reason);
+    std::ranges::stable_partition(answer.reasons, [](const Reason& reason) { return !reason.experiment || reason.experiment->symptom; });
     return answer;
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/replication.h"
 
+#include "raftcore/index/commitcheck.h"
+#include "raftcore/why/conditions.h"
 #include "raftcore/narration/text.h"
 
 #include <algorithm>
@@ -163,14 +165,22 @@ std::map<NodeId, Talk> talksAbout(const Evidence& evidence, const NodeState& lea
 std::optional<std::vector<NodeId>> hearsOnly(const ClusterState& state, const NodeState& leader)
 {
     const std::vector<Half> halves = halvesOf(leader.configuration, state, leader.id);
-    const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)) && !hasLostDisk(state.node(id)); };
-    const auto isTold = [&](const NodeId& id) { return id == leader.id || (runs(id) && !blockOf(state, leader.id, id)); };
-    const auto isHeard = [&](const NodeId& id) { return id == leader.id || (runs(id) && !blockOf(state, id, leader.id)); };
+    const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)); };
+    const auto isTold = [&](const NodeId& id) { return id == leader.id || (runs(id) && !isStopped(state, {leader.id, id}, MessageKind::AppendEntries)); };
+    const auto isHeard = [&](const NodeId& id) { return id == leader.id || (runs(id) && !isStopped(state, {id, leader.id}, MessageKind::EntriesAccepted)); };
     if (!isQuorum(halves, isTold) || isQuorum(halves, isHeard))
         return std::nullopt;
     std::vector<NodeId> heard = votersOf(leader.configuration);
     std::erase_if(heard, [&](const NodeId& id) { return !isHeard(id); });
     return heard;
+}
+
+bool reachesInVain(const ClusterState& state, const NodeState& leader)
+{
+    const raft::index::CommitCheck check(state);
+    return std::ranges::any_of(votersOf(leader.configuration), [&](const NodeId& id) {
+        return isRunning(state.node(id)) && !check.reaches(leader.id, id) && !isStopped(state, {leader.id, id}, MessageKind::AppendEntries);
+    });
 }
 
 Index matchOf(const ClusterState& state, const NodeState& leader, const NodeId& voter)

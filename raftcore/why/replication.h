@@ -16,6 +16,8 @@ Reason entryWaits(const Evidence& evidence, const raft::trace::NodeState& leader
 Reason missing(const Evidence& evidence, const raft::trace::NodeState& leader, const raft::NodeId& voter, raft::Index index, const Talk& talk);
 // Whom a leader hears, when its messages get to a majority and only the answers do not come back; else nothing.
 std::optional<std::vector<raft::NodeId>> hearsOnly(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
+// Its entries arrive at a voter that has lost its disk, or whose replies do not get back.
+bool reachesInVain(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
 // How far the leader counts a voter's log: its own as far as it is durable, and nothing of a recovering node.
 raft::Index matchOf(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader, const raft::NodeId& voter);
 // The event since which the leader has been replicating an entry: its append, or the leader's election.

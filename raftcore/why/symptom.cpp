@@ -232,18 +232,18 @@ Text reliefWords(const Symptom& symptom)
     const Text who = text::of(symptom.node);
     switch (symptom.kind) {
     case Kind::NoLeader:
-        return Tr::tr("the cluster has a working leader sooner");
+        return Tr::tr("the cluster has a working leader");
     case Kind::NoMajority:
         return Tr::tr("%1 hears from a majority").arg(who);
     case Kind::Uncommitted:
-        return Tr::tr("the entry is committed sooner");
+        return Tr::tr("the entry gets committed");
     case Kind::Lagging:
     case Kind::Unaware:
         return Tr::tr("%1 keeps up with the leader").arg(who);
     case Kind::Unheard:
         return Tr::tr("%1 hears from the leader").arg(who);
     case Kind::Unanswered:
-        return Tr::tr("the request is answered sooner");
+        return Tr::tr("the request gets its reply");
     case Kind::StaysLeader:
         return Tr::tr("%1 steps down").arg(who);
     case Kind::CannotCommit:

@@ -23,6 +23,7 @@ struct Unseating {
     trace::Event challenge{};              // … with this event.
     std::uint64_t lostHeartbeats = 0;      // while it waited
     Diagnosis diagnosis{};
+    bool hasLost = false; // The next leader came from another election than the challenger's.
 
     template <class Kind>
     [[nodiscard]] const Kind* endedBy() const
@@ -66,22 +67,32 @@ Unseating unseatingOf(const Evidence& evidence, std::uint64_t elected, std::uint
     const auto* higher = found.endedBy<raft::why::HigherTerm>();
     if (found.end && higher == nullptr)
         return found;
-    const Term next =
-        higher != nullptr ? higher->messageTerm : std::get<RoleChanged>(election->body).term.next();
-    const auto startsTerm = [next](const trace::Event& event) {
-        const auto& changed = std::get<TermChanged>(event.body);
-        return changed.to == next
-            && (std::holds_alternative<raft::why::ElectionTimeout>(changed.why)
-                || std::holds_alternative<raft::why::PreVoteWon>(changed.why));
+    const Term next = std::get<RoleChanged>(election->body).term.next();
+    const auto startOf = [&](Term term, const NodeId& node) {
+        const auto startsTerm = [term](const trace::Event& event) {
+            const auto& changed = std::get<TermChanged>(event.body);
+            return changed.to == term
+                && (std::holds_alternative<raft::why::ElectionTimeout>(changed.why)
+                    || std::holds_alternative<raft::why::PreVoteWon>(changed.why));
+        };
+        return evidence.event(evidence.last(evidence.all<TermChanged>(node), {}, startsTerm,
+                                            found.end ? std::min(found.end->n, upTo) : upTo));
     };
-    // Of several candidates, the last one counts, because an earlier one may have been cut off.
-    const auto began = evidence.event(evidence.last(evidence.all<TermChanged>(), {}, startsTerm,
-                                                    found.end ? std::min(found.end->n, upTo) : upTo));
+    // The next leader counts if it timed out itself. Otherwise the last candidate does, because an earlier one
+    // may have been cut off.
+    const auto won =
+        evidence.event(evidence.first(evidence.all(raft::index::Milestone::Leader), elected + 1, upTo));
+    auto began = won ? startOf(next, won->node) : std::nullopt;
+    if (!began)
+        began = startOf(higher != nullptr ? higher->messageTerm : next, {});
     if (!began || began->node == found.leader->id || began->n < elected
         || evidence.as<AdminGiven>(evidence.causeOf(*began)))
         return found;
     found.challenger = evidence.state.node(began->node);
     found.challenge = *began;
+    found.hasLost = won
+        && (won->node != began->node
+            || std::get<RoleChanged>(won->body).term != std::get<TermChanged>(began->body).to);
     if (found.challenger != nullptr && found.leader->configuration.isMember(began->node)) {
         found.lostHeartbeats = heartbeatsLostBefore(evidence, *began, found.leader->id);
         found.diagnosis = diagnose(evidence, heartbeatGoal(*found.leader, *found.challenger),
@@ -108,6 +119,13 @@ void tellOneLostHeartbeat(const ClusterState& state, const Unseating& unseating,
                "after %3.")
             .arg(text::duration(interval), text::duration(2 * interval),
                  text::duration(state.tuningOf(unseating.challenger->id).electionTimeoutMin)));
+}
+
+// The estimate for such a fault rests on its queue at the playhead, which says nothing about an earlier election.
+bool fillsQueue(const Suspect& cause)
+{
+    return std::holds_alternative<fault::SlowNode>(cause.fault)
+        || std::holds_alternative<fault::Rate>(cause.fault);
 }
 
 Text unseatingWords(const Unseating& unseating)
@@ -249,11 +267,16 @@ void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& ans
         addSentence(answer.verdict,
                     Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.")
                         .arg(text::of(challenger), text::of(unseating.leader->id)));
-    } else if (isFragile) {
+    } else if (isFragile || std::ranges::any_of(unseating.diagnosis.causes, fillsQueue)) {
         tellDiagnosis(evidence, unseating.diagnosis, challenged, answer);
     } else {
         tellSilence(evidence, *unseating.leader, unseating.diagnosis, challenged, answer);
     }
+    if (unseating.hasLost)
+        addSentence(
+            answer.verdict,
+            Tr::tr("%1 did not win term %2.")
+                .arg(text::of(challenger), text::of(std::get<TermChanged>(unseating.challenge.body).to)));
     // No rule keeps a leader in office that has been replaced already.
     if (isOvertaken && lastElected(evidence, deposed().event) == elected)
         tellRulesOff(evidence, deposed(), {Rule::PreVote, Rule::LeaderStickiness}, elected, answer);

@@ -116,7 +116,7 @@ void WhyView::lay()
     for (const QString& sentence : QString(m_answer.verdict).mid(pattern.size()).trimmed().split(u'\n', Qt::SkipEmptyParts))
         lines.push_back({sentence, FontRole::Body, ColorRole::Text, 5});
     std::vector<why::Reason> reasons = m_answer.reasons; // The proof of the verdict's cause stands next to it.
-    std::ranges::stable_partition(reasons, [](const why::Reason& reason) { return reason.experiment.has_value(); });
+    std::ranges::stable_partition(reasons, [](const why::Reason& reason) { return reason.experiment && reason.experiment->symptom; });
     for (const why::Reason& reason : reasons) {
         const bool isPlain = reason.weight == why::Reason::Weight::Plain;
         const QChar mark = isPlain ? u'•' : reason.weight == why::Reason::Weight::Blocks ? u'✕' : u'✓';

@@ -368,27 +368,36 @@ void BranchController::showExperiment(const ui::why::Experiment& experiment)
     pauseForFork();
     const Visit visit{m_keeper.branches().current(), 0,         m_comparison.other(), m_session.playhead(),
                       m_session.isFollowing(),       wasRunning};
-    cluster::RunChange change = experiment.change;
-    change.last = m_session.state().n;
+    ui::why::Experiment shown = experiment;
+    shown.change.last = m_session.state().n;
+    // A lesson stops in the midst of an instant, before the commands of its next step.
+    const bool isInMidst =
+        m_session.trace()->firstAtOrAfter(visit.playhead + raft::Duration(1)) > shown.change.last + 1;
+    const bool isAtEvent = m_session.state().t == visit.playhead && (isInMidst || !visit.wasFollowing);
     const auto contrast = std::make_shared<ui::why::Contrast>();
-    const auto run = [experiment, change, contrast, trace = m_session.trace(),
+    const auto run = [shown, contrast, trace = m_session.trace(),
                       until = visit.playhead](const Forker::Progress& progress) {
-        auto lab = cluster::runChanged(*trace, change, {until, monitors(), progress});
+        auto lab = cluster::runChanged(*trace, shown.change, {until, monitors(), progress});
         if (lab && *lab) {
             raft::trace::History real(trace);
             raft::trace::History changed((*lab)->trace());
-            *contrast = ui::why::contrastOf(experiment, real, changed, until);
+            *contrast = ui::why::contrastOf(shown, real, changed, until);
         }
         return lab;
     };
     make(run, Deed::RunAgain,
-         [this, visit, contrast, name = QString(experiment.words.capitalized())](Forked forked) {
+         [this, visit, contrast, event = isAtEvent ? shown.change.last : 0,
+          name = QString(experiment.words.capitalized())](Forked forked) {
              Q_EMIT demonstrationBegins();
              m_visit = visit;
              m_visit->experiment =
                  m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name);
              m_visit->lab = m_keeper.labOf(m_visit->experiment);
-             m_session.seek(contrast->at);
+             m_visit->event = event;
+             if (event != 0 && contrast->at == visit.playhead)
+                 m_session.seekEvent(event);
+             else
+                 m_session.seek(contrast->at);
              m_comparison.demonstrate(m_visit->experiment, contrast->sentence);
          });
 }
@@ -404,7 +413,9 @@ void BranchController::endVisit()
         Q_EMIT demonstrationEnded(false);
         return;
     }
-    if (visit->wasFollowing)
+    if (visit->event != 0)
+        m_session.seekEvent(visit->event);
+    else if (visit->wasFollowing)
         m_session.follow();
     else
         m_session.seek(visit->playhead);

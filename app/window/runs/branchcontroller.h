@@ -57,7 +57,8 @@ private:
         bool wasFollowing = false;
         bool wasRunning = false;
         std::weak_ptr<raft::cluster::LabCluster>
-            lab{}; // Another cluster may reuse the numbers of the branches.
+            lab{};               // Another cluster may reuse the numbers of the branches.
+        std::uint64_t event = 0; // right after which the playhead stood; 0 if its time says it all
     };
 
     void endVisit();

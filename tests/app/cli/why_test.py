@@ -120,6 +120,39 @@ class WhyTest(unittest.TestCase):
         self.assertIn({"heartbeatUs": 50_000},
                       [each["experiment"]["timers"] for each in answer["reasons"] if each["experiment"]])
 
+    def tell(self, faults: str, question: str = "") -> str:
+        self.record(f"lab --delay 12ms --jitter 3ms --disk-latency 5ms --rules basic --for 3s {faults}")
+        return self.call(f"why run.raftlog {question}")
+
+    def test_a_leader_is_explained_by_its_own_election(self):
+        for faults in ("--pause-node S4@1s --write x@1.05s,node=S4", "--slow-node S4=100ms@1s --append 20/s"):
+            text = self.tell(faults)
+            self.assertIn("S3 started an election for term 2 at 1.18", text)
+            self.assertNotRegex(text, "S2 started|estimated")
+            self.assertEqual(len(set(text.splitlines())), len(text.splitlines()), text)
+
+    def test_the_candidate_that_can_win_comes_first(self):
+        self.assertRegex(self.tell("--partition S4,S5|others@10ms", "--at 170ms"),
+                         r"leader\?\nS[123] is campaigning and reaches a majority.* S[45] cannot win")
+
+    def test_the_words_fit_what_happens(self):
+        for faults, question, said, unsaid in (
+                ("--isolate S1@0.99s --transfer S1@1s", "--at 1.1s",
+                 "S4 takes no writes while it transfers its leadership to S1", "can still commit"),
+                ("--wipe S1,for=100ms@1s --kill S2@1s --kill S3@1s --write x@1.5s,node=S4", "",
+                 "without the disk wipe on S1, the entry gets committed", "reaches"),
+                ("--rule-packet drop,types=append_entries_res@1s --write x@1.1s,node=S1", "",
+                 "S4 hears from no other voter", "reaches|cut off"),
+                ("--write x@0.5s --kill all@1s --restart all@1.2s", "",
+                 "S4 learns that the entry is committed", "sooner"),
+                ("--disk-slow all=5s@1s --write x@1.1s,node=S4", "--at 1.2s", "committed sooner", "held up"),
+                ("--nodes 1 --disk-stall S1@1s --write x@1.5s", "", "its disk is stalled", "too many|of 1 voters"),
+                ("--nodes 4 --partition S1,S2|others@1s", "", "no new leader?", "yet|sooner"),
+                ("", "", "first election timeout was shortened", "Cause")):
+            text = self.tell(faults, question)
+            self.assertIn(said, text)
+            self.assertNotRegex(text, unsaid)
+
     def test_a_log_gets_no_answer_that_it_does_not_contain(self):
         (self.folder / "a.log").write_text("000010 VOTE S1 becomes leader of term 1\n"
                                            "000020 INFO S2 becomes follower in term 1\n")

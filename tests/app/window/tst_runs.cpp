@@ -12,6 +12,7 @@
 #include "raftcore/files/output.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/scenario/library.h"
+#include "raftcore/scenario/runner.h"
 #include "raftcore/trace/merge.h"
 #include "tests/app/window/answers.h"
 #include "tests/support/testclass.h"
@@ -389,6 +390,38 @@ private Q_SLOTS:
         EVENTUALLY(m_window->keeper().branches().size() == 1);
         QTRY_COMPARE(layout(), before);
         QVERIFY(left().isFollowing() && left().playhead() == 3s);
+    }
+
+    void showMeInALessonStaysBeforeItsNextCommands()
+    {
+        m_window->lessons().openScenario(QStringLiteral("09-figure-8"), {});
+        EVENTUALLY(m_window->lessons().isOn());
+        const auto told = raft::scenario::run(*raft::scenario::find("09-figure-8"));
+        QVERIFY(told);
+        std::vector<raft::scenario::Moment> captions = told->report.moments;
+        std::erase_if(captions, [](const auto& moment) { return moment.caption.empty(); });
+        const std::uint64_t quiz = captions.at(3).n;
+        const auto goesOnToQuiz = [&] {
+            if (left().state().n < quiz)
+                run("scenario.next");
+            return left().state().n >= quiz;
+        };
+        EVENTUALLY(goesOnToQuiz());
+        QCOMPARE(left().state().n, quiz);
+        m_window->findChild<QDockWidget*>(QStringLiteral("why"))->show();
+        m_window->findChild<QDockWidget*>(QStringLiteral("why"))->raise();
+        auto* why = m_window->findChild<ui::WhyView*>();
+        EVENTUALLY(QString(why->answer().toText()).contains(u"Checked in the Lab"));
+        for (int item = 0; item < why->itemCount(); ++item) {
+            if (why->itemName(item) == u"Show me")
+                why->activate(item);
+        }
+        EVENTUALLY(right().isOpen() && right().state().highestCommit == raft::Index(3));
+        QCOMPARE(left().state().n, quiz);
+        QVERIFY(textIn(comparison()).contains(u"S1's commit index is 0 on the left, but 3 on the right"));
+        comparison().end();
+        EVENTUALLY(m_window->keeper().branches().size() == 1);
+        QCOMPARE(left().state().n, quiz);
     }
 
     void theToolbarSaysWhyTheLeaderCannotCommit()

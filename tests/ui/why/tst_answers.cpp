@@ -549,7 +549,7 @@ private Q_SLOTS:
         QVERIFY2(QString(entry.verdict).contains(QStringLiteral("by 1 of 3 voters and needs 2")), qPrintable(entry.verdict));
         SAYS(entry, "S3 lost its disk");
         const Told leads = now.ask(Ask::Leads, NodeRef{NodeId("S1")});
-        SAYS(leads, "S1 reaches no other voter");
+        SAYS(leads, "S1 can count on no other voter");
         SAYS(leads, "S3 lost its disk");
         t.stop("S1");
         t.start("S1");

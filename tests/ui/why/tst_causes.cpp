@@ -498,10 +498,11 @@ private Q_SLOTS:
         add("--kill S1@1s --kill S2@1s --kill S4@1s --rule strictMajority=off@1s",
             "S3 can commit: leader of term 1");
         add("--kill S1@1s --pause-node S2@1s --disk-stall S4@1s", "Cannot commit: only 2 of 5 can reply");
+        add("--wipe S1,for=1ms@1s --kill S2@1s --kill S4@1s", "Cannot commit: only 2 of 5 count");
         add("--pause-node S3@1s", "Cannot commit: S3 is paused");
         add("--partition S1,S3|others@1s", "Cannot commit: S3 reaches 2 of 5");
-        add("--corrupt 100%,to=S3@1s", "Cannot commit: S3 reaches 1 of 5");
-        add("--rule-packet drop,types=append_entries_res,to=leader@1s", "Cannot commit: S3 reaches 1 of 5");
+        add("--corrupt 100%,to=S3@1s", "Cannot commit: S3 hears 1 of 5");
+        add("--rule-packet drop,types=append_entries_res,to=leader@1s", "Cannot commit: S3 hears 1 of 5");
         add("--rule-packet drop,types=heartbeat@1s", "S3 can commit: leader of term 1");
         add("--kill S3@1s", "Cannot commit: no leader");
     }
@@ -520,6 +521,16 @@ private Q_SLOTS:
         const bool canCommit = told.kind == ui::why::CommitStatus::Kind::Can;
         QCOMPARE(ui::indexOf(*store).timeline().committers().back().leader.has_value(), canCommit);
         QCOMPARE(history.stateAt(1100ms).highestCommit > before, canCommit);
+    }
+
+    void aTransferQualifiesTheToolbar()
+    {
+        std::shared_ptr<const trace::TraceStore> store;
+        record(QStringLiteral("--isolate S1@990ms --transfer S1@1s"), 1100ms, store);
+        QVERIFY(store);
+        trace::History history(store);
+        QCOMPARE(QString(ui::why::commitStatusOf(history.stateAt(1100ms), store->header()).reason),
+                 QStringLiteral("transfer blocks writes"));
     }
 
     void noLeaderIsMissedBeforeTheFirstElectionOrBesideACrown()
@@ -681,6 +692,9 @@ private Q_SLOTS:
             const ui::why::Answer answer =
                 firstAnswer(history.store(), ui::indexOf(history.store()), state, state.t);
             QCOMPARE(answer.question.words, QStringLiteral("Why is entry 2 not committed yet?"));
+            QCOMPARE(ui::why::commitStatusOf(state, history.store().header()).reason
+                         == Text("new entries only"),
+                     caption == 4);
             QVERIFY2(answer.verdict.contains(
                          "from term 2. S1 can commit it only by committing an entry from its own term, 4."),
                      qPrintable(answer.verdict));
