@@ -5716,10 +5716,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Meinen späteren Versuch fortsetzen</translation>
     </message>
     <message>
-        <source>Use my attempt at another version</source>
-        <translation>Meinen Versuch aus einer anderen Fassung übernehmen</translation>
-    </message>
-    <message>
         <source>Back to my attempt</source>
         <translation>Zurück zu meinem Versuch</translation>
     </message>
@@ -5734,14 +5730,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Make “%1” my ID</source>
         <translation>„%1“ als meine Matrikelnummer verwenden</translation>
-    </message>
-    <message>
-        <source>This closes the attempt of “%1” and starts your own.</source>
-        <translation>Das schließt den Versuch von „%1“ und beginnt Ihren eigenen.</translation>
-    </message>
-    <message>
-        <source>The exercise differs for each student, so this attempt counts only for this ID.</source>
-        <translation>Die Übung ist für jede Person anders. Dieser Versuch zählt deshalb nur für diese Matrikelnummer.</translation>
     </message>
     <message>
         <source>This browser cannot keep your attempt. Hand it in before you close the page.</source>
@@ -5798,6 +5786,66 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Loading…</source>
         <translation>Wird geladen…</translation>
+    </message>
+    <message>
+        <source>Bring over my moves from another version</source>
+        <translation>Meine Züge aus einer anderen Fassung hierher übernehmen</translation>
+    </message>
+    <message>
+        <source>The course has another version of this exercise, probably a newer one. This version may earn no points.</source>
+        <translation>Der Kurs enthält eine andere, vermutlich neuere Fassung dieser Übung. Für die hier geöffnete gibt es womöglich keine Punkte.</translation>
+    </message>
+    <message>
+        <source>Continue there with these moves</source>
+        <translation>Dort mit diesen Zügen weitermachen</translation>
+    </message>
+    <message>
+        <source>Open the course&apos;s version</source>
+        <translation>Fassung des Kurses öffnen</translation>
+    </message>
+    <message>
+        <source>This attempt differs from the current one in this browser. Both are kept.</source>
+        <translation>Dieser Versuch weicht vom aktuellen Versuch in diesem Browser ab. Beide bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Make this the current attempt</source>
+        <translation>Diesen zum aktuellen Versuch machen</translation>
+    </message>
+    <message>
+        <source>Open another kept attempt (%1)</source>
+        <translation>Weiteren gespeicherten Versuch öffnen (%1)</translation>
+    </message>
+    <message>
+        <source>Answers: %1</source>
+        <translation>Antworten: %1</translation>
+    </message>
+    <message>
+        <source>This discards the attempt that you see, and opens your current one.</source>
+        <translation>Das verwirft den angezeigten Versuch und öffnet Ihren aktuellen.</translation>
+    </message>
+    <message>
+        <source>In another tab, you started over or chose another attempt. This tab now shows the same.</source>
+        <translation>Sie haben in einem anderen Tab von vorn begonnen oder einen anderen Versuch gewählt. Dieser Tab zeigt jetzt denselben Stand.</translation>
+    </message>
+    <message>
+        <source>This closes the attempt of “%1” and opens your own.</source>
+        <translation>Das schließt den Versuch von „%1“ und öffnet Ihren eigenen.</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each ID, so this attempt keeps its ID. Even if that is mistyped, Moodle, Canvas and Gradescope tell your lecturer who sent the file.</source>
+        <translation>Die Übung ist für jede Matrikelnummer anders, deshalb behält dieser Versuch seine Nummer. Auch bei einem Tippfehler zeigen Moodle, Canvas und Gradescope der Lehrperson, wer die Datei abgegeben hat.</translation>
+    </message>
+    <message>
+        <source>Use another ID…</source>
+        <translation>Andere Matrikelnummer verwenden…</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each ID, so with a new ID you start from the beginning. The attempt of “%1” is kept, and you can still open it and hand it in.</source>
+        <translation>Die Übung ist für jede Matrikelnummer anders, mit einer neuen Nummer beginnen Sie also von vorn. Der Versuch von „%1“ bleibt erhalten; Sie können ihn weiterhin öffnen und abgeben.</translation>
+    </message>
+    <message>
+        <source>More below</source>
+        <translation>Unten geht es weiter</translation>
     </message>
 </context>
 <context>
@@ -6961,10 +7009,6 @@ Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist 
         <translation>Falls Sie die Übung geändert haben, bewerten Sie mit der ausgegebenen Fassung.</translation>
     </message>
     <message>
-        <source>If it should count, grade both exercises and both downloads in one command.</source>
-        <translation>Soll sie zählen, bewerten Sie beide Übungen und beide Downloads in einem Aufruf.</translation>
-    </message>
-    <message>
         <source>Not graded: %1. %2</source>
         <translation>Nicht bewertet: %1. %2</translation>
     </message>
@@ -6975,14 +7019,6 @@ Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist 
     <message>
         <source>Students without a grade, who are in no upload: %1 of %2</source>
         <translation>Personen ohne Bewertung, die in keiner Importdatei stehen: %1 von %2</translation>
-    </message>
-    <message>
-        <source>It is for “%1”, but the rest of its download is for “%2”.</source>
-        <translation>Sie gehört zu „%1“, der Rest des Downloads aber zu „%2“.</translation>
-    </message>
-    <message>
-        <source>Alone, it could replace a better grade. If it should count, add that exercise&apos;s download, or enter the grade by hand.</source>
-        <translation>Allein könnte sie eine bessere Bewertung ersetzen. Soll sie zählen, geben Sie auch den Download jener Übung an oder tragen Sie die Punkte von Hand ein.</translation>
     </message>
     <message>
         <source>It counts if it is the student&apos;s best; check whether it came too late.</source>
@@ -7199,16 +7235,40 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Zellen in „%1“, die mangels Abgabe die Punktzahl aus der Teilnehmerliste wiederholen: %2.</translation>
     </message>
     <message>
-        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, grade one exercise at a time.</source>
-        <translation>Leere Zellen in „%1“: %2. %3 löscht dort jede vorhandene Bewertung dieser Personen. Um das zu vermeiden, bewerten Sie jede Übung einzeln.</translation>
-    </message>
-    <message>
         <source>Canvas may ask which assignment “%1” is.</source>
         <translation>Canvas fragt eventuell, welche Aufgabe „%1“ ist.</translation>
     </message>
     <message>
         <source>“%1” has %2 points in Canvas, but the exercise gives at most %3. Set --points to match.</source>
         <translation>„%1“ hat in Canvas %2 Punkte, aber die Übung gibt höchstens %3. Passen Sie --points an.</translation>
+    </message>
+    <message>
+        <source>If it should count, grade its exercise too, with all downloads.</source>
+        <translation>Soll sie zählen, bewerten Sie auch ihre Übung, mit allen Downloads.</translation>
+    </message>
+    <message>
+        <source>the text contains no submission</source>
+        <translation>der Text enthält keine Abgabe</translation>
+    </message>
+    <message>
+        <source>It is for “%1”, but its download may be for another exercise.</source>
+        <translation>Sie gehört zu „%1“, ihr Download aber vielleicht zu einer anderen Übung.</translation>
+    </message>
+    <message>
+        <source>Uploads leave it out, because it could replace a better grade or erase those of others. If the download is for this exercise, put the title in the download&apos;s name. Otherwise add the student&apos;s own download, or enter the grade by hand.</source>
+        <translation>Sie wird nicht hochgeladen, denn sie könnte eine bessere Bewertung ersetzen oder die anderer löschen. Gehört der Download zu dieser Übung, nehmen Sie den Titel in seinen Namen auf. Geben Sie sonst auch den richtigen Download dieser Person an oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>%1 mixes exercises (with their numbers of senders): %2. Check that no old file replaces a better grade.</source>
+        <translation>%1 enthält mehrere Übungen (mit der Zahl der Absender): %2. Prüfen Sie, dass keine alte Datei eine bessere Bewertung ersetzt.</translation>
+    </message>
+    <message>
+        <source>%1: The files for other exercises, such as “%2”, need an upload of their own.</source>
+        <translation>%1: Die Dateien zu anderen Übungen, etwa „%2“, brauchen einen eigenen Upload.</translation>
+    </message>
+    <message>
+        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, write one upload for each exercise: name only that exercise, and keep all downloads in the command.</source>
+        <translation>Leere Zellen in „%1“: %2. %3 löscht dort jede vorhandene Bewertung dieser Personen. Um das zu vermeiden, erstellen Sie je Übung einen Upload: Nennen Sie nur diese Übung, aber weiterhin alle Downloads.</translation>
     </message>
 </context>
 <context>
@@ -18000,12 +18060,12 @@ ab %2</translation>
         <translation>A hängt einen Eintrag an. Er ist gestrichelt umrandet, bis der Knoten vom Commit weiß.</translation>
     </message>
     <message>
-        <source>Press H to restart the node. It returns as a follower, with the log from its disk.</source>
-        <translation>H startet den Knoten neu. Er kehrt als Follower mit dem Log seiner Festplatte zurück.</translation>
-    </message>
-    <message>
         <source>Drag a line across the picture to partition the cluster.</source>
         <translation>Ziehen Sie eine Linie durch das Bild, um den Cluster zu partitionieren.</translation>
+    </message>
+    <message>
+        <source>Press H to restart the node. It returns with whatever is on its disk.</source>
+        <translation>H startet den Knoten neu. Er kehrt mit dem zurück, was auf seiner Festplatte steht.</translation>
     </message>
 </context>
 <context>
@@ -21429,10 +21489,6 @@ ab %2</translation>
         <translation>Im Labor geprüft: %1 %2.</translation>
     </message>
     <message>
-        <source>It takes these changes together.</source>
-        <translation>Dafür sind diese Änderungen zusammen nötig.</translation>
-    </message>
-    <message>
         <source>The cause is an estimate, because this run cannot be repeated in the Lab.</source>
         <translation>Die Ursache ist geschätzt, weil sich dieser Lauf im Labor nicht wiederholen lässt.</translation>
     </message>
@@ -21440,11 +21496,6 @@ ab %2</translation>
         <source>It says: %1</source>
         <comment>a rule</comment>
         <translation>Sie lautet: %1</translation>
-    </message>
-    <message>
-        <source>The Lab can repeat this run %1.</source>
-        <comment>a change</comment>
-        <translation>%1 kann das Labor diesen Lauf wiederholen.</translation>
     </message>
     <message>
         <source>There is no leader.</source>
@@ -22676,16 +22727,8 @@ ab %2</translation>
         <translation>%1 liegt so weit zurück, dass er einen Snapshot braucht.</translation>
     </message>
     <message>
-        <source>Replication to %1 is being held up.</source>
-        <translation>Die Replikation zu %1 stockt.</translation>
-    </message>
-    <message>
         <source>The newest entries are still on their way to %1.</source>
         <translation>Die neuesten Einträge sind noch unterwegs zu %1.</translation>
-    </message>
-    <message>
-        <source>Replication to the majority is being held up.</source>
-        <translation>Die Replikation zur Mehrheit stockt.</translation>
     </message>
     <message>
         <source>%1 can still commit, because a majority replies in time.</source>
@@ -22803,11 +22846,6 @@ ab %2</translation>
         <source>the slowdown of %1</source>
         <comment>without …</comment>
         <translation>die Verlangsamung von %1</translation>
-    </message>
-    <message>
-        <source>the clock fault on %1</source>
-        <comment>without …</comment>
-        <translation>die Störung der Uhr von %1</translation>
     </message>
     <message>
         <source>the disk delay on %1</source>
@@ -22954,17 +22992,8 @@ ab %2</translation>
         <translation>Eine Wahl läuft.</translation>
     </message>
     <message>
-        <source>Why is there no new leader yet?</source>
-        <translation>Warum gibt es noch keinen neuen Leader?</translation>
-    </message>
-    <message>
         <source>Why is the request at %1 still waiting?</source>
         <translation>Warum wartet die Anfrage bei %1 noch?</translation>
-    </message>
-    <message>
-        <source>What does %1 do?</source>
-        <comment>a fault, as after “without”</comment>
-        <translation>Was ändert sich durch %1?</translation>
     </message>
     <message>
         <source>Why does the leader keep changing?</source>
@@ -23140,6 +23169,170 @@ ab %2</translation>
             <numerusform>Seit %1 ist %n-mal ein Leader zurückgetreten.</numerusform>
             <numerusform>Seit %1 ist %n-mal ein Leader zurückgetreten.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 learns that the entry is committed</source>
+        <translation>erfährt %1, dass der Eintrag committet ist</translation>
+    </message>
+    <message>
+        <source>None of these changes is enough by itself.</source>
+        <translation>Keine dieser Änderungen genügt allein.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is stalled</source>
+        <translation>Platte von %1 blockiert</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because its disk is stalled.</source>
+        <translation>%1 kann nicht committen, weil seine Platte blockiert ist.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is failing</source>
+        <translation>Platte von %1 gestört</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because its disk is full or broken.</source>
+        <translation>%1 kann nicht committen, weil seine Platte voll oder defekt ist.</translation>
+    </message>
+    <message>
+        <source>%1 hears %2 of %3</source>
+        <translation>%1 hört %2 von %3</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because it does not hear from a majority.</source>
+        <translation>%1 kann nicht committen, weil er von keiner Mehrheit hört.</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 count</source>
+        <comment>voters</comment>
+        <translation>nur %1 von %2 zählen</translation>
+    </message>
+    <message>
+        <source>transfer blocks writes</source>
+        <translation>Übergabe: kein Schreiben</translation>
+    </message>
+    <message>
+        <source>new entries only</source>
+        <comment>can commit</comment>
+        <translation>nur neue Einträge</translation>
+    </message>
+    <message>
+        <source>up to index %1</source>
+        <comment>has stored its log</comment>
+        <translation>bis Index %1</translation>
+    </message>
+    <message>
+        <source>in term %1</source>
+        <comment>a node is</comment>
+        <translation>in Term %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot keep up with the leader.</source>
+        <translation>%1 hält mit dem Leader nicht Schritt.</translation>
+    </message>
+    <message>
+        <source>%2, the only voter, has not stored entry %1 yet.</source>
+        <translation>%2, der einzige Voter, hat Eintrag %1 noch nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>The leader is still waiting for a majority.</source>
+        <translation>Der Leader wartet noch auf eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>its first election timeout was shortened to get the run going</source>
+        <translation>sein erster Wahl-Timeout wurde verkürzt, damit der Lauf gleich beginnt</translation>
+    </message>
+    <message>
+        <source>This first election timeout was shortened to get the run going.</source>
+        <translation>Dieser erste Wahl-Timeout wurde verkürzt, damit der Lauf gleich beginnt.</translation>
+    </message>
+    <message>
+        <source>To see what it changes, compare this run with one %1.</source>
+        <comment>a change</comment>
+        <translation>%1 lässt sich dieser Lauf zum Vergleich wiederholen.</translation>
+    </message>
+    <message>
+        <source>the clock drift on %1</source>
+        <comment>without …</comment>
+        <translation>die Uhrendrift von %1</translation>
+    </message>
+    <message>
+        <source>the clock skew on %1</source>
+        <comment>without …</comment>
+        <translation>den Uhrenversatz von %1</translation>
+    </message>
+    <message>
+        <source>the held election timer on %1</source>
+        <comment>without …</comment>
+        <translation>den angehaltenen Wahl-Timer von %1</translation>
+    </message>
+    <message>
+        <source>the disk wipe on %1</source>
+        <comment>without …</comment>
+        <translation>das Löschen der Platte von %1</translation>
+    </message>
+    <message>
+        <source>the full disk on %1</source>
+        <comment>without …</comment>
+        <translation>die volle Platte von %1</translation>
+    </message>
+    <message>
+        <source>A leader takes no new entries during a transfer, so that its successor can catch up.</source>
+        <translation>Während einer Übergabe nimmt ein Leader keine neuen Einträge an, damit sein Nachfolger aufholen kann.</translation>
+    </message>
+    <message>
+        <source>Unless %1 takes over, %2 gives up the transfer in %3.</source>
+        <translation>Übernimmt %1 nicht, gibt %2 die Übergabe in %3 auf.</translation>
+    </message>
+    <message>
+        <source>%1 can count on no other voter, so it cannot commit new entries.</source>
+        <translation>%1 kann auf keinen anderen Voter zählen und daher keine neuen Einträge committen.</translation>
+    </message>
+    <message>
+        <source>%1 can count only on %2, too few for a majority.</source>
+        <translation>%1 kann nur auf %2 zählen; das ist keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 takes no writes while it transfers its leadership to %2.</source>
+        <translation>%1 nimmt keine Schreibanfragen an, solange die Leader-Übergabe an %2 läuft.</translation>
+    </message>
+    <message>
+        <source>%1 is campaigning and reaches a majority.</source>
+        <translation>%1 kandidiert und erreicht eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win without reaching a majority.</source>
+        <comment>one or more candidates</comment>
+        <translation>Für %1 ist keine Mehrheit erreichbar und damit kein Sieg möglich.</translation>
+    </message>
+    <message>
+        <source>Why is there no new leader?</source>
+        <translation>Warum gibt es keinen neuen Leader?</translation>
+    </message>
+    <message>
+        <source>How does %1 affect the cluster?</source>
+        <comment>a fault, as after “without”</comment>
+        <translation>Was ändert sich durch %1?</translation>
+    </message>
+    <message>
+        <source>Why does %1 reject writes?</source>
+        <translation>Warum lehnt %1 Schreibanfragen ab?</translation>
+    </message>
+    <message>
+        <source>the cluster has a working leader</source>
+        <translation>hat der Cluster einen arbeitsfähigen Leader</translation>
+    </message>
+    <message>
+        <source>the entry gets committed</source>
+        <translation>wird der Eintrag committet</translation>
+    </message>
+    <message>
+        <source>the request gets its reply</source>
+        <translation>wird die Anfrage beantwortet</translation>
+    </message>
+    <message>
+        <source>%1 did not win term %2.</source>
+        <translation>%1 hat die Wahl für Term %2 nicht gewonnen.</translation>
     </message>
 </context>
 </TS>

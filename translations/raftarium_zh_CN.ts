@@ -5708,10 +5708,6 @@ The file may have been moved or changed since the import.</source>
         <translation>继续我之后的尝试</translation>
     </message>
     <message>
-        <source>Use my attempt at another version</source>
-        <translation>沿用我在另一版本中的尝试</translation>
-    </message>
-    <message>
         <source>Back to my attempt</source>
         <translation>回到我的尝试</translation>
     </message>
@@ -5726,14 +5722,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Make “%1” my ID</source>
         <translation>将“%1”设为我的学号</translation>
-    </message>
-    <message>
-        <source>This closes the attempt of “%1” and starts your own.</source>
-        <translation>这会关闭“%1”的尝试，并开始你自己的尝试。</translation>
-    </message>
-    <message>
-        <source>The exercise differs for each student, so this attempt counts only for this ID.</source>
-        <translation>每位学生的练习都不同，因此这次尝试只对这个学号有效。</translation>
     </message>
     <message>
         <source>This browser cannot keep your attempt. Hand it in before you close the page.</source>
@@ -5790,6 +5778,66 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Loading…</source>
         <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>Bring over my moves from another version</source>
+        <translation>把我在另一版本中的操作带到这里</translation>
+    </message>
+    <message>
+        <source>The course has another version of this exercise, probably a newer one. This version may earn no points.</source>
+        <translation>课程中有这道练习的另一个版本，很可能更新。当前打开的版本可能无法得分。</translation>
+    </message>
+    <message>
+        <source>Continue there with these moves</source>
+        <translation>带着这些操作到那里继续</translation>
+    </message>
+    <message>
+        <source>Open the course&apos;s version</source>
+        <translation>打开课程中的版本</translation>
+    </message>
+    <message>
+        <source>This attempt differs from the current one in this browser. Both are kept.</source>
+        <translation>这次尝试与此浏览器中的当前尝试不同。两者都会保留。</translation>
+    </message>
+    <message>
+        <source>Make this the current attempt</source>
+        <translation>将它设为当前尝试</translation>
+    </message>
+    <message>
+        <source>Open another kept attempt (%1)</source>
+        <translation>打开保留的另一次尝试（%1）</translation>
+    </message>
+    <message>
+        <source>Answers: %1</source>
+        <translation>已答：%1</translation>
+    </message>
+    <message>
+        <source>This discards the attempt that you see, and opens your current one.</source>
+        <translation>这会丢弃正在显示的尝试，并打开你的当前尝试。</translation>
+    </message>
+    <message>
+        <source>In another tab, you started over or chose another attempt. This tab now shows the same.</source>
+        <translation>你在另一个标签页中重新开始或选择了另一次尝试。此标签页现已同步。</translation>
+    </message>
+    <message>
+        <source>This closes the attempt of “%1” and opens your own.</source>
+        <translation>这会关闭“%1”的尝试，并打开你自己的尝试。</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each ID, so this attempt keeps its ID. Even if that is mistyped, Moodle, Canvas and Gradescope tell your lecturer who sent the file.</source>
+        <translation>练习因学号而异，因此这次尝试的学号不能更改。即使学号输错，Moodle、Canvas 和 Gradescope 也会告诉老师是谁提交了文件。</translation>
+    </message>
+    <message>
+        <source>Use another ID…</source>
+        <translation>使用其他学号…</translation>
+    </message>
+    <message>
+        <source>The exercise differs for each ID, so with a new ID you start from the beginning. The attempt of “%1” is kept, and you can still open it and hand it in.</source>
+        <translation>练习因学号而异，因此换用新学号后要从头开始。“%1”的尝试会保留，你仍可打开并提交。</translation>
+    </message>
+    <message>
+        <source>More below</source>
+        <translation>下方还有内容</translation>
     </message>
 </context>
 <context>
@@ -6953,10 +7001,6 @@ A run that the format cannot express is refused. The file - is standard input. d
         <translation>如果您修改过练习，请用当初发布的版本评分。</translation>
     </message>
     <message>
-        <source>If it should count, grade both exercises and both downloads in one command.</source>
-        <translation>如需计分，请在同一条命令中给出两个练习及其下载包。</translation>
-    </message>
-    <message>
         <source>Not graded: %1. %2</source>
         <translation>未评分：%1。%2</translation>
     </message>
@@ -6967,14 +7011,6 @@ A run that the format cannot express is refused. The file - is standard input. d
     <message>
         <source>Students without a grade, who are in no upload: %1 of %2</source>
         <translation>没有成绩、未写入导入文件的学生：%1 人（共 %2 人）</translation>
-    </message>
-    <message>
-        <source>It is for “%1”, but the rest of its download is for “%2”.</source>
-        <translation>它属于“%1”，而下载包中的其余文件属于“%2”。</translation>
-    </message>
-    <message>
-        <source>Alone, it could replace a better grade. If it should count, add that exercise&apos;s download, or enter the grade by hand.</source>
-        <translation>单独导入可能覆盖更高的成绩。如需计分，请加上该练习的下载包，或手动录入成绩。</translation>
     </message>
     <message>
         <source>It counts if it is the student&apos;s best; check whether it came too late.</source>
@@ -7191,16 +7227,40 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>“%1”中因学生没有提交而沿用名单中成绩的单元格：%2 个。</translation>
     </message>
     <message>
-        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, grade one exercise at a time.</source>
-        <translation>“%1”中有 %2 个空单元格。%3 会清除这些学生在该项的已有成绩。为避免这种情况，请每次只评一个练习。</translation>
-    </message>
-    <message>
         <source>Canvas may ask which assignment “%1” is.</source>
         <translation>Canvas 可能会询问“%1”对应哪个作业。</translation>
     </message>
     <message>
         <source>“%1” has %2 points in Canvas, but the exercise gives at most %3. Set --points to match.</source>
         <translation>“%1”在 Canvas 中满分为 %2，但该练习最多只有 %3 分。请相应设置 --points。</translation>
+    </message>
+    <message>
+        <source>If it should count, grade its exercise too, with all downloads.</source>
+        <translation>如需计分，请再为它所属的练习评分，并给出全部下载包。</translation>
+    </message>
+    <message>
+        <source>the text contains no submission</source>
+        <translation>文本中没有提交内容</translation>
+    </message>
+    <message>
+        <source>It is for “%1”, but its download may be for another exercise.</source>
+        <translation>它属于“%1”，但所在的下载包可能属于另一个练习。</translation>
+    </message>
+    <message>
+        <source>Uploads leave it out, because it could replace a better grade or erase those of others. If the download is for this exercise, put the title in the download&apos;s name. Otherwise add the student&apos;s own download, or enter the grade by hand.</source>
+        <translation>上传文件不包含它，因为它可能覆盖更高的成绩或清除他人的成绩。如果该下载包确属此练习，请把练习标题写进下载包的名称；否则请加上含有该学生作业的下载包，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>%1 mixes exercises (with their numbers of senders): %2. Check that no old file replaces a better grade.</source>
+        <translation>%1 混有多个练习（括号内为提交人数）：%2。请确认没有旧文件覆盖更高的成绩。</translation>
+    </message>
+    <message>
+        <source>%1: The files for other exercises, such as “%2”, need an upload of their own.</source>
+        <translation>%1：其他练习（如“%2”）的文件需要单独生成上传文件。</translation>
+    </message>
+    <message>
+        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, write one upload for each exercise: name only that exercise, and keep all downloads in the command.</source>
+        <translation>“%1”中以下学生的单元格为空：%2。%3 会清除这些学生在该项的已有成绩。为避免这种情况，请为每个练习单独生成上传文件：命令中只写该练习，并保留全部下载包。</translation>
     </message>
 </context>
 <context>
@@ -17953,16 +18013,16 @@ since %2</source>
         <translation>没有领导者。圆环最先走完的节点会发起选举。按 T 可让所选节点立即超时。</translation>
     </message>
     <message>
-        <source>Press H to restart the node. It returns as a follower, with the log from its disk.</source>
-        <translation>按 H 重启节点。它会带着磁盘上的日志，以跟随者身份回归。</translation>
-    </message>
-    <message>
         <source>Drag a line across the picture to partition the cluster.</source>
         <translation>在图中拖出一条线，即可将集群分区。</translation>
     </message>
     <message>
         <source>Press A to append an entry. It has a dashed outline until the node knows that it is committed.</source>
         <translation>按 A 追加条目。在节点得知它已提交之前，它的边框是虚线。</translation>
+    </message>
+    <message>
+        <source>Press H to restart the node. It returns with whatever is on its disk.</source>
+        <translation>按 H 重启该节点。它会带着磁盘上现有的内容回来。</translation>
     </message>
 </context>
 <context>
@@ -21379,10 +21439,6 @@ since %2</source>
         <translation>已在实验室中验证：%1时，%2。</translation>
     </message>
     <message>
-        <source>It takes these changes together.</source>
-        <translation>这些改动缺一不可。</translation>
-    </message>
-    <message>
         <source>The cause is an estimate, because this run cannot be repeated in the Lab.</source>
         <translation>原因只是估计，因为这次运行无法在实验室中重现。</translation>
     </message>
@@ -21390,11 +21446,6 @@ since %2</source>
         <source>It says: %1</source>
         <comment>a rule</comment>
         <translation>其内容是：%1</translation>
-    </message>
-    <message>
-        <source>The Lab can repeat this run %1.</source>
-        <comment>a change</comment>
-        <translation>实验室可以在%1的情况下重现这次运行。</translation>
     </message>
     <message>
         <source>There is no leader.</source>
@@ -22625,16 +22676,8 @@ since %2</source>
         <translation>%1 落后太多，需要快照。</translation>
     </message>
     <message>
-        <source>Replication to %1 is being held up.</source>
-        <translation>向 %1 的复制受阻。</translation>
-    </message>
-    <message>
         <source>The newest entries are still on their way to %1.</source>
         <translation>最新的条目还在发往 %1 的途中。</translation>
-    </message>
-    <message>
-        <source>Replication to the majority is being held up.</source>
-        <translation>向多数派的复制受阻。</translation>
     </message>
     <message>
         <source>%1 can still commit, because a majority replies in time.</source>
@@ -22750,11 +22793,6 @@ since %2</source>
         <source>the slowdown of %1</source>
         <comment>without …</comment>
         <translation>%1 的减速</translation>
-    </message>
-    <message>
-        <source>the clock fault on %1</source>
-        <comment>without …</comment>
-        <translation>%1 的时钟故障</translation>
     </message>
     <message>
         <source>the disk delay on %1</source>
@@ -22900,17 +22938,8 @@ since %2</source>
         <translation>选举正在进行。</translation>
     </message>
     <message>
-        <source>Why is there no new leader yet?</source>
-        <translation>为什么还没有新的领导者？</translation>
-    </message>
-    <message>
         <source>Why is the request at %1 still waiting?</source>
         <translation>为什么 %1 上的请求仍在等待？</translation>
-    </message>
-    <message>
-        <source>What does %1 do?</source>
-        <comment>a fault, as after “without”</comment>
-        <translation>%1有什么影响？</translation>
     </message>
     <message>
         <source>Why does the leader keep changing?</source>
@@ -23085,6 +23114,170 @@ since %2</source>
         <translation>
             <numerusform>自 %1 起，领导者已退位 %n 次。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 learns that the entry is committed</source>
+        <translation>%1 会得知该条目已提交</translation>
+    </message>
+    <message>
+        <source>None of these changes is enough by itself.</source>
+        <translation>这些改动缺一不可。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is stalled</source>
+        <translation>%1 的磁盘卡住</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because its disk is stalled.</source>
+        <translation>%1 的磁盘卡住，因此无法提交。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk is failing</source>
+        <translation>%1 的磁盘故障</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because its disk is full or broken.</source>
+        <translation>%1 的磁盘已满或损坏，因此无法提交。</translation>
+    </message>
+    <message>
+        <source>%1 hears %2 of %3</source>
+        <translation>%1 只收到 %2/%3 的响应</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit, because it does not hear from a majority.</source>
+        <translation>%1 收不到多数派的响应，因此无法提交。</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 count</source>
+        <comment>voters</comment>
+        <translation>%2 个中只有 %1 个算数</translation>
+    </message>
+    <message>
+        <source>transfer blocks writes</source>
+        <translation>转移期间拒绝写入</translation>
+    </message>
+    <message>
+        <source>new entries only</source>
+        <comment>can commit</comment>
+        <translation>仅限新条目</translation>
+    </message>
+    <message>
+        <source>up to index %1</source>
+        <comment>has stored its log</comment>
+        <translation>已保存到索引 %1</translation>
+    </message>
+    <message>
+        <source>in term %1</source>
+        <comment>a node is</comment>
+        <translation>处于任期 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot keep up with the leader.</source>
+        <translation>%1 跟不上领导者。</translation>
+    </message>
+    <message>
+        <source>%2, the only voter, has not stored entry %1 yet.</source>
+        <translation>唯一的投票成员 %2 尚未保存条目 %1。</translation>
+    </message>
+    <message>
+        <source>The leader is still waiting for a majority.</source>
+        <translation>领导者仍在等待多数派。</translation>
+    </message>
+    <message>
+        <source>its first election timeout was shortened to get the run going</source>
+        <translation>为了让运行尽快开始，其首次选举超时被缩短</translation>
+    </message>
+    <message>
+        <source>This first election timeout was shortened to get the run going.</source>
+        <translation>为了让运行尽快开始，这第一次选举超时被缩短了。</translation>
+    </message>
+    <message>
+        <source>To see what it changes, compare this run with one %1.</source>
+        <comment>a change</comment>
+        <translation>要了解其影响，可与%1时的运行对比。</translation>
+    </message>
+    <message>
+        <source>the clock drift on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的时钟漂移</translation>
+    </message>
+    <message>
+        <source>the clock skew on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的时钟偏移</translation>
+    </message>
+    <message>
+        <source>the held election timer on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的选举定时器暂停</translation>
+    </message>
+    <message>
+        <source>the disk wipe on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的磁盘清空</translation>
+    </message>
+    <message>
+        <source>the full disk on %1</source>
+        <comment>without …</comment>
+        <translation>%1 的磁盘写满</translation>
+    </message>
+    <message>
+        <source>A leader takes no new entries during a transfer, so that its successor can catch up.</source>
+        <translation>领导者在转移期间不接受新条目，以便继任者追上日志。</translation>
+    </message>
+    <message>
+        <source>Unless %1 takes over, %2 gives up the transfer in %3.</source>
+        <translation>如果 %1 没有接任，%2 将在 %3 后放弃转移。</translation>
+    </message>
+    <message>
+        <source>%1 can count on no other voter, so it cannot commit new entries.</source>
+        <translation>%1 得不到其他任何投票成员的有效确认，所以无法提交新条目。</translation>
+    </message>
+    <message>
+        <source>%1 can count only on %2, too few for a majority.</source>
+        <translation>%1 只能得到 %2 的有效确认，不足以构成多数派。</translation>
+    </message>
+    <message>
+        <source>%1 takes no writes while it transfers its leadership to %2.</source>
+        <translation>%1 在向 %2 转移领导权期间不接受写入。</translation>
+    </message>
+    <message>
+        <source>%1 is campaigning and reaches a majority.</source>
+        <translation>%1 正在竞选，并且能联系到多数派。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win without reaching a majority.</source>
+        <comment>one or more candidates</comment>
+        <translation>%1 联系不到多数派，无法当选。</translation>
+    </message>
+    <message>
+        <source>Why is there no new leader?</source>
+        <translation>为什么没有新的领导者？</translation>
+    </message>
+    <message>
+        <source>How does %1 affect the cluster?</source>
+        <comment>a fault, as after “without”</comment>
+        <translation>%1对集群有什么影响？</translation>
+    </message>
+    <message>
+        <source>Why does %1 reject writes?</source>
+        <translation>为什么 %1 拒绝写入？</translation>
+    </message>
+    <message>
+        <source>the cluster has a working leader</source>
+        <translation>集群有可用的领导者</translation>
+    </message>
+    <message>
+        <source>the entry gets committed</source>
+        <translation>该条目会被提交</translation>
+    </message>
+    <message>
+        <source>the request gets its reply</source>
+        <translation>该请求会得到响应</translation>
+    </message>
+    <message>
+        <source>%1 did not win term %2.</source>
+        <translation>%1 没有赢得任期 %2 的选举。</translation>
     </message>
 </context>
 </TS>
