@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: MIT
 // What a frame of the logs costs: laying out and painting what is seen, and the strip of all logs under it.
-#include "tests/support/testclass.h"
 #include "tests/ui/logs/longlogs.h"
 #include "ui/logs/logspainter.h"
 #include "ui/logs/minimap.h"
@@ -8,8 +7,6 @@
 
 #include <QPainter>
 #include <QtTest>
-
-namespace bench_logs {
 
 using namespace raft;
 using namespace ui::logs;
@@ -67,8 +64,5 @@ private:
     trace::ClusterState m_state;
 };
 
-RAFTARIUM_TEST(BenchLogs, QApplication)
-
-} // namespace bench_logs
-
+QTEST_MAIN(BenchLogs)
 #include "bench_logs.moc"

@@ -2,7 +2,6 @@
 // What a frame of the cluster picture costs: building the geometry and painting it. Prints each measure beside its target;
 // one that is missed by more than half is a failure.
 #include "raftcore/trace/clusterstate.h"
-#include "tests/support/testclass.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/theme/theme.h"
 
@@ -12,8 +11,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <ctime>
-
-namespace bench_picture {
 
 using namespace raft;
 using namespace raft::trace;
@@ -121,8 +118,5 @@ private Q_SLOTS:
     }
 };
 
-RAFTARIUM_TEST(BenchPicture, QApplication)
-
-} // namespace bench_picture
-
+QTEST_MAIN(BenchPicture)
 #include "bench_picture.moc"
