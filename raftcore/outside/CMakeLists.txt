@@ -13,9 +13,10 @@ raftarium_library(raftcore_outside COLD
     run.cpp
     supervisor.cpp
     tapadapter.cpp
+    tapreader.cpp
   LINK raftcore_cluster raftcore_observe Qt6::Core Qt6::Network)
 set(tap ${PROJECT_SOURCE_DIR}/resources/tap)
-qt_add_resources(raftcore_outside tap PREFIX /tap BASE ${tap}
-  FILES ${tap}/gob.go ${tap}/locks.go ${tap}/play.go ${tap}/race.go ${tap}/server.go ${tap}/stacks.go ${tap}/tap.go
-    ${tap}/service.go ${tap}/witness.go)
+file(GLOB_RECURSE shim CONFIGURE_DEPENDS ${tap}/*.go)
+qt_add_resources(raftcore_outside tap PREFIX /tap BASE ${tap} FILES ${shim})
 add_subdirectory(etcd)
+add_subdirectory(virtual)

@@ -12,8 +12,6 @@
 
 namespace raft::outside {
 
-namespace {
-
 Result<QString> locateProgram(const QString& name, const QString& directory)
 {
     const QFileInfo local(QDir(directory).absoluteFilePath(name));
@@ -33,8 +31,6 @@ Result<QString> locateProgram(const QString& name, const QString& directory)
     }
     return Error{problem.arg(name).toStdString()};
 }
-
-} // namespace
 
 class Child::Impl {
 public:

@@ -10,6 +10,9 @@
 
 namespace raft::outside {
 
+// The path of a program, as a shell in that directory would find it. The error is for the user.
+Result<QString> locateProgram(const QString& name, const QString& directory);
+
 // A child process. It and all its descendants end with this object, or with our process, however that ends.
 // The callbacks come from the event loop; they may call kill(), but must not destroy the object.
 class Child {

@@ -126,14 +126,6 @@ Result<Ok> addPlayTest(const QDir& directory, Sources& overlay)
             .toStdString()};
 }
 
-Result<Ok> writeScratchFile(const QString& path, const QByteArray& bytes)
-{
-    QFile file(path);
-    if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush())
-        return Ok{};
-    return files::cannotWrite(path.toStdString(), file.errorString().toStdString());
-}
-
 Result<Ok> writeOverlay(const Sources& overlay, const QString& path)
 {
     QJsonObject replacements;
@@ -184,6 +176,21 @@ void useOldLayout(const QDir& source, Child::Setup& setup)
 }
 
 } // namespace
+
+Result<Ok> writeScratchFile(const QString& path, const QByteArray& bytes)
+{
+    QFile file(path);
+    if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush())
+        return Ok{};
+    return files::cannotWrite(path.toStdString(), file.errorString().toStdString());
+}
+
+bool blamesHook(const QString& line)
+{
+    // As in "./config.go:12:3: cannot use raftariumTap.TapRaft(…".
+    static const QRegularExpression complaint(QStringLiteral(R"(\.go:\d+:\d+: .*(?i:raftarium))"));
+    return line.contains(complaint);
+}
 
 Result<TappedLab> overlayLab(const Options& options, const QString& scratch, bool hooksTester)
 {
@@ -240,8 +247,10 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
         return written.error();
     // GOFLAGS also reaches Go through make or a script. Cached tests would not run, and vet cannot read overlays.
     const QString flags = QStringLiteral("GOFLAGS");
-    setup.environment.insert(
-        flags, QStringLiteral("-count=1 %1 -overlay=%2 -vet=off").arg(goSetting(setup, flags), file));
+    lab.usersFlags = goSetting(setup, flags);
+    setup.environment.insert(flags,
+                             QStringLiteral("-count=1 %1 -overlay=%2 -vet=off").arg(lab.usersFlags, file));
+    setup.environment.insert(QStringLiteral("RAFTARIUM_LAB"), source.path());
     setup.environment.insert(QStringLiteral("GOTMPDIR"), scratch);
     setup.environment.insert(QStringLiteral("PWD"), directory.path()); // Go prefers it to the real path
     if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()

@@ -21,6 +21,7 @@ struct Options {
     std::uint64_t seed = 0;     // of the network's faults; 0 = random
     std::map<QString, QString> fields; // the program's name for a field or message → its name in Figure 2
 
+    bool isVirtual = false;     // Tap: in virtual time, from `seed`, where Go and the lab allow it
     bool play = false;          // Tap: keep one cluster running instead of running tests
     std::uint64_t attempts = 1; // Tap: repeat the command until it fails, at most this often
     bool untilFailure = false;  // Tap: stop after the first test that fails or violates a property

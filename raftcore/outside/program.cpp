@@ -135,8 +135,8 @@ public:
         m_published = std::make_shared<Published>();
         m_published->options = m_options;
         m_published->title = m_options.title.isEmpty() ? title : m_options.title;
-        m_published->store =
-            std::make_shared<trace::TraceStore>(headerFor(std::move(nodes), m_published->title, more));
+        m_published->store = std::make_shared<trace::TraceStore>(
+            headerFor(m_options, std::move(nodes), m_published->title, more));
         m_reportedTime.reset();
         m_published->submit = [this, run = ++m_runs](cluster::Command command) {
             QMetaObject::invokeMethod(
@@ -155,10 +155,18 @@ public:
             m_run->setPilot([this](Time now) { return m_pilot->steer(now, *m_published->store, *this); });
         m_isDisturbed.reset();
         m_driver.wakeSoon();
-        tell([clusters = &m_clusters, run = m_published](Program& program) {
-            clusters->push_back(std::make_unique<PublishedCluster>(run));
-            Q_EMIT program.clusterBegan();
-        });
+        offerCluster();
+    }
+
+    void publish(std::shared_ptr<trace::TraceStore> store, OutsideCluster::State state) override
+    {
+        m_published = std::make_shared<Published>();
+        m_published->title = QString::fromStdString(store->header().cluster);
+        m_published->end = store->lastTime();
+        m_published->origin -= store->lastTime();
+        m_published->store = std::move(store);
+        m_published->state = state;
+        offerCluster();
     }
 
     bool end(OutsideCluster::State state) override
@@ -193,7 +201,9 @@ public:
 
     void notice(const QString& text) override
     {
-        tell([text](Program& program) { Q_EMIT program.noticed(text); });
+        if (m_options.kind != Kind::Tap
+            || m_noticed.insert(text.section(u'{', 0, 0)).second) // without a message's fields
+            tell([text](Program& program) { Q_EMIT program.noticed(text); });
     }
 
     void print(const QString& line) override
@@ -292,34 +302,20 @@ public:
     }
 
 private:
+    void offerCluster()
+    {
+        tell([clusters = &m_clusters, run = m_published](Program& program) {
+            clusters->push_back(std::make_unique<PublishedCluster>(run));
+            Q_EMIT program.clusterBegan();
+        });
+    }
+
     Result<Ok> give(const cluster::Command& command) override
     {
         const QString reason = Program::unsupported(m_options, command);
         return reason.isEmpty() ? m_run->execute(command) : Error{reason.toStdString()};
     }
     void witness(trace::Witnessed seen) override { m_run->witness(NodeId(), std::move(seen)); }
-
-    trace::Header headerFor(std::vector<NodeId> nodes, const QString& title, trace::KnownFacts known) const
-    {
-        using enum trace::Known;
-        for (const trace::Known fact : {Terms, Roles, Votes, Messages, Logs, Commits, Faults})
-            known.add(fact);
-        if (m_options.kind != Kind::Tap || m_options.play)
-            known.add(Clients);
-        known.add(m_options.kind == Kind::Tap ? Handling : Results); // A lab's Raft has no state machine.
-        if (m_options.kind != Kind::Etcd)
-            known.add(Replies);
-        const char* format = m_options.kind == Kind::Tap ? "tap"
-            : m_options.kind == Kind::Exec               ? "exec"
-                                                         : "etcd";
-        trace::Header header = trace::observedHeader(format, std::move(nodes), known);
-        header.cluster = title.toStdString();
-        header.started = QDateTime::currentDateTimeUtc().toString(Qt::ISODate).toStdString();
-        header.seed = m_options.seed != 0 ? m_options.seed : QRandomGenerator::system()->generate();
-        header.delay = m_options.delay;
-        header.jitter = m_options.jitter;
-        return header;
-    }
 
     // The run, brought up to the present; null between clusters, and once its pilot has ended it.
     Run* current()
@@ -406,6 +402,7 @@ private:
     std::vector<std::function<void(Adapter&)>> m_calls;
     std::optional<bool> m_isDisturbed;
     std::optional<Time> m_reportedTime;
+    std::set<QString> m_noticed;
     QStringList m_lines;
     qsizetype m_linesSize = 0;
     std::shared_ptr<std::atomic<qsizetype>> m_backlog = std::make_shared<std::atomic<qsizetype>>(0);
@@ -414,6 +411,27 @@ private:
 };
 
 } // namespace
+
+trace::Header headerFor(const Options& options, std::vector<NodeId> nodes, const QString& title,
+                        trace::KnownFacts more)
+{
+    using enum trace::Known;
+    for (const trace::Known fact : {Terms, Roles, Votes, Messages, Logs, Commits, Faults})
+        more.add(fact);
+    if (options.kind != Kind::Tap || options.play)
+        more.add(Clients);
+    more.add(options.kind == Kind::Tap ? Handling : Results); // A lab's Raft has no state machine.
+    if (options.kind != Kind::Etcd)
+        more.add(Replies);
+    const char* format = options.kind == Kind::Tap ? "tap" : options.kind == Kind::Exec ? "exec" : "etcd";
+    trace::Header header = trace::observedHeader(format, std::move(nodes), more);
+    header.cluster = title.toStdString();
+    header.started = QDateTime::currentDateTimeUtc().toString(Qt::ISODate).toStdString();
+    header.seed = options.seed != 0 ? options.seed : QRandomGenerator::system()->generate();
+    header.delay = options.delay;
+    header.jitter = options.jitter;
+    return header;
+}
 
 class Program::Impl final : public QThread {
 public:

@@ -42,6 +42,7 @@ Scratch::Scratch() : m_directory(scratchParent().absoluteFilePath(QStringLiteral
     m_janitor.setChildProcessModifier(platform::startSession); // Ctrl+C must not reach it.
     m_janitor.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), script});
     m_janitor.waitForStarted();
+    m_janitor.moveToThread(nullptr); // Any thread may destroy it.
 }
 
 Scratch::~Scratch()

@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: MIT
 // Runs a course lab's command, and serves the shim inside it. resources/tap/tap.go describes their protocol.
-#include "raftcore/cluster/clustercore.h"
-#include "raftcore/outside/adapter.h"
-#include "raftcore/outside/dialect.h"
 #include "raftcore/outside/gooutput.h"
 #include "raftcore/outside/laboverlay.h"
+#include "raftcore/outside/tapreader.h"
 #include "raftcore/outside/tr.h"
-#include "raftcore/trace/observe/messages.h"
-#include "raftcore/trace/observe/witness.h"
 
 #include <QJsonDocument>
 #include <QPointer>
-#include <QRegularExpression>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTimer>
@@ -27,8 +22,8 @@ public:
     {
         constexpr int outputDelayMs = 300; // Go relays a failed test's last lines through another process
         m_linkTimer.setSingleShot(true);
-        m_linkTimer.setInterval(settleTime);
-        m_linkTimer.callOnTimeout([this] { showLinks(); });
+        m_linkTimer.setInterval(TapReader::settleTime);
+        m_linkTimer.callOnTimeout([this] { m_reader->showLinks(); });
         m_lastWords.setSingleShot(true);
         m_lastWords.setInterval(outputDelayMs);
         m_lastWords.callOnTimeout([this] {
@@ -88,13 +83,6 @@ public:
 
 private:
     using State = OutsideCluster::State;
-    static constexpr std::chrono::milliseconds settleTime{2}; // a test changes many links in a row
-    struct Call {
-        NodeId from, to;
-        QString method;
-        Dialect::Request request;
-        PacketId packet; // the request, and then the reply
-    };
 
     Result<Ok> attempt()
     {
@@ -110,9 +98,7 @@ private:
 
     void readOutput(const QString& line)
     {
-        // The compiler's complaint about a hook, as in "./config.go:12:3: cannot use raftariumTap.TapRaft(…".
-        static const QRegularExpression misfit(QStringLiteral(R"(\.go:\d+:\d+: .*(?i:raftarium))"));
-        m_hasMisfit = m_hasMisfit || (!m_dialect && line.contains(misfit));
+        m_hasMisfit = m_hasMisfit || (!m_reader && blamesHook(line));
         m_host.print(line);
         if (std::optional<trace::Witnessed> fact = m_output.read(line).fact) {
             drain();
@@ -133,7 +119,7 @@ private:
         m_host.setTime(Time::max());
         endCluster(code == 0 && !m_lastWords.isActive() ? State::Passed : State::Failed);
         using Outcome = Program::Outcome;
-        if (!m_dialect && m_hasMisfit && m_hooksTester) {
+        if (!m_reader && m_hasMisfit && m_hooksTester) {
             m_host.notice(
                 OutsideText::tr("Raftarium's hooks do not fit this tester. It tries again without them."));
             --m_attempts;
@@ -142,7 +128,7 @@ private:
         }
         if (m_options.onlyBuilds)
             return m_host.finish(code == 0 ? Outcome::Done : Outcome::CouldNotRun, m_child->withTail(text));
-        if (!m_dialect)
+        if (!m_reader)
             return m_host.finish(
                 Outcome::CouldNotRun,
                 m_child->withTail(OutsideText::tr("No test started a cluster. %1").arg(text)));
@@ -190,12 +176,12 @@ private:
 
     void beginCluster(QTcpSocket* socket, const QJsonObject& line)
     {
-        const auto size = static_cast<std::size_t>(line[u"id"].toInt());
-        if (line[u"token"].toString() != m_token || size < 1 || size > cluster::mostNodes)
+        if (line[u"token"].toString() != m_token || !TapReader::isSound(line))
             return socket->close();
         if (m_socket && m_socket->state() == QAbstractSocket::ConnectedState) {
-            noticeOnce(OutsideText::tr("Tests are running in parallel, and only one at a time is recorded. "
-                                       "Use go test -p 1 -parallel 1."));
+            m_host.notice(
+                OutsideText::tr("Tests are running in parallel, and only one at a time is recorded. "
+                                "Use go test -p 1 -parallel 1."));
             return socket->close();
         }
         if (m_lastWords.isActive() && m_options.untilFailure)
@@ -204,184 +190,51 @@ private:
         if (m_isStopping)
             return m_lastWords.start();
         m_socket = socket;
-        m_nodes.clear();
-        for (std::size_t k = 0; k < size; ++k)
-            m_nodes.push_back(NodeId::numbered(k));
-        m_dialect.emplace(m_options.fields, [this](const QString& text) { noticeOnce(text); });
-        trace::KnownFacts more;
-        if (line[u"what"].toString() == u"made") {
-            more.add(trace::Known::Applies);
-            if (m_seesPersister)
-                more.add(trace::Known::Persister);
-        }
-        m_host.begin(m_nodes, line[u"text"].toString(m_setup.command.first()), more);
-    }
-
-    void tellResult(State state)
-    {
-        const std::string_view result =
-            state == State::Passed ? trace::witness::passed : trace::witness::failed;
-        if (state != State::Ended && (!m_options.play || m_options.isExam)
-            && !std::exchange(m_hasResult, true))
-            m_host.witness(NodeId(), {std::string(result)});
+        m_reader.emplace(m_host, m_options, line,
+                         [this](const char* type, qint64 id, qint64 copy) { order(type, id, {}, {}, copy); });
+        m_host.begin(m_reader->nodes(), line[u"text"].toString(m_setup.command.first()),
+                     m_reader->knownFacts(m_seesPersister));
     }
 
     void endCluster(State state)
     {
-        tellResult(state);
+        if (m_reader)
+            m_reader->tellResult(state);
         m_lastWords.stop();
-        m_hasResult = false;
         const bool hasViolation = m_host.end(state);
         m_isStopping = m_isStopping || (m_options.untilFailure && (hasViolation || state == State::Failed));
         m_linkTimer.stop();
-        m_calls.clear();
-        m_open.clear();
-        m_hasTraffic = false;
         if (const QPointer<QTcpSocket> socket = std::exchange(m_socket, nullptr))
             socket->close();
     }
 
-    void noticeOnce(const QString& text)
-    {
-        if (m_noticed.insert(text.section(u'{', 0, 0)).second) // without the fields of a quoted message
-            m_host.notice(text);
-    }
-
-    NodeId nodeAt(const QJsonValue& number) const
-    {
-        return m_nodes[static_cast<std::size_t>(number.toInt()) % m_nodes.size()];
-    }
-
     void read(const QJsonObject& line)
     {
-        const QString type = line[u"type"].toString(), text = line[u"text"].toString();
-        const NodeId from = nodeAt(line[u"from"]), to = nodeAt(line[u"to"]);
-        const qint64 id = line[u"id"].toInteger();
-        const auto number = static_cast<std::uint64_t>(id);
-        const Time at(line[u"at"].toInteger());
-        if (m_linkTimer.isActive() && at > m_linksChanged + settleTime)
-            showLinks();
-        m_host.setTime(m_latest = at);
-        if (type == u"saw") {
-            readWitness(line);
-        } else if (type == u"call") {
-            readCall(id, Call{from, to, text.section(u'.', -1), {}, {}}, line);
-        } else if (type == u"reply") {
-            Call& call = m_calls[id];
-            call.packet = m_host.watch(
-                call.to, call.from, m_dialect->readReply(call.request, call.method, line[u"body"].toObject()),
-                verdictFor(line, {}));
-        } else if (type == u"handling" || type == u"done") {
-            m_host.settle(m_calls[id].packet, lossCauseFromString(text.toStdString()));
-            if (type == u"done")
-                m_calls.erase(id);
-        } else if (type == u"open" || type == u"cut") {
-            m_open[{from, to}] = type == u"open";
-            if (m_hasTraffic)
-                changeLinks();
-        } else if (type == u"up") {
-            m_host.up(from);
-        } else if (type == u"down" && !m_options.play) {
-            m_host.down(from, {});
-        } else if (type == u"applied") {
-            m_host.answer(number, RequestAccepted{{}, Index(text.toULongLong()), {}});
-        } else if (type == u"refused") {
-            m_host.answer(number, RequestRejected{why::NotLeader{}});
-        } else if (type == u"end") {
-            if (text == u"unclear")
-                noticeOnce(OutsideText::tr(
-                    "This test connects its nodes in an unfamiliar way, so the rest of it is not recorded."));
-            if (text != u"failed")
-                return endCluster(text == u"passed" ? State::Passed : State::Ended);
-            // The output may yet name a panic or a race.
-            tellResult(State::Failed);
+        const std::optional<State> result = m_reader->read(line);
+        if (line[u"type"].toString() == u"call")
+            m_silence.start();
+        if (m_reader->hasChangedLinks())
+            m_linkTimer.start();
+        if (result == State::Failed) { // The output may yet name a panic or a race.
+            m_reader->tellResult(State::Failed);
             std::exchange(m_socket, nullptr)->close();
             m_lastWords.start();
+        } else if (result) {
+            endCluster(*result);
         }
     }
 
-    void readWitness(const QJsonObject& line)
-    {
-        const auto number = [&](QStringView name) {
-            return static_cast<std::uint64_t>(std::clamp<qint64>(line[name].toInteger(), 0, qint64{1} << 50));
-        };
-        const auto words = [&](QStringView name) { return line[name].toString().toStdString(); };
-        trace::Witnessed seen{words(u"what"),   Index(number(u"index")), Term(number(u"term")),
-                              number(u"count"), words(u"text"),          words(u"detail")};
-        m_hasResult = m_hasResult || seen.what == trace::witness::failed;
-        m_host.witness(line[u"from"].toInt() < 0 ? NodeId() : nodeAt(line[u"from"]), std::move(seen));
-    }
-
-    void changeLinks()
-    {
-        m_linksChanged = m_latest;
-        if (!m_options.play)
-            m_linkTimer.start();
-    }
-
-    void showLinks()
-    {
-        m_linkTimer.stop();
-        m_host.showCuts(cuts());
-    }
-
-    void readCall(qint64 id, Call call, const QJsonObject& line)
-    {
-        if (!std::exchange(m_hasTraffic, true))
-            changeLinks();
-        m_silence.start();
-        const QJsonObject body = line[u"body"].toObject();
-        Message message = m_dialect->read(call.from, call.method, body, static_cast<std::uint64_t>(id));
-        const Term led = trace::unrecognizedText(message) ? m_dialect->ledTerm(call.method, body) : Term();
-        call.request = Dialect::summary(message);
-        call.packet = m_host.watch(call.from, call.to, std::move(message), verdictFor(line, call));
-        if (!led.isZero())
-            m_host.facts().role(call.from, Role::Leader, led);
-        m_calls[id] = std::move(call);
-    }
-
-    // Only a request can be delivered a second time.
-    Host::Verdict verdictFor(const QJsonObject& line, const Call& request)
-    {
-        if (!line[u"waits"].toBool())
-            return nullptr;
-        return [this, request, id = line[u"id"].toInteger(),
-                isDecided = std::make_shared<bool>()](bool deliver) {
-            if (!std::exchange(*isDecided, true))
-                return order(deliver ? "deliver" : "drop", id);
-            m_calls[--m_copies] = request;
-            order("again", id);
-        };
-    }
-
-    // The test's links as one partition if they form one, and otherwise as cuts.
-    std::vector<trace::Fault> cuts()
-    {
-        std::set<std::vector<NodeId>> groups;
-        std::vector<trace::Fault> faults;
-        std::size_t grouped = 0;
-        for (const NodeId& from : m_nodes) {
-            std::vector<NodeId> reached, cut;
-            for (const NodeId& to : m_nodes)
-                (from == to || m_open[{from, to}] ? reached : cut).push_back(to);
-            grouped += groups.insert(reached).second ? reached.size() : 0;
-            if (!cut.empty())
-                faults.emplace_back(trace::fault::Cut{{from}, cut});
-        }
-        if (faults.empty() || grouped != m_nodes.size())
-            return faults;
-        return {trace::fault::Partition{"free", {groups.begin(), groups.end()}}};
-    }
-
-    void order(const char* type, qint64 id = 0, const NodeId& node = {}, const QString& text = {})
+    void order(const char* type, qint64 id = 0, const NodeId& node = {}, const QString& text = {},
+               qint64 copy = 0)
     {
         if (!m_socket)
             return;
+        const std::vector<NodeId>& nodes = m_reader->nodes();
         const QJsonObject line{
             {QStringLiteral("type"), QLatin1String(type)},
             {QStringLiteral("id"), id},
-            {QStringLiteral("count"), m_copies},
-            {QStringLiteral("to"), static_cast<int>(std::ranges::find(m_nodes, node) - m_nodes.begin())},
+            {QStringLiteral("count"), copy},
+            {QStringLiteral("to"), static_cast<int>(std::ranges::find(nodes, node) - nodes.begin())},
             {QStringLiteral("text"), text}};
         m_socket->write(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n');
         m_socket->flush();
@@ -395,17 +248,10 @@ private:
     QPointer<QTcpSocket> m_socket;
     Child::Setup m_setup;
     std::unique_ptr<Child> m_child;
-    std::optional<Dialect> m_dialect;
-    std::vector<NodeId> m_nodes;
-    std::map<qint64, Call> m_calls;
-    std::map<std::pair<NodeId, NodeId>, bool> m_open;
-    std::set<QString> m_noticed;
+    std::optional<TapReader> m_reader; // of the latest cluster
     std::uint64_t m_attempts = 0;
-    qint64 m_copies = 0; // the id of the newest copy of a request; they count down
     GoOutput m_output;
-    Time m_latest{}, m_linksChanged{}; // by the shim's clock
-    bool m_hooksTester = false, m_hasMisfit = false, m_seesPersister = false;
-    bool m_hasTraffic = false, m_hasResult = false, m_isStopping = false;
+    bool m_hooksTester = false, m_hasMisfit = false, m_seesPersister = false, m_isStopping = false;
     QTimer m_linkTimer, m_silence, m_lastWords;
     QObject m_context;
 };

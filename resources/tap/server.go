@@ -25,6 +25,9 @@ var (
 // TapServer wraps the tester's exec.Command. In place of a program such as main/raft1d, it runs a fresh build of
 // main/raft1d.go from Raftarium's temporary directory.
 func TapServer(command tapCommand) tapCommand {
+	if tapIsVirtual {
+		return command // daemons.go
+	}
 	return func(program string, arguments ...string) *exec.Cmd {
 		tapBuildMutex.Lock()
 		defer tapBuildMutex.Unlock()

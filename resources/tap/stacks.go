@@ -6,10 +6,13 @@ package labrpc
 
 import (
 	"bytes"
+	"log"
+	"os"
 	"path/filepath"
 	"regexp"
 	"runtime"
 	"runtime/pprof"
+	"sort"
 	"strconv"
 	"strings"
 	"time"
@@ -18,6 +21,8 @@ import (
 const (
 	tapLabel    = "raftarium"
 	tapPatience = 400 * time.Millisecond
+	// In virtual time, a call that takes this long ends the test. Waiting for Go's own limit would cost real minutes.
+	tapDeadlock = 30 * time.Second
 )
 
 var (
@@ -28,6 +33,7 @@ var (
 		`/(labrpc|labgob|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
 	// The first function that a stack contains, from its top, tells how the goroutine waits.
 	tapWaits = [][2]string{
+		{"runtime.SimLoop", "running"}, {"runtime.SimPoint", "delayed"},
 		{"Mutex).Lock", "lock"}, {"Mutex).RLock", "lock"}, {"Cond).Wait", "cond"}, {"WaitGroup).Wait", "receive"},
 		{"runtime.chansend", "send"}, {"runtime.chanrecv", "receive"}, {"runtime.selectgo", "select"},
 		{"time.Sleep", "sleep"},
@@ -46,30 +52,47 @@ func tapWatch(nodes func() map[int]*tapNode, stalled func(time.Duration)) {
 			stalled(late)
 		}
 		isOpen = nodes() != nil
-		for _, node := range nodes() {
-			if late <= longStall && node.isStuck() {
+		deadlocked := -1
+		for _, node := range tapInOrder(nodes()) {
+			// The pause between two dumps of a node doubles, so that a long deadlock does not fill the recording.
+			busy := node.busyFor()
+			if late <= longStall && busy > tapPatience && time.Since(node.dumped) > tapPatience<<node.dumps {
 				node.dumps, node.dumped = node.dumps+1, time.Now()
 				node.dump()
 			}
+			if tapIsVirtual && busy > tapDeadlock && node.cluster.orders == nil {
+				deadlocked = node.number
+			}
 		}
 		tapMutex.Unlock()
+		if deadlocked >= 0 {
+			log.Fatal(TapFailf("test timed out: a call into S%d has not returned for %v", deadlocked, tapDeadlock))
+		}
 	}
 }
 
-// The pause between two dumps of a node doubles, so that a long deadlock does not fill the recording.
-func (node *tapNode) isStuck() bool {
+func tapInOrder(nodes map[int]*tapNode) (list []*tapNode) {
+	for _, node := range nodes {
+		list = append(list, node)
+	}
+	sort.Slice(list, func(a, b int) bool { return list[a].number < list[b].number })
+	return list
+}
+
+// busyFor returns the age of the oldest open call into the node.
+func (node *tapNode) busyFor() (longest time.Duration) {
 	for since := range node.busy {
-		if time.Since(*since) > tapPatience {
-			return time.Since(node.dumped) > tapPatience<<node.dumps
+		if age := time.Since(*since); age > longest {
+			longest = age
 		}
 	}
-	return false
+	return longest
 }
 
 // dumpAll releases tapMutex while it waits for other processes.
 func (c *tapCluster) dumpAll() {
 	var answers []chan struct{}
-	for _, node := range c.nodes {
+	for _, node := range tapInOrder(c.nodes) {
 		if answer := node.dump(); answer != nil {
 			answers = append(answers, answer)
 		}
@@ -91,7 +114,7 @@ func (node *tapNode) dump() chan struct{} {
 		return node.process.askForDump()
 	}
 	var profile bytes.Buffer
-	pprof.Lookup("goroutine").WriteTo(&profile, 1)
+	tapAlone(func() { pprof.Lookup("goroutine").WriteTo(&profile, 1) })
 	var lines []tapLine
 	places, folder, isLocked := map[string]int{}, "", false
 	for _, group := range tapGroup.FindAllStringSubmatch(profile.String(), -1) {
@@ -138,17 +161,20 @@ func tapBlocked(addresses string) (line tapLine, file string) {
 		var frame runtime.Frame
 		frame, hasMore = frames.Next()
 		if strings.HasPrefix(frame.File, lab) && !tapCourseFile.MatchString(frame.File[len(lab)-1:]) {
+			frame.File = filepath.Join(os.Getenv("RAFTARIUM_LAB"), frame.File[len(lab):]) // -trimpath hides the folder
 			own = append(own, frame)
 		} else if len(own) == 0 && strings.HasSuffix(frame.Function, "(*ClientEnd).Call") {
 			line.Detail = "rpc"
 		}
 		for _, wait := range tapWaits {
-			if len(own) == 0 && line.Detail == "" && strings.Contains(frame.Function, wait[0]) {
+			// Virtual time makes a goroutine nap or delays it with the usual sleep.
+			isOpen := line.Detail == "" || (line.Detail == "sleep" && strings.HasPrefix(wait[0], "runtime.Sim"))
+			if len(own) == 0 && isOpen && strings.Contains(frame.Function, wait[0]) {
 				line.Detail = wait[1]
 			}
 		}
 	}
-	if len(own) == 0 {
+	if len(own) == 0 || line.Detail == "delayed" {
 		return line, ""
 	}
 	holds, wantsSame := tapLocksAt(own)

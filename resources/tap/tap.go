@@ -3,7 +3,7 @@
 // Raftarium adds these files to a lab's labrpc package with "go test -overlay". They use no language feature after
 // Go 1.13, because the lab's go.mod decides the version.
 //
-// Each cluster has one TCP connection, with one tapLine per line. The shim reports:
+// The shim writes one tapLine per line, to a socket (socket.go) or to standard output (virtual.go). It reports:
 //
 //	new, end      a cluster of ID nodes, with the test's name or result
 //	up, down      node From
@@ -20,12 +20,8 @@
 package labrpc
 
 import (
-	"bufio"
 	"encoding/json"
 	"fmt"
-	"log"
-	"net"
-	"os"
 	"runtime"
 	"strconv"
 	"strings"
@@ -34,21 +30,30 @@ import (
 )
 
 type tapLine struct {
-	Type   string          `json:"type"`
-	ID     int             `json:"id,omitempty"`
-	From   int             `json:"from,omitempty"`
-	To     int             `json:"to,omitempty"`
-	Text   string          `json:"text,omitempty"`
-	Token  string          `json:"token,omitempty"`
-	Waits  bool            `json:"waits,omitempty"`
-	Body   json.RawMessage `json:"body,omitempty"`
-	At     int64           `json:"at,omitempty"` // microseconds since "new", because Raftarium may read the line much later
-	What   string          `json:"what,omitempty"`
-	Index  int             `json:"index,omitempty"`
-	Term   int             `json:"term,omitempty"`
-	Count  int             `json:"count,omitempty"`
-	Detail string          `json:"detail,omitempty"`
-	gob    []byte
+	Type   string `json:"type"`
+	ID     int    `json:"id,omitempty"`
+	From   int    `json:"from,omitempty"`
+	To     int    `json:"to,omitempty"`
+	Text   string `json:"text,omitempty"`
+	Token  string `json:"token,omitempty"`
+	Waits  bool   `json:"waits,omitempty"`
+	At     int64  `json:"at,omitempty"` // microseconds since "new", because Raftarium may read the line much later
+	What   string `json:"what,omitempty"`
+	Index  int    `json:"index,omitempty"`
+	Term   int    `json:"term,omitempty"`
+	Count  int    `json:"count,omitempty"`
+	Detail string `json:"detail,omitempty"`
+	gob    []byte // is written as "body"
+}
+
+func (line tapLine) encode() []byte {
+	text, _ := json.Marshal(line)
+	if line.gob != nil {
+		if body := tapGobToJSON(line.gob); body != nil {
+			text = append(append(append(text[:len(text)-1], `,"body":`...), body...), '}')
+		}
+	}
+	return append(text, '\n')
 }
 
 type tapEnd struct {
@@ -68,7 +73,7 @@ type tapCall struct {
 type tapCluster struct {
 	title, group string
 	size         int
-	lines        chan tapLine   // nil unless it is being recorded
+	link         *tapLink       // nil unless it is being recorded
 	orders       chan tapLine   // in play mode
 	requests     map[int]reqMsg // in play mode: the newest ones, by id
 	network      *Network
@@ -158,25 +163,14 @@ func (c *tapCluster) begin(first *tapNode) {
 	if c.title == "" {
 		tapUnnamed = c
 	}
-	conn, err := net.Dial("tcp", os.Getenv("RAFTARIUM"))
-	if err != nil {
-		log.Fatal("cannot reach Raftarium: ", err)
-	}
-	// The queue holds a whole test, so that a busy Raftarium does not change its timing.
-	c.lines, c.closed = make(chan tapLine, 1<<15), make(chan struct{})
-	go tapWrite(conn, c.lines)
-	hello := tapLine{Type: "new", ID: c.size, Text: c.title, Token: os.Getenv("RAFTARIUM_TOKEN")}
+	hello := tapLine{Type: "new", ID: c.size, Text: c.title}
 	if first.isMade {
 		hello.What = "made"
 	}
-	c.lines <- hello
-	in := json.NewDecoder(conn)
-	var order tapLine
-	c.waits = in.Decode(&order) == nil && order.Type == "wait"
-	c.began = time.Now()
-	go c.read(in, conn)
+	c.closed = make(chan struct{})
+	c.connect(hello)
 	go tapWatch(func() map[int]*tapNode {
-		if c.lines == nil || c.isOver {
+		if c.link == nil || c.isOver {
 			return nil
 		}
 		return c.nodes
@@ -185,65 +179,47 @@ func (c *tapCluster) begin(first *tapNode) {
 	})
 }
 
-// end returns when Raftarium has read everything. It releases tapMutex meanwhile.
+// end releases tapMutex while it waits for Raftarium.
 func (c *tapCluster) end(result string) {
-	if c.lines == nil {
+	link := c.link
+	if link == nil {
 		return
 	}
 	c.isOver = false
 	c.tell(tapLine{Type: "end", Text: result})
-	close(c.lines)
-	c.lines = nil
+	c.link = nil
 	for _, node := range c.nodes {
 		node.forget()
 	}
 	tapMutex.Unlock()
-	<-c.closed
+	link.close(c.closed)
 	tapMutex.Lock()
 }
 
-func tapWrite(conn net.Conn, lines chan tapLine) {
-	out := bufio.NewWriterSize(conn, 1<<16)
-	encoder := json.NewEncoder(out)
-	for line := range lines {
-		if line.gob != nil {
-			line.Body = tapGobToJSON(line.gob)
+func (c *tapCluster) obey(order tapLine) {
+	switch order.Type {
+	case "wait", "pass":
+		tapMutex.Lock()
+		c.waits = order.Type == "wait"
+		tapMutex.Unlock()
+	case "deliver", "drop":
+		tapMutex.Lock()
+		if verdict := c.verdicts[order.ID]; verdict != nil {
+			verdict <- order.Type == "deliver"
+			delete(c.verdicts, order.ID)
 		}
-		encoder.Encode(line) // read notices a broken connection
-		if len(lines) == 0 {
-			out.Flush()
-		}
+		tapMutex.Unlock()
+	case "again":
+		go c.repeat(order.ID, order.Count)
+	default:
+		c.orders <- order
 	}
-}
-
-func (c *tapCluster) read(in *json.Decoder, conn net.Conn) {
-	for line := (tapLine{}); in.Decode(&line) == nil; line = (tapLine{}) {
-		switch line.Type {
-		case "wait", "pass":
-			tapMutex.Lock()
-			c.waits = line.Type == "wait"
-			tapMutex.Unlock()
-		case "deliver", "drop":
-			tapMutex.Lock()
-			if verdict := c.verdicts[line.ID]; verdict != nil {
-				verdict <- line.Type == "deliver"
-				delete(c.verdicts, line.ID)
-			}
-			tapMutex.Unlock()
-		case "again":
-			go c.repeat(line.ID, line.Count)
-		default:
-			c.orders <- line
-		}
-	}
-	conn.Close()
-	close(c.closed)
 }
 
 func (c *tapCluster) tell(line tapLine) {
-	if c.lines != nil && !c.isOver {
+	if c.link != nil && !c.isOver {
 		line.At = int64(time.Since(c.began) / time.Microsecond)
-		c.lines <- line
+		c.link.send(line)
 	}
 }
 
@@ -396,8 +372,8 @@ func (call *tapCall) finish(loss string) {
 func (rn *Network) tapRequest(req reqMsg) {
 	tapMutex.Lock()
 	c := tapClusters[rn]
-	if c == nil || c.lines == nil || c.ends[req.endname].from == nil {
-		isEarly := c != nil && (c.lines != nil || c.size == 0) &&
+	if c == nil || c.link == nil || c.ends[req.endname].from == nil {
+		isEarly := c != nil && (c.link != nil || c.size == 0) &&
 			strings.HasPrefix(req.svcMeth, "Raft.") && c.isFresh(req.endname)
 		tapMutex.Unlock()
 		if isEarly { // its node has not been added yet, and no message may arrive unreported
@@ -494,7 +470,7 @@ func tapUnlocked(call func()) {
 	tapMutex.Unlock()
 	returned := false
 	defer func() {
-		if !returned {
+		if !returned && !tapIsVirtual {
 			time.Sleep(100 * time.Millisecond) // lets the message that caused the panic reach Raftarium
 		}
 		tapMutex.Lock()

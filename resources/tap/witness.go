@@ -44,6 +44,7 @@ func tapNewborn() *tapNode {
 		node := &tapNode{label: strconv.Itoa(tapLives), latest: map[string]string{}, busy: map[*time.Time]bool{}}
 		node.labeled = pprof.WithLabels(context.Background(), pprof.Labels(tapLabel, node.label))
 		pprof.SetGoroutineLabels(node.labeled)
+		tapNoteLabels(node)
 		tapBorn[caller] = node
 	}
 	return tapBorn[caller]
@@ -122,10 +123,10 @@ func TapMake(pointer interface{}) {
 	original := reflect.ValueOf(variable.Interface())
 	variable.Set(reflect.MakeFunc(original.Type(), func(arguments []reflect.Value) []reflect.Value {
 		tapMutex.Lock()
-		node := tapSelf
+		node := tapOwnNode()
 		if node == nil {
 			node = tapNewborn()
-		} else {
+		} else if tapParent != nil {
 			tapParent.Encode(tapLine{Type: "made"})
 		}
 		node.isMade = true
@@ -135,7 +136,11 @@ func TapMake(pointer interface{}) {
 			}
 		}
 		tapMutex.Unlock()
-		results := original.Call(arguments)
+		call := original.Call
+		if original.Type().IsVariadic() {
+			call = original.CallSlice
+		}
+		results := call(arguments)
 		tapMutex.Lock()
 		defer tapMutex.Unlock()
 		tapOwners[results[0].Interface()] = node
@@ -258,9 +263,9 @@ func TapTeardown() {
 // tapOnlyCluster returns nil if tests run in parallel, because the caller could belong to any of them.
 func tapOnlyCluster() (only *tapCluster) {
 	for _, c := range tapClusters {
-		if c.lines != nil && only != nil {
+		if c.link != nil && only != nil {
 			return nil
-		} else if c.lines != nil {
+		} else if c.link != nil {
 			only = c
 		}
 	}
