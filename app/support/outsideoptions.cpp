@@ -73,6 +73,9 @@ OptionGroup outsideOptions(std::optional<raft::outside::Kind> only)
     using enum raft::outside::Kind;
     OptionGroup group{Tr::tr("Your Raft"), {}};
     if (only.value_or(Tap) == Tap) {
+        group.common.push_back({QStringLiteral("virtual"),
+                                {},
+                                Tr::tr("Run the lab in virtual time. The same seed gives the same run.")});
         group.common.push_back(
             {QStringLiteral("play"), {}, Tr::tr("Run the lab's Raft without tests, for your faults.")});
         group.common.push_back(
@@ -127,6 +130,7 @@ raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft
     constexpr std::uint64_t usualRuns = 100;
     const QStringList given = parser.optionNames();
     options.play = given.contains(u"play");
+    options.isVirtual = given.contains(u"virtual");
     options.hasDisks = given.contains(u"disks");
     options.untilFailure = given.contains(u"until-failure") || given.contains(u"max-runs");
     options.attempts = options.untilFailure ? usualRuns : 1;

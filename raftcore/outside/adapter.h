@@ -77,6 +77,7 @@ public:
 };
 
 std::unique_ptr<Adapter> makeTapAdapter(Host& host);
+std::unique_ptr<Adapter> makeVirtualAdapter(Host& host, Program::Observers observers); // for a lab's tests
 std::unique_ptr<Adapter> makeExecAdapter(Host& host);
 std::unique_ptr<Adapter> makeEtcdAdapter(Host& host);
 

@@ -115,9 +115,10 @@ public:
                        .arg(m_scratch.directory().errorString()));
             return;
         }
-        m_adapter = m_options.kind == Kind::Tap ? makeTapAdapter(*this)
-            : m_options.kind == Kind::Exec      ? makeExecAdapter(*this)
-                                                : makeEtcdAdapter(*this);
+        m_adapter = m_options.isVirtual && !m_options.play ? makeVirtualAdapter(*this, m_observers)
+            : m_options.kind == Kind::Tap                  ? makeTapAdapter(*this)
+            : m_options.kind == Kind::Exec                 ? makeExecAdapter(*this)
+                                                           : makeEtcdAdapter(*this);
         if (const Result<Ok> launched = m_adapter->launch(); !launched)
             finish(Program::Outcome::CouldNotRun, QString::fromStdString(launched.error().message));
     }

@@ -39,6 +39,18 @@ Diagnosis FollowedCluster::diagnosis()
     return diagnose(state, std::max(state.t, cluster->clock().now), *store, empty.index(), &m_memory);
 }
 
+Diagnosis diagnoseEnded(const raft::trace::TraceStore& run)
+{
+    raft::trace::ClusterState state(run.header());
+    run.forEach(1, run.size(), [&](const raft::trace::Event& event) {
+        state.apply(event);
+        return true;
+    });
+    const raft::index::Indexer empty(run.header());
+    ui::why::Memory memory;
+    return diagnose(state, state.t, run, empty.index(), &memory);
+}
+
 std::vector<std::unique_ptr<raft::cluster::EventObserver>> outsideMonitors()
 {
     std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;

@@ -23,6 +23,7 @@ private:
     ui::why::Memory m_memory;
 };
 
+Diagnosis diagnoseEnded(const raft::trace::TraceStore& run); // any thread
 std::vector<std::unique_ptr<raft::cluster::EventObserver>> outsideMonitors();
 // A file in the current directory. It is compressed, because leaders repeat the same entries thousands of times.
 QString unusedRecordingName(QString title);

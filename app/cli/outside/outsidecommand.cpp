@@ -57,7 +57,10 @@ std::vector<app::OptionGroup> outsideGroups(OutsideKind kind)
     own.more.push_back(
         {QStringLiteral("jitter"), QStringLiteral("TIME"), Tr::tr("Vary that delay by up to this much.")});
     own.more.push_back(
-        {QStringLiteral("seed"), QStringLiteral("N"), Tr::tr("The seed for random loss and jitter.")});
+        {QStringLiteral("seed"), QStringLiteral("N"),
+         kind == OutsideKind::Tap
+             ? Tr::tr("The seed for random loss and jitter, or with --virtual for the whole run.")
+             : Tr::tr("The seed for random loss and jitter.")});
     std::vector<app::OptionGroup> groups = scheduleGroups(
         QStringLiteral("append kill-leader-at isolate loss heal-at").split(u' '), supportedOptions(kind));
     groups.insert(groups.begin(), own);
@@ -82,8 +85,12 @@ raft::Result<raft::Ok> readRepeats(const app::CommandLine& line, OutsideArgument
                 [](const QString& text) { return parseNumber(text, 1, 256); });
     if (reader.problem())
         return *reader.problem();
-    if (parsed.runs == 0 && line.isSet(QStringLiteral("jobs")))
-        return error(Tr::tr("--jobs needs --runs"));
+    const bool isVirtual = parsed.program.isVirtual && parsed.runsTests();
+    if (parsed.runs == 0 && !isVirtual && line.isSet(QStringLiteral("jobs")))
+        return error(Tr::tr("--jobs needs --runs or --virtual"));
+    if (isVirtual && (parsed.runFor || parsed.hasFaults()))
+        return error(
+            Tr::tr("with --virtual, --for and faults need --play, because the tests inject their own"));
     if (parsed.runs > 0
         && (parsed.program.play || parsed.program.untilFailure || parsed.show.trace || parsed.runFor
             || parsed.chaosSeed || !parsed.schedule.empty()))
@@ -142,7 +149,7 @@ raft::Result<OutsideArguments> parseOutside(OutsideKind kind, const app::Usage& 
 
 int runOutside(OutsideKind kind, const app::Usage& usage, const QStringList& arguments)
 {
-    const auto parsed = parseOutside(kind, usage, arguments);
+    auto parsed = parseOutside(kind, usage, arguments);
     if (!parsed) {
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
@@ -152,6 +159,12 @@ int runOutside(OutsideKind kind, const app::Usage& usage, const QStringList& arg
     files.addOutput(parsed->show.trace);
     if (const int code = files.check(parsed->show.style == Style::Json); code != 0)
         return code;
+    if (parsed->program.isVirtual && parsed->runsTests()) {
+        if (const std::optional<int> code = runInVirtualTime(*parsed))
+            return *code;
+        parsed->program.isVirtual = false;
+        parsed->hasFallenBack = true;
+    }
     return parsed->runs > 0 ? repeatOutside(*parsed) : followOutside(*parsed);
 }
 
@@ -168,7 +181,8 @@ Usage tapUsage()
                                 "and so on. --trace keeps the first run that fails, or else the last one.")),
         outsideGroups(OutsideKind::Tap),
         {QStringLiteral("raftarium-cli tap -- go test -run 3A"),
-         QStringLiteral("raftarium-cli tap --runs 200 --jobs 8 -- go test -run Figure8"),
+         QStringLiteral("raftarium-cli tap --virtual -- go test"),
+         QStringLiteral("raftarium-cli tap --virtual --runs 500 -- go test -run 3C"),
          QStringLiteral("raftarium-cli tap --play --append 2/s --kill-leader-at 3s --for 6s")}};
 }
 

@@ -126,8 +126,11 @@ public:
         if (!m_explained.empty())
             printDiagnosis(m_terminal, {{}, m_explained});
         explain();
-        if (m_hasFailure || m_outcome == Program::Outcome::TestFailed)
+        if (m_hasFailure || m_outcome == Program::Outcome::TestFailed) {
+            if (m_arguments.suggestsVirtual())
+                suggestVirtualTime(m_terminal);
             return 1;
+        }
         return m_hasProblem || m_outcome == Program::Outcome::CouldNotRun ? 3 : 0;
     }
 

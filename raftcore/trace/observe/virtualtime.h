@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <string_view>
+
+// The values of Witnessed::what that only a run in virtual time has.
+namespace raft::trace::witness {
+
+constexpr std::string_view seed = "seed";
+constexpr std::string_view delay = "delay"; // that the seed put before a Lock
+constexpr std::string_view lost = "lost";   // from here on, every fork of the run failed
+
+} // namespace raft::trace::witness
