@@ -71,16 +71,17 @@ var randomBefore122 = []patch{
 }
 
 var additions = map[string]string{
-	"os":      "package os\nvar SimKill func(*Process) bool",
-	"os/exec": "package exec\nvar SimStart func(*Cmd) bool",
-	"net":     "package net\nvar SimDial func(string) (Conn, error)\nvar SimListen func(string) (Listener, error)",
-	"time": `package time
+	"os/raftarium.go":      "package os\nvar SimKill func(*Process) bool",
+	"os/exec/raftarium.go": "package exec\nvar SimStart func(*Cmd) bool",
+	"net/raftarium.go":     "package net\nvar SimDial func(string) (Conn, error)\nvar SimListen func(string) (Listener, error)",
+	"time/raftarium.go": `package time
 import "runtime"
 func simInherit(f func()) func() {
 	ancestry := runtime.SimBequeath()
 	return func() { runtime.SimInherit(ancestry); f() }
 }`,
-	"crypto/rand": `package rand
+	// The name makes this init run after the one that sets the real source.
+	"crypto/rand/zz_raftarium.go": `package rand
 import "runtime"
 type simReader struct{}
 func (simReader) Read(b []byte) (int, error) {
@@ -95,8 +96,8 @@ func init() { Reader = simReader{} }`,
 // patchGo returns the name of a file that a patch does not fit, or nothing.
 func patchGo(files overlay, source string) string {
 	files[filepath.Join(source, "runtime/time_fake.go")] = files.read(filepath.Join(folder, "runtime.go"))
-	for directory, text := range additions {
-		files[filepath.Join(source, directory, "raftarium.go")] = text + "\n"
+	for file, text := range additions {
+		files[filepath.Join(source, file)] = text + "\n"
 	}
 	random := randomSince122
 	if files.read(filepath.Join(source, "runtime/rand.go")) == "" {
