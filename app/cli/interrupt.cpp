@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/interrupt.h"
 
+#include <atomic>
 #include <csignal>
 
 namespace cli {
 
 namespace {
 
-volatile std::sig_atomic_t interrupted = 0;
+std::atomic<int> interrupted = 0; // Other threads ask too.
 void interrupt(int) { interrupted = 1; }
 
 } // namespace

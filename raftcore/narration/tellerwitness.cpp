@@ -2,6 +2,7 @@
 // Sentences about what another program's tester saw.
 #include "raftcore/narration/teller.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/trace/observe/witness.h"
 
 namespace ui {
@@ -52,6 +53,13 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
     if (e.what == witness::stall)
         return tr("the machine did not run the test for %1")
             .arg(text::duration(raft::Duration(static_cast<std::int64_t>(e.count))));
+    if (e.what == witness::seed)
+        return tr("the test runs in virtual time, with seed %1").arg(words);
+    if (e.what == witness::delay)
+        return tr("is delayed for %1 before the lock at %2")
+            .arg(text::duration(raft::Duration(static_cast<std::int64_t>(e.count))), words);
+    if (e.what == witness::lost)
+        return tr("the run is lost: every fork from here failed too");
     return tr("note: %1").arg(text::plain(e.what + ' ' + e.text));
 }
 

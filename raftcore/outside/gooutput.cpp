@@ -17,8 +17,8 @@ std::string studentPlace(const QString& function, const QString& position)
     static const QRegularExpression file(QStringLiteral(R"(^\s+(.*/([^/]+\.go:\d+))(?: \+0x\w+)?$)"));
     static const QRegularExpression name(QStringLiteral(R"(^\s*(?:\S*/)?\w+\.(?:\(\*?\w+\)\.)?(\w+))"));
     static const QRegularExpression foreign(QStringLiteral(
-        R"(/src/(?:runtime|testing|sync|reflect|internal|encoding|log|fmt|time|sort|slices|bytes|math|context|container)/)"
-        R"(|/(?:labrpc|labgob|tester\d*)/|/(?:config|persister|proxy|test|\w*_test|_testmain)\.go:|/raft1/server\.go:)"));
+        R"((?:^|/src/)(?:runtime|testing|sync|reflect|internal|encoding|log|fmt|time|sort|slices|bytes|math|context|container)/)"
+        R"(|/(?:(?:lab)?rpc|labgob|tester\d*)/|/(?:config|persister|proxy|test|\w*_test|_testmain)\.go:|/raft1/server\.go:)"));
     const QRegularExpressionMatch found = file.match(position);
     if (!found.hasMatch() || found.captured(1).contains(foreign))
         return {};
@@ -33,6 +33,7 @@ GoOutput::Line GoOutput::read(const QString& line)
     static const QRegularExpression stack(QStringLiteral(R"(^goroutine \d+ .*\]:$)"));
     static const QRegularExpression ending(
         QStringLiteral(R"(^(exit status |FAIL|ok |PASS|--- |=== |Test|Fatal|make))"));
+    static const QRegularExpression recovered(QStringLiteral(R"( \[recovered(, repanicked)?\]$)"));
     const QString function = std::exchange(m_function, line);
     Line result;
     if (m_part == Part::Race) {
@@ -52,10 +53,8 @@ GoOutput::Line GoOutput::read(const QString& line)
         m_part = Part::Panic;
         m_stacks = 0;
         m_fact = {.what = std::string(trace::witness::panic),
-                  .detail = line.section(QStringLiteral(": "), 1)
-                                .remove(QStringLiteral(" [recovered]"))
-                                .left(maxMessage)
-                                .toStdString()};
+                  .detail =
+                      line.section(QStringLiteral(": "), 1).remove(recovered).left(maxMessage).toStdString()};
     } else if (m_part != Part::Plain) {
         m_stacks += line.contains(stack) ? 1 : 0;
         const bool hasEnded = line.contains(ending);

@@ -27,6 +27,26 @@ QString findAbove(QDir directory, const QStringList& names)
     return {};
 }
 
+// The file that defines the course's network, in a package beside this directory or beside one above it.
+QString findNetwork(const QDir& start)
+{
+    if (QString usual =
+            findAbove(start, {QStringLiteral("labrpc/labrpc.go"), QStringLiteral("src/labrpc/labrpc.go")});
+        !usual.isEmpty())
+        return usual;
+    constexpr int maxLevels = 3; // as from src/kvraft1/rsm
+    QDir directory = start;
+    for (int level = 0; level < maxLevels; ++level, directory.cdUp()) {
+        for (const QFileInfo& package : directory.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            for (const auto& [path, source] : sourcesIn(package.filePath())) {
+                if (source.contains(u"\nfunc MakeNetwork(") && source.contains(u"\ntype ClientEnd struct"))
+                    return path;
+            }
+        }
+    }
+    return {};
+}
+
 // The shim wraps these methods.
 Result<Ok> hookNetwork(const QString& path, QString& source)
 {
@@ -55,8 +75,10 @@ Result<Ok> hookNetwork(const QString& path, QString& source)
 }
 
 // An editor's spelling check may have turned the course's "endname" into "endName".
-QString withFieldsOf(const QString& network, QString shim)
+QString withNamesOf(const QString& network, QString shim)
 {
+    static const QRegularExpression package = linePattern(QStringLiteral(R"(^package \w+)"));
+    shim.replace(QStringLiteral("\npackage labrpc\n"), u'\n' + package.match(network).captured() + u'\n');
     for (const char* each : {"endname", "svcMeth", "replyCh"}) {
         const QString name = QLatin1String(each);
         const QRegularExpressionMatch found =
@@ -72,21 +94,20 @@ QString withFieldsOf(const QString& network, QString shim)
 void hookTests(const QString& directory, Sources& overlay)
 {
     static const QRegularExpression creation = linePattern(QStringLiteral(
-        R"(^(func [^\n]*?\b([a-zA-Z]\w*) \*testing\.[TB]\b[^\n]*\{\r?\n(?:(?!\})[^\n]*\n)*?[^\n]*?)labrpc\.MakeNetwork\(\))"));
+        R"(^(func [^\n]*?\b([a-zA-Z]\w*) \*testing\.[TB]\b[^\n]*\{\r?\n(?:(?!\})[^\n]*\n)*?[^\n]*?)\b(\w+)\.MakeNetwork\(\))"));
     for (auto& [path, source] : sourcesIn(directory)) {
-        if (source.contains(u"labrpc.MakeNetwork()"))
-            overlay[path] =
-                source.replace(creation, QStringLiteral(R"(\1labrpc.TapTest(\2, labrpc.MakeNetwork()))"));
+        if (source.contains(u".MakeNetwork()"))
+            overlay[path] = source.replace(creation, QStringLiteral(R"(\1\3.TapTest(\2, \3.MakeNetwork()))"));
     }
 }
 
 // Since 2026, the tester starts each server from a program that make has built, which may be older than the code.
 // The shim rebuilds it (resources/tap/server.go).
-void hookServers(const QString& directory, Sources& overlay)
+void hookServers(const QString& directory, const QString& network, Sources& overlay)
 {
     const Sources sources = sourcesIn(directory);
     const QString start = QStringLiteral("exec.Command(");
-    const QString labrpc = labrpcImportIn(sources);
+    const QString labrpc = labrpcImportIn(sources, network);
     for (const auto& [path, source] : sources) {
         if (labrpc.isEmpty() || !source.contains(start))
             continue;
@@ -108,16 +129,16 @@ void muteAnnotations(const QString& directory, Sources& overlay)
     }
 }
 
-Result<Ok> addPlayTest(const QDir& directory, Sources& overlay)
+Result<Ok> addPlayTest(const QDir& directory, const QString& network, Sources& overlay)
 {
     for (const auto& [path, source] : sourcesIn(directory.path())) {
         if (!source.contains(u"\nfunc Make("))
             continue;
         const QString package = linePattern(QStringLiteral(R"(^package \w+)")).match(source).captured();
         overlay[directory.filePath(QStringLiteral("raftarium_play_test.go"))] =
-            QStringLiteral("%1\nimport %2\nimport \"testing\"\nfunc TestRaftariumPlay(*testing.T) { "
+            QStringLiteral("%1\nimport labrpc %2\nimport \"testing\"\nfunc TestRaftariumPlay(*testing.T) { "
                            "labrpc.TapPlay(Make) }\n")
-                .arg(package, labrpcImportIn(sourcesIn(directory.path())));
+                .arg(package, labrpcImportIn(sourcesIn(directory.path()), network));
         return Ok{};
     }
     return Error{
@@ -161,19 +182,30 @@ QString goSetting(const Child::Setup& setup, const QString& name)
         : QString();
 }
 
-// Labs up to 2020 have no go.mod. They import either "labrpc" from the GOPATH, or "../labrpc".
-void useOldLayout(const QDir& source, Child::Setup& setup)
+// Labs up to 2020 have no go.mod. They import their network either from the GOPATH, or as "../labrpc".
+void useOldLayout(const QDir& labrpc, Child::Setup& setup)
 {
     setup.environment.insert(QStringLiteral("GO111MODULE"), QStringLiteral("off"));
-    for (const auto& [path, text] : sourcesIn(source.filePath(QStringLiteral("raft")))) {
-        if (!text.contains(linePattern(QStringLiteral(R"(^(import)?\s*"labrpc")"))))
-            continue;
-        const QString name = QStringLiteral("GOPATH"), root = QFileInfo(source.path()).path();
-        const QString others = goSetting(setup, name);
-        setup.environment.insert(name, others.isEmpty() ? root : root + u':' + others);
+    const QString imported =
+        labrpcImportIn(sourcesIn(labrpc.filePath(QStringLiteral("../raft"))), labrpc.dirName()).remove(u'"');
+    const QString name = QStringLiteral("GOPATH"), ending = QStringLiteral("/src/") + imported;
+    if (!labrpc.path().endsWith(ending))
         return;
-    }
+    const QString root = labrpc.path().chopped(ending.size()), others = goSetting(setup, name);
+    setup.environment.insert(name, others.isEmpty() ? root : root + u':' + others);
 }
+
+// Go holds back or wraps a test's output when it is given a package or -json. So this script copies it to a file.
+// It does not wait long for the copy, because a server that the test has left behind keeps the pipe open.
+constexpr auto outputCopier = R"(#!/bin/sh
+pipe=$0-$$
+mkfifo "$pipe" || exec "$@"
+{ tee -a "$0.log" <"$pipe"; rm -f "$pipe"; } &
+"$@" >"$pipe" 2>&1
+code=$? tries=100
+while [ -e "$pipe" ] && [ $((tries -= 1)) -gt 0 ]; do sleep 0.01; done
+exit $code
+)";
 
 } // namespace
 
@@ -195,8 +227,7 @@ bool blamesHook(const QString& line)
 Result<TappedLab> overlayLab(const Options& options, const QString& scratch, bool hooksTester)
 {
     const QDir directory(QDir(options.directory).canonicalPath());
-    const QString network =
-        findAbove(directory, {QStringLiteral("labrpc/labrpc.go"), QStringLiteral("src/labrpc/labrpc.go")});
+    const QString network = findNetwork(directory);
     if (network.isEmpty())
         return Error{OutsideText::tr("There is no labrpc/labrpc.go in or above %1. Run this in your lab's "
                                      "src/raft or src/raft1 directory.")
@@ -208,7 +239,7 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
         return hooked.error();
     for (const auto& [path, text] : sourcesIn(QStringLiteral(":/tap")))
         overlay[labrpc.filePath(QStringLiteral("raftarium_") + QFileInfo(path).fileName())] =
-            withFieldsOf(overlay[network], text);
+            withNamesOf(overlay[network], text);
     std::set<QString> packages{directory.path()};
     for (const QFileInfo& sibling : source.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
         packages.insert(sibling.filePath());
@@ -217,12 +248,12 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     for (const QString& package : packages) {
         hookTests(package, overlay);
         if (hooksTester) {
-            hookTester(package, overlay);
-            lab.seesPersister = hookPersister(package, overlay) || lab.seesPersister;
+            hookTester(package, labrpc.dirName(), overlay);
+            lab.seesPersister = hookPersister(package, labrpc.dirName(), overlay) || lab.seesPersister;
         }
         if (!QFileInfo(package).fileName().startsWith(u"tester"))
             continue;
-        hookServers(package, overlay);
+        hookServers(package, labrpc.dirName(), overlay);
         if (options.play)
             muteAnnotations(package, overlay);
     }
@@ -232,7 +263,7 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     setup.command = options.command.isEmpty() ? QStringList{QStringLiteral("go"), QStringLiteral("test")}
                                               : options.command;
     if (options.play) {
-        if (const Result<Ok> added = addPlayTest(directory, overlay); !added)
+        if (const Result<Ok> added = addPlayTest(directory, labrpc.dirName(), overlay); !added)
             return added.error();
         if (!options.onlyBuilds)
             setup.command << QStringLiteral("-test.run=^TestRaftariumPlay$")
@@ -245,17 +276,22 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     const QString file = scratch + QStringLiteral("/overlay");
     if (const Result<Ok> written = writeOverlay(overlay, file); !written)
         return written.error();
+    const QString copier = scratch + QStringLiteral("/output");
+    if (const Result<Ok> written = writeScratchFile(copier, outputCopier); !written)
+        return written.error();
+    QFile::setPermissions(copier, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+    lab.outputCopy = copier + QStringLiteral(".log");
     // GOFLAGS also reaches Go through make or a script. Cached tests would not run, and vet cannot read overlays.
     const QString flags = QStringLiteral("GOFLAGS");
     lab.usersFlags = goSetting(setup, flags);
-    setup.environment.insert(flags,
-                             QStringLiteral("-count=1 %1 -overlay=%2 -vet=off").arg(lab.usersFlags, file));
+    setup.environment.insert(
+        flags, QStringLiteral("-count=1 -exec=%1 %2 -overlay=%3 -vet=off").arg(copier, lab.usersFlags, file));
     setup.environment.insert(QStringLiteral("RAFTARIUM_LAB"), source.path());
     setup.environment.insert(QStringLiteral("GOTMPDIR"), scratch);
     setup.environment.insert(QStringLiteral("PWD"), directory.path()); // Go prefers it to the real path
     if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()
         && !directory.exists(QStringLiteral("go.mod")))
-        useOldLayout(source, setup);
+        useOldLayout(labrpc, setup);
     return lab;
 }
 

@@ -9,6 +9,7 @@ namespace raft::outside {
 struct TappedLab {
     Child::Setup setup; // the command, and an environment in which Go builds with the overlay
     bool seesPersister = false;
+    QString outputCopy; // of the tests, as they print it; the file appears when "go test" starts one
     QString usersFlags; // GOFLAGS, without ours
 };
 

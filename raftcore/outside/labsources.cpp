@@ -37,10 +37,11 @@ void hookCalls(QString& source, const Sources& package)
 {
     const QString integer =
         QStringLiteral(R"((?:\w+ )?int|\w+)"); // "int", "term int", or "index" of "index, term int"
+    const QString start =
+        QStringLiteral(R"(\w+ (?:interface\{\}|any)\) \((?:%1), (?:\w+ )?int, (?:\w+ )?bool\))").arg(integer);
     const std::map<QString, QString> signatures{
-        {QStringLiteral("Start"),
-         QStringLiteral(R"(\w+ (?:interface\{\}|any)\) \((?:%1), (?:\w+ )?int, (?:\w+ )?bool\))")
-             .arg(integer)},
+        {QStringLiteral("Start"), start},
+        {QStringLiteral("PutCommand"), start},
         {QStringLiteral("GetState"), QStringLiteral(R"(\) \((?:\w+ )?int, (?:\w+ )?bool\))")},
         {QStringLiteral("Snapshot"), QStringLiteral(R"(\w+ int, \w+ \[\]byte\) \{)")}};
     // One link of a chain of selectors: "ts", "srvs[(leader+1)%n]" or "Raft()".
@@ -60,13 +61,13 @@ void hookMake(QString& source, const QString& file)
 {
     static const QRegularExpression loop =
         linePattern(QStringLiteral(R"(\bfor (\w+) := range (\w*[aA]pply\w*) \{)"));
-    static const QRegularExpression call = linePattern(QStringLiteral(R"((?<== )Make\()"));
+    static const QRegularExpression call = linePattern(QStringLiteral(R"((?<== )(Make|NewPeer)\()"));
     if (!source.contains(loop) || !source.contains(call))
         return;
-    const QString wrapper = QStringLiteral("raftariumMake_") + file;
+    const QString make = call.match(source).captured(1), wrapper = QStringLiteral("raftariumMake_") + file;
     source.replace(loop, QStringLiteral(R"(for \1 := range \2 { raftariumTap.TapApply(\2, \1);)"))
         .replace(call, wrapper + u'(');
-    source += QStringLiteral("\nvar %1 = Make\nfunc init() { raftariumTap.TapMake(&%1) }\n").arg(wrapper);
+    source += QStringLiteral("\nvar %1 = %2\nfunc init() { raftariumTap.TapMake(&%1) }\n").arg(wrapper, make);
 }
 
 } // namespace
@@ -87,9 +88,10 @@ QRegularExpression linePattern(const QString& pattern)
     return QRegularExpression(pattern, QRegularExpression::MultilineOption);
 }
 
-QString labrpcImportIn(const Sources& sources)
+QString labrpcImportIn(const Sources& sources, const QString& network)
 {
-    static const QRegularExpression line = linePattern(QStringLiteral(R"(^(?:import)?\s*("[^"\n]*labrpc"))"));
+    const QRegularExpression line = linePattern(
+        QStringLiteral(R"(^(?:import)?\s*("(?:[^"\n]*/)?%1"))").arg(QRegularExpression::escape(network)));
     for (const auto& [path, source] : sources) {
         if (const QRegularExpressionMatch found = line.match(source); found.hasMatch())
             return found.captured(1);
@@ -106,13 +108,13 @@ void importShim(QString& source, const QString& labrpc)
             .append(QStringLiteral("\nvar _ = raftariumTap.TapTeardown\n"));
 }
 
-void hookTester(const QString& directory, Sources& overlay)
+void hookTester(const QString& directory, const QString& network, Sources& overlay)
 {
     static const QRegularExpression cleanup =
         linePattern(QStringLiteral(R"(^(func \(\w+ \*(?:[cC]onfig|Test)\) [cC]leanup\(\) \{))"));
     const Sources sources = sourcesIn(directory);
-    const QString labrpc = labrpcImportIn(sources);
-    const bool hasRaft = anyContains(sources, QStringLiteral(R"(^func Make\()"));
+    const QString labrpc = labrpcImportIn(sources, network);
+    const bool hasRaft = anyContains(sources, QStringLiteral(R"(^func (Make|NewPeer)\()"));
     for (const auto& [path, original] : sources) {
         if (labrpc.isEmpty() || !isCourseFile(path, original))
             continue;
@@ -129,7 +131,7 @@ void hookTester(const QString& directory, Sources& overlay)
     }
 }
 
-bool hookPersister(const QString& directory, Sources& overlay)
+bool hookPersister(const QString& directory, const QString& network, Sources& overlay)
 {
     // A method up to its "defer ps.mu.Unlock()". What is deferred after that runs with the lock held.
     const QString method = QStringLiteral(
@@ -137,7 +139,8 @@ bool hookPersister(const QString& directory, Sources& overlay)
     static const QRegularExpression fields = linePattern(QStringLiteral(
         R"(^type Persister struct \{[^}]*?\b(\w*(?i:state))\b[^}]*?\b(\w*(?i:snapshot))\s+\[\]byte)"));
     const Sources sources = sourcesIn(directory);
-    const QString path = directory + QStringLiteral("/persister.go"), labrpc = labrpcImportIn(sources);
+    const QString path = directory + QStringLiteral("/persister.go"),
+                  labrpc = labrpcImportIn(sources, network);
     QString source = sources.contains(path) ? sources.at(path) : QString();
     const QRegularExpressionMatch names = fields.match(source);
     for (const auto& [name, what] :

@@ -13,13 +13,15 @@ using Sources = std::map<QString, QString>; // by path
 
 Sources sourcesIn(const QString& directory);
 QRegularExpression linePattern(const QString& pattern);
-// The path of labrpc with its quotation marks, or nothing if none of these files imports it.
-QString labrpcImportIn(const Sources& sources);
+// `network` is the name of the course's package for RPCs: "labrpc" at MIT, and "rpc" at CMU.
+// Returns its path with the quotation marks, or nothing if none of these files imports it.
+QString labrpcImportIn(const Sources& sources, const QString& network);
 // Lets an edited file call the shim as raftariumTap.
 void importShim(QString& source, const QString& labrpc);
 
 // These hook the course's files in one directory (resources/tap/witness.go).
-void hookTester(const QString& directory, Sources& overlay);
-bool hookPersister(const QString& directory, Sources& overlay); // true if it has one, and the hook fits
+void hookTester(const QString& directory, const QString& network, Sources& overlay);
+bool hookPersister(const QString& directory, const QString& network,
+                   Sources& overlay); // true if it has one, and the hook fits
 
 } // namespace raft::outside

@@ -5,8 +5,10 @@
 #include "raftcore/outside/tapreader.h"
 #include "raftcore/outside/tr.h"
 
+#include <QFile>
 #include <QJsonDocument>
 #include <QPointer>
+#include <QRegularExpression>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTimer>
@@ -59,6 +61,14 @@ public:
             return lab.error();
         m_setup = std::move(lab->setup);
         m_seesPersister = lab->seesPersister;
+        m_copy.close();
+        m_copy.setFileName(lab->outputCopy);
+        // Go reads the files that it instruments from the disk, and not from the overlay.
+        static const QRegularExpression cover(QStringLiteral(R"((^|\s)--?cover\w*\b)"));
+        if ((m_setup.command + QStringList{lab->usersFlags}).join(u' ').contains(cover))
+            m_host.notice(
+                OutsideText::tr("With -cover, Go ignores Raftarium's hooks in the tester, so the diagnosis "
+                                "knows less. Leave that flag out."));
         m_hooksTester = hooksTester;
         m_setup.environment.insert(QStringLiteral("RAFTARIUM"),
                                    QStringLiteral("127.0.0.1:%1").arg(m_server.serverPort()));
@@ -100,11 +110,29 @@ private:
     {
         m_hasMisfit = m_hasMisfit || (!m_reader && blamesHook(line));
         m_host.print(line);
+        drain();
+        if (!readCopy())
+            readFact(line);
+    }
+
+    void readFact(const QString& line)
+    {
         if (std::optional<trace::Witnessed> fact = m_output.read(line).fact) {
-            drain();
             m_host.setTime(Time::max());
             m_host.witness(NodeId(), std::move(*fact));
         }
+    }
+
+    // Returns false if there is no copy of the tests' output.
+    bool readCopy()
+    {
+        if (!m_copy.isOpen() && !m_copy.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+            return false;
+        QByteArrayList lines = (m_unread + m_copy.readAll()).split('\n');
+        m_unread = lines.takeLast().right(Child::longestLine);
+        for (const QByteArray& line : lines)
+            readFact(QString::fromUtf8(line));
+        return true;
     }
 
     void drain()
@@ -116,6 +144,8 @@ private:
     void commandEnded(int code, const QString& text)
     {
         drain();
+        if (readCopy())
+            readFact(QStringLiteral("FAIL")); // ends a panic's stack
         m_host.setTime(Time::max());
         endCluster(code == 0 && !m_lastWords.isActive() ? State::Passed : State::Failed);
         using Outcome = Program::Outcome;
@@ -198,6 +228,7 @@ private:
 
     void endCluster(State state)
     {
+        readCopy();
         if (m_reader)
             m_reader->tellResult(state);
         m_lastWords.stop();
@@ -251,6 +282,8 @@ private:
     std::optional<TapReader> m_reader; // of the latest cluster
     std::uint64_t m_attempts = 0;
     GoOutput m_output;
+    QFile m_copy;
+    QByteArray m_unread; // the incomplete last line of that file
     bool m_hooksTester = false, m_hasMisfit = false, m_seesPersister = false, m_isStopping = false;
     QTimer m_linkTimer, m_silence, m_lastWords;
     QObject m_context;

@@ -21,7 +21,7 @@ type tapGob struct {
 type tapGobType struct {
 	kind      int
 	key, elem int64
-	names     []string
+	names     []string // quoted
 	fields    []int64
 }
 
@@ -81,10 +81,13 @@ func tapGobOutline(data []byte) (outline string) {
 			peek := g
 			parts = append(parts, fmt.Sprintf("[%d]", peek.unsigned()))
 		}
-		g.out = g.out[:0]
-		if g.value(id); id == tapInt || id == tapUint {
-			parts = append(parts, string(g.out))
+		if id != tapInt && id != tapUint {
+			g.skip(id)
+			return
 		}
+		g.out = g.out[:0]
+		g.value(id)
+		parts = append(parts, string(g.out))
 	}
 	for len(g.in) > 0 {
 		g.unsigned() // the length
@@ -159,7 +162,7 @@ func (g *tapGob) definition(kind int) tapGobType {
 		case kind == tapStruct:
 			for count := g.unsigned(); count > 0; count-- {
 				name, id := g.nameAndID()
-				t.names, t.fields = append(t.names, name), append(t.fields, id)
+				t.names, t.fields = append(t.names, strconv.Quote(name)), append(t.fields, id)
 			}
 		case kind == tapMap && field == 2:
 			t.key = g.signed()
@@ -189,7 +192,7 @@ func (g *tapGob) quote(text string) {
 }
 
 func (g *tapGob) topValue(id int64) {
-	if g.types[id].kind != tapStruct {
+	if id <= tapInterface || g.types[id].kind != tapStruct {
 		g.unsigned()
 	}
 	g.value(id)
@@ -200,7 +203,11 @@ func (g *tapGob) float() float64 {
 }
 
 func (g *tapGob) value(id int64) {
-	switch t := g.types[id]; {
+	var t tapGobType
+	if id > tapInterface {
+		t = g.types[id]
+	}
+	switch {
 	case id == tapBool:
 		g.out = strconv.AppendBool(g.out, g.unsigned() != 0)
 	case id == tapInt:
@@ -230,6 +237,57 @@ func (g *tapGob) value(id int64) {
 	}
 }
 
+// skip passes a value quickly, because most labs persist their whole log for each entry.
+func (g *tapGob) skip(id int64) {
+	switch {
+	case id <= tapFloat:
+		g.unsigned()
+	case id == tapComplex:
+		g.unsigned()
+		g.unsigned()
+	case id == tapInterface:
+		if name := g.take(g.unsigned()); len(name) > 0 {
+			concrete := g.typeID()
+			g.unsigned() // the length
+			if concrete <= tapInterface || g.types[concrete].kind != tapStruct {
+				g.unsigned()
+			}
+			g.skip(concrete)
+		}
+	case id < tapInterface:
+		g.take(g.unsigned())
+	default:
+		g.skipDefined(g.types[id])
+	}
+}
+
+func (g *tapGob) skipDefined(t tapGobType) {
+	switch t.kind {
+	case tapStruct:
+		for field := int(g.unsigned()) - 1; field >= 0; {
+			g.skip(t.fields[field])
+			delta := int(g.unsigned())
+			if field += delta; delta == 0 {
+				break
+			}
+		}
+	case tapArray, tapSlice, tapMap:
+		element := g.types[t.elem]
+		for count := g.unsigned(); count > 0; count-- {
+			if t.kind == tapMap {
+				g.skip(t.key)
+			}
+			if element.kind == tapStruct {
+				g.skipDefined(element)
+			} else {
+				g.skip(t.elem)
+			}
+		}
+	default:
+		g.take(g.unsigned())
+	}
+}
+
 // list writes a map as its keys and values in turn.
 func (g *tapGob) list(t tapGobType) {
 	g.write("[")
@@ -253,7 +311,7 @@ func (g *tapGob) object(t tapGobType) {
 		if field > 0 {
 			g.write(",")
 		}
-		g.out = append(strconv.AppendQuote(g.out, t.names[field]), ':')
+		g.out = append(append(g.out, t.names[field]...), ':')
 		switch {
 		case field == next:
 			g.value(id)

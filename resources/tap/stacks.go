@@ -30,7 +30,7 @@ var (
 	tapGroup = regexp.MustCompile(`(?m)^(\d+) @(.*)\n(?:# labels: .*"` + tapLabel + `":"(\d+)")?`)
 	// The course's own files, as in "src/raft/config.go" and "src/tester1/srv.go".
 	tapCourseFile = regexp.MustCompile(
-		`/(labrpc|labgob|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
+		`/((lab)?rpc|labgob|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
 	// The first function that a stack contains, from its top, tells how the goroutine waits.
 	tapWaits = [][2]string{
 		{"runtime.SimLoop", "running"}, {"runtime.SimPoint", "delayed"},

@@ -202,8 +202,19 @@ type TapCaller struct{ raft interface{} }
 func TapRaft(raft interface{}) TapCaller { return TapCaller{raft} }
 
 func (c TapCaller) Start(command interface{}) (index int, term int, isLeader bool) {
+	return c.submit(command, c.raft.(tapStarter).Start)
+}
+
+// PutCommand is CMU's name for Start.
+func (c TapCaller) PutCommand(command interface{}) (index int, term int, isLeader bool) {
+	return c.submit(command, c.raft.(interface {
+		PutCommand(interface{}) (int, int, bool)
+	}).PutCommand)
+}
+
+func (c TapCaller) submit(command interface{}, start func(interface{}) (int, int, bool)) (index int, term int, isLeader bool) {
 	text := tapCommandText(command)
-	tapInside(c.raft, func() { index, term, isLeader = c.raft.(tapStarter).Start(command) })
+	tapInside(c.raft, func() { index, term, isLeader = start(command) })
 	if isLeader {
 		tapSaw(c.raft, "", tapLine{What: "start", Index: index, Term: term, Text: text})
 	} else {

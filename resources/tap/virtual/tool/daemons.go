@@ -25,7 +25,7 @@ func addDaemons(files overlay, lab string) {
 	tests := map[string]string{}   // packages, by directory
 	for _, path := range labFiles(lab) {
 		text, directory := files.read(path), filepath.Dir(path)
-		if filepath.Base(directory) == "main" && strings.Contains(text, "InitDaemon(") {
+		if filepath.Base(directory) == "main" && strings.HasSuffix(path, "d.go") {
 			daemons[strings.TrimSuffix(filepath.Base(path), ".go")] = text
 		}
 		if filepath.Base(path) == "annotator.go" { // All daemons would share its connection, and it only draws.

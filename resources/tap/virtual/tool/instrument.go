@@ -20,7 +20,7 @@ import (
 // These match a path below the lab's folder, such as "/raft/config.go".
 var (
 	courseFile = regexp.MustCompile(
-		`/(labrpc|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
+		`/((lab)?rpc|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
 	// A lock in labgob or in a logger must not be a point, because debug prints would then change the run.
 	skippedFile = regexp.MustCompile(`/(labgob|models\d*|main|mr|mrapps|vendor|\.[^/]*)/|/raftarium_\w*\.go$`)
 )
