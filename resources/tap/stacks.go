@@ -167,8 +167,9 @@ func tapBlocked(addresses string) (line tapLine, file string) {
 			line.Detail = "rpc"
 		}
 		for _, wait := range tapWaits {
-			// Virtual time makes a goroutine nap or delays it with the usual sleep.
-			isOpen := line.Detail == "" || (line.Detail == "sleep" && strings.HasPrefix(wait[0], "runtime.Sim"))
+			// Virtual time makes a goroutine nap with the usual sleep, and Cond.Wait ends by locking.
+			isOpen := line.Detail == "" || (line.Detail == "sleep" && strings.HasPrefix(wait[0], "runtime.Sim")) ||
+				wait[1] == "cond"
 			if len(own) == 0 && isOpen && strings.Contains(frame.Function, wait[0]) {
 				line.Detail = wait[1]
 			}

@@ -117,6 +117,27 @@ class Tap(Case):
                 path.write_text(path.read_text().replace(old, new))
             self.assertIn("term 1, leader S0", self.tap(0, "Commands").stdout)
 
+    def test_network_and_constructor_under_other_names(self):
+        """As in the lab of CMU 15-440, which lives in a GOPATH."""
+        home = self.root / "cmu/src/example.org/course"
+        shutil.copytree(self.root / "src/labrpc", home / "rpc")
+        self.cwd = shutil.copytree(self.root / "src/timed", home / "raft")
+        shutil.rmtree(self.root / "src")
+        for path in home.rglob("*.go"):
+            text = path.read_text().replace("lab/labrpc", "example.org/course/rpc").replace("labrpc", "rpc")
+            text = text.replace(" Make(", " NewPeer(").replace("Start(", "PutCommand(")
+            path.write_text(text.replace("applyCh chan ApplyMsg) *Raft", "applyCh chan ApplyMsg, _ ...int) *Raft"))
+        self.tap(0, "Idle", "--virtual", "--trace", "r")
+        seen = {event.get("what") for event in events_of((self.cwd / "r").read_text())}
+        self.assertLessEqual({"start", "apply", "passed"}, seen)
+
+    def test_panic_is_diagnosed_however_the_tests_are_started(self):
+        for flags in ["."], ["-json"], ["-trimpath"], ["-cover"]:
+            done = self.cli(1, "tap", "--", "go", "test", "-run", "Panic", *flags)
+            self.assertRegex(done.stdout, r"TestPanic failed.*planted")
+            self.assertEqual("With -cover" in done.stderr, flags == ["-cover"])
+            self.assertIn("With --virtual", done.stdout.splitlines()[-1])
+
     def test_respelled_network(self):
         network = self.root / "src/labrpc/labrpc.go"
         self.assertIn("endname", network.read_text())
