@@ -13,7 +13,7 @@
 #include <set>
 
 namespace raft::outside {
-class Run;
+class ObservedWorld;
 }
 
 namespace raft::cluster {
@@ -99,7 +99,7 @@ public:
 
 private:
     friend class Reenactor; // feeds it with what a trace recorded
-    friend class outside::Run; // feeds it with what another program does
+    friend class outside::ObservedWorld; // feeds it with what another program does
     struct Stream {
         NodeId node;
         std::int64_t perThousandSeconds = 0;

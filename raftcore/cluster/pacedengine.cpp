@@ -115,6 +115,10 @@ void PacedEngine::watch(const trace::Event& event)
     const bool isNewTerm = term && term->to > m_highestTerm;
     if (isNewTerm)
         m_highestTerm = term->to;
+    const auto* advanced = std::get_if<CommitAdvanced>(&event.body);
+    const bool isNewCommit = advanced && advanced->to > m_highestCommit;
+    if (isNewCommit)
+        m_highestCommit = advanced->to;
     if (m_breakpoints.watchesEvents() && !m_hit && (m_step || !isPaused()))
         m_hit = m_breakpoints.after(event, [this](PacketId id) { return factsOf(id); });
     if (!m_step)
@@ -133,9 +137,10 @@ void PacedEngine::watch(const trace::Event& event)
         }
         return;
     case command::Step::Until::Commit:
-        // By the leader: the others only hear of it.
+        // By the leader: the others only hear of it. Another program gives no reasons, so its first node to commit counts.
         if (const auto* commit = std::get_if<CommitAdvanced>(&event.body))
-            m_stepReached = m_stepReached || std::holds_alternative<why::QuorumReached>(commit->why);
+            m_stepReached = m_stepReached || std::holds_alternative<why::QuorumReached>(commit->why)
+                || (std::holds_alternative<why::Unknown>(commit->why) && isNewCommit);
         return;
     case command::Step::Until::Term:
         m_stepReached = m_stepReached || isNewTerm;

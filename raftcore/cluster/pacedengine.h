@@ -80,6 +80,7 @@ private:
     WallDriver m_driver;
     std::optional<command::Step::Until> m_step;
     Term m_highestTerm; // that anybody has been in
+    Index m_highestCommit; // since this engine began
     bool m_holds = false;              // waits for who looks at it
     bool m_stepReached = false;
     bool m_startsNode = false; // by a command, while paused

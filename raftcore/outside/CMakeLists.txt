@@ -9,6 +9,7 @@ raftarium_library(raftcore_outside COLD
     laboverlay.cpp
     labsources.cpp
     messagefields.cpp
+    observedworld.cpp
     program.cpp program.h
     run.cpp
     supervisor.cpp

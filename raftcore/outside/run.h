@@ -1,20 +1,15 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/cluster/clustercore.h"
-#include "raftcore/outside/adapter.h"
+#include "raftcore/outside/observedworld.h"
 
 namespace raft::outside {
 
-// One cluster of another program. ClusterCore supplies the network, faults and clients, as it does for our own nodes;
-// this world connects it to an adapter. The functions named like those of Host do what Host says.
-class Run final : private cluster::World {
+// One cluster of another program that keeps its own time, so that the core follows it.
+class Run final : public ObservedWorld {
 public:
-    using Later =
-        std::function<void(std::function<void(Adapter&)>)>; // calls the adapter once the core has returned
-
     Run(std::shared_ptr<trace::TraceStore> store,
-        std::vector<std::unique_ptr<cluster::EventObserver>> observers, bool mayRestart, Later later);
+        std::vector<std::unique_ptr<cluster::EventObserver>> observers, bool mayRestart, const Later& later);
 
     using Steer = std::function<std::optional<Time>(Time now)>; // as Pilot::steer
     void setPilot(Steer steer) { m_steer = std::move(steer); }
@@ -22,89 +17,18 @@ public:
 
     void advance(Time now); // does what is due until then
     std::optional<Time> nextTime() const;
-    Result<Ok> execute(const cluster::Command& command) { return m_core.carryOut(command); }
+    Result<Ok> execute(const cluster::Command& command) { return m_cluster.carryOut(command); }
     bool conclude(); // true if a property was violated
     bool isDisturbed() const;
 
-    void up(const NodeId& id);
-    void down(const NodeId& id, Why why);
-    void witness(const NodeId& id, trace::Witnessed seen) { m_core.record(id, std::move(seen)); }
-    trace::Deriver& facts() { return m_deriver; }
-    PacketId send(const NodeId& from, const NodeId& to, Message message, Host::Verdict verdict, bool settles);
-    void settle(PacketId id, std::optional<LossCause> loss);
-    void showCuts(const std::vector<trace::Fault>& cuts);
-    void answer(std::uint64_t request, const Answer& answer);
-
 private:
-    struct Packet {
-        NodeId from, to;
-        Message message;
-        Host::Verdict verdict;
-        bool settles = false;
-    };
-    // A packet that may yet be copied. In a program with a network of its own, all copies share one call.
-    struct Recent {
-        Packet packet;
-        bool isDecided = false;
-        std::optional<PacketId> bearer{}; // the copy that was delivered first, and that the program settles
-    };
-    struct Request {
-        NodeId node;
-        std::string client;
-        std::uint64_t serial = 0;
-        Time deadline{};
-    };
-
     void steer();
-    void end(PacketId id, std::optional<LossCause> loss);
-    void follow(const trace::Event& event);
-    void decide(Host::Verdict verdict, bool deliver);
-
-    void copyPacket(PacketId id, PacketId copy) override;
-    std::optional<Recalled> recall(PacketId id) override;
-    void carryToNode(const NodeId& to, PacketId id) override;
-    void deliverOutside(PacketId id) override;
-    void packetEnded(PacketId id) override;
-    void askOutside(const NodeId& node, const std::vector<ClientRequest>& requests) override;
-    void openDisk(const NodeId& node) override;    // starts the process
-    void abandonDisk(const NodeId& node) override; // kills it
-
-    // Only replicas, and the commands that Program::unsupported refuses, lead here.
-    Result<Ok> carryToNetwork(const NodeId&, const NodeId&, Incarnation, PacketId, const Message&) override
-    {
-        return Error{};
-    }
-    void carryDamaged(const NodeId&, PacketId, std::uint64_t) override { }
-
-    Result<Ok> addServer(const NodeId&) override { return Error{}; }
-    void write(const NodeId&, Persist) override { }
-    void nodeFailed(const NodeId&, const std::string&) override { }
-    Result<Ok> canSuffer(const trace::Fault&) const override { return Error{}; }
-    bool canLoseWrites() const override { return false; }
-    void writeDurable(const NodeId&, WriteToken, Duration) override { }
-    std::optional<cluster::DiskChange> crashDisk(const NodeId&, const cluster::DiskCrash&) override
-    {
-        return {};
-    }
-    cluster::DiskChange wipeDisk(const NodeId&, bool) override { return {}; }
-    Result<Ok> canRollBack(const NodeId&, std::uint64_t) const override { return Error{}; }
-    Result<cluster::DiskChange> rollBackDisk(const NodeId&, std::uint64_t) override { return Error{}; }
-    cluster::DiskChange damageDisk(const NodeId&) override { return {}; }
 
     cluster::Recorder m_recorder;
-    cluster::ClusterCore m_core;
-    trace::Deriver m_deriver;
-    Later m_later;
-    bool m_mayRestart;
-    bool m_endsByItself = false; // the node that is being stopped
+    cluster::ClusterCore m_cluster;
     bool m_hasViolation = false;
     Steer m_steer;
     std::optional<Time> m_steerAt = Time::max();
-    std::map<PacketId, Packet> m_packets;
-    std::map<std::uint64_t, Recent> m_recent;
-    std::map<std::uint64_t, Request> m_requests;
-    std::map<trace::FaultId, trace::Fault> m_cuts;
-    std::uint64_t m_packetCount = 0, m_requestCount = 0, m_cutCount = 0;
 };
 
 } // namespace raft::outside

@@ -4,5 +4,5 @@ if(RAFTARIUM_WEBASSEMBLY)
   raftarium_library(raftcore_platform SOURCES spillinmemory.cpp)
 else()
   raftarium_library(raftcore_platform
-    SOURCES descriptors.cpp location.cpp lockfile.cpp process.cpp replacement.cpp spill.cpp supervisor.cpp)
+    SOURCES descriptors.cpp location.cpp lockfile.cpp pipedprocess.cpp process.cpp replacement.cpp spill.cpp supervisor.cpp)
 endif()

@@ -135,7 +135,12 @@ void Supervision::handOver() const
 
 void Supervision::setPaused(bool isPaused) const
 {
-    writeAll(m_pipe.back(), std::string(1, isPaused ? SIGSTOP : SIGCONT));
+    signalProgram(isPaused ? SIGSTOP : SIGCONT);
+}
+
+void Supervision::signalProgram(int number) const
+{
+    writeAll(m_pipe.back(), std::string(1, static_cast<char>(number)));
 }
 
 } // namespace raft::platform

@@ -30,6 +30,7 @@ public:
     std::vector<std::string> command() const; // Start it, followed by the program's path and arguments.
     void handOver() const;                    // Call this in the new process, between fork and exec.
     void setPaused(bool isPaused) const;
+    void signalProgram(int number) const;
 
 private:
     Reach m_reach;

@@ -16,6 +16,7 @@ type tapPlayer struct {
 	network    *Network
 	makeRaft   reflect.Value
 	rafts      []interface{} // nil while a node is down
+	isPaused   []bool
 	persisters []reflect.Value
 	ends       int
 	mutex      sync.Mutex
@@ -25,6 +26,13 @@ type tapPlayer struct {
 type tapStarter interface {
 	Start(command interface{}) (index int, term int, isLeader bool)
 }
+
+// In real time, a node's goroutines are like all others. Lockstep (lockstep.go) must know whose they are.
+var (
+	tapPlayInLockstep func(*tapPlayer, *tapCluster)
+	tapWithin         = func(node int, f func()) { f() }
+	tapDetach         = func() {} // This goroutine goes on even if the node that started it is paused or killed.
+)
 
 func tapSetting(name string) int {
 	number, _ := strconv.Atoi(os.Getenv("RAFTARIUM_" + name))
@@ -40,13 +48,20 @@ func TapPlay(makeRaft interface{}) {
 		network:  MakeNetwork(),
 		makeRaft: wrapped.Elem(),
 		rafts:    make([]interface{}, tapSetting("NODES")),
+		isPaused: make([]bool, tapSetting("NODES")),
 		waiting:  map[int]tapLine{},
 	}
 	c := tapLock(p.network)
 	c.title, c.orders, c.requests = "Play", make(chan tapLine, 1<<12), map[int]reqMsg{}
 	tapMutex.Unlock()
-	for node := range p.rafts {
+	for range p.rafts {
 		p.persisters = append(p.persisters, reflect.New(p.makeRaft.Type().In(2).Elem()))
+	}
+	if tapPlayInLockstep != nil {
+		tapPlayInLockstep(p, c)
+		return
+	}
+	for node := range p.rafts {
 		p.start(node)
 	}
 	for {
@@ -92,12 +107,18 @@ func (p *tapPlayer) start(node int) {
 	server := MakeServer()
 	server.AddService(MakeService(p.rafts[node]))
 	p.network.AddServer(node, server)
-	for end := first; end < p.ends; end++ {
+	for end := first; end < first+len(peers); end++ {
 		p.network.Enable(end, true)
 	}
 }
 
 func (p *tapPlayer) kill(node int) {
+	if raft, ok := p.remove(node).(interface{ Kill() }); ok {
+		go raft.Kill()
+	}
+}
+
+func (p *tapPlayer) remove(node int) (raft interface{}) {
 	p.network.DeleteServer(node)
 	// The killed Raft may still write to its persister, so the next life gets a copy.
 	for _, name := range []string{"Copy", "Checkpoint"} {
@@ -105,10 +126,8 @@ func (p *tapPlayer) kill(node int) {
 			p.persisters[node] = method.Call(nil)[0]
 		}
 	}
-	if raft, ok := p.rafts[node].(interface{ Kill() }); ok {
-		go raft.Kill()
-	}
-	p.rafts[node] = nil
+	raft, p.rafts[node] = p.rafts[node], nil
+	return raft
 }
 
 // offer tries the chosen node and then the others, as a lab's clerk does.
@@ -116,11 +135,13 @@ func (p *tapPlayer) offer(order tapLine) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	for k := range p.rafts {
-		if raft := p.rafts[(order.To+k)%len(p.rafts)]; raft != nil {
-			if index, _, isLeader := TapRaft(raft).Start(order.Text); isLeader {
-				p.waiting[index] = order
-				return
-			}
+		node, index, isLeader := (order.To+k)%len(p.rafts), 0, false
+		if raft := p.rafts[node]; raft != nil && !p.isPaused[node] {
+			tapWithin(node, func() { index, _, isLeader = TapRaft(raft).Start(order.Text) })
+		}
+		if isLeader {
+			p.waiting[index] = order
+			return
 		}
 	}
 	p.tell(tapLine{Type: "refused", ID: order.ID})
@@ -131,13 +152,14 @@ func (p *tapPlayer) apply(service *tapService) {
 		TapApply(service.channel.Interface(), message.Interface())
 		line := tapApplied(message)
 		go p.confirm(line.Index, line.Text) // the Raft may hold the lock that offer is waiting for
-		if tapSetting("EXAM") != 0 {
+		if tapSetting("EXAM") != 0 || tapSetting("SNAPSHOTS") != 0 {
 			service.take(line, message)
 		}
 	}
 }
 
 func (p *tapPlayer) confirm(index int, command string) {
+	tapDetach()
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	if order, ok := p.waiting[index]; ok && tapShort(order.Text) == command {

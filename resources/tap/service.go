@@ -7,8 +7,8 @@ import (
 	"strconv"
 )
 
-// A tapService is the state machine of one life of a node in an exam. It asks of a Raft what the course's tester
-// asks. Its whole state is the last index that it has applied, and that number is its snapshot.
+// A tapService is the state machine of one life of a node, in an exam or with snapshots. It asks of a Raft what the
+// course's tester asks. Its whole state is the last index that it has applied, and that number is its snapshot.
 type tapService struct {
 	number, last int
 	channel      reflect.Value

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/rebuild.h"
+#include "raftcore/cluster/lab/replaytexts.h"
 
 #include <algorithm>
 #include <utility>
@@ -88,6 +89,31 @@ std::vector<std::string> setTimers(const TimerChange& timers, RaftTuning& tuning
     return names;
 }
 
+// How many of their first n events two runs have in common.
+std::uint64_t countSameEvents(const trace::TraceStore& one, const trace::TraceStore& other, std::uint64_t n)
+{
+    constexpr std::uint64_t batchSize = 4'096;
+    std::uint64_t same = 0;
+    for (std::uint64_t first = 1; first <= n && same + 1 == first; first += batchSize) {
+        std::vector<trace::Event> batch;
+        one.forEach(first, std::min(n, first + batchSize - 1), [&](const trace::Event& event) {
+            batch.push_back(event);
+            return true;
+        });
+        other.forEach(first, first + batch.size() - 1, [&](const trace::Event& event) {
+            same += event == batch[event.n - first] ? 1U : 0U;
+            return same == event.n;
+        });
+    }
+    return same;
+}
+
+Rebuilt startedAgain(LabOptions options, std::vector<std::unique_ptr<EventObserver>> observers)
+{
+    options.schedule.clear();
+    return {std::make_unique<Lab>(std::move(options), std::move(observers)), {}};
+}
+
 } // namespace
 
 Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunChange& change,
@@ -98,8 +124,10 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
             || options.progress(static_cast<double>(now.count())
                                 / static_cast<double>(std::max(options.until, Time(1)).count()));
     };
-    Rebuilt rebuilt = rebuildLab(run, std::max(change.fork, endOfStartup(run)), std::move(options.observers),
-                                 [&](double /*share*/) { return goesOn({}); });
+    Rebuilt rebuilt = options.ofProgram != nullptr
+        ? startedAgain(*options.ofProgram, std::move(options.observers))
+        : rebuildLab(run, std::max(change.fork, endOfStartup(run)), std::move(options.observers),
+                     [&](double /*share*/) { return goesOn({}); });
     if (!rebuilt.lab && rebuilt.report.verdict != ReplayReport::Verdict::Cancelled)
         return Error{rebuilt.report.reason};
     if (!rebuilt.lab)
@@ -117,6 +145,10 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
             return lab.core().taken() < taken
                 || lab.trace()->size() + 1 - lab.trace()->firstAtOrAfter(time) < earlier;
         };
+        if (lab.program() != nullptr && !isCancelled) {
+            lab.runUntil(std::max(lab.now(), time) - Duration(1), [&] { return isCancelled = !goesOn(lab.now()); });
+            lab.moveTo(time);
+        }
         for (auto next = lab.nextTime();
              !isCancelled && next && (*next < time || (*next == time && isEarly())); next = lab.nextTime()) {
             lab.step();
@@ -152,6 +184,26 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
     if (isCancelled)
         rebuilt.lab.reset();
     return std::move(rebuilt.lab);
+}
+
+Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original, std::uint64_t n,
+                                         std::vector<std::unique_ptr<EventObserver>> observers,
+                                         const std::function<bool(double)>& progress)
+{
+    trace::Event last;
+    const Time end = original.read(n, last) ? last.t : Time();
+    auto fork = std::make_unique<Lab>(std::move(options), std::move(observers));
+    bool isCancelled = false;
+    // A run that has taken another course may never have n events. A panic is noticed up to one stride after its event.
+    fork->runAgain(n, [&](double share) {
+        isCancelled = progress && !progress(share);
+        return !isCancelled && fork->now() <= end + 2 * Lab::longestStride;
+    });
+    if (isCancelled)
+        return std::unique_ptr<Lab>();
+    if (const std::uint64_t same = countSameEvents(*fork->trace(), original, n); same < n)
+        return text::programDiffers(same + 1);
+    return fork;
 }
 
 } // namespace raft::cluster

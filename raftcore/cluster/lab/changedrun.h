@@ -11,11 +11,19 @@ struct ChangedRunOptions {
     std::vector<std::unique_ptr<EventObserver>> observers{};
     std::function<bool(double)> progress{};  // gets 0 to 1, and returns false to cancel
     std::function<void(const Lab&)> watch{}; // called after every step from the fork on
+    // The options of the run's Lab, if it has a program. No trace can rebuild that, so it runs again from its seed.
+    const LabOptions* ofProgram = nullptr;
 };
 
 // Rebuilds a run up to the fork, and then gives its commands again at their times. Without a change, a Lab's run
 // comes out exactly as it was recorded. Null means cancelled. Any thread.
 Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunChange& change,
                                         ChangedRunOptions options);
+
+// As forkLab, for a Lab with a program and all of its commands in `options`. The program may depend on something that
+// the seed does not decide, so each event is compared with the original's. Null means cancelled. Any thread.
+Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original, std::uint64_t n,
+                                         std::vector<std::unique_ptr<EventObserver>> observers,
+                                         const std::function<bool(double)>& progress = {});
 
 } // namespace raft::cluster

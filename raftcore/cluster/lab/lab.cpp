@@ -2,6 +2,7 @@
 #include "raftcore/cluster/lab/lab.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/cluster/lab/labprogram.h"
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/wire/budget.h"
 
@@ -55,10 +56,22 @@ CoreOptions Lab::coreOptions(const LabOptions& options)
     return core;
 }
 
-Lab::Lab(LabOptions options, std::vector<std::unique_ptr<EventObserver>> observers)
-    : Lab(Parts{options, coreOptions(options), numberedNodes(options.nodes),
-                std::make_shared<trace::TraceStore>(headerOf(options), options.trace), std::move(observers), {}})
+Lab::Parts Lab::partsOf(LabOptions options, std::vector<std::unique_ptr<EventObserver>> observers)
 {
+    auto store = std::make_shared<trace::TraceStore>(options.program ? options.program->header(options) : headerOf(options),
+                                                     options.trace);
+    CoreOptions core = coreOptions(options);
+    std::vector<NodeId> nodes = store->header().nodes;
+    return {std::move(options), std::move(core), std::move(nodes), std::move(store), std::move(observers), {}};
+}
+
+Lab::Lab(LabOptions options, std::vector<std::unique_ptr<EventObserver>> observers)
+    : Lab(partsOf(std::move(options), std::move(observers)))
+{
+    if (m_program) {
+        m_program->attach(m_core, m_recorder);
+        return;
+    }
     for (const Command& command : firstCommands(m_options.rules))
         (void)m_core.carryOut(command);
     openDisks();
@@ -67,7 +80,8 @@ Lab::Lab(LabOptions options, std::vector<std::unique_ptr<EventObserver>> observe
 Lab::Lab(Parts parts)
     : m_options(std::move(parts.options)), m_recorder(std::move(parts.store), std::move(parts.observers)),
       m_world(m_options.seed), m_before(parts.before ? parts.before(m_world) : nullptr),
-      m_core(std::move(parts.core), std::move(parts.nodes), m_before ? *m_before : m_world, m_recorder)
+      m_program(m_options.program ? m_options.program->start(m_options) : nullptr),
+      m_core(std::move(parts.core), std::move(parts.nodes), m_program ? m_program->world() : m_before ? *m_before : m_world, m_recorder)
 {
     putInOrder(m_options.schedule);
     m_world.attach(m_core);
@@ -106,15 +120,51 @@ void Lab::endStaleRoundsWhenDue(std::uint64_t nextEvent)
         m_core.endStaleRounds();
 }
 
-std::optional<Time> Lab::nextTime() const
+std::optional<Time> Lab::dueTime() const
 {
     if (const Planned* command = due())
         return std::max(command->at, now());
     return m_core.nextTime();
 }
 
+std::optional<Time> Lab::nextTime() const
+{
+    if (!m_program)
+        return dueTime();
+    if (m_program->hasEnded())
+        return std::nullopt;
+    return std::min(dueTime().value_or(Time::max()), now() + m_stride);
+}
+
+bool Lab::advanceProgram(Time limit)
+{
+    if (!m_program || m_program->hasEnded())
+        return false;
+    const Time until = std::min({limit, dueTime().value_or(Time::max()), now() + longestStride});
+    if (until <= now())
+        return false;
+    const std::uint64_t events = trace()->size();
+    m_program->advance(until);
+    m_gaveInput = trace()->size() > events;
+    return true;
+}
+
+Result<Ok> Lab::carryOut(const Command& command)
+{
+    if (!m_program)
+        return m_core.carryOut(command);
+    std::string reason = m_options.program->unsupported(command);
+    if (reason.empty() && m_program->hasEnded())
+        reason = m_program->failure();
+    return reason.empty() ? m_core.carryOut(command) : Error{std::move(reason)};
+}
+
 bool Lab::step()
 {
+    if (advanceProgram(now() + m_stride))
+        return true;
+    if (m_program && m_program->hasEnded())
+        return false;
     if (m_core.repeatsStaleRounds())
         endStaleRoundsWhenDue(trace()->size() + 1);
     if (const Planned* command = due()) {
@@ -123,7 +173,7 @@ bool Lab::step()
         Planned& given = m_given.emplace_back(*command);
         given.step = m_steps;
         given.events = m_recorder.store()->size(); // in another run it stands elsewhere
-        const Result<Ok> done = m_core.carryOut(given.command);
+        const Result<Ok> done = carryOut(given.command);
         m_gaveInput = static_cast<bool>(done);
         if (!done) {
             given.refused = given.byHand;
@@ -141,8 +191,11 @@ bool Lab::step()
 
 void Lab::runUntil(Time until, const std::function<bool()>& stop)
 {
-    for (std::optional<Time> next = nextTime(); next && *next <= until; next = nextTime()) {
-        step();
+    const auto isDue = [&] {
+        const std::optional<Time> next = nextTime();
+        return next && *next <= until;
+    };
+    while (advanceProgram(until) || (isDue() && step())) {
         if (stop && stop())
             return;
     }
@@ -151,7 +204,10 @@ void Lab::runUntil(Time until, const std::function<bool()>& stop)
 
 void Lab::moveTo(Time time)
 {
-    m_core.moveTo(std::min(time, nextTime().value_or(time)));
+    if (m_program)
+        advanceProgram(time);
+    else
+        m_core.moveTo(std::min(time, nextTime().value_or(time)));
 }
 
 // In another run than that in which they were given, their places between the events are elsewhere: their times count.
@@ -164,7 +220,7 @@ void Lab::forgetPlaces()
 Result<Ok> Lab::give(const Command& command)
 {
     m_given.push_back(Planned{now(), command, m_steps, true, m_recorder.store()->size(), false});
-    const Result<Ok> done = m_core.carryOut(command);
+    const Result<Ok> done = carryOut(command);
     m_given.back().refused = !done;
     if (done && !std::holds_alternative<command::Note>(command)) // a remark changes nothing
         forgetPlaces();
@@ -185,12 +241,12 @@ void Lab::dropPlan()
 
 bool Lab::runAgain(std::uint64_t n, const std::function<bool(double)>& progress)
 {
-    constexpr std::uint64_t stepsAReport = 4'096;
+    const std::uint64_t stepsAReport = m_program ? 16 : 4'096; // each step of a program waits for another process
     const trace::TraceStore& store = *m_recorder.store();
-    while (store.size() < n) {
+    for (std::uint64_t count = 1; store.size() < n; ++count) {
         if (!step())
             return false;
-        if (progress && m_steps % stepsAReport == 0
+        if (progress && count % stepsAReport == 0
             && !progress(static_cast<double>(store.size()) / static_cast<double>(n)))
             return false;
     }

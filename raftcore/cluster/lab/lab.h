@@ -11,6 +11,9 @@
 
 namespace raft::cluster {
 
+class LabProgram;
+class RunningProgram;
+
 struct LabOptions : ClusterOptions {
     Duration requestTimeout{}; // 0 = as in Live: ten election timeouts, and a second at least
     std::vector<Planned> schedule; // need not be in order
@@ -20,6 +23,8 @@ struct LabOptions : ClusterOptions {
     std::string name;              // the run's, for its title; may be empty
     std::string started = trace::Header().started; // ISO 8601, for the header
     std::uint64_t freshRoundsFrom = 1; // as in trace::Header; only the replay of an older release's data sets it
+    // Its nodes run in place of ours (labprogram.h). It has its own timers, rules and disks.
+    std::shared_ptr<const LabProgram> program{};
 };
 
 // Whether a Lab can be made of them; the error is for a person.
@@ -38,13 +43,15 @@ public:
 
     // The next item or planned command; false when nothing is left to happen.
     bool step();
-    // When that will be.
+    // When that will be. Nobody knows when a program acts next, so a step also ends when it does, or after a stride.
     std::optional<Time> nextTime() const;
+    void setStride(Duration stride) { m_stride = stride; } // it does not change the run
+    static constexpr Duration longestStride{500'000}; // keeps a Lab responsive while its program is silent
     // Everything up to and including `until`; then the clock stands there. Ends early when `stop` says so after a step.
     void runUntil(Time until, const std::function<bool()>& stop = {});
     // A command at the present instant; it becomes a part of the schedule. The error is for a person.
     Result<Ok> give(const Command& command);
-    void moveTo(Time time); // the clock, when nothing happens before; never back
+    void moveTo(Time time); // the clock, when nothing happens before, or until a program acts; never back
     // Up to the end of the input that contains event n; then what is planned by hand is dropped. False: cancelled, or
     // the run ends before.
     bool runAgain(std::uint64_t n, const std::function<bool(double)>& progress = {});
@@ -66,6 +73,7 @@ public:
     ClusterCore& core() { return m_core; }
     const ClusterCore& core() const { return m_core; }
     LabWorld& world() { return m_world; }
+    const RunningProgram* program() const { return m_program.get(); } // null for our own nodes
 
     // It went on from a recording: its schedule alone does not lead to where it is, its trace does.
     bool isRebuilt() const { return m_isRebuilt; }
@@ -83,15 +91,21 @@ private:
         std::function<std::unique_ptr<World>(LabWorld&)> before; // a world that stands before the Lab's; may be empty
     };
     explicit Lab(Parts parts);
+    static Parts partsOf(LabOptions options, std::vector<std::unique_ptr<EventObserver>> observers);
     static CoreOptions coreOptions(const LabOptions& options);
     void openDisks();
     const Planned* due() const; // a planned command whose turn it is
+    std::optional<Time> dueTime() const; // of that command, or else of the next item
+    bool advanceProgram(Time limit);     // false if there is none, or it must wait for what is due
+    Result<Ok> carryOut(const Command& command);
 
     LabOptions m_options;
     Recorder m_recorder;
     LabWorld m_world;
     std::unique_ptr<World> m_before;
+    std::unique_ptr<RunningProgram> m_program;
     ClusterCore m_core;
+    Duration m_stride = longestStride;
     bool m_isRebuilt = false;
     std::size_t m_planned = 0; // of the options' schedule, in order: those before were given
     std::vector<Planned> m_given;

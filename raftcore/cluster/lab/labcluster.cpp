@@ -2,6 +2,7 @@
 #include "raftcore/cluster/lab/labcluster.h"
 
 #include "raftcore/cluster/breakpointdesk.h"
+#include "raftcore/cluster/lab/labprogram.h"
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/cluster/pacedengine.h"
 #include "raftcore/cluster/packets/deliveries.h"
@@ -22,7 +23,8 @@ class LabEngine final : public PacedEngine {
 public:
     LabEngine(std::unique_ptr<Lab> lab, const LabCluster::Pace& pace, PublishedClock* clock, const std::atomic<std::uint64_t>& limit,
               Signals signals_)
-        : PacedEngine(pace.rate, LabCluster::fastest, clock, std::move(signals_)), m_lab(std::move(lab)), m_limit(limit)
+        : PacedEngine(pace.rate, LabCluster::fastest, clock, std::move(signals_)), m_lab(std::move(lab)), m_limit(limit),
+          m_rate(pace.rate)
     {
         if (m_lab->steps() == 0)
             m_lab->runUntil(m_lab->now()); // the nodes come up
@@ -35,10 +37,12 @@ public:
             signalled().failed(QString::fromStdString(node.toString() + ": " + error));
         });
         for (const NodeId& id : m_lab->core().nodeIds()) {
-            if (const ServerNode* node = m_lab->core().node(id); node && node->replica)
-                noteTerm(node->replica->raft().currentTerm());
+            if (const ServerNode* node = m_lab->core().node(id); node && node->isUp())
+                noteTerm(node->term());
         }
-        if (!pace.paused)
+        strideByFrames();
+        m_hasToldEnd = hasEnded();
+        if (!pace.paused && !m_hasToldEnd)
             resumeClock();
         publish(true);
         wakeSoon();
@@ -57,12 +61,32 @@ public:
     }
 
 private:
+    // The playhead trails the clock by a frame. What a program does must be in the trace before the playhead gets there.
+    void strideByFrames()
+    {
+        constexpr double halfFrameUs = 8'000;
+        m_lab->setStride(std::clamp(Duration(static_cast<std::int64_t>(m_rate * halfFrameUs)), Duration(1), Lab::longestStride));
+    }
+    bool hasEnded() const { return m_lab->program() != nullptr && m_lab->program()->hasEnded(); }
+    std::optional<Wall> attend() override
+    {
+        if (!hasEnded())
+            return std::nullopt;
+        if (!isPaused())
+            execute(command::Pause{});
+        if (!std::exchange(m_hasToldEnd, true))
+            signalled().failed(QString::fromStdString(m_lab->program()->failure()));
+        return std::nullopt;
+    }
+
     Time now() const override { return m_lab->now(); }
     std::optional<Time> nextTime() const override { return m_lab->nextTime(); }
     bool isOpening() const override { return m_lab->core().isOpening(); }
     bool handleNext() override
     {
         m_lab->step();
+        if (hasEnded())
+            wakeSoon();
         return m_lab->gaveInput();
     }
     void moveTo(Time time) override { m_lab->moveTo(time); }
@@ -76,11 +100,19 @@ private:
     bool mayGoOn() const override { return m_lab->trace()->size() < m_limit.load(std::memory_order_relaxed); }
     Result<Ok> carryOut(const Command& command) override
     {
+        if (const auto* set = std::get_if<command::SetRate>(&command))
+            m_rate = set->rate;
+        if (std::holds_alternative<command::Step>(command))
+            m_lab->setStride(Lab::longestStride);
+        else if (!isPaused())
+            strideByFrames();
         return isOfTheClock(command) ? Result<Ok>(Ok{}) : m_lab->give(command);
     }
 
     std::unique_ptr<Lab> m_lab;
     const std::atomic<std::uint64_t>& m_limit; // of the trace, while somebody looks at it
+    double m_rate;
+    bool m_hasToldEnd = false;
 };
 
 } // namespace
@@ -89,6 +121,7 @@ class LabCluster::Impl {
 public:
     LabOptions options;
     bool isRebuilt = false;
+    const RunningProgram* program = nullptr; // the engine's Lab owns it
     std::shared_ptr<trace::TraceStore> store;
     PublishedClock clock;
     std::atomic<std::uint64_t> limit{std::numeric_limits<std::uint64_t>::max()};
@@ -124,6 +157,7 @@ std::unique_ptr<LabCluster> LabCluster::adopt(std::unique_ptr<Lab> lab, Pace pac
     auto impl = std::make_unique<Impl>();
     impl->options = lab->options();
     impl->isRebuilt = lab->isRebuilt();
+    impl->program = lab->program();
     impl->store = lab->trace();
     auto cluster = std::unique_ptr<LabCluster>(new LabCluster(std::move(impl)));
     Impl& own = *cluster->m_impl;
@@ -167,6 +201,22 @@ void LabCluster::runTo(Time time)
 void LabCluster::watched(std::uint64_t n) { m_impl->limit.store(n + lead, std::memory_order_relaxed); }
 const LabOptions& LabCluster::options() const { return m_impl->options; }
 bool LabCluster::isRebuilt() const { return m_impl->isRebuilt; }
+
+QStringList LabCluster::failures() const
+{
+    const QString failure = m_impl->program ? QString::fromStdString(m_impl->program->failure()) : QString();
+    return failure.isEmpty() ? QStringList() : QStringList{failure};
+}
+
+QString LabCluster::unsupported(const Command& command) const
+{
+    return m_impl->program ? QString::fromStdString(m_impl->options.program->unsupported(command)) : QString();
+}
+
+QString LabCluster::output(const NodeId& /*node*/) const
+{
+    return m_impl->program ? QString::fromStdString(m_impl->program->output()) : QString();
+}
 
 void LabCluster::submit(Command command)
 {

@@ -35,6 +35,10 @@ public:
     void watched(std::uint64_t n) override;
     static constexpr std::uint64_t lead = 200'000;
     QString directory() const override { return {}; }
+    // These tell of a program whose nodes run in the Lab.
+    QStringList failures() const override;
+    QString unsupported(const Command& command) const override;
+    QString output(const NodeId& node) const override;
     const LabOptions& options() const;
     // From a recording, its own or a live cluster's: its trace alone tells of the beginning (rebuildLab()).
     bool isRebuilt() const;

@@ -71,4 +71,10 @@ Error replayEndsBefore(std::uint64_t n)
     return replayError(translate("Cluster", "The recording ends before event %1.").arg(n));
 }
 
+Error programDiffers(std::uint64_t n)
+{
+    return replayError(translate("Cluster", "Your program acted differently at event %1 when it ran again, so this run does not repeat. "
+                                            "It may read files, or range over a map whose keys are pointers.").arg(n));
+}
+
 } // namespace raft::cluster::text

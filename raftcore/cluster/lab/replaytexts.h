@@ -15,5 +15,6 @@ Error replayLacksEntries(const NodeId& node);
 Error replayLacksDisk(const NodeId& node);
 Error replayDiffers(const ReplayDifference& difference);
 Error replayEndsBefore(std::uint64_t n);
+Error programDiffers(std::uint64_t n);
 
 } // namespace raft::cluster::text
