@@ -90,6 +90,8 @@ Text outcomeWords(const ClusterState& state, const Symptom& symptom, bool isOnly
     return reliefWords(symptom);
 }
 
+} // namespace
+
 Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const SuspectedFaults& suspected,
                         const Text& outcome)
 {
@@ -117,8 +119,6 @@ Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const Sus
     reason.experiment = Experiment{cause.change, change, timeless};
     return reason;
 }
-
-} // namespace
 
 Symptom lastingSymptom(const Evidence& evidence, Kind kind, const NodeId& node, Index index,
                        std::uint64_t since)

@@ -25,6 +25,9 @@ using SuspectedFaults = std::vector<std::vector<raft::trace::Fault>>;
 // With `isOnlyLate`, the symptom would also end without any change.
 Checked check(const Evidence& evidence, Claim claim, const SuspectedFaults& faults, Answer& answer,
               bool isOnlyLate = false);
+// "Checked in the Lab: without the partition, …", with the experiment that shows it.
+Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const SuspectedFaults& suspected,
+                        const Text& outcome);
 // The event after which a changed rule or timer has time to take effect before the symptom.
 std::uint64_t settledBefore(const Evidence& evidence, const Symptom& symptom);
 

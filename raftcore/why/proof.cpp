@@ -2,6 +2,7 @@
 #include "raftcore/why/proof.h"
 
 #include "raftcore/why/evidence.h"
+#include "raftcore/why/programcauses.h"
 
 #include <algorithm>
 
@@ -24,10 +25,12 @@ Set without(Set set, std::size_t member)
 // All experiments of one search fork at the same event, so that one unchanged run serves as their control.
 class CauseSearch {
 public:
-    CauseSearch(const Claim& claim, const trace::TraceStore& run, const std::function<bool(double)>& progress)
+    CauseSearch(const Claim& claim, const trace::TraceStore& run, const std::function<bool(double)>& progress,
+                const cluster::LabOptions* ofProgram)
         : m_claim(claim)
         , m_run(run)
         , m_progress(progress)
+        , m_ofProgram(ofProgram)
     { }
 
     // Returns false if the symptom does not show in the control.
@@ -79,7 +82,9 @@ private:
     {
         std::ranges::sort(set);
         if (!failure && !m_known.contains(set)) {
-            const Result<Duration> measured = measure(m_claim.symptom, m_run, changeOf(set), m_progress);
+            const Result<Duration> measured = m_ofProgram != nullptr
+                ? measureProgram(m_claim.symptom, m_run, *m_ofProgram, changeOf(set), m_progress)
+                : measure(m_claim.symptom, m_run, changeOf(set), m_progress);
             if (measured)
                 m_known.emplace(set, *measured);
             else
@@ -120,6 +125,7 @@ private:
     const Claim& m_claim;
     const trace::TraceStore& m_run;
     const std::function<bool(double)>& m_progress;
+    const cluster::LabOptions* m_ofProgram;
     std::uint64_t m_fork = 0;
     Duration m_control{};
     std::map<Set, Duration> m_known;
@@ -137,10 +143,10 @@ bool Claim::isSame(const Claim& other) const
 }
 
 std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run,
-                           const std::function<bool(double)>& progress)
+                           const std::function<bool(double)>& progress, const cluster::LabOptions* ofProgram)
 {
     const trace::Header& header = run.header();
-    if (!header.knows(trace::Known::Inputs))
+    if (!header.knows(trace::Known::Inputs) && ofProgram == nullptr)
         return Proof{{}, Tr::tr("The cause is an estimate, because this run cannot be repeated in the Lab.")};
     if (run.firstAtOrAfter(claim.symptom.from) > mostEvents)
         return Proof{{}, Tr::tr("The cause is an estimate, because this run is too long to repeat.")};
@@ -151,10 +157,10 @@ std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run,
         if (claim.suspicions[i].isLikely)
             likely.push_back(i);
     }
-    CauseSearch search(claim, run, progress);
+    CauseSearch search(claim, run, progress, ofProgram);
     const bool isRepeated = search.search(likely, claim.rulesFrom);
     // A late fork keeps the runs close, but the damage behind a violation can be as old as the run.
-    const bool isViolation = claim.symptom.kind == Symptom::Kind::Violation;
+    const bool isViolation = claim.symptom.kind == Symptom::Kind::Violation && ofProgram == nullptr;
     const bool isRepeatedWhole = isRepeated && search.causes.empty() && (all != likely || isViolation)
         ? search.search(all, isViolation ? 0 : claim.rulesFrom)
         : isRepeated;

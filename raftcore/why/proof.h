@@ -3,6 +3,10 @@
 
 #include "raftcore/why/symptom.h"
 
+namespace raft::cluster {
+struct LabOptions;
+} // namespace raft::cluster
+
 // Checks a suspected cause by running the Lab without it.
 namespace ui::why {
 
@@ -36,8 +40,10 @@ struct Proof {
 };
 
 // A symptom that lasts counts as gone if it lasts at most half as long. Nothing means cancelled. Any thread.
+// `ofProgram` is as in ChangedRunOptions.
 std::optional<Proof> prove(const Claim& claim, const raft::trace::TraceStore& run,
-                           const std::function<bool(double)>& progress = {});
+                           const std::function<bool(double)>& progress = {},
+                           const raft::cluster::LabOptions* ofProgram = nullptr);
 
 using Prover = std::function<Proof(const Claim&)>;
 // Runs the experiments at once, and each of them only once. The run must outlive the result.

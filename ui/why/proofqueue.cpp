@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/proofqueue.h"
 
+#include "raftcore/cluster/lab/lab.h"
+
 #include <algorithm>
 
 namespace ui {
@@ -19,16 +21,19 @@ void ProofQueue::clear()
 }
 
 why::Proof ProofQueue::proofOf(const why::Claim& claim,
-                               const std::shared_ptr<const raft::trace::TraceStore>& run)
+                               const std::shared_ptr<const raft::trace::TraceStore>& run,
+                               const raft::cluster::LabOptions* ofProgram)
 {
     const auto known =
         std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSame(claim); });
     if (known != m_known.end())
         return known->second;
     if (!isBusy()) {
-        m_thread = std::thread([this, claim, run, generation = m_generation.load()] {
+        // The thread has a copy, because the cluster may be closed meanwhile.
+        const auto lab = ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
+        m_thread = std::thread([this, claim, run, lab, generation = m_generation.load()] {
             const auto isWanted = [this, generation](double /*share*/) { return m_generation == generation; };
-            const auto finish = [this, claim, isWanted, proof = why::prove(claim, *run, isWanted)] {
+            const auto finish = [this, claim, isWanted, proof = why::prove(claim, *run, isWanted, lab.get())] {
                 if (!proof || !isWanted(1))
                     return;
                 m_thread.join();

@@ -21,7 +21,9 @@ public:
     Q_DISABLE_COPY_MOVE(ProofQueue)
 
     // The result if it is known. Otherwise the claim is an estimate for now, and proved() follows.
-    why::Proof proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run);
+    // `ofProgram` has the options of the run's Lab if that has a program, and is null otherwise.
+    why::Proof proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
+                       const raft::cluster::LabOptions* ofProgram = nullptr);
     [[nodiscard]] bool isBusy() const { return m_thread.joinable(); }
     void clear(); // for another run or language
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whyview.h"
 
+#include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/narration/citationtext.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/why/programcauses.h"
 #include "ui/session/session.h"
 
 #include <QContextMenuEvent>
@@ -80,9 +82,13 @@ void WhyView::refresh(bool anew)
         const bool isOther = !open || !open->isSame(m_answer.question);
         why::Answer answer;
         why::Evidence evidence(m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index(), &m_memory);
-        evidence.prover = [this](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace()); };
+        const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(&*m_session.cluster());
+        const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
+        evidence.prover = [&](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace(), ofProgram); };
         if (open)
             answer = why::answerTo(*open, evidence);
+        if (open && ofProgram)
+            why::tellProgramCauses(evidence, answer);
         m_answerTook = m_sinceAnswer.elapsed();
         if (!anew && answer == m_answer)
             return;

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/outside/lockstep/lockstepworld.h"
+
+#include "raftcore/outside/tr.h"
+#include "raftcore/trace/observe/witness.h"
+
+#include <algorithm>
+#include <cassert>
+
+namespace raft::outside {
+
+LockstepWorld::LockstepWorld(const VirtualBuild& build, Options options, const trace::Header& header,
+                             const LockstepListener& listener)
+    : m_options(std::move(options))
+    , m_notice(listener.noticed)
+    , m_link(build, m_options, listener.printed)
+    , m_world(header, true, [this](std::function<void(Adapter&)> call) { m_calls.push_back(std::move(call)); })
+    , m_reader(*this, m_options, {{QStringLiteral("id"), static_cast<int>(m_options.nodes)}},
+               [this](const char* type, qint64 id, qint64 copy) {
+                   order(type, {}, {{QStringLiteral("id"), id}, {QStringLiteral("count"), copy}});
+               })
+{ }
+
+void LockstepWorld::attach(cluster::ClusterCore& core, cluster::Recorder& recorder)
+{
+    m_core = &core;
+    m_recorder = &recorder;
+    m_world.attach(core);
+}
+
+void LockstepWorld::advance(Time until)
+{
+    const Time latest = std::min(m_core->nextTime().value_or(Time::max()), m_world.nextDeadline());
+    assert(!m_hasEnded && latest > m_core->now());
+    until = std::min(until, latest);
+    giveOrders();
+    const PilotLink::Report report = m_link.now() < until ? m_link.run(until) : PilotLink::Report();
+    if (report.ending.isEmpty())
+        m_core->moveTo(report.lines.empty() ? until : std::min(m_link.now(), latest));
+    read(report);
+    if (!m_hasEnded)
+        m_world.expireRequests();
+}
+
+void LockstepWorld::giveOrders()
+{
+    for (const auto& call : std::exchange(m_calls, {}))
+        call(*this);
+    for (const NodeId& id : m_core->nodeIds()) {
+        const bool isPaused = m_core->node(id)->paused;
+        if (isPaused ? m_paused.insert(id).second : m_paused.erase(id) > 0)
+            order(isPaused ? "pause" : "resume", id);
+    }
+}
+
+void LockstepWorld::order(const char* type, const NodeId& node, QJsonObject line)
+{
+    const std::vector<NodeId>& nodes = m_reader.nodes();
+    line.insert(u"type", QLatin1String(type));
+    if (!node.isEmpty())
+        line.insert(u"to", static_cast<int>(std::ranges::find(nodes, node) - nodes.begin()));
+    m_link.order(line);
+}
+
+void LockstepWorld::read(const PilotLink::Report& report)
+{
+    // A process that has died cannot say when it wrote its last lines, and the core's clock stands at the latest stop.
+    // So they get the time of the newest event, which is usually the delivery that caused them.
+    if (!report.ending.isEmpty())
+        return end(report.ending);
+    if (report.lines.empty())
+        return;
+    // For the same reason, a printed fact such as a data race waits for the next report.
+    for (trace::Witnessed& fact : m_link.takeFacts())
+        witness({}, std::move(fact));
+    for (const QJsonObject& line : report.lines) {
+        if (m_reader.read(line))
+            m_hasEnded = true;
+    }
+}
+
+void LockstepWorld::end(const QString& ending)
+{
+    const Time at = m_recorder->store()->lastTime();
+    m_failure = ending.toStdString();
+    trace::Witnessed failed{.what = std::string(trace::witness::failed), .text = m_failure};
+    for (trace::Witnessed& fact : m_link.takeFacts()) {
+        if (fact.what == trace::witness::panic) {
+            m_failure = OutsideText::tr("The program panicked: %1")
+                            .arg(QString::fromStdString(fact.detail))
+                            .toStdString();
+            failed.text.clear();
+        }
+        m_recorder->record(at, {}, std::move(fact));
+    }
+    m_recorder->record(at, {}, std::move(failed));
+    m_hasEnded = true;
+}
+
+void LockstepWorld::notice(const QString& text)
+{
+    if (m_notice && m_noticed.insert(text.section(u'{', 0, 0)).second) // without a message's fields
+        m_notice(text);
+}
+
+void LockstepWorld::witness(const NodeId& node, trace::Witnessed seen)
+{
+    if (seen.what == trace::witness::failed && !m_hasEnded)
+        m_failure = seen.text;
+    m_world.witness(node, std::move(seen));
+}
+
+PacketId LockstepWorld::watch(const NodeId& from, const NodeId& to, Message message, Verdict verdict)
+{
+    return m_world.send(from, to, std::move(message), std::move(verdict), true);
+}
+
+void LockstepWorld::kill(const NodeId& node)
+{
+    m_paused.erase(node);
+    order("kill", node);
+}
+
+void LockstepWorld::ask(const NodeId& node, std::uint64_t request, const std::string& command)
+{
+    order("append", node,
+          {{QStringLiteral("id"), static_cast<qint64>(request)},
+           {QStringLiteral("text"), QString::fromStdString(command)}});
+}
+
+} // namespace raft::outside

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/outside/lockstep/pilotlink.h"
+
+#include "raftcore/outside/child.h"
+#include "raftcore/outside/tr.h"
+#include "raftcore/outside/virtual/labbuild.h"
+
+#include <QJsonDocument>
+
+namespace raft::outside {
+
+namespace {
+
+// The watchdog counts waits of this length, so a suspended computer does not look like a program that hangs.
+constexpr std::chrono::milliseconds pilotWait{100};
+
+std::vector<std::string> pilotEnvironment(const VirtualBuild& build, const Options& options)
+{
+    QProcessEnvironment environment = build.environment;
+    environment.insert(QStringLiteral("RAFTARIUM_SEED"), QString::number(options.seed));
+    environment.insert(QStringLiteral("RAFTARIUM_DELAY"), QStringLiteral("0"));
+    environment.insert(QStringLiteral("RAFTARIUM_NODES"), QString::number(options.nodes));
+    environment.insert(QStringLiteral("RAFTARIUM_EXAM"), QString::number(options.isExam ? 1 : 0));
+    environment.insert(QStringLiteral("RAFTARIUM_SNAPSHOTS"), QString::number(options.snapshotEntries));
+    std::vector<std::string> variables;
+    for (const QString& variable : environment.toStringList())
+        variables.push_back(variable.toLocal8Bit().toStdString());
+    return variables;
+}
+
+// Removes the whole lines from `text`, and visits them.
+template <class Visit>
+void takeWholeLines(std::string& text, Visit visit)
+{
+    std::size_t begin = 0;
+    for (std::size_t end = text.find('\n'); end != std::string::npos; end = text.find('\n', begin = end + 1))
+        visit(QByteArray::fromRawData(&text[begin], static_cast<qsizetype>(end - begin)));
+    text.erase(0, begin);
+}
+
+} // namespace
+
+PilotLink::PilotLink(const VirtualBuild& build, const Options& options, Print print)
+    : m_process({build.program.toStdString(), "-test.run=^TestRaftariumPlay$", "-test.timeout=0"},
+                build.directory.toStdString(), pilotEnvironment(build, options))
+    , m_print(std::move(print))
+    , m_patience(options.startTimeout)
+{ }
+
+void PilotLink::order(const QJsonObject& line)
+{
+    m_orders.append(QJsonDocument(line).toJson(QJsonDocument::Compact).toStdString()).push_back('\n');
+}
+
+PilotLink::Report PilotLink::run(Time until)
+{
+    m_orders.append(R"({"type":"run","at":)").append(std::to_string(until.count())).append("}\n");
+    Report report;
+    for (Duration waited{}; waited < m_patience;) {
+        const auto began = std::chrono::steady_clock::now();
+        m_process.exchange(m_orders, m_lines, m_prints, pilotWait);
+        // A loop may also print without end, so what counts is the answer.
+        waited += std::min<Duration>(
+            pilotWait, std::chrono::ceil<Duration>(std::chrono::steady_clock::now() - began));
+        readPrints();
+        if (readLines(report))
+            return report;
+        if (const std::optional<int> code = m_process.exitCode()) {
+            report.ending = OutsideText::tr("The program exited with code %1.").arg(*code);
+            return report;
+        }
+    }
+    report.ending = stopSpinning();
+    return report;
+}
+
+bool PilotLink::readLines(Report& report)
+{
+    bool isAnswered = false;
+    takeWholeLines(m_lines, [&](const QByteArray& text) {
+        QJsonObject line = QJsonDocument::fromJson(text).object();
+        const QString type = line.value(u"type").toString();
+        if (type == u"at") {
+            m_now = Time(line.value(u"at").toInteger());
+            isAnswered = true;
+        } else if (!type.isEmpty() && type != u"new" && type != u"down") { // These only confirm what we have asked for.
+            report.lines.push_back(std::move(line));
+        }
+    });
+    return isAnswered;
+}
+
+void PilotLink::readPrints()
+{
+    constexpr std::size_t keptBytes = 1 << 16;
+    if (!m_prints.empty() && (m_process.exitCode() || std::ssize(m_prints) > Child::longestLine))
+        m_prints += m_prints.ends_with('\n') ? "" : "\n";
+    takeWholeLines(m_prints, [this](const QByteArray& bytes) {
+        const QString line = QString::fromUtf8(bytes);
+        GoOutput::Line read = m_goOutput.read(line);
+        if (read.fact)
+            m_facts.push_back(std::move(*read.fact));
+        if (m_print)
+            m_print(line);
+        if (read.isNoise)
+            return;
+        const std::scoped_lock lock(m_mutex);
+        m_tail.append(bytes.constData(), static_cast<std::size_t>(bytes.size())).push_back('\n');
+        if (m_tail.size() > 2 * keptBytes)
+            m_tail.erase(0, m_tail.size() - keptBytes);
+    });
+    // A panic whose stack ends the output is complete only now.
+    if (m_process.exitCode()) {
+        if (auto fact = m_goOutput.read(QStringLiteral("exit status ")).fact)
+            m_facts.push_back(std::move(*fact));
+    }
+}
+
+// Virtual time makes the lab's own loops take naps. This is for a loop that it cannot see, such as one with goto.
+QString PilotLink::stopSpinning()
+{
+    constexpr int maxWaits = 1'000;
+    m_process.quit();
+    for (int waits = 0; waits < maxWaits && !m_process.exitCode(); ++waits) {
+        if (!m_process.exchange(m_orders, m_lines, m_prints, m_patience.count() > 0 ? 10 * pilotWait : pilotWait))
+            break;
+        readPrints();
+    }
+    return OutsideText::tr("The program computed for %1 s of real time without blocking, so it was stopped.")
+        .arg(std::chrono::duration<double>(m_patience).count());
+}
+
+std::string PilotLink::output() const
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_tail;
+}
+
+} // namespace raft::outside
