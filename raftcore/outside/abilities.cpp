@@ -25,8 +25,9 @@ QString whyNoRestart(const Options& options)
 
 QString whyNoPause(const Options& options)
 {
-    return options.kind == Kind::Tap ? OutsideText::tr("A lab's node cannot be paused. Isolate it instead.")
-                                     : QString();
+    if (options.kind != Kind::Tap || (options.play && options.isVirtual))
+        return {};
+    return OutsideText::tr("A lab's node cannot be paused. Isolate it instead.");
 }
 
 QString whyNot(const Options& options, trace::PacketDeed deed)

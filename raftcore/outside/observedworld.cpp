@@ -20,25 +20,6 @@ bool isRequest(const Message& message)
 
 } // namespace
 
-trace::Header observedHeaderOf(const Options& options, std::vector<NodeId> nodes, const QString& title,
-                               trace::KnownFacts known)
-{
-    using enum trace::Known;
-    for (const trace::Known fact : {Terms, Roles, Votes, Messages, Logs, Commits, Faults})
-        known.add(fact);
-    if (options.kind != Kind::Tap || options.play)
-        known.add(Clients);
-    known.add(options.kind == Kind::Tap ? Handling : Results); // A lab's Raft has no state machine.
-    if (options.kind != Kind::Etcd)
-        known.add(Replies);
-    const char* format = options.kind == Kind::Tap ? "tap" : options.kind == Kind::Exec ? "exec" : "etcd";
-    trace::Header header = trace::observedHeader(format, std::move(nodes), known);
-    header.cluster = title.toStdString();
-    header.delay = options.delay;
-    header.jitter = options.jitter;
-    return header;
-}
-
 ObservedWorld::ObservedWorld(const trace::Header& header, bool mayRestart, Later later)
     : m_deriver(header.configuration,
                 [this](const NodeId& id, trace::EventBody body) {

@@ -94,8 +94,4 @@ private:
     std::uint64_t m_packetCount = 0, m_requestCount = 0, m_cutCount = 0;
 };
 
-// What is known of such a cluster before its first event, but for when it started and its seed.
-trace::Header observedHeaderOf(const Options& options, std::vector<NodeId> nodes, const QString& title,
-                               trace::KnownFacts known);
-
 } // namespace raft::outside

@@ -370,6 +370,7 @@ func (call *tapCall) finish(loss string) {
 
 // tapRequest takes one RPC through the lab's own network. What it reports as lost never arrives.
 func (rn *Network) tapRequest(req reqMsg) {
+	tapDetach()
 	tapMutex.Lock()
 	c := tapClusters[rn]
 	if c == nil || c.link == nil || c.ends[req.endname].from == nil {
@@ -457,7 +458,7 @@ func tapDispatch(server *Server, req reqMsg, handle func() replyMsg) replyMsg {
 	call.cluster.tell(tapLine{Type: "handling", ID: call.id})
 	var reply replyMsg
 	leave := node.enter()
-	tapUnlocked(func() { reply = handle() })
+	tapUnlocked(func() { tapWithin(node.number, func() { reply = handle() }) })
 	leave()
 	if !reply.ok || call.over || !call.cluster.isUp(node) {
 		return replyMsg{}

@@ -53,6 +53,9 @@ func (c *tapCluster) connect(hello tapLine) {
 	c.link.send(hello)
 }
 
-func (*tapLink) send(line tapLine) { runtime.SimWrite(line.encode()) }
+func (*tapLink) send(line tapLine) {
+	runtime.SimWrite(line.encode())
+	runtime.SimStop() // In lockstep, Raftarium may want to react.
+}
 
 func (*tapLink) close(closed chan struct{}) { close(closed) }

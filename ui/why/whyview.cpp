@@ -82,7 +82,7 @@ void WhyView::refresh(bool anew)
         const bool isOther = !open || !open->isSame(m_answer.question);
         why::Answer answer;
         why::Evidence evidence(m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index(), &m_memory);
-        const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(&*m_session.cluster());
+        const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(m_session.cluster());
         const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
         evidence.prover = [&](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace(), ofProgram); };
         if (open)

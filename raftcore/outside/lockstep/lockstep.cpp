@@ -13,7 +13,7 @@ namespace {
 
 class LockstepProgram final : public cluster::LabProgram {
 public:
-    LockstepProgram(std::shared_ptr<const VirtualBuild> build, Options options, LockstepListener listener)
+    LockstepProgram(std::shared_ptr<const LabBuild> build, Options options, LockstepListener listener)
         : m_build(std::move(build))
         , m_options(std::move(options))
         , m_listener(std::move(listener))
@@ -56,14 +56,14 @@ private:
         return options;
     }
 
-    std::shared_ptr<const VirtualBuild> m_build;
+    std::shared_ptr<const LabBuild> m_build;
     Options m_options;
     LockstepListener m_listener;
 };
 
 } // namespace
 
-cluster::LabOptions lockstepOptions(std::shared_ptr<const VirtualBuild> build, Options options,
+cluster::LabOptions lockstepOptions(std::shared_ptr<const LabBuild> build, Options options,
                                     LockstepListener listener)
 {
     constexpr int seeds = 10'000; // A short one is easy to type again.

@@ -7,7 +7,7 @@
 
 namespace raft::outside {
 
-struct VirtualBuild;
+struct LabBuild;
 
 // Both are called on the thread of whichever Lab runs the program, and may be empty.
 struct LockstepListener {
@@ -15,9 +15,9 @@ struct LockstepListener {
     std::function<void(const QString& line)> printed{}; // not safe for a terminal or rich text
 };
 
-// The options of a Lab whose nodes are a course lab's Raft. `build` was made with Options::play, and any number of Labs
-// on any threads can share it. A seed of 0 is replaced by a random one.
-cluster::LabOptions lockstepOptions(std::shared_ptr<const VirtualBuild> build, Options options,
+// The options of a Lab whose nodes are a course lab's Raft. `build` was made with Options::play and has no misfit. Any
+// number of Labs on any threads can share it. A seed of 0 is replaced by a random one.
+cluster::LabOptions lockstepOptions(std::shared_ptr<const LabBuild> build, Options options,
                                     LockstepListener listener = {});
 
 } // namespace raft::outside

@@ -9,7 +9,7 @@
 
 namespace raft::outside {
 
-LockstepWorld::LockstepWorld(const VirtualBuild& build, Options options, const trace::Header& header,
+LockstepWorld::LockstepWorld(const LabBuild& build, Options options, const trace::Header& header,
                              const LockstepListener& listener)
     : m_options(std::move(options))
     , m_notice(listener.noticed)
@@ -64,13 +64,11 @@ void LockstepWorld::order(const char* type, const NodeId& node, QJsonObject line
 
 void LockstepWorld::read(const PilotLink::Report& report)
 {
-    // A process that has died cannot say when it wrote its last lines, and the core's clock stands at the latest stop.
-    // So they get the time of the newest event, which is usually the delivery that caused them.
     if (!report.ending.isEmpty())
-        return end(report.ending);
+        return end(report);
     if (report.lines.empty())
         return;
-    // For the same reason, a printed fact such as a data race waits for the next report.
+    // A printed fact, such as a data race, has waited for this report, because a mere stop must record nothing.
     for (trace::Witnessed& fact : m_link.takeFacts())
         witness({}, std::move(fact));
     for (const QJsonObject& line : report.lines) {
@@ -79,21 +77,23 @@ void LockstepWorld::read(const PilotLink::Report& report)
     }
 }
 
-void LockstepWorld::end(const QString& ending)
+// A process cannot say when it died, and the core's clock stands at the latest stop. So its last words get the time of
+// the newest event, which is usually the delivery that caused them.
+void LockstepWorld::end(const PilotLink::Report& report)
 {
-    const Time at = m_recorder->store()->lastTime();
-    m_failure = ending.toStdString();
-    trace::Witnessed failed{.what = std::string(trace::witness::failed), .text = m_failure};
-    for (trace::Witnessed& fact : m_link.takeFacts()) {
-        if (fact.what == trace::witness::panic) {
-            m_failure = OutsideText::tr("The program panicked: %1")
-                            .arg(QString::fromStdString(fact.detail))
-                            .toStdString();
-            failed.text.clear();
-        }
-        m_recorder->record(at, {}, std::move(fact));
+    m_diedAt = m_recorder->store()->lastTime();
+    for (const QJsonObject& line : report.lines) {
+        if (line[u"type"].toString() == u"saw")
+            m_reader.read(line);
     }
-    m_recorder->record(at, {}, std::move(failed));
+    const bool hasFailed = !m_failure.empty();
+    for (trace::Witnessed& fact : m_link.takeFacts()) {
+        if (fact.what == trace::witness::panic)
+            m_failure = OutsideText::tr("The program panicked: %1").arg(QString::fromStdString(fact.detail)).toStdString();
+        witness({}, std::move(fact));
+    }
+    if (!hasFailed)
+        witness({}, {.what = std::string(trace::witness::failed), .text = m_failure.empty() ? report.ending.toStdString() : ""});
     m_hasEnded = true;
 }
 
@@ -105,9 +105,9 @@ void LockstepWorld::notice(const QString& text)
 
 void LockstepWorld::witness(const NodeId& node, trace::Witnessed seen)
 {
-    if (seen.what == trace::witness::failed && !m_hasEnded)
+    if (seen.what == trace::witness::failed && m_failure.empty() && !m_hasEnded)
         m_failure = seen.text;
-    m_world.witness(node, std::move(seen));
+    m_recorder->record(m_diedAt.value_or(m_core->now()), node, std::move(seen));
 }
 
 PacketId LockstepWorld::watch(const NodeId& from, const NodeId& to, Message message, Verdict verdict)

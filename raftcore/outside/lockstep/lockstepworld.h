@@ -17,7 +17,7 @@ namespace raft::outside {
 // those stops, because a fork or another speed has different ones.
 class LockstepWorld final : public cluster::RunningProgram, private ClusterHost, private Adapter {
 public:
-    LockstepWorld(const VirtualBuild& build, Options options, const trace::Header& header,
+    LockstepWorld(const LabBuild& build, Options options, const trace::Header& header,
                   const LockstepListener& listener);
 
     cluster::World& world() override { return m_world; }
@@ -31,7 +31,7 @@ private:
     void giveOrders();
     void order(const char* type, const NodeId& node, QJsonObject line = {});
     void read(const PilotLink::Report& report);
-    void end(const QString& ending);
+    void end(const PilotLink::Report& report);
 
     void setTime(Time /*time*/) override { } // All lines of a report have the time at which the program stopped.
     void notice(const QString& text) override;
@@ -59,6 +59,7 @@ private:
     std::vector<std::function<void(Adapter&)>> m_calls;
     std::set<NodeId> m_paused; // as far as the program has been told
     std::set<QString> m_noticed;
+    std::optional<Time> m_diedAt;
     std::string m_failure; // is not written once m_hasEnded is set
     std::atomic<bool> m_hasEnded = false;
 };

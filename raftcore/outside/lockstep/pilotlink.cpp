@@ -14,9 +14,9 @@ namespace {
 // The watchdog counts waits of this length, so a suspended computer does not look like a program that hangs.
 constexpr std::chrono::milliseconds pilotWait{100};
 
-std::vector<std::string> pilotEnvironment(const VirtualBuild& build, const Options& options)
+std::vector<std::string> pilotEnvironment(const LabBuild& build, const Options& options)
 {
-    QProcessEnvironment environment = build.environment;
+    QProcessEnvironment environment = build.programs.front().environment;
     environment.insert(QStringLiteral("RAFTARIUM_SEED"), QString::number(options.seed));
     environment.insert(QStringLiteral("RAFTARIUM_DELAY"), QStringLiteral("0"));
     environment.insert(QStringLiteral("RAFTARIUM_NODES"), QString::number(options.nodes));
@@ -26,6 +26,14 @@ std::vector<std::string> pilotEnvironment(const VirtualBuild& build, const Optio
     for (const QString& variable : environment.toStringList())
         variables.push_back(variable.toLocal8Bit().toStdString());
     return variables;
+}
+
+std::vector<std::string> pilotCommand(const TestProgram& program)
+{
+    std::vector<std::string> words{program.path.toStdString()};
+    for (const QString& argument : program.arguments)
+        words.push_back(argument.toStdString());
+    return words;
 }
 
 // Removes the whole lines from `text`, and visits them.
@@ -40,9 +48,8 @@ void takeWholeLines(std::string& text, Visit visit)
 
 } // namespace
 
-PilotLink::PilotLink(const VirtualBuild& build, const Options& options, Print print)
-    : m_process({build.program.toStdString(), "-test.run=^TestRaftariumPlay$", "-test.timeout=0"},
-                build.directory.toStdString(), pilotEnvironment(build, options))
+PilotLink::PilotLink(const LabBuild& build, const Options& options, Print print)
+    : m_process(pilotCommand(build.programs.front()), build.programs.front().directory.toStdString(), pilotEnvironment(build, options))
     , m_print(std::move(print))
     , m_patience(options.startTimeout)
 { }
@@ -119,10 +126,10 @@ void PilotLink::readPrints()
 // Virtual time makes the lab's own loops take naps. This is for a loop that it cannot see, such as one with goto.
 QString PilotLink::stopSpinning()
 {
-    constexpr int maxWaits = 1'000;
+    constexpr int maxWaits = 1'000; // for the pieces of a long dump of stacks
     m_process.quit();
     for (int waits = 0; waits < maxWaits && !m_process.exitCode(); ++waits) {
-        if (!m_process.exchange(m_orders, m_lines, m_prints, m_patience.count() > 0 ? 10 * pilotWait : pilotWait))
+        if (!m_process.exchange(m_orders, m_lines, m_prints, 10 * pilotWait))
             break;
         readPrints();
     }

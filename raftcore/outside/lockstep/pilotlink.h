@@ -12,13 +12,13 @@
 
 namespace raft::outside {
 
-struct VirtualBuild;
+struct LabBuild;
 
 // One process of a lab's Raft in lockstep, and our end of the protocol of resources/tap/lockstep.go.
 class PilotLink {
 public:
     using Print = std::function<void(const QString& line)>;
-    PilotLink(const VirtualBuild& build, const Options& options, Print print);
+    PilotLink(const LabBuild& build, const Options& options, Print print);
 
     void order(const QJsonObject& line); // takes effect when the program runs next
 

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: MIT
+target_sources(raftcore_outside PRIVATE lockstep.cpp lockstepworld.cpp pilotlink.cpp)
