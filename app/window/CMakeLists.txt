@@ -34,6 +34,7 @@ raftarium_library(app_window COLD
     runs/exportfilm.cpp
     runs/fileopener.cpp runs/fileopener.h
     runs/forker.cpp runs/forker.h
+    runs/labplay.cpp runs/labplay.h
     runs/lockstep.cpp runs/lockstep.h
     runs/outcomespanel.cpp runs/outcomespanel.h
     runs/outsidecontroller.cpp runs/outsidecontroller.h

@@ -221,7 +221,7 @@ void MainWindow::refreshStatus()
         if (header.knows(raft::trace::Known::Disks) && header.knows(raft::trace::Known::Faults))
             parts << tr("link delay %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))
                   << tr("disk latency %1").arg(ui::text::duration(header.diskLatency));
-        if (m_session.isLab())
+        if (m_session.isLab() && !m_keeper.isProgramInLab())
             parts << tr("simulated disks");
         else if (m_keeper.isLive())
             parts << (isTemporary ? tr("temporary disks") : m_session.cluster()->directory());

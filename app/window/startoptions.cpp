@@ -87,6 +87,7 @@ Result<raft::Ok> readOutside(const CommandLine& line, StartOptions& start)
         options.delay = std::chrono::milliseconds(5); // This makes packets visible, but would change a test's timing.
     else if (start.choosesNodes)
         return error(StartTr::tr("--nodes: a lab's tests choose their own number of nodes; add --play"));
+    options.isVirtual = options.isVirtual || options.play;
     start.outside = std::move(options);
     return raft::Ok{};
 }

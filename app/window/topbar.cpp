@@ -213,11 +213,12 @@ void TopBar::refreshMode()
     const bool fromLive = lab && origin && origin->mode == raft::trace::Mode::Live;
     const QString mode = nothing     ? tr("No cluster")
                          : recording ? (m_session.header().sources.empty() ? tr("Recording") : tr("Imported log"))
-                         : isForeign ? (past ? tr("External · rewound") : tr("External"))
+                         : isForeign && !lab ? (past ? tr("External · rewound") : tr("External"))
                          : fromLive  ? (past ? tr("Lab · rewound") : tr("◆ Lab · fork"))
                          : lab       ? (past ? tr("Lab · rewound") : tr("◆ Lab · seed %1").arg(seed))
                                      : (past ? tr("Live UDP · rewound") : tr("● Live UDP"));
     m_mode->setToolTip(nothing     ? tr("Start a cluster, play a lesson or open a recording.")
+                       : isForeign && lab ? tr("Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.").arg(seed)
                        : isForeign ? tr("This run belongs to another program. Only what it revealed is shown.")
                        : recording ? tr("A recording cannot be changed. Fork it to continue the run in the Lab.")
                        : fromLive  ? tr("The Lab uses virtual time and simulated disks. This run was forked from a live cluster.")
@@ -226,7 +227,7 @@ void TopBar::refreshMode()
     if (m_mode->text() == mode)
         return;
     m_mode->setText(mode);
-    ui::setKind(m_mode, nothing || recording || isForeign ? "badge" : lab ? "labbadge" : past ? "badge" : "goodbadge");
+    ui::setKind(m_mode, nothing || recording || (isForeign && !lab) ? "badge" : lab ? "labbadge" : past ? "badge" : "goodbadge");
     fit(); // it is wider or narrower now
 }
 

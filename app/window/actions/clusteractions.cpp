@@ -98,7 +98,11 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .does(deeds.openLink);
     menu.action("cluster.copyLink", "copy")
         .words(QT_TRANSLATE_NOOP("app::actions", "Copy link to this run"), QT_TRANSLATE_NOOP("app::actions", "Copies the seed and the commands up to the playhead, for a web page or another Raftarium."))
-        .unless([&context] { return context.keeper.isLab() ? std::nullopt : std::optional(Tr::tr("Only a run in the Lab can be repeated from a link.")); })
+        .unless([&context]() -> std::optional<QString> {
+            if (context.keeper.isProgramInLab())
+                return Tr::tr("A link cannot hold your program. Record the run instead.");
+            return context.keeper.isLab() ? std::nullopt : std::optional(Tr::tr("Only a run in the Lab can be repeated from a link."));
+        })
         .does(deeds.copyLink);
     menu.action("cluster.anotherRun", "list")
         .words(QT_TRANSLATE_NOOP("app::actions", "Choose another run…"), QT_TRANSLATE_NOOP("app::actions", "Reads the imported log again and lists its tests."))

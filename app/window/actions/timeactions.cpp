@@ -109,7 +109,7 @@ void declareTimeActions(const WindowContext& context, BranchController& branches
     menu.action("time.whatIf", "help")
         .words(QT_TRANSLATE_NOOP("app::actions", "What if…"), QT_TRANSLATE_NOOP("app::actions", "Repeats the run with a different rule, timer or delay, and compares the two runs."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D)})
-        .unless([&] { return branches.noFork(); })
+        .unless([&] { return branches.noWhatIf(); })
         .does([&] { branches.askWhatIf(); });
     declareBranches(menu, context, branches);
     declareBookmarks(menu, context.session, bookmarks);

@@ -59,10 +59,17 @@ std::optional<QString> BranchController::noFork() const
         return tr("There is no run yet.");
     if (m_session.state().n == 0)
         return tr("Nothing has happened yet.");
-    if (!m_session.header().knows(raft::trace::Known::Inputs))
+    if (!m_session.header().knows(raft::trace::Known::Inputs) && !m_keeper.isProgramInLab())
         return tr(
             "Another program's run cannot be forked, because its timers, disks and code are not recorded.");
     return std::nullopt;
+}
+
+std::optional<QString> BranchController::noWhatIf() const
+{
+    if (m_keeper.isProgramInLab())
+        return tr("Your Raft has its own rules and timers. Change its code, and run it again.");
+    return noFork();
 }
 
 void BranchController::forkHere(const std::vector<cluster::Command>& commands)
@@ -376,8 +383,9 @@ void BranchController::showExperiment(const ui::why::Experiment& experiment)
     const bool isAtEvent = m_session.state().t == visit.playhead && (isInMidst || !visit.wasFollowing);
     const auto contrast = std::make_shared<ui::why::Contrast>();
     const auto run = [shown, contrast, trace = m_session.trace(),
+                      ofProgram = m_keeper.isProgramInLab() ? std::optional(m_keeper.lab()->options()) : std::nullopt,
                       until = visit.playhead](const Forker::Progress& progress) {
-        auto lab = cluster::runChanged(*trace, shown.change, {until, monitors(), progress});
+        auto lab = cluster::runChanged(*trace, shown.change, {until, monitors(), progress, {}, ofProgram ? &*ofProgram : nullptr});
         if (lab && *lab) {
             raft::trace::History real(trace);
             raft::trace::History changed((*lab)->trace());

@@ -27,6 +27,7 @@ public:
     void setLessons(LessonController* lessons) { m_lessons = lessons; }
 
     [[nodiscard]] std::optional<QString> noFork() const; // the reason, if the run cannot be forked
+    [[nodiscard]] std::optional<QString> noWhatIf() const;
     void forkHere(const std::vector<raft::cluster::Command>& commands = {}); // and gives them to the fork
     void giveUp();
     void undo();

@@ -155,7 +155,7 @@ void ClusterKeeper::showOutside(const std::shared_ptr<raft::cluster::Cluster>& c
 
 bool ClusterKeeper::hasOutside() const
 {
-    return std::any_of(m_courses.begin(), m_courses.end(), [](const auto& each) { return each.second.outside != nullptr; });
+    return std::any_of(m_courses.begin(), m_courses.end(), [](const auto& each) { return each.second.isOutside(); });
 }
 
 std::map<ClusterKeeper::BranchId, ClusterKeeper::Course>::const_iterator ClusterKeeper::liveCourse() const
@@ -263,7 +263,7 @@ void ClusterKeeper::openBranch(BranchId id)
         if (!m_judge.isAbout(trace.get()))
             m_judge.judge(trace);
         m_session.setJudgement(m_judge.judgement());
-    } else if (course.outside) {
+    } else if (course.isOutside()) {
         m_session.setJudgement({ui::Judgement::Scope::LeadersOnly});
     }
     Q_EMIT changed();

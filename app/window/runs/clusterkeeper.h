@@ -55,6 +55,7 @@ public:
     bool isLive() const { return live() != nullptr; }
     bool isLive(BranchId id) const;
     bool isLab() const { return lab() != nullptr; }
+    bool isProgramInLab() const { return isLab() && lab()->options().program; } // the Lab shown has another program's nodes
     std::shared_ptr<raft::cluster::LabCluster> lab() const; // of the branch shown; null where it is none
     // The live one, also where it waits as another branch; null where there is none.
     std::shared_ptr<raft::cluster::LiveCluster> liveCluster() const;
@@ -110,6 +111,8 @@ private:
         std::unique_ptr<raft::trace::History> history; // while it is not shown
         raft::files::Reservation file = {};            // of a recording
         std::shared_ptr<raft::cluster::Cluster> outside = {};
+
+        bool isOutside() const { return outside || (lab && lab->options().program); }
     };
 
     BranchId add(Course course, const std::shared_ptr<const raft::trace::TraceStore>& trace, const QString& name);

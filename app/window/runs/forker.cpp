@@ -2,6 +2,7 @@
 #include "app/window/runs/forker.h"
 
 #include "app/window/runs/clusterkeeper.h"
+#include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/cluster/lab/rebuild.h"
 
 #include <QWidget>
@@ -69,6 +70,10 @@ Forker::Make Forker::madeBy(ForkPlan plan)
     return [plan = std::move(plan)](const Progress& progress) -> Made {
         if (!plan.lab || plan.lab->isRebuilt())
             return rebuilt(*plan.trace, plan.n, progress);
+        if (cluster::LabOptions options = plan.lab->options(); options.program) {
+            options.schedule = plan.lab->schedule();
+            return cluster::forkProgram(std::move(options), *plan.trace, plan.n, monitors(), progress);
+        }
         return plan.dropsPlan ? withoutPlan(plan, progress) : plan.lab->fork(plan.n, monitors(), progress);
     };
 }

@@ -108,10 +108,13 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
         if (m_context.keeper.hasOutside() && m_context.panels.dock(inspector)->isHidden())
             m_context.panels.show(inspector);
     });
+    connect(&context.session, &ui::Session::clusterFailed, this, &OutsideController::tellOfLab);
     connect(&context.themes, &ui::ThemeManager::changed, this, &OutsideController::refresh);
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, [this] {
         if (m_context.keeper.hasOutside())
-            return;
+            return tellOfLab();
+        m_isInLab = false;
+        m_play.reset();
         m_program.reset();
         m_exam.reset();
         m_runs.clear();
@@ -131,19 +134,64 @@ void OutsideController::start(const raft::outside::Options& options, std::vector
 void OutsideController::launch()
 {
     m_isRunning = true;
-    m_isReviewed = false;
+    m_isReviewed = m_isInLab = false;
     m_runs.clear();
     m_shown.reset();
     m_items.empty() ? launchProgram() : launchExam();
     m_output->clear();
     ui::setKind(m_news, "muted");
-    m_news->setWords(tr("The program runs in real time. Pausing and slowing down affect only the picture."));
+    m_news->setWords(m_options.play && m_options.isVirtual
+                         ? tr("Building your Raft for virtual time. The first build can take a minute.")
+                         : tr("The program runs in real time. Pausing and slowing down affect only the picture."));
     m_bar->show();
     refresh();
 }
 
+void OutsideController::launchInLab()
+{
+    m_play = std::make_unique<LabPlay>(m_context.keeper, m_options);
+    connect(m_play.get(), &LabPlay::noticed, this, &OutsideController::notice);
+    connect(m_play.get(), &LabPlay::outputChanged, this, [this](const QString& output) {
+        m_unprinted.clear();
+        m_output->clear();
+        print(output.trimmed());
+    });
+    connect(m_play.get(), &LabPlay::began, this, [this](std::uint64_t seed) {
+        m_options.seed = seed; // "Run again" tries changed code on the same seed.
+        m_isRunning = false;
+        m_isInLab = true;
+        tellOfLab();
+        refresh();
+    });
+    connect(m_play.get(), &LabPlay::misfit, this, [this](const QString& reason) {
+        m_options.isVirtual = false;
+        launchProgram();
+        notice(reason);
+    });
+    const auto fail = [this](const QString& problem) { finish(Program::Outcome::CouldNotRun, problem); };
+    connect(m_play.get(), &LabPlay::buildFailed, this, fail, Qt::QueuedConnection); // It deletes the sender.
+}
+
+void OutsideController::tellOfLab()
+{
+    const auto lab = m_context.keeper.lab();
+    if (!m_isInLab || !lab)
+        return;
+    const QString failure = lab->failures().value(0);
+    ui::setKind(m_news, failure.isEmpty() ? "muted" : "fault");
+    m_news->setWords(failure.isEmpty()
+                         ? tr("Your Raft runs in virtual time. Pause it, step it, or rewind and act differently.")
+                         : ui::text::plain(failure.toStdString()));
+    if (failure.isEmpty() || std::exchange(m_isReviewed, true))
+        return;
+    askWhy(m_context);
+    keep(lab->trace());
+}
+
 void OutsideController::launchProgram()
 {
+    if (m_options.play && m_options.isVirtual)
+        return launchInLab();
     m_program = std::make_unique<Program>(m_options, &monitors);
     connect(m_program.get(), &Program::clusterBegan, this, &OutsideController::takeRuns);
     connect(m_program.get(), &Program::printed, this, &OutsideController::print);
@@ -208,7 +256,7 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
     const auto fail = [this, weak = std::weak_ptr(run)](const QString& problem) {
         report(problem);
         if (const Run failed = weak.lock())
-            keep(failed);
+            keep(failed->cluster->trace());
     };
     connect(run->cluster.get(), &raft::cluster::Cluster::clockChanged, this, &OutsideController::review);
     connect(&run->judge, &RecordingJudge::judged, this, &OutsideController::review);
@@ -259,6 +307,7 @@ void OutsideController::finish(Program::Outcome outcome, const QString& text)
     m_isRunning = false;
     if (m_program)
         m_program->stop();
+    m_play.reset();
     m_exam.reset();
     m_hasFailed = outcome != Program::Outcome::Done;
     if (m_hasFailed) {
@@ -287,7 +336,7 @@ void OutsideController::review()
                 askWhy(m_context);
         }
         if (bad != m_runs.end() || m_hasFailed)
-            keep(bad != m_runs.end() ? *bad : m_runs.back());
+            keep((bad != m_runs.end() ? *bad : m_runs.back())->cluster->trace());
     }
     if (m_shown && m_shown->isJudged() && m_context.session.cluster() == m_shown->cluster.get())
         m_context.session.setJudgement(m_shown->judge.judgement());
@@ -295,13 +344,13 @@ void OutsideController::review()
 }
 
 // A rare failure must outlive the window, but nothing is written into the user's project.
-void OutsideController::keep(const Run& run)
+void OutsideController::keep(const std::shared_ptr<const raft::trace::TraceStore>& trace)
 {
     const QDir folder(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation));
     if (const auto made = raft::files::makeFolder(folder.path().toStdString()); !made)
         return print(QString::fromStdString(made.error().message));
     const QString path = folder.filePath(QStringLiteral("last-failure.raftlog.gz"));
-    const auto save = [this, path, trace = run->cluster->trace()](const BackgroundWork::Progress& progress) {
+    const auto save = [this, path, trace](const BackgroundWork::Progress& progress) {
         return [this, path, saved = raft::trace::saveFile(path.toStdString(), *trace, progress)] {
             print(saved ? tr("Recorded to %1.").arg(path) : QString::fromStdString(saved.error().message));
         };
@@ -321,6 +370,8 @@ void OutsideController::refresh()
         ++row;
     }
     m_choice->setPlaceholderText(m_isRunning ? tr("Starting the program…") : tr("No run"));
+    m_choice->setVisible(!m_isInLab);
+    qobject_cast<QGridLayout*>(m_bar->layout())->addWidget(m_news, m_isInLab ? 0 : 1, 0, 1, m_isInLab ? 1 : 3);
     m_choice->setAccessibleName(tr("Run to show"));
     m_showOutput->setText(tr("Output"));
     m_output->setAccessibleName(tr("Output"));

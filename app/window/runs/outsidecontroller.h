@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/window/runs/backgroundwork.h"
+#include "app/window/runs/labplay.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/exam/exam.h"
 
@@ -32,6 +33,8 @@ private:
 
     void launch();
     void launchProgram();
+    void launchInLab();
+    void tellOfLab();
     void launchExam();
     void notice(const QString& hint);
     void takeRuns();
@@ -41,7 +44,7 @@ private:
     void report(const QString& problem);
     void finish(raft::outside::Program::Outcome outcome, const QString& text);
     void review();
-    void keep(const Run& run);
+    void keep(const std::shared_ptr<const raft::trace::TraceStore>& trace);
 
     const WindowContext& m_context;
     LessonController& m_lessons;
@@ -51,6 +54,8 @@ private:
     std::vector<Run> m_runs;
     Run m_shown;
     std::unique_ptr<raft::outside::Program> m_program;
+    std::unique_ptr<LabPlay> m_play;
+    bool m_isInLab = false; // the keeper has its branches, so there is no list of runs
     bool m_isRunning = false;
     bool m_hasFailed = false;
     bool m_isReviewed = false; // the first failed run has been shown and saved

@@ -140,7 +140,7 @@ void LessonController::editRun()
         const auto caption = [&run](raft::Time at, const raft::cluster::Command& command) {
             return ui::deedAt(at, raft::cluster::toJson(command), run.get()).toStdString();
         };
-        const auto kept = lab && !lab->isRebuilt()
+        const auto kept = lab && !lab->isRebuilt() && !lab->options().program
             ? raft::scenario::keepLab(lab->options(), lab->schedule(), *run, caption)
             : raft::scenario::keepRun(*run, caption);
         const auto opened = kept ? std::make_shared<OpenedDraft>(kept->scenario, progress) : nullptr;

@@ -19,6 +19,8 @@ std::vector<std::string> pilotEnvironment(const LabBuild& build, const Options& 
     QProcessEnvironment environment = build.programs.front().environment;
     environment.insert(QStringLiteral("RAFTARIUM_SEED"), QString::number(options.seed));
     environment.insert(QStringLiteral("RAFTARIUM_DELAY"), QStringLiteral("0"));
+    if (!environment.contains(QStringLiteral("GOGC"))) // The heap is small, so Go would collect very often.
+        environment.insert(QStringLiteral("GOGC"), QStringLiteral("400"));
     environment.insert(QStringLiteral("RAFTARIUM_NODES"), QString::number(options.nodes));
     environment.insert(QStringLiteral("RAFTARIUM_EXAM"), QString::number(options.isExam ? 1 : 0));
     environment.insert(QStringLiteral("RAFTARIUM_SNAPSHOTS"), QString::number(options.snapshotEntries));
@@ -123,7 +125,7 @@ void PilotLink::readPrints()
     }
 }
 
-// Virtual time makes the lab's own loops take naps. This is for a loop that it cannot see, such as one with goto.
+// Virtual time makes the lab's own loops take naps. This is for work that it cannot see, such as a recursion.
 QString PilotLink::stopSpinning()
 {
     constexpr int maxWaits = 1'000; // for the pieces of a long dump of stacks
@@ -131,10 +133,23 @@ QString PilotLink::stopSpinning()
     for (int waits = 0; waits < maxWaits && !m_process.exitCode(); ++waits) {
         if (!m_process.exchange(m_orders, m_lines, m_prints, 10 * pilotWait))
             break;
-        readPrints();
     }
-    return OutsideText::tr("The program computed for %1 s of real time without blocking, so it was stopped.")
-        .arg(std::chrono::duration<double>(m_patience).count());
+    // The stack of the goroutine that runs is read like that of a panic. Go cannot always print it.
+    const std::size_t running = m_prints.find(" [running]:\n");
+    GoOutput stack;
+    QString place;
+    stack.read(QStringLiteral("panic: quit"));
+    const std::string lines = running == std::string::npos ? "" : m_prints.substr(m_prints.rfind('\n', running) + 1);
+    for (const QString& line : QString::fromStdString(lines).split(u'\n')) {
+        if (const auto fact = place.isEmpty() ? stack.read(line).fact : std::nullopt)
+            place = QString::fromStdString(fact->text);
+    }
+    m_prints.erase(std::min(m_prints.size(), m_prints.rfind("SIGQUIT: quit")));
+    readPrints();
+    const double seconds = std::chrono::duration<double>(m_patience).count();
+    return place.isEmpty()
+        ? OutsideText::tr("The program computed for %1 s of real time without blocking.").arg(seconds)
+        : OutsideText::tr("The program computed for %1 s of real time without blocking, at %2.").arg(seconds).arg(place);
 }
 
 std::string PilotLink::output() const

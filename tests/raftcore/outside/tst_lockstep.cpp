@@ -55,13 +55,21 @@ func (rf *Raft) misbehave(entries []LogEntry) {
 		case "loop":
 			for rf.me >= 0 {
 			}
-		case "goto":
-		again:
-			goto again
-		case "process id":
-			time.Sleep(time.Duration(os.Getpid()%1000) * time.Microsecond)
+		case "recursion":
+			rf.votes = fibonacci(100)
+		case "file":
+			if os.Mkdir("seen", 0700) == nil {
+				time.Sleep(time.Millisecond)
+			}
 		}
 	}
+}
+
+func fibonacci(n int) int {
+	if n < 2 {
+		return n
+	}
+	return fibonacci(n-1) + fibonacci(n-2)
 }
 )";
 
@@ -278,6 +286,8 @@ private Q_SLOTS:
                                : round % 10 == 9 ? command::HealAll{}
                                                  : append("set x " + std::to_string(round)));
         }
+        lab.runUntil(3s);
+        QVERIFY(lab.give(append("set y 1")));
         lab.runUntil(4s);
         const std::uint64_t size = lab.trace()->size();
         const auto whole = cluster::forkProgram(withSchedule(lab), *lab.trace(), size, monitors());
@@ -296,7 +306,7 @@ private Q_SLOTS:
 
     void aRunThatDoesNotRepeatIsNotForked()
     {
-        const auto lab = after("process id");
+        const auto lab = after("file");
         const auto fork = cluster::forkProgram(withSchedule(*lab), *lab->trace(), lab->trace()->size(), monitors());
         QVERIFY(!fork);
         QVERIFY(fork.error().message.find("does not repeat") != std::string::npos);
@@ -331,9 +341,10 @@ private Q_SLOTS:
         options.startTimeout = 2s;
         Lab lab(outside::lockstepOptions(m_build, options), monitors());
         lab.runUntil(1s);
-        QVERIFY(lab.give(append("goto")));
+        QVERIFY(lab.give(append("recursion")));
         lab.runUntil(2s);
         QVERIFY(lab.program()->failure().find("without blocking") != std::string::npos);
+        qDebug() << lab.program()->failure().c_str() << lab.program()->output().substr(0,900).c_str();
         QCOMPARE(countSeen(lab, witness::failed), 1U);
     }
 
@@ -357,12 +368,13 @@ private Q_SLOTS:
             return sentences;
         };
         const QString name = QString::fromStdString(follower.toString());
+        const QString checked = "Checked in the Lab: without the isolation of " + name + ", ";
         QCOMPARE(experimentsOf(ask(lab, ui::why::Ask::Behind, ui::NodeRef{follower})),
-                 QStringList("Checked in the Lab: without the partition, " + name + " keeps up with the leader."));
+                 QStringList(checked + name + " keeps up with the leader."));
         QVERIFY(lab.give(command::HealAll{}));
         lab.runUntil(3s);
         QCOMPARE(experimentsOf(ask(lab, ui::why::Ask::Failure)),
-                 QStringList("Checked in the Lab: without the partition, the program does not fail in this way."));
+                 QStringList(checked + "the program does not fail in this way."));
     }
 
     void aPacedClusterStepsPausesAndReportsTheEnd()

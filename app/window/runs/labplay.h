@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
+#include <QTimer>
+
+#include "raftcore/outside/options.h"
+
+#include <memory>
+
+class QThread;
+
+namespace app {
+
+class ClusterKeeper;
+
+// Builds a course lab's Raft for virtual time, and shows it as a Lab. From then on it follows the branch that is shown.
+class LabPlay : public QObject {
+    Q_OBJECT
+
+public:
+    // Returns at once. The destructor cancels a build, and leaves the Lab to the keeper.
+    LabPlay(ClusterKeeper& keeper, const raft::outside::Options& options);
+    ~LabPlay() override;
+    Q_DISABLE_COPY_MOVE(LabPlay)
+
+Q_SIGNALS:
+    // One of these three follows.
+    void began(std::uint64_t seed);
+    void misfit(const QString& reason); // the lab has to run in real time
+    void buildFailed(const QString& problem);
+
+    void noticed(const QString& hint);
+    void outputChanged(const QString& output); // the end of what the program of that branch has printed
+
+private:
+    struct Hints;
+
+    void build(const raft::outside::Options& options); // on the thread
+    void look();
+
+    ClusterKeeper& m_keeper;
+    std::shared_ptr<Hints> m_hints;
+    std::unique_ptr<QThread> m_builder;
+    QTimer m_timer;
+    qsizetype m_toldHints = 0;
+    QString m_output;
+};
+
+} // namespace app
