@@ -82,6 +82,8 @@ OptionGroup outsideOptions(std::optional<raft::outside::Kind> only)
             {QStringLiteral("until-failure"), {}, Tr::tr("Repeat the tests, and keep the run that fails.")});
         group.more.push_back({QStringLiteral("max-runs"), QStringLiteral("N"),
                               Tr::tr("The limit for --until-failure."), QStringLiteral("100")});
+        group.more.push_back({QStringLiteral("snapshot-entries"), QStringLiteral("N"),
+                              Tr::tr("With --play, call Snapshot() after every N entries.")});
     }
     if (only.value_or(Exec) == Exec) {
         group.common.push_back({QStringLiteral("disks"),
@@ -139,10 +141,13 @@ raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft
           etcdConfigFile(options),
           readBounded(parser, QStringLiteral("first-node"), {0, 1}, options.firstNode),
           readBounded(parser, QStringLiteral("max-runs"), {1, 1'000'000}, options.attempts),
+          readBounded(parser, QStringLiteral("snapshot-entries"), {1, 1'000'000}, options.snapshotEntries),
           readBounded(parser, QStringLiteral("requests"), {0, 1'000}, options.requestsPerSecond)}) {
         if (!problem.isEmpty())
             return raft::Error{problem.toStdString()};
     }
+    if (!options.play && options.snapshotEntries != 0)
+        return raft::Error{Tr::tr("--snapshot-entries needs --play").toStdString()};
     if (options.play && options.untilFailure)
         return raft::Error{Tr::tr("--play and --until-failure cannot be used together").toStdString()};
     return raft::Ok{};

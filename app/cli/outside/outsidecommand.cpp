@@ -22,7 +22,7 @@ QString whyUnsupported(OutsideKind kind, const raft::cluster::Verb& verb)
 {
     raft::outside::Options widest;
     widest.kind = kind;
-    widest.play = widest.hasDisks = true;
+    widest.play = widest.isVirtual = widest.hasDisks = true;
     return raft::outside::Program::unsupported(widest, verb.blank());
 }
 

@@ -3,6 +3,7 @@
 
 #include "app/cli/interrupt.h"
 #include "app/cli/outside/followedcluster.h"
+#include "app/cli/outside/playedcluster.h"
 #include "app/cli/schedulecheck.h"
 #include "app/cli/summary.h"
 #include "app/cli/tr.h"
@@ -13,8 +14,10 @@
 #include "raftcore/narration/diagnosis.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/outside/gooutput.h"
+#include "raftcore/outside/virtual/labbuild.h"
 #include "raftcore/trace/observe/witness.h"
 
+#include <QElapsedTimer>
 #include <QEventLoop>
 #include <QFileInfo>
 #include <QTimer>
@@ -78,24 +81,15 @@ struct NarratedCluster : FollowedCluster {
 
 class OutsideRun : public QEventLoop {
 public:
-    explicit OutsideRun(const OutsideArguments& arguments)
+    // With a build, its nodes run in lockstep.
+    OutsideRun(const OutsideArguments& arguments, std::shared_ptr<const raft::outside::LabBuild> build)
         : m_arguments(arguments)
         , m_terminal(arguments.show.style, false)
-        , m_program(arguments.program, outsideMonitors)
     {
-        connect(&m_program, &Program::clusterBegan, this, &OutsideRun::begin);
-        connect(&m_program, &Program::noticed, this, &Terminal::problem);
-        connect(&m_program, &Program::printed, this, [this](const QString& line) {
-            const bool isNoise = m_output.read(line).isNoise && !m_arguments.show.verbose;
-            m_skipped += isNoise ? 1 : 0;
-            if (echoes() && !isNoise)
-                app::console::print(line + u'\n');
-        });
-        connect(&m_program, &Program::finished, this, [this](Program::Outcome outcome, const QString& text) {
-            m_ending = echoes() ? text.section(u'\n', 0, 0) : text; // the rest repeats the command's output
-            m_outcome = outcome;
-            quit();
-        });
+        if (build)
+            QTimer::singleShot(0, this, [this, lab = std::move(build)] { startInLockstep(lab); });
+        else
+            startProgram();
         connect(&m_tick, &QTimer::timeout, this, &OutsideRun::look);
         m_tick.start(10);
         // If the command ends within this time, its last lines come before the diagnosis.
@@ -107,7 +101,10 @@ public:
     int run()
     {
         const int code = exec();
-        m_program.stop();
+        if (m_program)
+            m_program->stop();
+        if (m_played != nullptr)
+            m_played->conclude();
         if (code != 0)
             return code;
         conclude();
@@ -135,6 +132,68 @@ public:
     }
 
 private:
+    void startProgram()
+    {
+        const Program* program = &m_program.emplace(m_arguments.program, outsideMonitors);
+        connect(program, &Program::clusterBegan, this, [this] { begin(m_program->takeCluster()); });
+        connect(program, &Program::noticed, this, &Terminal::problem);
+        connect(program, &Program::printed, this, &OutsideRun::echo);
+        connect(program, &Program::finished, this, &OutsideRun::finish);
+    }
+
+    void startInLockstep(const std::shared_ptr<const raft::outside::LabBuild>& build)
+    {
+        auto cluster = std::make_unique<PlayedCluster>(raft::outside::lockstepOptions(
+            build, m_arguments.program, {&Terminal::problem, [this](const QString& line) { echo(line); }}));
+        m_played = cluster.get();
+        m_terminal.line(Tr::tr("Your Raft runs in virtual time, with --seed %1.").arg(cluster->trace()->header().seed));
+        begin(std::move(cluster));
+        m_wall.start();
+        if (m_arguments.runFor)
+            m_tick.start(0);
+    }
+
+    // Commands and chaos look at the run at fixed instants of its own time, so a seed decides them too. A run with an
+    // end goes as fast as it can, and one without keeps to the wall clock, so that it can be read.
+    void play()
+    {
+        constexpr raft::Duration period{10'000};
+        constexpr std::chrono::milliseconds longestTurn{50}; // then Ctrl+C is looked for
+        const std::vector<Timed>& schedule = m_arguments.schedule;
+        const auto wall = [this] { return std::chrono::milliseconds(m_wall.elapsed()); };
+        for (const auto end = wall() + longestTurn; wall() < end;) {
+            const raft::Time now = m_played->clock().now;
+            if (const QStringList failures = m_played->failures(); !failures.isEmpty())
+                return finish(Program::Outcome::TestFailed, failures.first());
+            if (now >= m_arguments.runFor.value_or(raft::Time::max()))
+                return quit();
+            raft::Time next = std::min((now / period + 1) * period, m_arguments.runFor.value_or(raft::Time::max()));
+            if (m_followed->due < schedule.size() && schedule[m_followed->due].at > now)
+                next = std::min(next, schedule[m_followed->due].at);
+            if (!m_arguments.runFor && next > wall())
+                return;
+            m_played->runUntil(next);
+            m_followed->narrate();
+            if (m_played->state() == OutsideCluster::State::Running)
+                m_followed->command();
+        }
+    }
+
+    void echo(const QString& line)
+    {
+        const bool isNoise = m_output.read(line).isNoise && !m_arguments.show.verbose;
+        m_skipped += isNoise ? 1 : 0;
+        if (echoes() && !isNoise)
+            app::console::print(line + u'\n');
+    }
+
+    void finish(Program::Outcome outcome, const QString& text)
+    {
+        m_ending = echoes() ? text.section(u'\n', 0, 0) : text; // the rest repeats the command's output
+        m_outcome = outcome;
+        quit();
+    }
+
     bool echoes() const
     {
         return !m_arguments.show.quiet && !m_terminal.isJson()
@@ -159,11 +218,11 @@ private:
                     + app::console::oneLine(diagnosis->findings.front().text.capitalized());
     }
 
-    void begin()
+    void begin(std::unique_ptr<OutsideCluster> cluster)
     {
         conclude();
         explain();
-        NarratedCluster& followed = m_followed.emplace(m_program.takeCluster(), m_arguments);
+        NarratedCluster& followed = m_followed.emplace(std::move(cluster), m_arguments);
         if (const auto possible = checkCommands(m_arguments.schedule, followed.store->header().nodes);
             !possible) {
             problem(QString::fromStdString(possible.error().message));
@@ -195,6 +254,8 @@ private:
             conclude();
         if (!m_followed)
             return;
+        if (m_played != nullptr)
+            return play();
         m_followed->narrate();
         if (m_followed->cluster->state() == OutsideCluster::State::Running)
             m_followed->command();
@@ -293,7 +354,9 @@ private:
 
     const OutsideArguments& m_arguments;
     Terminal m_terminal;
-    Program m_program;
+    std::optional<Program> m_program;
+    PlayedCluster* m_played = nullptr; // in place of a program; m_followed owns it
+    QElapsedTimer m_wall;
     std::optional<NarratedCluster> m_followed;
     std::unique_ptr<app::Recorder> m_recorder;
     QTimer m_tick, m_explain;
@@ -314,7 +377,19 @@ private:
 int followOutside(const OutsideArguments& arguments)
 {
     watchForInterrupt();
-    return OutsideRun(arguments).run();
+    if (!arguments.program.play || !arguments.program.isVirtual)
+        return OutsideRun(arguments, nullptr).run();
+    const auto build = raft::outside::buildVirtual(arguments.program, isInterrupted);
+    if (!build) {
+        Terminal::problem(QString::fromStdString(build.error().message));
+        return 3;
+    }
+    if ((*build)->misfit.isEmpty())
+        return OutsideRun(arguments, *build).run();
+    Terminal::problem((*build)->misfit);
+    OutsideArguments inRealTime = arguments;
+    inRealTime.program.isVirtual = false;
+    return OutsideRun(inRealTime, nullptr).run();
 }
 
 } // namespace cli

@@ -352,7 +352,9 @@ void OutsideController::keep(const std::shared_ptr<const raft::trace::TraceStore
     const QString path = folder.filePath(QStringLiteral("last-failure.raftlog.gz"));
     const auto save = [this, path, trace](const BackgroundWork::Progress& progress) {
         return [this, path, saved = raft::trace::saveFile(path.toStdString(), *trace, progress)] {
-            print(saved ? tr("Recorded to %1.").arg(path) : QString::fromStdString(saved.error().message));
+            const QString text =
+                saved ? tr("Recorded to %1.").arg(path) : QString::fromStdString(saved.error().message);
+            m_isInLab ? m_context.say(text) : print(text); // There, the output follows the branch.
         };
     };
     m_saving.begin(tr("Record to a file"), tr("Saving the failed run…"), save);

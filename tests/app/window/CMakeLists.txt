@@ -2,6 +2,7 @@
 foreach(name scenarios forks experiments whatif names complaints start runs)
   raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window GUI)
 endforeach()
+set_tests_properties(app_window_runs PROPERTIES TIMEOUT 600) # Go compiles its library for virtual time.
 
 raftarium_test(app_window_window SOURCES tst_window.cpp LINK app_window raftarium_translations GUI)
 

@@ -299,6 +299,32 @@ private Q_SLOTS:
             QVERIFY2(!parse(QString::fromLatin1(wrong)), wrong);
     }
 
+    void aLabsRaftIsSteppedUndoneAndExplained()
+    {
+        app::StartOptions options = *parse(QStringLiteral("--tap --play --seed 4"));
+        options.outside->directory = QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab/src/timed");
+        m_window->start(options);
+        QVERIFY(QTest::qWaitFor([&] { return left().isLab(); }, 240'000)); // Go may have to compile its library.
+        EVENTUALLY(topBar().contains(u"seed 4") && topBar().contains(u"partly checked"));
+        for (const char* action : {"time.whatIf", "cluster.copyLink", "cluster.save", "help.tour"})
+            QVERIFY2(!whyNot(action).isEmpty(), action);
+        left().setRate(10);
+        EVENTUALLY(left().state().leader() != nullptr);
+        left().pause();
+        QVERIFY(run("run.toEnd"));
+        const auto original = m_window->keeper().lab();
+        left().submit(command::KillNode{NodeId("all")});
+        EVENTUALLY(!isUp(left(), "S0") && !isUp(left(), "S2"));
+        QVERIFY(run("view.dock.why"));
+        EVENTUALLY(m_window->findChild<ui::WhyView*>()->toPlainText().contains(u"Checked in the Lab"));
+
+        QVERIFY(run("edit.undo"));
+        EVENTUALLY(m_window->keeper().lab() != original && isUp(left(), "S0") && isUp(left(), "S2"));
+        QVERIFY(m_window->keeper().isProgramInLab());
+        QVERIFY(run("time.compare"));
+        EVENTUALLY(comparison().isOn() && !isUp(right(), "S0"));
+    }
+
     void aProgramThatCrashesIsShownAndKept()
     {
         const QString node =

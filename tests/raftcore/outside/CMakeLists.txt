@@ -14,4 +14,8 @@ set_tests_properties(outside_diagnoses PROPERTIES TIMEOUT 900 LABELS outside RUN
 set_tests_properties(outside_diagnoses_long PROPERTIES TIMEOUT 3600 LABELS long RUN_SERIAL ON
   ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
 test_needs(outside_programs raftarium-cli)
+add_test(NAME outside_lockstep
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/lockstep.py $<TARGET_FILE:raftarium-cli>)
+set_tests_properties(outside_lockstep PROPERTIES TIMEOUT 600 LABELS outside)
+test_needs(outside_lockstep raftarium-cli)
 test_needs(outside_diagnoses raftarium-cli)

@@ -1,0 +1,45 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Runs `raftarium-cli tap --play --virtual` with real Go. Usage: lockstep.py CLI [TEST…]"""
+import shutil
+import unittest
+
+from programs import HERE, Case, events_of
+
+PLAY = ("tap", "--play", "--virtual")
+
+
+class Lockstep(Case):
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(HERE / "lab/src", self.root / "src")
+        self.cwd = self.root / "src/timed"
+
+    def test_a_seed_decides_the_run_with_its_chaos(self):
+        def events(seed):
+            return events_of(self.cli(0, *PLAY, "--json", "--seed", seed, "--chaos", "3", "--append", "10/s",
+                                      "--snapshot-entries", "5", "--kill-leader-at", "1234ms", "--for", "6s").stdout)
+        first = events("5")
+        self.assertEqual(first, events("5"))
+        self.assertNotEqual(first, events("6"))
+        self.assertLessEqual({"stopped", "response", "snapshot"}, {event.get("what") for event in first}
+                             | {event.get("kind") for event in first})
+
+    def test_a_panic_is_diagnosed_and_recorded(self):
+        source = self.cwd / "raft.go"
+        source.write_text(source.read_text().replace("rf.role = leader\n", 'rf.role = leader; panic("planted")\n'))
+        self.assertIn("becomeLeader: planted", self.cli(1, *PLAY, "--trace", "run.raftlog").stdout)
+        self.assertIn("becomeLeader: planted", self.cli(0, "why", "run.raftlog").stdout)
+
+    def test_it_says_why_it_runs_in_real_time(self):
+        done = self.cli(0, *PLAY, "--for", "200ms", "--", "go", "test", "-cover")
+        self.assertIn("so this runs in real time", done.stderr)
+        self.assertNotIn("--seed", done.stdout)
+
+    def test_options_that_need_it(self):
+        self.assertIn("needs --play", self.cli(2, "tap", "--snapshot-entries", "5").stderr)
+        self.assertIn("in virtual time", self.cli(2, "tap", "--play", "--pause", "S0@1s").stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
