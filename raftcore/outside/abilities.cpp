@@ -27,7 +27,8 @@ QString whyNoPause(const Options& options)
 {
     if (options.kind != Kind::Tap || (options.play && options.isVirtual))
         return {};
-    return OutsideText::tr("A lab's node can only be paused with --play in virtual time. Isolate it instead.");
+    return OutsideText::tr(
+        "A lab's node can only be paused with --play in virtual time. Isolate it instead.");
 }
 
 QString whyNot(const Options& options, trace::PacketDeed deed)

@@ -12,9 +12,10 @@ namespace {
 // "raft.go:212, applier" for a frame in the student's code, and nothing for others. A frame has two lines:
 //     lab/raft.(*Raft).applier.func1(0xc000128000)
 //         /home/me/src/raft/raft.go:212 +0x5c
+// After a fatal error or a signal, registers follow on that line.
 std::string studentPlace(const QString& function, const QString& position)
 {
-    static const QRegularExpression file(QStringLiteral(R"(^\s+(.*/([^/]+\.go:\d+))(?: \+0x\w+)?$)"));
+    static const QRegularExpression file(QStringLiteral(R"(^\s+(.*/([^/]+\.go:\d+))(?: \+0x.*)?$)"));
     static const QRegularExpression name(QStringLiteral(R"(^\s*(?:\S*/)?\w+\.(?:\(\*?\w+\)\.)?(\w+))"));
     static const QRegularExpression foreign(QStringLiteral(
         R"((?:^|/src/)(?:runtime|testing|sync|reflect|internal|encoding|log|fmt|time|sort|slices|bytes|math|context|container)/)"

@@ -101,7 +101,8 @@ void ObservedWorld::decide(Host::Verdict verdict, bool deliver)
         m_later([tell = std::move(verdict), deliver](Adapter&) { tell(deliver); });
 }
 
-PacketId ObservedWorld::send(const NodeId& from, const NodeId& to, Message message, Host::Verdict verdict, bool settles)
+PacketId ObservedWorld::send(const NodeId& from, const NodeId& to, Message message, Host::Verdict verdict,
+                             bool settles)
 {
     const cluster::ServerNode* sender = m_core->node(from);
     if (sender == nullptr || !sender->isUp() || from == to || m_core->node(to) == nullptr) {
@@ -143,7 +144,7 @@ std::optional<cluster::World::Recalled> ObservedWorld::recall(PacketId id)
 void ObservedWorld::carryToNode(const NodeId& to, PacketId id)
 {
     m_core->add(m_core->now(),
-               cluster::item::PacketAtNode{id, to, m_packets.at(id).from, Incarnation(), Message()});
+                cluster::item::PacketAtNode{id, to, m_packets.at(id).from, Incarnation(), Message()});
 }
 
 void ObservedWorld::deliverOutside(PacketId id)

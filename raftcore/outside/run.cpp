@@ -21,7 +21,8 @@ Run::Run(std::shared_ptr<trace::TraceStore> store,
          std::vector<std::unique_ptr<cluster::EventObserver>> observers, bool mayRestart, const Later& later)
     : ObservedWorld(store->header(), mayRestart, later)
     , m_recorder(std::move(store), std::move(observers))
-    , m_cluster(networkOf(m_recorder.store()->header()), m_recorder.store()->header().nodes, *this, m_recorder)
+    , m_cluster(networkOf(m_recorder.store()->header()), m_recorder.store()->header().nodes, *this,
+                m_recorder)
 {
     attach(m_cluster);
     m_recorder.setWatcher([this, later](const trace::Event& event) {
@@ -35,8 +36,8 @@ Run::Run(std::shared_ptr<trace::TraceStore> store,
 
 std::optional<Time> Run::nextTime() const
 {
-    const Time next =
-        std::min({nextDeadline(), m_cluster.nextTime().value_or(Time::max()), m_steerAt.value_or(Time::max())});
+    const Time next = std::min(
+        {nextDeadline(), m_cluster.nextTime().value_or(Time::max()), m_steerAt.value_or(Time::max())});
     return next == Time::max() ? std::nullopt : std::optional(next);
 }
 

@@ -91,7 +91,8 @@ bool PipedProcess::exchange(std::string& input, std::string& output, std::string
 {
     if (m_exitCode)
         return true;
-    if (const ssize_t count = input.empty() ? 0 : ::write(m_input.back(), input.data(), input.size()); count > 0)
+    if (const ssize_t count = input.empty() ? 0 : ::write(m_input.back(), input.data(), input.size());
+        count > 0)
         input.erase(0, static_cast<std::size_t>(count));
     std::array<pollfd, 3> ends{
         {{m_output, POLLIN, 0}, {m_errors, POLLIN, 0}, {input.empty() ? -1 : m_input.back(), POLLOUT, 0}}};

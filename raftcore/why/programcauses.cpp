@@ -31,15 +31,17 @@ bool programShows(const Symptom& symptom, const ClusterState& state)
     if (symptom.kind == Symptom::Kind::NoLeader || symptom.kind == Symptom::Kind::CannotCommit)
         return !isRunning(leader) || !raft::index::canCommit(state, *leader);
     if (symptom.kind == Symptom::Kind::Uncommitted)
-        return !isRunning(node) || (node->log.lastIndex() >= symptom.index && node->commitIndex < symptom.index);
+        return !isRunning(node)
+            || (node->log.lastIndex() >= symptom.index && node->commitIndex < symptom.index);
     if (!isRunning(node) || leader == nullptr)
         return true;
     if (symptom.kind == Symptom::Kind::Lagging)
         return node->log.lastIndex() < std::min(symptom.index, leader->log.lastIndex());
     if (symptom.kind == Symptom::Kind::Unaware)
         return node->commitIndex < std::min(symptom.index, leader->commitIndex);
-    return node != leader && (node->currentTerm != leader->currentTerm || node->leader != leader->id
-                              || blockOf(state, leader->id, node->id) != nullptr);
+    return node != leader
+        && (node->currentTerm != leader->currentTerm || node->leader != leader->id
+            || blockOf(state, leader->id, node->id) != nullptr);
 }
 
 // Whether a run has a violation of the same property, or breaks down in the same way.
@@ -60,6 +62,17 @@ bool failsAlike(const Event& failure, const TraceStore& run)
                const auto* again = std::get_if<Violated>(&body);
                return violated != nullptr && again != nullptr && again->property == violated->property;
            });
+}
+
+std::vector<Time> sendingTimes(const TraceStore& run, Time before)
+{
+    std::vector<Time> times;
+    run.forEach(1, run.firstAtOrAfter(before) - 1, [&](const Event& event) {
+        if (std::holds_alternative<PacketSent>(event.body))
+            times.push_back(event.t);
+        return true;
+    });
+    return times;
 }
 
 // The first violation, or else the first sign that the program has failed or is stuck with a lock.
@@ -90,7 +103,8 @@ std::optional<Symptom> programSymptom(const Evidence& evidence, const Answer& an
     };
     const auto past = [&](std::uint64_t n) {
         const Time at = evidence.timeOf(n);
-        return n == 0 ? std::nullopt : std::optional(Symptom{Violation, {}, {}, {}, n, at, at + programRecovery});
+        return n == 0 ? std::nullopt
+                      : std::optional(Symptom{Violation, {}, {}, {}, n, at, at + programRecovery});
     };
     if (question.ask == Ask::Failure && !answer.findings.empty())
         return past(firstFailure(evidence));
@@ -156,7 +170,8 @@ void tellProgramCauses(const Evidence& evidence, Answer& answer)
     for (const Proof::Cause& cause : proof.causes) {
         answer.reasons.push_back(experimentReason(claim, cause, suspected, outcome));
         for (const std::size_t each : cause.suspicions) {
-            if (const Text clause = faultClause(suspected[each].front()); std::ranges::count(clauses, clause) == 0)
+            if (const Text clause = faultClause(suspected[each].front());
+                std::ranges::count(clauses, clause) == 0)
                 clauses.push_back(clause);
         }
     }
@@ -172,8 +187,13 @@ Result<Duration> measureProgram(const Symptom& symptom, const TraceStore& run, c
     const auto changed = cluster::runChanged(run, change, {symptom.until, {}, progress, {}, &lab});
     if (!changed || !*changed)
         return changed ? Error{} : changed.error();
+    // The control tells whether the program depends on anything but its seed. An experiment would prove nothing then.
+    if (change.without.empty()
+        && sendingTimes(run, symptom.from) != sendingTimes(*(*changed)->trace(), symptom.from))
+        return Error{"the control differs"};
     if (Event failure; !symptom.lasts())
-        return Duration(run.read(symptom.event, failure) && failsAlike(failure, *(*changed)->trace()) ? 1 : 0);
+        return Duration(run.read(symptom.event, failure) && failsAlike(failure, *(*changed)->trace()) ? 1
+                                                                                                      : 0);
     History history((*changed)->trace());
     Duration total{};
     for (Time at = symptom.from; at < symptom.until; at += samplePeriod)

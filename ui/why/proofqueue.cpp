@@ -30,10 +30,12 @@ why::Proof ProofQueue::proofOf(const why::Claim& claim,
         return known->second;
     if (!isBusy()) {
         // The thread has a copy, because the cluster may be closed meanwhile.
-        const auto lab = ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
+        const auto lab =
+            ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
         m_thread = std::thread([this, claim, run, lab, generation = m_generation.load()] {
             const auto isWanted = [this, generation](double /*share*/) { return m_generation == generation; };
-            const auto finish = [this, claim, isWanted, proof = why::prove(claim, *run, isWanted, lab.get())] {
+            const auto finish = [this, claim, isWanted,
+                                 proof = why::prove(claim, *run, isWanted, lab.get())] {
                 if (!proof || !isWanted(1))
                     return;
                 m_thread.join();

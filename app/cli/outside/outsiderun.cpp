@@ -146,7 +146,8 @@ private:
         auto cluster = std::make_unique<PlayedCluster>(raft::outside::lockstepOptions(
             build, m_arguments.program, {&Terminal::problem, [this](const QString& line) { echo(line); }}));
         m_played = cluster.get();
-        m_terminal.line(Tr::tr("Your Raft runs in virtual time, with --seed %1.").arg(cluster->trace()->header().seed));
+        m_terminal.line(
+            Tr::tr("Your Raft runs in virtual time, with --seed %1.").arg(cluster->trace()->header().seed));
         begin(std::move(cluster));
         m_wall.start();
         if (m_arguments.runFor)
@@ -167,7 +168,8 @@ private:
                 return finish(Program::Outcome::TestFailed, failures.first());
             if (now >= m_arguments.runFor.value_or(raft::Time::max()))
                 return quit();
-            raft::Time next = std::min((now / period + 1) * period, m_arguments.runFor.value_or(raft::Time::max()));
+            raft::Time next =
+                std::min((now / period + 1) * period, m_arguments.runFor.value_or(raft::Time::max()));
             if (m_followed->due < schedule.size() && schedule[m_followed->due].at > now)
                 next = std::min(next, schedule[m_followed->due].at);
             if (!m_arguments.runFor && next > wall())

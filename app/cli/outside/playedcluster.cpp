@@ -5,7 +5,8 @@
 
 namespace cli {
 
-PlayedCluster::PlayedCluster(raft::cluster::LabOptions options) : m_lab(std::move(options), outsideMonitors()) { }
+PlayedCluster::PlayedCluster(raft::cluster::LabOptions options) : m_lab(std::move(options), outsideMonitors())
+{ }
 
 void PlayedCluster::runUntil(raft::Time time)
 {

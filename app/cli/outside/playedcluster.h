@@ -17,7 +17,10 @@ public:
 
     [[nodiscard]] QString title() const override { return QString::fromStdString(m_lab.options().name); }
     [[nodiscard]] State state() const override;
-    [[nodiscard]] std::shared_ptr<const raft::trace::TraceStore> trace() const override { return m_lab.trace(); }
+    [[nodiscard]] std::shared_ptr<const raft::trace::TraceStore> trace() const override
+    {
+        return m_lab.trace();
+    }
     [[nodiscard]] raft::cluster::ClockReading clock() const override;
     [[nodiscard]] QString directory() const override { return {}; }
     [[nodiscard]] QStringList failures() const override;

@@ -383,9 +383,11 @@ void BranchController::showExperiment(const ui::why::Experiment& experiment)
     const bool isAtEvent = m_session.state().t == visit.playhead && (isInMidst || !visit.wasFollowing);
     const auto contrast = std::make_shared<ui::why::Contrast>();
     const auto run = [shown, contrast, trace = m_session.trace(),
-                      ofProgram = m_keeper.isProgramInLab() ? std::optional(m_keeper.lab()->options()) : std::nullopt,
+                      ofProgram =
+                          m_keeper.isProgramInLab() ? std::optional(m_keeper.lab()->options()) : std::nullopt,
                       until = visit.playhead](const Forker::Progress& progress) {
-        auto lab = cluster::runChanged(*trace, shown.change, {until, monitors(), progress, {}, ofProgram ? &*ofProgram : nullptr});
+        auto lab = cluster::runChanged(*trace, shown.change,
+                                       {until, monitors(), progress, {}, ofProgram ? &*ofProgram : nullptr});
         if (lab && *lab) {
             raft::trace::History real(trace);
             raft::trace::History changed((*lab)->trace());

@@ -182,6 +182,8 @@ void Comparison::begin(BranchId other)
     if (!m_keeper.labOf(other) && !m_keeper.isLive(other)) { // A recording's own verdict is not trusted.
         m_judge.judge(m_second.trace());
         m_second.setJudgement(m_judge.judgement());
+    } else if (!m_second.header().knows(raft::trace::Known::Inputs)) { // another program in the Lab
+        m_second.setJudgement({ui::Judgement::Scope::LeadersOnly});
     }
     // Two runs that differ from their beginning on are compared by what is decided in them.
     const std::uint64_t common = tree.lastCommon(m_current, other);

@@ -41,10 +41,13 @@ void LabPlay::build(const raft::outside::Options& options)
     constexpr double rate = 1.0 / 10;
     constexpr raft::Time longestSilence{3'000'000}; // The tests expect a leader by then.
     const auto isCanceled = [] { return QThread::currentThread()->isInterruptionRequested(); };
-    const auto tell = [this](auto call) { QMetaObject::invokeMethod(this, std::move(call), Qt::QueuedConnection); };
+    const auto tell = [this](auto call) {
+        QMetaObject::invokeMethod(this, std::move(call), Qt::QueuedConnection);
+    };
     const auto built = raft::outside::buildVirtual(options, isCanceled);
     if (!built)
-        return tell([this, text = QString::fromStdString(built.error().message)] { Q_EMIT buildFailed(text); });
+        return tell(
+            [this, text = QString::fromStdString(built.error().message)] { Q_EMIT buildFailed(text); });
     if (const QString reason = (*built)->misfit; !reason.isEmpty())
         return tell([this, reason] { Q_EMIT misfit(reason); });
 

@@ -140,9 +140,10 @@ void OutsideController::launch()
     m_items.empty() ? launchProgram() : launchExam();
     m_output->clear();
     ui::setKind(m_news, "muted");
-    m_news->setWords(m_options.play && m_options.isVirtual
-                         ? tr("Building your Raft for virtual time. The first build can take a minute.")
-                         : tr("The program runs in real time. Pausing and slowing down affect only the picture."));
+    m_news->setWords(
+        m_options.play && m_options.isVirtual
+            ? tr("Building your Raft for virtual time. The first build can take a minute.")
+            : tr("The program runs in real time. Pausing and slowing down affect only the picture."));
     m_bar->show();
     refresh();
 }
@@ -179,9 +180,10 @@ void OutsideController::tellOfLab()
         return;
     const QString failure = lab->failures().value(0);
     ui::setKind(m_news, failure.isEmpty() ? "muted" : "fault");
-    m_news->setWords(failure.isEmpty()
-                         ? tr("Your Raft runs in virtual time. Pause it, step it, or rewind and act differently.")
-                         : ui::text::plain(failure.toStdString()));
+    m_news->setWords(
+        failure.isEmpty()
+            ? tr("Your Raft runs in virtual time. Pause it, step it, or rewind and act differently.")
+            : ui::text::plain(failure.toStdString()));
     if (failure.isEmpty() || std::exchange(m_isReviewed, true))
         return;
     askWhy(m_context);
@@ -373,7 +375,8 @@ void OutsideController::refresh()
     }
     m_choice->setPlaceholderText(m_isRunning ? tr("Starting the program…") : tr("No run"));
     m_choice->setVisible(!m_isInLab);
-    qobject_cast<QGridLayout*>(m_bar->layout())->addWidget(m_news, m_isInLab ? 0 : 1, 0, 1, m_isInLab ? 1 : 3);
+    qobject_cast<QGridLayout*>(m_bar->layout())
+        ->addWidget(m_news, m_isInLab ? 0 : 1, 0, 1, m_isInLab ? 1 : 3);
     m_choice->setAccessibleName(tr("Run to show"));
     m_showOutput->setText(tr("Output"));
     m_output->setAccessibleName(tr("Output"));

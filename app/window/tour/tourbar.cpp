@@ -88,7 +88,8 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
 
 bool TourBar::isOn() const
 {
-    return m_isWanted && !m_isSuspended && m_session.hasCluster() && m_session.header().knows(raft::trace::Known::Inputs);
+    return m_isWanted && !m_isSuspended && m_session.hasCluster()
+        && m_session.header().knows(raft::trace::Known::Inputs);
 }
 
 void TourBar::setWanted(bool wanted)

@@ -46,7 +46,8 @@ TourController::TourController(const WindowContext& context, const LessonControl
                 return tr("End the lesson first.");
             if (m_comparison.isOn())
                 return tr("End the comparison first.");
-            if (m_context.session.hasCluster() && !m_context.session.header().knows(raft::trace::Known::Inputs))
+            if (m_context.session.hasCluster()
+                && !m_context.session.header().knows(raft::trace::Known::Inputs))
                 return tr("The tour needs one of Raftarium's own clusters (Ctrl+N).");
             return needsCluster(m_context.session)();
         })

@@ -146,7 +146,8 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
                 || lab.trace()->size() + 1 - lab.trace()->firstAtOrAfter(time) < earlier;
         };
         if (lab.program() != nullptr && !isCancelled) {
-            lab.runUntil(std::max(lab.now(), time) - Duration(1), [&] { return isCancelled = !goesOn(lab.now()); });
+            lab.runUntil(std::max(lab.now(), time) - Duration(1),
+                         [&] { return isCancelled = !goesOn(lab.now()); });
             lab.moveTo(time);
         }
         for (auto next = lab.nextTime();
@@ -186,7 +187,8 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
     return std::move(rebuilt.lab);
 }
 
-Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original, std::uint64_t n,
+Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original,
+                                         std::uint64_t n,
                                          std::vector<std::unique_ptr<EventObserver>> observers,
                                          const std::function<bool(double)>& progress)
 {

@@ -22,7 +22,8 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
 
 // As forkLab, for a Lab with a program and all of its commands in `options`. The program may depend on something that
 // the seed does not decide, so each event is compared with the original's. Null means cancelled. Any thread.
-Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original, std::uint64_t n,
+Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original,
+                                         std::uint64_t n,
                                          std::vector<std::unique_ptr<EventObserver>> observers,
                                          const std::function<bool(double)>& progress = {});
 

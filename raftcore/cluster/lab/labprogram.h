@@ -29,8 +29,9 @@ public:
     [[nodiscard]] virtual bool hasEnded() const = 0;
 
     // Any thread.
-    [[nodiscard]] virtual std::string failure() const = 0; // why it has ended, for a person; empty while it runs
-    [[nodiscard]] virtual std::string output() const = 0;  // the end of what it has printed
+    [[nodiscard]] virtual std::string failure()
+        const = 0; // why it has ended, for a person; empty while it runs
+    [[nodiscard]] virtual std::string output() const = 0; // the end of what it has printed
 };
 
 // All Labs of a run and its forks share one. Any thread.

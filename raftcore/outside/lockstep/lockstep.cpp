@@ -5,6 +5,7 @@
 #include "raftcore/outside/virtual/labbuild.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QRandomGenerator>
 
 namespace raft::outside {
@@ -34,7 +35,8 @@ public:
         return header;
     }
 
-    [[nodiscard]] std::unique_ptr<cluster::RunningProgram> start(const cluster::LabOptions& lab) const override
+    [[nodiscard]] std::unique_ptr<cluster::RunningProgram> start(
+        const cluster::LabOptions& lab) const override
     {
         return std::make_unique<LockstepWorld>(*m_build, optionsOf(lab), header(lab), m_listener);
     }
@@ -75,9 +77,11 @@ cluster::LabOptions lockstepOptions(std::shared_ptr<const LabBuild> build, Optio
                                  : static_cast<std::uint64_t>(QRandomGenerator::system()->bounded(1, seeds));
     lab.delay = options.delay;
     lab.jitter = options.jitter;
-    lab.name = options.title.isEmpty() ? "Play" : options.title.toStdString();
+    lab.name = (options.title.isEmpty() ? QDir(build->programs.front().directory).dirName() : options.title)
+                   .toStdString();
     lab.started = QDateTime::currentDateTimeUtc().toString(Qt::ISODate).toStdString();
-    lab.program = std::make_shared<LockstepProgram>(std::move(build), std::move(options), std::move(listener));
+    lab.program =
+        std::make_shared<LockstepProgram>(std::move(build), std::move(options), std::move(listener));
     return lab;
 }
 

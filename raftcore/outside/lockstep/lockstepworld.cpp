@@ -14,7 +14,8 @@ LockstepWorld::LockstepWorld(const LabBuild& build, Options options, const trace
     : m_options(std::move(options))
     , m_notice(listener.noticed)
     , m_link(build, m_options, listener.printed)
-    , m_world(header, true, [this](std::function<void(Adapter&)> call) { m_calls.push_back(std::move(call)); })
+    , m_world(header, true,
+              [this](std::function<void(Adapter&)> call) { m_calls.push_back(std::move(call)); })
     , m_reader(*this, m_options, {{QStringLiteral("id"), static_cast<int>(m_options.nodes)}},
                [this](const char* type, qint64 id, qint64 copy) {
                    order(type, {}, {{QStringLiteral("id"), id}, {QStringLiteral("count"), copy}});
@@ -89,11 +90,15 @@ void LockstepWorld::end(const PilotLink::Report& report)
     const bool hasFailed = !m_failure.empty();
     for (trace::Witnessed& fact : m_link.takeFacts()) {
         if (fact.what == trace::witness::panic)
-            m_failure = OutsideText::tr("The program panicked: %1").arg(QString::fromStdString(fact.detail)).toStdString();
+            m_failure = OutsideText::tr("The program panicked: %1")
+                            .arg(QString::fromStdString(fact.detail))
+                            .toStdString();
         witness({}, std::move(fact));
     }
     if (!hasFailed)
-        witness({}, {.what = std::string(trace::witness::failed), .text = m_failure.empty() ? report.ending.toStdString() : ""});
+        witness({},
+                {.what = std::string(trace::witness::failed),
+                 .text = m_failure.empty() ? report.ending.toStdString() : ""});
     m_hasEnded = true;
 }
 

@@ -33,7 +33,8 @@ private:
     void read(const PilotLink::Report& report);
     void end(const PilotLink::Report& report);
 
-    void setTime(Time /*time*/) override { } // All lines of a report have the time at which the program stopped.
+    void setTime(Time /*time*/) override {
+    } // All lines of a report have the time at which the program stopped.
     void notice(const QString& text) override;
     void up(const NodeId& node) override { m_world.up(node); }
     void down(const NodeId& node, const QString& /*problem*/) override { m_world.down(node, why::Unknown{}); }

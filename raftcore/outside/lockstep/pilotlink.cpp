@@ -51,7 +51,8 @@ void takeWholeLines(std::string& text, Visit visit)
 } // namespace
 
 PilotLink::PilotLink(const LabBuild& build, const Options& options, Print print)
-    : m_process(pilotCommand(build.programs.front()), build.programs.front().directory.toStdString(), pilotEnvironment(build, options))
+    : m_process(pilotCommand(build.programs.front()), build.programs.front().directory.toStdString(),
+                pilotEnvironment(build, options))
     , m_print(std::move(print))
     , m_patience(options.startTimeout)
 { }
@@ -69,8 +70,8 @@ PilotLink::Report PilotLink::run(Time until)
         const auto began = std::chrono::steady_clock::now();
         m_process.exchange(m_orders, m_lines, m_prints, pilotWait);
         // A loop may also print without end, so what counts is the answer.
-        waited += std::min<Duration>(
-            pilotWait, std::chrono::ceil<Duration>(std::chrono::steady_clock::now() - began));
+        waited += std::min<Duration>(pilotWait,
+                                     std::chrono::ceil<Duration>(std::chrono::steady_clock::now() - began));
         readPrints();
         if (readLines(report))
             return report;
@@ -92,7 +93,8 @@ bool PilotLink::readLines(Report& report)
         if (type == u"at") {
             m_now = Time(line.value(u"at").toInteger());
             isAnswered = true;
-        } else if (!type.isEmpty() && type != u"new" && type != u"down") { // These only confirm what we have asked for.
+        } else if (!type.isEmpty() && type != u"new"
+                   && type != u"down") { // These only confirm what we have asked for.
             report.lines.push_back(std::move(line));
         }
     });
@@ -139,7 +141,8 @@ QString PilotLink::stopSpinning()
     GoOutput stack;
     QString place;
     stack.read(QStringLiteral("panic: quit"));
-    const std::string lines = running == std::string::npos ? "" : m_prints.substr(m_prints.rfind('\n', running) + 1);
+    const std::string lines =
+        running == std::string::npos ? "" : m_prints.substr(m_prints.rfind('\n', running) + 1);
     for (const QString& line : QString::fromStdString(lines).split(u'\n')) {
         if (const auto fact = place.isEmpty() ? stack.read(line).fact : std::nullopt)
             place = QString::fromStdString(fact->text);
@@ -149,7 +152,9 @@ QString PilotLink::stopSpinning()
     const double seconds = std::chrono::duration<double>(m_patience).count();
     return place.isEmpty()
         ? OutsideText::tr("The program computed for %1 s of real time without blocking.").arg(seconds)
-        : OutsideText::tr("The program computed for %1 s of real time without blocking, at %2.").arg(seconds).arg(place);
+        : OutsideText::tr("The program computed for %1 s of real time without blocking, at %2.")
+              .arg(seconds)
+              .arg(place);
 }
 
 std::string PilotLink::output() const

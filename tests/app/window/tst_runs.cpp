@@ -302,9 +302,11 @@ private Q_SLOTS:
     void aLabsRaftIsSteppedUndoneAndExplained()
     {
         app::StartOptions options = *parse(QStringLiteral("--tap --play --seed 4"));
-        options.outside->directory = QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab/src/timed");
+        options.outside->directory =
+            QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab/src/timed");
         m_window->start(options);
-        QVERIFY(QTest::qWaitFor([&] { return left().isLab(); }, 240'000)); // Go may have to compile its library.
+        QVERIFY(
+            QTest::qWaitFor([&] { return left().isLab(); }, 240'000)); // Go may have to compile its library.
         EVENTUALLY(topBar().contains(u"seed 4") && topBar().contains(u"partly checked"));
         for (const char* action : {"time.whatIf", "cluster.copyLink", "cluster.save", "help.tour"})
             QVERIFY2(!whyNot(action).isEmpty(), action);

@@ -102,7 +102,8 @@ std::uint64_t countEvents(const Lab& lab, const std::function<bool(const trace::
 
 std::uint64_t countSeen(const Lab& lab, std::string_view what)
 {
-    return countEvents(lab, [what](const trace::Event& event) { return witness::of(event, what) != nullptr; });
+    return countEvents(lab,
+                       [what](const trace::Event& event) { return witness::of(event, what) != nullptr; });
 }
 
 cluster::Command append(const std::string& text)
@@ -160,7 +161,9 @@ class LockstepTest : public QObject {
         storm.nodes = 5;
         storm.snapshotEntries = 10;
         cluster::LabOptions options = outside::lockstepOptions(m_build, storm);
-        const auto plan = [&](Time at, cluster::Command given) { options.schedule.push_back({at, std::move(given), {}}); };
+        const auto plan = [&](Time at, cluster::Command given) {
+            options.schedule.push_back({at, std::move(given), {}});
+        };
         plan(100ms, command::AppendStream{.node = {}, .perSecond = 10});
         plan(100ms, command::Inflict{fault::Duplicate{{}, {}, 100'000}});
         plan(100ms, command::Inflict{fault::Loss{{}, {}, 50'000}});
@@ -173,7 +176,8 @@ class LockstepTest : public QObject {
     }
 
     // A cluster that has had a leader, and then got this command.
-    [[nodiscard]] std::unique_ptr<Lab> after(const std::string& text, Duration stride = Lab::longestStride) const
+    [[nodiscard]] std::unique_ptr<Lab> after(const std::string& text,
+                                             Duration stride = Lab::longestStride) const
     {
         auto lab = std::make_unique<Lab>(optionsFor(1), monitors());
         lab->runUntil(1s);
@@ -186,8 +190,8 @@ class LockstepTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        std::filesystem::copy(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab", m_folder.path().toStdString(),
-                              std::filesystem::copy_options::recursive);
+        std::filesystem::copy(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab",
+                              m_folder.path().toStdString(), std::filesystem::copy_options::recursive);
         QFile source(m_folder.filePath("src/timed/raft.go"));
         QFile bugs(m_folder.filePath("src/timed/bugs.go"));
         QVERIFY(source.open(QIODevice::ReadWrite) && bugs.open(QIODevice::WriteOnly));
@@ -220,8 +224,8 @@ private Q_SLOTS:
             QCOMPARE(lab.refusal(), "");
             QCOMPARE(state.violationCount, 0U);
             QVERIFY(state.highestCommit > Index(40));
-            for (const std::string_view what : {witness::start, witness::apply, witness::persist, witness::restore,
-                                                witness::snapshot, witness::applySnapshot})
+            for (const std::string_view what : {witness::start, witness::apply, witness::persist,
+                                                witness::restore, witness::snapshot, witness::applySnapshot})
                 QVERIFY2(countSeen(lab, what) > 0, what.data());
             QCOMPARE(countSeen(lab, witness::holds) + countSeen(lab, witness::waits), 0U);
             QVERIFY(ask(lab, ui::why::Ask::Failure).findings.empty());
@@ -282,7 +286,7 @@ private Q_SLOTS:
         for (int round = 0; round < 40; ++round) {
             for (int steps = 0; steps < 11 + round; ++steps)
                 lab.step();
-            (void)lab.give(round % 10 == 5 ? command::KillLeader{}
+            (void)lab.give(round % 10 == 5       ? command::KillLeader{}
                                : round % 10 == 9 ? command::HealAll{}
                                                  : append("set x " + std::to_string(round)));
         }
@@ -294,22 +298,27 @@ private Q_SLOTS:
         QVERIFY2(whole, whole ? "" : whole.error().message.c_str());
         QCOMPARE((*whole)->trace()->hash(), lab.trace()->hash());
 
-        const auto unchanged = cluster::runChanged(*lab.trace(), {0, size}, {4s, monitors(), {}, {}, &lab.options()});
+        const auto unchanged =
+            cluster::runChanged(*lab.trace(), {0, size}, {4s, monitors(), {}, {}, &lab.options()});
         QCOMPARE((*unchanged)->trace()->hash(), lab.trace()->hash());
 
-        const auto early =
-            cluster::forkProgram(withSchedule(lab), *lab.trace(), lab.trace()->firstAtOrAfter(900ms), monitors());
+        const auto early = cluster::forkProgram(withSchedule(lab), *lab.trace(),
+                                                lab.trace()->firstAtOrAfter(900ms), monitors());
         (*early)->runUntil(4s);
         QVERIFY(stateOf(**early).highestCommit.isZero());
         QVERIFY(!stateOf(lab).highestCommit.isZero());
     }
 
-    void aRunThatDoesNotRepeatIsNotForked()
+    void aRunThatDoesNotRepeatIsNeitherForkedNorExplained()
     {
         const auto lab = after("file");
-        const auto fork = cluster::forkProgram(withSchedule(*lab), *lab->trace(), lab->trace()->size(), monitors());
+        const auto fork =
+            cluster::forkProgram(withSchedule(*lab), *lab->trace(), lab->trace()->size(), monitors());
         QVERIFY(!fork);
         QVERIFY(fork.error().message.find("does not repeat") != std::string::npos);
+        QVERIFY(lab->give(command::KillLeader{}));
+        const QString answer = ask(*lab, ui::why::Ask::NoLeader).toText();
+        QVERIFY2(answer.contains("cannot be repeated") && !answer.contains("Checked"), qPrintable(answer));
     }
 
     void aPanicEndsTheRunWithItsLine()
@@ -344,7 +353,6 @@ private Q_SLOTS:
         QVERIFY(lab.give(append("recursion")));
         lab.runUntil(2s);
         QVERIFY(lab.program()->failure().find("without blocking") != std::string::npos);
-        qDebug() << lab.program()->failure().c_str() << lab.program()->output().substr(0,900).c_str();
         QCOMPARE(countSeen(lab, witness::failed), 1U);
     }
 
@@ -379,7 +387,8 @@ private Q_SLOTS:
 
     void aPacedClusterStepsPausesAndReportsTheEnd()
     {
-        const auto cluster = cluster::LabCluster::create(optionsFor(1), {.rate = 10, .paused = true}, monitors());
+        const auto cluster =
+            cluster::LabCluster::create(optionsFor(1), {.rate = 10, .paused = true}, monitors());
         cluster::LabCluster& paced = **cluster;
         const QSignalSpy failures(&paced, &cluster::Cluster::failed);
         paced.submit(command::Step{command::Step::Until::Leader});
