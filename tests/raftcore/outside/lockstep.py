@@ -28,8 +28,9 @@ class Lockstep(Case):
     def test_a_panic_is_diagnosed_and_recorded(self):
         source = self.cwd / "raft.go"
         source.write_text(source.read_text().replace("rf.role = leader\n", 'rf.role = leader; panic("planted")\n'))
-        self.assertIn("becomeLeader: planted", self.cli(1, *PLAY, "--trace", "run.raftlog").stdout)
-        self.assertIn("becomeLeader: planted", self.cli(0, "why", "run.raftlog").stdout)
+        diagnosis = r"panicked at raft\.go:\d+, becomeLeader.*: planted"
+        self.assertRegex(self.cli(1, *PLAY, "--seed", "1", "--trace", "run.raftlog").stdout, diagnosis)
+        self.assertRegex(self.cli(0, "why", "run.raftlog").stdout, diagnosis)
 
     def test_it_says_why_it_runs_in_real_time(self):
         done = self.cli(0, *PLAY, "--for", "200ms", "--", "go", "test", "-cover")
@@ -38,7 +39,7 @@ class Lockstep(Case):
 
     def test_options_that_need_it(self):
         self.assertIn("needs --play", self.cli(2, "tap", "--snapshot-entries", "5").stderr)
-        self.assertIn("in virtual time", self.cli(2, "tap", "--play", "--pause", "S0@1s").stderr)
+        self.assertIn("in virtual time", self.cli(2, "tap", "--play", "--pause-node", "S0@1s").stderr)
 
 
 if __name__ == "__main__":
