@@ -13,3 +13,10 @@ set_tests_properties(outside_diagnoses_long PROPERTIES TIMEOUT 3600 LABELS long 
   ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
 test_needs(outside_programs raftarium-cli)
 test_needs(outside_diagnoses raftarium-cli)
+
+foreach(name outside_exam outside_exam_long)
+  add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/exam.py $<TARGET_FILE:raftarium-cli>)
+endforeach()
+set_tests_properties(outside_exam PROPERTIES TIMEOUT 900 LABELS outside)
+set_tests_properties(outside_exam_long PROPERTIES TIMEOUT 3600 LABELS long ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
+test_needs(outside_exam raftarium-cli)

@@ -11,7 +11,6 @@ import subprocess
 import sys
 import unittest
 from concurrent.futures import ThreadPoolExecutor
-from xml.etree import ElementTree
 
 from programs import CLI, EXAMPLE, HERE, Case
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES, patched
@@ -82,14 +81,6 @@ SAMPLE = {
     "vote-not-cleared", "heartbeat-clears-vote", "next-index-never-lowered", "heartbeat-skips-check",
     "leader-never-commits", "old-term-committed", "leader-commit-ignored", "lock-held-while-applying",
     "return-without-unlock", "term-not-restored", "vote-not-persisted", "snapshot-never-sent", "odd-names", "no-op"}
-ITEM_OF_RULE = {
-    "stepDownOnHigherTerm": "higher-term-in-reply", "randomTimeouts": "steady-leader",
-    "oneVoteATerm": "heartbeat-between-votes", "durableVote": "restart-between-votes",
-    "electionRestriction": "longer-older-log", "countVotersOnce": "doubled-vote", "strictMajority": "half-the-votes",
-    "timerOnlyForGoodReason": "stale-candidate", "logMatchingCheck": "diverged-heartbeat",
-    "truncateOnConflictOnly": "late-duplicate", "commitWithinMatch": "commit-beyond-match",
-    "answerWhatWasAsked": "acknowledged-too-much", "durableEntries": "follower-restarts",
-    "commitOwnTermOnly": "figure-8-overwritten", "ignoreStaleReplies": "late-vote,reply-from-earlier-term"}
 
 
 def codes_of(report):
@@ -179,79 +170,6 @@ class Diagnosis(VariantCase):
         recordings = [path.name for path in self.cwd.glob("*.raftlog*")]
         self.assertEqual(recordings, [report["groups"][0]["recording"]])
         self.assertEqual(codes_of(json.loads(self.cli(0, "why", "--json", *recordings).stdout))[:1], ["no-election"])
-
-
-class Exam(VariantCase):
-    def results(self, folder, *arguments):
-        done = self.run_in(folder, "exam", "--json", *arguments)
-        self.assertIn(done.returncode, (0, 1, 3), done.stderr)
-        report = json.loads(done.stdout)
-        self.assertEqual(done.returncode == 1, report["failed"] > 0)
-        return report
-
-    def assert_fails(self, folder, items, *arguments):
-        results = self.results(folder, "--only", items, *arguments)["items"]
-        failed = [item for item in results if item["result"] == "failed"]
-        self.assertTrue(failed, results)
-        self.assertTrue("--ours" in arguments or (folder / failed[0]["recording"]).exists())
-
-    def test_our_nodes_pass(self):
-        report = self.results(self.cwd, "--ours")
-        # The window plays an item with its own seed, so that one must be staged.
-        self.assertEqual([item for item in report["items"] if (item["result"], item["attempts"]) != ("passed", 1)], [])
-        self.assertGreaterEqual(report["passed"], 20)
-
-    def test_our_nodes_fail_without_a_rule(self):
-        for rule, items in ITEM_OF_RULE.items():
-            for item in items.split(","):
-                with self.subTest(rule):
-                    self.assert_fails(self.cwd, item, "--ours", "--off", rule)
-
-    def test_each_bug_in_go_fails_its_item(self):
-        self.for_each([name for name in GO_BUGS if EXPECTED[name][1]],
-                      lambda name: self.assert_fails(self.lab(name, GO_BUGS[name][1]), EXPECTED[name][1]))
-
-    def test_each_bug_in_python_fails_its_item(self):
-        def check(name):
-            self.assert_fails(self.cwd, EXPECTED[name][1], "--recordings", name, *self.node(name, PYTHON_BUGS[name]))
-        self.for_each(PYTHON_BUGS, check)
-
-    def assert_passes(self, report, at_least):
-        self.assertEqual([item for item in report["items"] if item["result"] == "failed"], [])
-        self.assertGreaterEqual(report["passed"], at_least)
-
-    def test_correct_styles_fail_nothing(self):
-        self.for_each(GO_STYLES, lambda name: self.assert_passes(self.results(self.lab(name, GO_STYLES[name])), 24), 1)
-        self.for_each(PYTHON_STYLES, lambda name: self.assert_passes(
-            self.results(self.cwd, *self.node(name, PYTHON_STYLES[name])), 20), 1)
-
-    def test_reports_for_graders(self):
-        node = self.node("node", PYTHON_BUGS["old-term-committed"])
-        output = self.cli(1, "exam", "--only", "first-write,figure-8-overwritten,old-snapshot", "--junit", "j.xml",
-                          "--gradescope", "g.json", *node).stdout
-        self.assertIn("Proven", output)
-        suite = ElementTree.parse(self.cwd / "j.xml").getroot()
-        self.assertEqual([[part.tag for part in case] for case in suite], [[], ["failure"], ["skipped"]])
-        self.assertEqual([test["score"] for test in json.loads((self.cwd / "g.json").read_text())["tests"]], [1, 0, 1])
-        self.cli(0, "exam", "--only", "first-write,old-snapshot,snapshot-catch-up", "--gradescope", "g.json", *node)
-        self.assertEqual([test["score"] for test in json.loads((self.cwd / "g.json").read_text())["tests"]], [1, 0, 0])
-
-    def test_what_cannot_be_staged_is_no_failure(self):
-        self.assertIn("--disks", self.cli(3, "exam", "--only", "restart-all", "--", sys.executable, EXAMPLE).stdout)
-        self.assertIn("no program at", self.cli(3, "exam", "--junit", "j.xml", "--", "./missing").stderr)
-        self.assertEqual({case[0].tag for case in ElementTree.parse(self.cwd / "j.xml").getroot()}, {"error"})
-        self.assertIn("late-vote", self.cli(2, "exam", "--only", "late-vot").stderr)
-
-    def test_a_lecturers_own_item(self):
-        def item(within, expected):
-            return {"scenario": 1, "title": "Mine", "cluster": {"nodes": 3}, "steps": [
-                {"until": {"event": "role", "to": "leader"}, "within": within, "expect": [{"leaders": expected}]}]}
-        (self.cwd / "mine").mkdir()
-        for name, scenario in {"a": item("20s", 1), "b": item("20s", 3), "c": item("1ms", 1)}.items():
-            (self.cwd / f"mine/{name}.json").write_text(json.dumps(scenario))
-        for program in ["--ours"], self.node("node", []):
-            self.assertEqual([item["result"] for item in self.results(self.cwd, "--items", "mine", *program)["items"]],
-                             ["passed", "failed", "not-staged"])
 
 
 if __name__ == "__main__":
