@@ -65,7 +65,7 @@ void readRules(OptionReader& reader, raft::RuleBook& rules)
 OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Option> more)
 {
     common.insert(common.begin(), {QStringLiteral("nodes"), QStringLiteral("N"), Tr::tr("The number of nodes, 1 to 50."), QStringLiteral("5")});
-    common.push_back({QStringLiteral("rule-off"), QStringLiteral("RULE"),
+    common.push_back({QStringLiteral("rule-off|off"), QStringLiteral("RULE"),
                       Tr::tr("Turn off a rule of Raft; see “help rules”. Can be repeated."), {}, ruleNames()});
     more.push_back({QStringLiteral("rules"), QStringLiteral("SET"),
                     Tr::tr("The rule set: basic (exactly Figure 2 of the Raft paper), figure-2 (adds a no-op entry and optimizations) "

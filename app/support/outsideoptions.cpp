@@ -104,7 +104,13 @@ OptionGroup examOptions()
     return {
         Tr::tr("Items"),
         {{QStringLiteral("only"), QStringLiteral("NAMES"),
-          Tr::tr("Stage only the exam's items with these names or numbers, separated by commas.")}},
+          Tr::tr("Stage only the exam's items with these names or numbers, separated by commas.")},
+         {QStringLiteral("part"),
+          QStringLiteral("LETTER"),
+          Tr::tr("Stage only what is due up to this part of the course's lab. A has elections, B the log, C "
+                 "persistence and D snapshots."),
+          {},
+          QStringLiteral("A B C D").split(u' ')}},
         {{QStringLiteral("items"), QStringLiteral("PATH"),
           Tr::tr(
               "Stage this scenario, or all in this folder, in place of the exam's own. May be repeated.")}}};
@@ -119,7 +125,10 @@ raft::Result<std::vector<raft::exam::Item>> readExamItems(const QCommandLinePars
         parser.values(QStringLiteral("only")).join(u',').remove(u' ').split(u',', Qt::SkipEmptyParts);
     if (names.isEmpty() && parser.isSet(QStringLiteral("only")))
         names << QString();
-    return raft::exam::onlyItems(std::move(*items), names);
+    items = raft::exam::onlyItems(std::move(*items), names);
+    if (!items || !parser.isSet(QStringLiteral("part")))
+        return items;
+    return raft::exam::itemsUpToPart(std::move(*items), parser.value(QStringLiteral("part")));
 }
 
 raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft::outside::Options& options)

@@ -59,6 +59,8 @@ public:
     {
         if (state() != State::Running)
             return OutsideText::tr("This run has ended.");
+        if (m_run->options.isExam)
+            return OutsideText::tr("The exam gives the commands.");
         if (const auto* heal = std::get_if<cluster::command::Heal>(&command);
             heal && heal->id >= trace::firstOutsideFault)
             return OutsideText::tr("The test injected this fault, and only the test can heal it.");
@@ -233,8 +235,12 @@ public:
         if (problem.isEmpty())
             return;
         if (m_pilot) {
-            witness(
-                {.what = std::string(trace::witness::failed), .text = problem.simplified().toStdString()});
+            // The last line of a traceback says what went wrong.
+            const QStringList lines = problem.split(u'\n');
+            const QString gist = lines.size() > 1 ? lines.first() + u' ' + lines.last().trimmed() : problem;
+            witness({.what = std::string(trace::witness::failed),
+                     .text = gist.toStdString(),
+                     .detail = lines.mid(1).join(u'\n').toStdString()});
             end(OutsideCluster::State::Failed);
             return finish(Program::Outcome::TestFailed, problem);
         }
@@ -298,6 +304,7 @@ private:
         return reason.isEmpty() ? m_run->execute(command) : Error{reason.toStdString()};
     }
     void witness(trace::Witnessed seen) override { m_run->witness(NodeId(), std::move(seen)); }
+    void truncate(const NodeId& node, Index from) override { m_run->facts().truncate(node, from); }
 
     trace::Header headerFor(std::vector<NodeId> nodes, const QString& title, trace::KnownFacts known) const
     {

@@ -33,6 +33,8 @@ public:
         virtual ~Controls() = default;
         virtual Result<Ok> give(const cluster::Command& command) = 0;
         virtual void witness(trace::Witnessed seen) = 0;
+        virtual void truncate(const NodeId& node,
+                              Index from) = 0; // records that it no longer has these entries
     };
     virtual ~Pilot() = default;
 

@@ -214,8 +214,10 @@ void Headline::refresh()
     Event event;
     if (n == 0 || !m_session.trace()->read(n, event)) {
         m_words = present();
+        const QString noAppend = m_session.unsupported(raft::cluster::command::AppendCommand{});
         m_background->setText(!m_session.isOpen()          ? tr("Start one with Ctrl+N, or open a recording with Ctrl+O.")
                               : !m_session.hasCluster()    ? tr("Press Space to play the recording, or drag along the timeline.")
+                              : !noAppend.isEmpty()        ? noAppend
                               : m_session.state().leader() ? tr("Press A to append an entry, L to kill the leader, or Space to pause.")
                                                            : tr("Press A to append an entry, or Space to pause."));
         m_section->clear();
