@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_exam COLD
   SOURCES
+    entrytracker.cpp
     exam.cpp exam.h
     examiner.cpp
+    grading.cpp
     items.cpp
+    labattempt.cpp
   LINK raftcore_outside raftcore_scenario raftcore_check Qt6::Core)

@@ -2,8 +2,8 @@
 #include "raftcore/exam/exam.h"
 
 #include "raftcore/exam/examiner.h"
+#include "raftcore/exam/labattempt.h"
 #include "raftcore/exam/tr.h"
-#include "raftcore/scenario/monitorobserver.h"
 
 #include <QTimer>
 
@@ -13,17 +13,6 @@ namespace raft::exam {
 
 using outside::OutsideCluster;
 using outside::Program;
-
-namespace {
-
-std::vector<std::unique_ptr<cluster::EventObserver>> examMonitors()
-{
-    std::vector<std::unique_ptr<cluster::EventObserver>> observers;
-    observers.push_back(std::make_unique<scenario::MonitorObserver>());
-    return observers;
-}
-
-} // namespace
 
 Exam::Exam(outside::Options program, std::vector<Item> items, std::size_t jobs, QObject* parent)
     : QObject(parent)
@@ -68,13 +57,14 @@ void Exam::launchMore()
         const std::size_t item = m_waiting.front();
         m_waiting.pop_front();
         ItemResult& result = m_results[item];
-        if (result.attempts == 0)
-            result.reason = whyNotFor(m_items[item], m_program);
+        const std::optional<AttemptReport> obstacle = whyNotFor(m_items[item], m_program);
+        if (obstacle)
+            result = {.reason = obstacle->reason, .ending = obstacle->ending};
         const bool hasTime = m_clock.elapsed() * static_cast<qint64>(m_jobs) < patienceMs;
-        if (result.attempts == 0 ? result.reason.isEmpty() : hasTime || result.grade == Grade::Failed)
+        if (!obstacle && (hasTime || result.attempts == result.lateAttempts || result.grade == Grade::Failed))
             launch(item);
         else
-            Q_EMIT judged(item);
+            settle(item);
     }
     if (m_attempts.empty())
         Q_EMIT finished({});
@@ -89,7 +79,7 @@ void Exam::launch(std::size_t item)
     options.delay = scenario.cluster.delay;
     options.jitter = scenario.cluster.jitter;
     options.snapshotEntries = snapshotIntervalOf(scenario);
-    const auto examiner = std::make_shared<Examiner>(m_items[item]);
+    const auto examiner = std::make_shared<Examiner>(m_items[item], true);
     Attempt& attempt = m_attempts.emplace_back(
         Attempt{item, examiner, std::make_unique<Program>(options, examMonitors, examiner), {}});
     const Program* program = attempt.program.get();
@@ -120,37 +110,41 @@ void Exam::look(const Program* program, const QString& ending)
         attempt->cluster && (ending.isEmpty() || attempt->cluster->state() == OutsideCluster::State::Failed);
     if (!hasRun)
         return abort(ending);
-    judge(*attempt);
+    AttemptReport report = attempt->examiner->report();
+    report.trace = attempt->cluster->trace();
+    const std::size_t item = attempt->item;
     m_attempts.erase(attempt);
+    count(item, report);
+}
+
+void Exam::count(std::size_t item, const AttemptReport& report)
+{
+    if (addAttempt(m_results[item], report, true))
+        settle(item);
+    else if (m_results[item].grade == Grade::Failed)
+        m_waiting.push_front(item);
+    else
+        m_waiting.push_back(item);
     launchMore();
 }
 
-// Timers may spoil a staging, and a busy machine may make a correct node miss a deadline. So both get another try.
-void Exam::judge(const Attempt& attempt)
+void Exam::settle(std::size_t item)
 {
-    constexpr std::uint64_t maxAttempts = 4;
-    const Examiner& examiner = *attempt.examiner;
-    const OutsideCluster::State state = attempt.cluster->state();
-    ItemResult& result = m_results[attempt.item];
-    const bool hasMissedDeadline = examiner.result() == OutsideCluster::State::Failed && !examiner.isProven();
-    const bool isUnreadable = state == OutsideCluster::State::Ended && examiner.reason().empty();
-    const bool isFinal = isUnreadable
-        || (state != OutsideCluster::State::Ended && (!hasMissedDeadline || result.grade == Grade::Failed));
-    if (state != OutsideCluster::State::Ended || result.grade != Grade::Failed) {
-        result.grade = state == OutsideCluster::State::Passed ? Grade::Passed
-            : state == OutsideCluster::State::Failed          ? Grade::Failed
-                                                              : Grade::NotStaged;
-        result.reason = isUnreadable ? ExamText::tr("Some of its messages could not be read.")
-                                     : QString::fromStdString(examiner.reason());
-        result.trace = attempt.cluster->trace();
-    }
-    ++result.attempts;
-    if (isFinal || (!hasMissedDeadline && result.attempts >= maxAttempts))
-        Q_EMIT judged(attempt.item);
-    else if (hasMissedDeadline)
-        m_waiting.push_front(attempt.item);
-    else
-        m_waiting.push_back(attempt.item);
+    ++m_tally[m_results[item].grade];
+    Q_EMIT judged(item);
+}
+
+QString Exam::progress() const
+{
+    const auto countOf = [this](Grade grade) { return m_tally.contains(grade) ? m_tally.at(grade) : 0; };
+    const std::size_t passed = countOf(Grade::Passed), failed = countOf(Grade::Failed),
+                      others = countOf(Grade::NotStaged);
+    const QString tally =
+        ExamText::tr("Passed: %1. Failed: %2. Not staged: %3.").arg(passed).arg(failed).arg(others);
+    const std::size_t done = passed + failed + others;
+    return done == m_items.size()
+        ? ExamText::tr("%1 Passing proves nothing beyond these items.", "the tally").arg(tally)
+        : ExamText::tr("Item %1 of %2. %3", "then the tally").arg(done + 1).arg(m_items.size()).arg(tally);
 }
 
 void Exam::abort(const QString& problem)

@@ -25,6 +25,7 @@ public:
 
     const std::vector<Item>& items() const { return m_items; }
     const std::vector<ItemResult>& results() const { return m_results; }
+    QString progress() const; // how many items are judged, and how
 
 Q_SIGNALS:
     void attemptBegan(const std::shared_ptr<raft::outside::OutsideCluster>& cluster);
@@ -44,12 +45,14 @@ private:
     void launchMore();
     void launch(std::size_t item);
     void look(const outside::Program* program, const QString& ending);
-    void judge(const Attempt& attempt);
+    void count(std::size_t item, const AttemptReport& report);
+    void settle(std::size_t item);
     void abort(const QString& problem);
 
     outside::Options m_program;
     std::vector<Item> m_items;
     std::vector<ItemResult> m_results;
+    std::map<Grade, std::size_t> m_tally;
     std::size_t m_jobs;
     QTemporaryDir m_folder; // for a lab's test program
     std::unique_ptr<outside::Program> m_builder;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/exam/examiner.h"
 
+#include "raftcore/exam/tr.h"
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/trace/observe/witness.h"
 
@@ -9,6 +10,11 @@
 namespace raft::exam {
 
 namespace {
+
+// In real time the examiner asks for a turn this often, so that a longer gap shows that its thread did not get to run.
+constexpr Duration turnInterval{10'000};
+// The paper's shortest election timeout is 150 ms, and a heartbeat interval of 50 ms has used up a part of it.
+constexpr Duration maxLateness{100'000};
 
 // An item that only waits for a leader and writes can be judged even if the program's messages cannot be read.
 bool needsMessages(const scenario::Scenario& item)
@@ -26,32 +32,58 @@ bool needsMessages(const scenario::Scenario& item)
         || !std::ranges::all_of(item.steps, onlyAppends);
 }
 
-} // namespace
-
-bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&))
-{
-    bool asks = false;
-    const auto look = [&](const scenario::Condition& part) { asks = asks || isMeant(part); };
-    for (const scenario::Step& step : item.steps) {
-        if (step.until)
-            visitConditions(*step.until, look);
-        for (const scenario::Expectation& each : step.expect)
-            visitConditions(each.that, look);
-    }
-    for (const scenario::Expectation& each : item.expect)
-        visitConditions(each.that, look);
-    return asks;
-}
-
-std::uint64_t snapshotIntervalOf(const scenario::Scenario& scenario)
-{
-    const std::uint64_t entries = scenario.cluster.snapshotEntries;
-    return entries == RaftTuning().snapshotEntries ? 0 : entries;
-}
-
 std::string reasonFor(const scenario::Failure& failure)
 {
     return failure.say.empty() ? failure.message : failure.say;
+}
+
+// A follower's log is drawn from what it has acknowledged, until a violation proves that it has lost some of that.
+void showLostEntry(const trace::ClusterState& state, outside::Pilot::Controls& controls)
+{
+    for (const trace::Violated& violation : state.violations) {
+        const bool isLoss =
+            violation.why.code == "truncated-on-stale-request" || violation.why.code == "forgot-entries";
+        const trace::NodeState* node = isLoss ? state.node(violation.nodes.back()) : nullptr;
+        const Index lost = violation.index;
+        if (node != nullptr && lost >= node->log.firstIndex() && lost <= node->log.lastIndex()
+            && node->log.at(lost)->term == violation.term)
+            return controls.truncate(node->id, lost);
+    }
+}
+
+// The limit is the one that the course's tester sets for an agreement. Part A has no log yet, so a leader must do.
+scenario::Scenario healthCheckFor(Part part, const trace::Header& header, Time now)
+{
+    const std::size_t size = header.nodes.size();
+    const auto onNodes = [now](std::size_t count, const char* pattern) {
+        return QStringLiteral(R"({%1, "t": ">= %2", "distinct": "node", "times": ">= %3"})")
+            .arg(QLatin1String(pattern), QString::number(now.count()), QString::number(count));
+    };
+    QStringList goal{onNodes(size - 1, R"("event": "delivered", "msg": {"type": "append_entries"})")};
+    if (part != Part::A)
+        goal = {QStringLiteral(R"({"event": "response", "ok": true})"),
+                onNodes(size, R"("event": "append", "entry": {"data": "set healthy 1"})")};
+    if (part != Part::A && header.mode == trace::Mode::Imported && header.knows(trace::Known::Applies))
+        goal << onNodes(size, R"("event": "witnessed", "what": "apply")");
+    const QString json = QStringLiteral(R"({"scenario": 1, "title": "Health check", "steps": [
+        {"do": [{"do": "heal-all"}], "mayBeRefused": true},
+        {"every": "500ms", "mayBeRefused": true},
+        {"until": {"all": [%1]}, "within": "10s"}]})")
+                             .arg(goal.join(u','));
+    scenario::Scenario check = scenario::fromJson(json.toStdString()).value();
+    for (std::size_t k = 0; part != Part::A && k < size; ++k)
+        check.steps[1].commands.emplace_back(
+            cluster::command::AppendCommand{header.nodes[k], "you", {"set healthy 1"}, {}, {}});
+    return check;
+}
+
+} // namespace
+
+outside::OutsideCluster::State Examiner::result() const
+{
+    using State = outside::OutsideCluster::State;
+    const Grade grade = m_ending ? gradeOf(*m_ending) : Grade::NotStaged;
+    return grade == Grade::Passed ? State::Passed : grade == Grade::Failed ? State::Failed : State::Ended;
 }
 
 void Examiner::begin(const trace::Header& header, Controls& controls)
@@ -68,16 +100,43 @@ void Examiner::begin(const trace::Header& header, Controls& controls)
 
 void Examiner::read(const trace::TraceStore& run)
 {
-    run.forEach(m_director->state().n + 1, run.size(), [this](const trace::Event& event) {
-        const auto* packet = std::get_if<trace::PacketSent>(&event.body);
-        m_hasUnreadable = m_hasUnreadable
-            || (packet != nullptr && trace::unrecognizedText(packet->msg) != nullptr
-                && needsMessages(m_item.scenario));
-        for (const std::string_view what : {trace::witness::failed, trace::witness::panic})
-            m_hasBrokenDown = m_hasBrokenDown || trace::witness::of(event, what) != nullptr;
-        m_director->observe(event);
+    run.forEach(acting().state().n + 1, run.size(), [this](const trace::Event& event) {
+        note(event);
+        const std::optional<trace::Event> translated = m_entries.translate(event);
+        acting().observe(translated ? *translated : event);
         return true;
     });
+}
+
+void Examiner::note(const trace::Event& event)
+{
+    namespace witness = trace::witness;
+    const trace::ClusterState& before = acting().state();
+    if (const auto* packet = std::get_if<trace::PacketSent>(&event.body)) {
+        m_hasUnreadable = m_hasUnreadable || trace::unrecognizedText(packet->msg) != nullptr;
+        m_hasShownSnapshot = m_hasShownSnapshot || std::holds_alternative<InstallSnapshot>(packet->msg);
+    } else if (const auto* delivery = std::get_if<trace::PacketDelivered>(&event.body)) {
+        const auto flight = before.inFlight.find(delivery->id);
+        if (m_isRealTime && flight != before.inFlight.end() && flight->second.where == PacketPlace::Link)
+            m_lateness = std::max(m_lateness, event.t - flight->second.due.value_or(event.t));
+    } else if (const auto* seen = std::get_if<trace::Witnessed>(&event.body)) {
+        m_hasBrokenDown = m_hasBrokenDown || seen->what == witness::failed || seen->what == witness::panic;
+        m_hasShownSnapshot = m_hasShownSnapshot || (seen->what == witness::persist && seen->detail != "0");
+    } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
+        m_lastElection = role->to == Role::Leader ? event.n : m_lastElection;
+    } else if (const auto* request = std::get_if<trace::Requested>(&event.body)) {
+        m_lastWrite = request->entries.empty() ? m_lastWrite : event.n;
+    } else if (const auto* response = std::get_if<trace::Responded>(&event.body)) {
+        const auto* error = response->why ? std::get_if<why::BadRequest>(&*response->why) : nullptr;
+        const trace::NodeState* node = before.node(event.node);
+        if (response->outcome == trace::Outcome::Ok) {
+            m_error.clear();
+        } else if (error != nullptr && node != nullptr && node->role == Role::Leader) {
+            m_erring = event.node;
+            m_error = error->detail;
+        }
+    }
+    m_hasShownSnapshot = m_hasShownSnapshot || std::holds_alternative<SnapshotNoted>(event.body);
 }
 
 void Examiner::tellMoments(Controls& controls)
@@ -94,40 +153,139 @@ void Examiner::tellMoments(Controls& controls)
     }
 }
 
-// Returns true if the attempt is over.
-bool Examiner::judge(Controls& controls)
+// A node has applied enough to be given a snapshot, and yet none was saved or sent.
+bool Examiner::lacksSnapshots() const
 {
-    using State = outside::OutsideCluster::State;
-    m_isProven = m_director->state().violationCount > 0 || m_hasBrokenDown;
-    if (m_director->isDone() && m_director->failures().empty())
-        m_director->finish();
-    const std::vector<scenario::Failure>& failures = m_director->failures();
-    if (!m_isProven && !m_hasUnreadable && !m_director->isDone() && failures.empty())
-        return false;
-    if (!m_isProven && !m_hasUnreadable && !failures.empty())
-        m_reason = reasonFor(failures.front());
-    if (!m_isProven && (m_hasUnreadable || (!failures.empty() && failures.front().isOfStaging)))
+    const std::uint64_t interval = snapshotIntervalOf(m_item.scenario);
+    const trace::ClusterState& state = (m_health ? *m_health : *m_director).state();
+    return interval != 0 && !m_hasShownSnapshot
+        && std::ranges::any_of(state.nodes, [&](const trace::NodeState& node) {
+               return node.lastApplied.value() >= interval;
+           });
+}
+
+// A new leader may lack the last write, and must not commit it without a write of its own term (Figure 8).
+bool Examiner::isExcusedByNewLeader(const scenario::Failure& failure) const
+{
+    const auto isOfEntries = [](const scenario::Condition& part) {
+        return part.event == "response" || part.event == "append" || part.applied || part.commit
+            || part.kind == scenario::Condition::Kind::Committed;
+    };
+    const auto hasFailed = [&](const scenario::Expectation& each) { return each.that.line == failure.line; };
+    return m_lastWrite != 0 && m_lastElection > m_lastWrite
+        && std::ranges::any_of(m_item.scenario.steps, [&](const scenario::Step& step) {
+               return std::ranges::any_of(step.expect, hasFailed) && asksAbout(step, isOfEntries);
+           });
+}
+
+void Examiner::checkHealth(Time now, const trace::TraceStore& run, Controls& controls)
+{
+    const Part part = partOf(m_item.scenario);
+    m_healthCheck = healthCheckFor(part, run.header(), now);
+    m_health.emplace(m_healthCheck, std::string(scenario::standard), run.header());
+    run.forEach(1, m_director->state().n, [this](const trace::Event& event) {
+        m_health->observe(event);
         return true;
-    m_result = m_isProven || !failures.empty() ? State::Failed : State::Passed;
-    controls.witness(
-        {.what = std::string(m_result == State::Passed ? trace::witness::passed : trace::witness::failed),
-         .text = m_reason});
-    return true;
+    });
+    m_health->takeOver({}, now);
+    const QString caption = part == Part::A
+        ? ExamText::tr("The item gets no further. All links work again.")
+        : ExamText::tr("The item gets no further. All links work again, and a client keeps writing.");
+    controls.witness({.what = std::string(trace::witness::step),
+                      .count = m_item.scenario.steps.size(),
+                      .text = caption.toStdString()});
+}
+
+void Examiner::end(Ending ending, Controls& controls)
+{
+    const bool isDeadline = ending == Ending::Missed || ending == Ending::Stuck;
+    if (isDeadline && m_lateness > maxLateness) {
+        m_ending = Ending::Late;
+        m_reason = ExamText::tr("The machine is too busy: Raftarium was %1 ms late. Use fewer --jobs.")
+                       .arg(std::chrono::duration_cast<std::chrono::milliseconds>(m_lateness).count())
+                       .toStdString();
+        return;
+    }
+    m_ending = ending;
+    if (isDeadline && !m_error.empty())
+        m_reason = ExamText::tr("%1, but %2 answered “%3”", "what was expected, a node, its error")
+                       .arg(QString::fromStdString(m_reason), QString::fromStdString(m_erring.toString()),
+                            QString::fromStdString(m_error))
+                       .toStdString();
+    if (ending == Ending::Passed)
+        controls.witness({.what = std::string(trace::witness::passed)});
+    else if (ending == Ending::Broken) // The violation or the panic speaks for itself.
+        controls.witness({.what = std::string(trace::witness::failed)});
+    else if (isDeadline)
+        controls.witness({.what = std::string(trace::witness::failed), .text = m_reason, .detail = m_error});
+}
+
+void Examiner::judge(Time now, const trace::TraceStore& run, Controls& controls)
+{
+    scenario::Director& director = acting();
+    if (const auto& violations = director.state().violations; !violations.empty() || m_hasBrokenDown) {
+        m_reason = violations.empty()
+            ? std::string()
+            : ExamText::tr("unexpected violation of %1 (%2)")
+                  .arg(QString::fromUtf8(trace::toString(violations.front().property)),
+                       QString::fromStdString(violations.front().why.code))
+                  .toStdString();
+        showLostEntry(director.state(), controls);
+        return end(Ending::Broken, controls);
+    }
+    if (m_hasUnreadable && (m_health || needsMessages(m_item.scenario))) {
+        m_reason = ExamText::tr("Some of its messages could not be read.").toStdString();
+        return end(Ending::Unreadable, controls);
+    }
+    if (director.isDone() && director.failures().empty())
+        director.finish();
+    const bool hasFailed = !director.failures().empty();
+    if (!hasFailed && !director.isDone())
+        return;
+    if (!m_health && !hasFailed)
+        return end(Ending::Passed, controls);
+    const scenario::Failure& failure = m_director->failures().front();
+    if (!m_health) {
+        m_reason = reasonFor(failure);
+        const bool isDoubtful = failure.isOfStaging || isExcusedByNewLeader(failure) || lacksSnapshots();
+        return isDoubtful ? checkHealth(now, run, controls) : end(Ending::Missed, controls);
+    }
+    if (hasFailed) {
+        m_reason =
+            (partOf(m_item.scenario) == Part::A
+                 ? ExamText::tr("expected that a leader is elected within 10 s on a healthy network")
+                 : ExamText::tr(
+                       "expected that a new entry reaches every node within 10 s on a healthy network"))
+                .toStdString();
+        return end(Ending::Stuck, controls);
+    }
+    if (lacksSnapshots())
+        m_reason = ExamText::tr("The nodes neither save nor send snapshots yet.").toStdString();
+    else if (!failure.isOfStaging)
+        m_reason = ExamText::tr("The leader changed after the last write.").toStdString();
+    end(lacksSnapshots() ? Ending::NoSnapshots : Ending::Unlucky, controls);
 }
 
 std::optional<Time> Examiner::steer(Time now, const trace::TraceStore& run, Controls& controls)
 {
     if (!m_director)
         begin(run.header(), controls);
+    if (m_isRealTime) {
+        const auto turn = std::chrono::steady_clock::now();
+        const auto gap = std::chrono::duration_cast<Duration>(turn - m_lastTurn.value_or(turn));
+        m_lateness = std::max(m_lateness, gap - turnInterval);
+        m_lastTurn = turn;
+    }
     read(run);
-    while (!judge(controls)) {
-        if (!m_director->advance(now) && !m_director->isDone())
-            return m_director->wakeAt(now);
-        if (!m_director->failures().empty())
+    for (judge(now, run, controls); !m_ending; judge(now, run, controls)) {
+        scenario::Director& director = acting();
+        if (!director.advance(now) && !director.isDone())
+            return std::min(director.wakeAt(now), m_isRealTime ? now + turnInterval : Time::max());
+        if (!director.failures().empty())
             continue;
-        for (const cluster::Command& command : std::vector(m_director->commands())) {
+        for (const cluster::Command& command : std::vector(director.commands())) {
             if (const Result<Ok> done = controls.give(command); !done)
-                m_director->refused(done.error().message);
+                director.refused(done.error().message);
             read(run);
         }
         tellMoments(controls);

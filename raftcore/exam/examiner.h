@@ -1,40 +1,58 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/exam/entrytracker.h"
 #include "raftcore/exam/items.h"
 #include "raftcore/outside/program.h"
+
+#include <chrono>
 
 namespace raft::exam {
 
 // Directs one attempt at an item, on the thread of the program. Others may read it once its cluster has ended.
+//
+// If the item gets no further, the nodes may be stuck, or their timers may just have fired in another order. To tell
+// which, a health check follows: all faults are healed, and the nodes must then get a write to every one of them.
 class Examiner final : public outside::Pilot {
 public:
-    explicit Examiner(Item item) : m_item(std::move(item)) { }
+    Examiner(Item item, bool isRealTime) : m_item(std::move(item)), m_isRealTime(isRealTime) { }
 
     std::optional<Time> steer(Time now, const trace::TraceStore& run, Controls& controls) override;
-    outside::OutsideCluster::State result() const override { return m_result; }
+    outside::OutsideCluster::State result() const override;
 
-    bool isProven() const { return m_isProven; } // the failure is a violation, and not only a missed deadline
-    const std::string& reason() const { return m_reason; }
+    // Without a trace. An attempt that ended before the examiner had judged it counts as a crash.
+    AttemptReport report() const
+    {
+        return {m_ending.value_or(Ending::Broken), QString::fromStdString(m_reason)};
+    }
 
 private:
+    scenario::Director& acting() { return m_health ? *m_health : *m_director; }
     void begin(const trace::Header& header, Controls& controls);
     void read(const trace::TraceStore& run);
+    void note(const trace::Event& event);
     void tellMoments(Controls& controls);
-    bool judge(Controls& controls);
+    void judge(Time now, const trace::TraceStore& run, Controls& controls);
+    bool lacksSnapshots() const;
+    bool isExcusedByNewLeader(const scenario::Failure& failure) const;
+    void checkHealth(Time now, const trace::TraceStore& run, Controls& controls);
+    void end(Ending ending, Controls& controls);
 
     Item m_item;
-    std::optional<scenario::Director> m_director;
+    bool m_isRealTime;
+    scenario::Scenario m_healthCheck;
+    std::optional<scenario::Director> m_director, m_health;
+    EntryTracker m_entries;
     std::size_t m_told = 0; // moments
-    outside::OutsideCluster::State m_result = outside::OutsideCluster::State::Ended;
+    std::optional<Ending> m_ending;
     std::string m_reason;
-    bool m_isProven = false, m_hasUnreadable = false;
+    bool m_hasUnreadable = false, m_hasShownSnapshot = false;
     bool m_hasBrokenDown = false; // the program has panicked, or its service has refused what it applied
+    std::uint64_t m_lastWrite = 0, m_lastElection = 0; // events
+    NodeId m_erring; // the leader that gave the newest answer, if that is an error
+    std::string m_error;
+    std::optional<std::chrono::steady_clock::time_point> m_lastTurn;
+    Duration m_lateness{}; // the worst so far
 };
-
-std::uint64_t snapshotIntervalOf(
-    const scenario::Scenario& scenario); // in entries; 0 if it asks for no snapshots
-bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&));
-std::string reasonFor(const scenario::Failure& failure);
 
 } // namespace raft::exam

@@ -2,7 +2,6 @@
 #include "raftcore/exam/items.h"
 
 #include "raftcore/cluster/commands/nearestname.h"
-#include "raftcore/exam/examiner.h"
 #include "raftcore/exam/tr.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
@@ -67,62 +66,91 @@ Result<std::vector<Item>> onlyItems(std::vector<Item> items, const QStringList& 
     return items;
 }
 
-QString whyNotFor(const Item& item, const outside::Options& program)
+std::uint64_t snapshotIntervalOf(const scenario::Scenario& item)
 {
+    const std::uint64_t entries = item.cluster.snapshotEntries;
+    return entries == RaftTuning().snapshotEntries ? 0 : entries;
+}
+
+bool asksAbout(const scenario::Step& step, bool (*isMeant)(const scenario::Condition&))
+{
+    bool asks = false;
+    const auto look = [&](const scenario::Condition& part) { asks = asks || isMeant(part); };
+    if (step.until)
+        visitConditions(*step.until, look);
+    for (const scenario::Expectation& each : step.expect)
+        visitConditions(each.that, look);
+    return asks;
+}
+
+bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&))
+{
+    scenario::Step end;
+    end.expect = item.expect;
+    return asksAbout(end, isMeant) || std::ranges::any_of(item.steps, [&](const scenario::Step& step) {
+               return asksAbout(step, isMeant);
+           });
+}
+
+Part partOf(const scenario::Scenario& item)
+{
+    Part part = snapshotIntervalOf(item) != 0 ? Part::D : Part::A;
+    for (const scenario::Step& step : item.steps) {
+        for (const cluster::Command& command : step.commands) {
+            const std::optional<trace::Fault> fault = cluster::faultBegunBy(command);
+            if (fault && std::holds_alternative<trace::fault::Down>(*fault))
+                part = std::max(part, Part::C);
+            else if (std::holds_alternative<cluster::command::AppendCommand>(command)
+                     || std::holds_alternative<cluster::command::AppendStream>(command))
+                part = std::max(part, Part::B);
+        }
+    }
+    return part;
+}
+
+Result<std::vector<Item>> itemsUpToPart(std::vector<Item> items, const QString& name)
+{
+    const QString letter = (name.startsWith(u'2') || name.startsWith(u'3') ? name.mid(1) : name).toUpper();
+    if (letter.size() != 1 || letter[0] < u'A' || letter[0] > u'D')
+        return Error{ExamText::tr("--part: expected A, B, C or D").toStdString()};
+    const auto last = static_cast<Part>(letter[0].toLatin1());
+    std::erase_if(items, [last](const Item& item) { return partOf(item.scenario) > last; });
+    if (items.empty())
+        return Error{ExamText::tr("none of these items is due in part %1").arg(letter).toStdString()};
+    return items;
+}
+
+std::optional<AttemptReport> whyNotFor(const Item& item, const outside::Options& program)
+{
+    const auto unsupported = [](const QString& reason) { return AttemptReport{Ending::Unsupported, reason}; };
     const scenario::Scenario& scenario = item.scenario;
     const bool isExec = program.kind == outside::Kind::Exec;
     if (!scenario.cluster.disks.empty() || !scenario.cluster.schedule.empty() || scenario.exercise)
-        return ExamText::tr("It uses “disks”, “schedule” or “exercise”, which need Raftarium's own nodes.");
+        return unsupported(
+            ExamText::tr("It uses “disks”, “schedule” or “exercise”, which need Raftarium's own nodes."));
     if (isExec && snapshotIntervalOf(scenario) != 0)
-        return ExamText::tr("Maelstrom's protocol cannot ask a node to take a snapshot.");
+        return unsupported(ExamText::tr("Maelstrom's protocol cannot ask a node to take a snapshot."));
     if (asksAbout(scenario, [](const scenario::Condition& part) {
             return !part.values.empty() || part.durable || part.voters;
         }))
-        return ExamText::tr(
-            "It asks about “values”, “durable” or “voters”, which only Raftarium's own nodes show.");
+        return unsupported(ExamText::tr(
+            "It asks about “values”, “durable” or “voters”, which only Raftarium's own nodes show."));
     if (isExec
         && asksAbout(scenario, [](const scenario::Condition& part) { return part.applied.has_value(); }))
-        return ExamText::tr("Maelstrom's protocol does not show what a follower applies.");
+        return unsupported(ExamText::tr("Maelstrom's protocol does not show what a follower applies."));
+    outside::Options withDisks = program;
+    withDisks.hasDisks = true;
     for (const scenario::Step& step : scenario.steps) {
         for (const cluster::Command& command : step.commands) {
             const bool matters = !step.mayBeRefused && scenario::isIn(step.in, scenario::standard);
-            if (QString reason = outside::Program::unsupported(program, command);
+            if (const QString reason = outside::Program::unsupported(program, command);
                 matters && !reason.isEmpty())
-                return reason;
+                return outside::Program::unsupported(withDisks, command).isEmpty()
+                    ? AttemptReport{Ending::NoDisks, reason}
+                    : unsupported(reason);
         }
     }
-    return {};
-}
-
-std::string_view toString(Grade grade)
-{
-    return grade == Grade::Passed ? "passed" : grade == Grade::Failed ? "failed" : "not-staged";
-}
-
-ItemResult takeInLab(Item item, const std::vector<Rule>& off)
-{
-    // As with other programs, timers may spoil the staging of one run.
-    constexpr std::uint64_t maxAttempts = 8;
-    for (const Rule rule : off)
-        item.scenario.cluster.rules.set(rule, false);
-    ItemResult result;
-    for (; result.grade == Grade::NotStaged && result.attempts < maxAttempts; ++item.scenario.cluster.seed) {
-        const Result<scenario::Run> run = scenario::run(item.scenario);
-        if (!run)
-            return {Grade::NotStaged, QString::fromStdString(run.error().message)};
-        const scenario::Report& report = run->report;
-        const scenario::Failure* first = report.passed() ? nullptr : &report.failures.front();
-        const bool isStaged = first == nullptr || !first->isOfStaging || !report.violations.empty();
-        result = {!isStaged              ? Grade::NotStaged
-                      : first == nullptr ? Grade::Passed
-                                         : Grade::Failed,
-                  first == nullptr
-                      ? QString()
-                      : QString::fromStdString(report.violations.empty() ? reasonFor(*first)
-                                                                         : report.failures.back().message),
-                  run->lab->trace(), result.attempts + 1};
-    }
-    return result;
+    return std::nullopt;
 }
 
 std::optional<Performance> performanceIn(const trace::TraceStore& recording)
@@ -142,9 +170,16 @@ std::optional<Performance> performanceIn(const trace::TraceStore& recording)
         performance.scenario.path = shipped; // its translations lie beside it
     bool hasEnded = false;
     recording.forEach(2, recording.size(), [&](const trace::Event& event) {
-        if (const trace::Witnessed* step = witness::of(event, witness::step);
-            step != nullptr && step->count < performance.scenario.steps.size()) {
-            const scenario::Step& told = performance.scenario.steps[step->count];
+        const std::vector<scenario::Step>& steps = performance.scenario.steps;
+        if (!performance.proof
+            && (std::holds_alternative<trace::Violated>(event.body)
+                || witness::of(event, witness::panic) != nullptr))
+            performance.proof = event;
+        const trace::Witnessed* step = witness::of(event, witness::step);
+        if (step != nullptr && step->count == steps.size() && !steps.empty()) { // the health check has begun
+            report.moments.push_back({steps.size() - 1, event.n, event.t, step->text, {}, {}});
+        } else if (step != nullptr && step->count < steps.size()) {
+            const scenario::Step& told = steps[step->count];
             scenario::Moment& moment = report.moments.emplace_back(
                 scenario::Moment{step->count, event.n, event.t, told.caption, told.why, {}});
             for (const QString& pair : QString::fromStdString(step->detail).split(u' '))

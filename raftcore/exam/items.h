@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/exam/grading.h"
 #include "raftcore/outside/options.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/store.h"
@@ -17,25 +18,24 @@ struct Item {
 Result<std::vector<Item>> loadItems(const QStringList& paths = {});
 // The items with these names or numbers. The error suggests a name.
 Result<std::vector<Item>> onlyItems(std::vector<Item> items, const QStringList& names);
-QString whyNotFor(const Item& item, const outside::Options& program); // empty if it is worth trying
+// Nothing if the item is worth trying.
+std::optional<AttemptReport> whyNotFor(const Item& item, const outside::Options& program);
 
-enum class Grade : std::uint8_t { Passed, Failed, NotStaged };
-std::string_view toString(Grade grade); // "passed", "failed", "not-staged"
+// The parts of the course's lab: elections, the log, persistence and snapshots.
+enum class Part : char { A = 'A', B = 'B', C = 'C', D = 'D' };
+Part partOf(const scenario::Scenario& item); // the first one that has all that the item needs
+// The items of the named part and of those before it. "B" is also "b", "2B" and "3B".
+Result<std::vector<Item>> itemsUpToPart(std::vector<Item> items, const QString& name);
 
-struct ItemResult {
-    Grade grade = Grade::NotStaged;
-    QString reason{};                                 // unless it passed
-    std::shared_ptr<const trace::TraceStore> trace{}; // of the attempt that decided; may be null
-    std::uint64_t attempts = 0;
-};
-
-// An item on our own nodes in the Lab, with more rules off.
-ItemResult takeInLab(Item item, const std::vector<Rule>& off);
+std::uint64_t snapshotIntervalOf(const scenario::Scenario& item); // in entries; 0 if it asks for no snapshots
+bool asksAbout(const scenario::Step& step, bool (*isMeant)(const scenario::Condition&));
+bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&));
 
 // What the recording of an attempt says about its item.
 struct Performance {
     scenario::Scenario scenario;
     scenario::Report report;
+    std::optional<trace::Event> proof{}; // the violation or the panic, if one failed the attempt
 };
 // Nothing unless the attempt has passed or failed.
 std::optional<Performance> performanceIn(const trace::TraceStore& recording);

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_scenario COLD
   ENGINE
-    clustersetup.cpp condition.cpp conditionreader.cpp director.cpp eventpattern.cpp keptrun.cpp moves.cpp nodes.cpp
-    report.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
+    awaited.cpp clustersetup.cpp condition.cpp conditionreader.cpp director.cpp eventpattern.cpp keptrun.cpp moves.cpp
+    nodes.cpp report.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
   SOURCES
     library.cpp player.cpp scenariofiles.cpp
   LINK raftcore_cluster raftcore_check raftcore_index raftcore_trace Qt6::Core)

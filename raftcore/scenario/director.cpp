@@ -2,6 +2,7 @@
 #include "raftcore/scenario/director.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/scenario/awaited.h"
 #include "raftcore/scenario/eventpattern.h"
 
 #include <algorithm>
@@ -111,9 +112,8 @@ bool Director::advance(raft::Time now)
         if (now >= m_stepBegan + step.within) {
             fail(step.line, ErrorText::tr("%1 did not happen within %2; found: %3")
                                 .arg(step.until->json, trace::toText(step.within), whatIs(*step.until, circumstances)));
-            m_failures.back().say = m_moments.empty()
-                ? ErrorText::tr("The run did not reach its first caption within %1.").arg(trace::toText(step.within)).toStdString()
-                : ErrorText::tr("The run got no further than this: %1").arg(filled(m_moments.back().caption, m_moments.back().names)).toStdString();
+            m_failures.back().say = ErrorText::tr("This did not happen within %1: %2.")
+                                        .arg(trace::toText(step.within), awaitedBy(*step.until, circumstances));
             m_isDone = true;
         } else if (m_repeated != nullptr && now >= m_repeatAt) {
             m_repeatAt = now + m_repeated->every;

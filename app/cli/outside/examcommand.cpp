@@ -10,10 +10,12 @@
 #include "app/support/outsideoptions.h"
 #include "app/support/progress.h"
 #include "raftcore/exam/exam.h"
+#include "raftcore/exam/labattempt.h"
 #include "raftcore/files/output.h"
 #include "raftcore/index/indexer.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
+#include "raftcore/trace/observe/witness.h"
 
 #include <QDir>
 #include <QEventLoop>
@@ -50,6 +52,9 @@ raft::Result<ExamArguments> parseExam(const QStringList& arguments)
     OptionReader reader(line);
     reader.read(QStringLiteral("jobs"), parsed.jobs,
                 [](const QString& text) { return parseNumber(text, 1, 64); });
+    parsed.program.seed = 1;
+    reader.read(QStringLiteral("seed"), parsed.program.seed,
+                [](const QString& text) { return parseNumber(text, 1, raft::Term::limit - 1); });
     if (line.isSet(QStringLiteral("ours")))
         parsed.ours.emplace();
     for (const QString& name : line.values(QStringLiteral("off"))) {
@@ -76,6 +81,48 @@ raft::Result<ExamArguments> parseExam(const QStringList& arguments)
     return parsed;
 }
 
+std::optional<raft::trace::Witnessed> firstWitnessed(const raft::trace::TraceStore& run,
+                                                     std::string_view what)
+{
+    std::optional<raft::trace::Witnessed> found;
+    run.forEach(1, run.size(), [&](const raft::trace::Event& event) {
+        if (const raft::trace::Witnessed* seen = raft::trace::witness::of(event, what))
+            found = *seen;
+        return !found;
+    });
+    return found;
+}
+
+// A node's traceback or error reply says more than any guess, so it is shown whole. False if there is none.
+bool quoteProgram(ExamRow& row)
+{
+    const auto failed = firstWitnessed(*row.result.trace, raft::trace::witness::failed);
+    if (!failed || failed->detail.empty())
+        return false;
+    const QString gist = QString::fromStdString(failed->text),
+                  detail = QString::fromStdString(failed->detail);
+    QStringList lines{Tr::tr("%1 failed: %2", "an item, why").arg(row.name, gist)};
+    if (!gist.contains(detail))
+        lines << detail.split(u'\n');
+    for (QString& line : lines)
+        line = app::console::oneLine(line);
+    row.diagnosis.lines = row.diagnosis.findings.empty() ? lines : lines + row.diagnosis.lines.mid(1);
+    return true;
+}
+
+// Panics and races are told apart by their places in the code, and a node's own errors by their words.
+QString causeOfFailure(const ExamRow& row)
+{
+    namespace witness = raft::trace::witness;
+    const raft::trace::TraceStore& run = *row.result.trace;
+    std::string cause = firstWitnessed(run, witness::failed).value_or(raft::trace::Witnessed()).detail;
+    for (const std::string_view what : {witness::panic, witness::race})
+        cause += firstWitnessed(run, what).value_or(raft::trace::Witnessed()).text;
+    if (const auto& findings = row.diagnosis.findings; !findings.empty())
+        cause += findings.front().code + ' ' + findings.back().code;
+    return cause.empty() ? row.name : QString::fromStdString(cause);
+}
+
 // Collects the results, and prints them in the order of the items.
 class ExamSheet {
 public:
@@ -87,6 +134,7 @@ public:
             m_rows.push_back({QString::fromStdString(item.name),
                               QString::fromStdString(item.scenario.title),
                               QString::fromStdString(item.scenario.moral),
+                              raft::exam::partOf(item.scenario),
                               {}});
             m_width = std::max(m_width, m_rows.back().name.size());
         }
@@ -95,7 +143,10 @@ public:
     void list()
     {
         for (const ExamRow& row : m_rows)
-            print(app::console::oneLine(row.name.leftJustified(m_width + 2) + row.title) + u'\n');
+            print(app::console::oneLine(row.name.leftJustified(m_width + 2)
+                                        + QLatin1Char(static_cast<char>(row.part)) + QStringLiteral("  ")
+                                        + row.title)
+                  + u'\n');
     }
 
     void add(std::size_t item, const raft::exam::ItemResult& result)
@@ -109,13 +160,13 @@ public:
         m_progress->set(m_judged.size(), m_rows.size());
     }
 
-    // `problem` is why the exam ended early, if it did.
-    int conclude(const QString& problem)
+    // `problem` is why the exam ended early, if it did. An exam in virtual time has a `seed`.
+    int conclude(const QString& problem, std::optional<std::uint64_t> seed)
     {
         m_progress.reset();
         for (std::size_t item = 0; item < m_rows.size(); ++item) {
             if (!m_judged.contains(item))
-                m_rows[item].result.reason = problem;
+                m_rows[item].result = {.reason = problem};
         }
         printFailures();
         const auto count = [this](Grade grade) {
@@ -131,11 +182,15 @@ public:
             m_terminal.line(isMostlyStaged(m_rows)
                                 ? Tr::tr("Passing proves nothing beyond these items.")
                                 : Tr::tr("Most items could not be staged, so this result says little."));
+            if (seed)
+                m_terminal.line(
+                    Tr::tr("It ran in virtual time, so --seed %1 repeats it. Other seeds may find more.")
+                        .arg(*seed));
         }
         if (!problem.isEmpty() || !isStaged)
             Terminal::problem(problem.isEmpty() ? Tr::tr("No item could be staged.") : problem);
         if (m_arguments.isJson)
-            app::console::printJson(examJson(m_rows));
+            app::console::printJson(examJson(m_rows, seed));
         const bool isWritten =
             save(m_arguments.junit, examJUnit) && save(m_arguments.gradescope, examForGradescope);
         return count(Grade::Failed) > 0 && isWritten ? 1 : isStaged && isWritten && problem.isEmpty() ? 0 : 3;
@@ -159,8 +214,11 @@ private:
         raft::trace::History history(row.result.trace);
         const raft::index::Indexer empty(run.header());
         row.diagnosis = diagnose(history.stateAfter(run.size()), run.lastTime(), run, empty.index(), nullptr);
-        if (row.diagnosis.findings.empty() && !row.moral.isEmpty())
+        const bool hasQuote = quoteProgram(row);
+        if (row.diagnosis.findings.empty() && !row.moral.isEmpty() && !hasQuote
+            && row.result.ending != raft::exam::Ending::Stuck)
             row.diagnosis.lines << app::console::oneLine(Tr::tr("The rule: %1").arg(row.moral));
+        row.cause = causeOfFailure(row);
         const QString path = QDir(m_arguments.folder).filePath(row.name + QStringLiteral(".raftlog.gz"));
         auto saved = raft::files::makeFolder(m_arguments.folder.toStdString());
         saved = saved ? raft::trace::saveFile(path.toStdString(), run) : saved;
@@ -178,20 +236,17 @@ private:
             row.result.grade == Grade::NotStaged || (row.result.grade == Grade::Failed && m_arguments.ours);
         m_terminal.line(app::console::oneLine(
             words[static_cast<qsizetype>(row.result.grade)].leftJustified(width)
-            + row.name.leftJustified(m_width + 2) + (hasReason ? row.result.reason : row.title)));
+            + row.name.leftJustified(m_width + 2) + (hasReason ? reasonOf(row.result) : row.title)));
     }
 
     // One mistake may fail many items, and is explained once.
     void printFailures()
     {
-        std::map<std::string, QString> explained;
+        std::map<QString, QString> explained;
         for (const ExamRow& row : m_rows) {
             if (row.diagnosis.lines.isEmpty())
                 continue;
-            const auto& findings = row.diagnosis.findings;
-            const std::string cause = findings.empty() ? row.name.toStdString()
-                                                       : findings.front().code + ' ' + findings.back().code;
-            if (const auto [first, isNew] = explained.try_emplace(cause, row.name); !isNew) {
+            if (const auto [first, isNew] = explained.try_emplace(row.cause, row.name); !isNew) {
                 m_terminal.line(app::console::oneLine(
                     Tr::tr("%1 failed for the same reason as %2.").arg(row.name, first->second)));
                 continue;
@@ -212,7 +267,7 @@ private:
     qsizetype m_width = 0;
 };
 
-QString examine(const ExamArguments& arguments, ExamSheet& sheet)
+int examine(const ExamArguments& arguments, ExamSheet& sheet)
 {
     watchForInterrupt();
     QEventLoop loop;
@@ -232,7 +287,7 @@ QString examine(const ExamArguments& arguments, ExamSheet& sheet)
     });
     tick.start(50);
     loop.exec();
-    return problem;
+    return sheet.conclude(problem, std::nullopt);
 }
 
 } // namespace
@@ -243,8 +298,11 @@ app::Usage examUsage()
     items.common.push_back({QStringLiteral("list"), {}, Tr::tr("List the items, and run nothing.")});
     items.more.push_back({QStringLiteral("jobs"), QStringLiteral("N"),
                           Tr::tr("The number of items that run at once."), QStringLiteral("8")});
+    items.more.push_back({QStringLiteral("seed"), QStringLiteral("N"),
+                          Tr::tr("The seed of the faults, and of a lab's timers and goroutines."),
+                          QStringLiteral("1")});
     items.more.push_back({QStringLiteral("ours"), {}, Tr::tr("Examine Raftarium's own nodes in the Lab.")});
-    items.more.push_back({QStringLiteral("off"), QStringLiteral("RULE"),
+    items.more.push_back({QStringLiteral("off|rule-off"), QStringLiteral("RULE"),
                           Tr::tr("With --ours: turn off this rule. May be repeated.")});
     app::OptionGroup program = app::outsideOptions(raft::outside::Kind::Exec);
     std::erase_if(program.more, [](const app::Option& option) { return option.name == u"requests"; });
@@ -295,9 +353,11 @@ int runExam(const QStringList& arguments)
         sheet.list();
         return 0;
     }
-    for (std::size_t item = 0; parsed->ours && item < parsed->items.size(); ++item)
-        sheet.add(item, raft::exam::takeInLab(parsed->items[item], *parsed->ours));
-    return sheet.conclude(parsed->ours ? QString() : examine(*parsed, sheet));
+    if (!parsed->ours)
+        return examine(*parsed, sheet);
+    for (std::size_t item = 0; item < parsed->items.size(); ++item)
+        sheet.add(item, raft::exam::takeInLab(parsed->items[item], *parsed->ours, parsed->program.seed));
+    return sheet.conclude({}, parsed->program.seed);
 }
 
 } // namespace cli

@@ -12,6 +12,7 @@
 
 namespace cli {
 
+using raft::exam::Ending;
 using raft::exam::Grade;
 
 namespace {
@@ -25,20 +26,41 @@ qint64 countOf(const std::vector<ExamRow>& rows, Grade grade)
 QString detailsOf(const ExamRow& row)
 {
     constexpr std::size_t maxLine = 1'000;
-    QStringList lines = row.diagnosis.lines.isEmpty() ? QStringList{row.result.reason} : row.diagnosis.lines;
+    QStringList lines =
+        row.diagnosis.lines.isEmpty() ? QStringList{reasonOf(row.result)} : row.diagnosis.lines;
     for (QString& line : lines)
         line = ui::text::plain(line.toStdString(), maxLine);
     return lines.join(u'\n');
+}
+
+// An item that no program of this kind can take is worth nothing.
+int maxPointsOf(const ExamRow& row)
+{
+    return row.result.ending == Ending::Unsupported ? 0 : 1;
+}
+
+// Bad luck costs no point, unless the program is too erratic to reach most corners.
+int pointsOf(const ExamRow& row, const std::vector<ExamRow>& rows)
+{
+    return row.result.grade == Grade::Passed || (row.result.ending == Ending::Unlucky && isMostlyStaged(rows))
+        ? 1
+        : 0;
+}
+
+QString causeCodeOf(const ExamRow& row)
+{
+    return row.result.ending ? QString::fromUtf8(causeOf(*row.result.ending)) : QString();
 }
 
 } // namespace
 
 bool isMostlyStaged(const std::vector<ExamRow>& rows)
 {
-    return 2 * countOf(rows, Grade::NotStaged) <= std::ssize(rows);
+    const auto possible = std::ranges::count(rows, 1, maxPointsOf);
+    return 2 * (countOf(rows, Grade::Passed) + countOf(rows, Grade::Failed)) >= possible;
 }
 
-std::string examJson(const std::vector<ExamRow>& rows)
+std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64_t> seed)
 {
     QJsonArray items;
     for (const ExamRow& row : rows)
@@ -49,12 +71,20 @@ std::string examJson(const std::vector<ExamRow>& rows)
             {QStringLiteral("reason"),
              row.result.grade == Grade::Passed ? QJsonValue() : detailsOf(row).section(u'\n', 0, 0)},
             {QStringLiteral("attempts"), static_cast<qint64>(row.result.attempts)},
+            {QStringLiteral("lateAttempts"), static_cast<qint64>(row.result.lateAttempts)},
+            {QStringLiteral("part"), QString(QLatin1Char(static_cast<char>(row.part)))},
+            {QStringLiteral("cause"), causeCodeOf(row).isEmpty() ? QJsonValue() : causeCodeOf(row)},
+            {QStringLiteral("details"), row.result.grade == Grade::Passed ? QJsonValue() : detailsOf(row)},
+            {QStringLiteral("points"), pointsOf(row, rows)},
+            {QStringLiteral("maxPoints"), maxPointsOf(row)},
             {QStringLiteral("findings"), findingsJson(row.diagnosis.findings)},
             {QStringLiteral("recording"), row.recording.isEmpty() ? QJsonValue() : row.recording}});
-    const QJsonObject all{{QStringLiteral("passed"), countOf(rows, Grade::Passed)},
-                          {QStringLiteral("failed"), countOf(rows, Grade::Failed)},
-                          {QStringLiteral("notStaged"), countOf(rows, Grade::NotStaged)},
-                          {QStringLiteral("items"), items}};
+    const QJsonObject all{
+        {QStringLiteral("passed"), countOf(rows, Grade::Passed)},
+        {QStringLiteral("failed"), countOf(rows, Grade::Failed)},
+        {QStringLiteral("notStaged"), countOf(rows, Grade::NotStaged)},
+        {QStringLiteral("seed"), seed ? QJsonValue(static_cast<qint64>(*seed)) : QJsonValue()},
+        {QStringLiteral("items"), items}};
     return QJsonDocument(all).toJson().toStdString();
 }
 
@@ -70,17 +100,24 @@ std::string examJUnit(const std::vector<ExamRow>& rows)
     xml.writeAttribute(QStringLiteral("failures"), QString::number(countOf(rows, Grade::Failed)));
     // A program that does not even start must not look like a success.
     const bool isBroken = countOf(rows, Grade::NotStaged) == std::ssize(rows);
-    xml.writeAttribute(isBroken ? QStringLiteral("errors") : QStringLiteral("skipped"),
-                       QString::number(countOf(rows, Grade::NotStaged)));
+    // Neither must an item that costs its point, because a skipped test looks harmless.
+    const auto isError = [&](const ExamRow& row) {
+        return row.result.grade == Grade::NotStaged && (isBroken || pointsOf(row, rows) < maxPointsOf(row));
+    };
+    const auto errors = std::ranges::count_if(rows, isError);
+    xml.writeAttribute(QStringLiteral("errors"), QString::number(errors));
+    xml.writeAttribute(QStringLiteral("skipped"), QString::number(countOf(rows, Grade::NotStaged) - errors));
     for (const ExamRow& row : rows) {
         xml.writeStartElement(QStringLiteral("testcase"));
         xml.writeAttribute(QStringLiteral("classname"), QStringLiteral("exam"));
         xml.writeAttribute(QStringLiteral("name"), ui::text::plain(row.name.toStdString()));
         if (row.result.grade != Grade::Passed) {
             xml.writeStartElement(row.result.grade == Grade::Failed ? QStringLiteral("failure")
-                                      : isBroken                    ? QStringLiteral("error")
+                                      : isError(row)                ? QStringLiteral("error")
                                                                     : QStringLiteral("skipped"));
             xml.writeAttribute(QStringLiteral("message"), detailsOf(row).section(u'\n', 0, 0));
+            if (!causeCodeOf(row).isEmpty())
+                xml.writeAttribute(QStringLiteral("type"), causeCodeOf(row));
             xml.writeCharacters(detailsOf(row));
             xml.writeEndElement();
         }
@@ -90,20 +127,16 @@ std::string examJUnit(const std::vector<ExamRow>& rows)
     return bytes.toStdString();
 }
 
-// Only a failure costs a point. But a program that is too broken to reach most corners earns only what it passes.
 std::string examForGradescope(const std::vector<ExamRow>& rows)
 {
-    const bool isTelling = isMostlyStaged(rows);
     QJsonArray tests;
     for (const ExamRow& row : rows) {
-        const bool earns =
-            row.result.grade == Grade::Passed || (row.result.grade == Grade::NotStaged && isTelling);
         const QString output = row.result.grade == Grade::NotStaged
             ? Tr::tr("Not staged: %1").arg(detailsOf(row))
             : detailsOf(row);
         tests.append(QJsonObject{{QStringLiteral("name"), row.title},
-                                 {QStringLiteral("score"), earns ? 1 : 0},
-                                 {QStringLiteral("max_score"), 1},
+                                 {QStringLiteral("score"), pointsOf(row, rows)},
+                                 {QStringLiteral("max_score"), maxPointsOf(row)},
                                  {QStringLiteral("output"), output},
                                  {QStringLiteral("output_format"), QStringLiteral("text")}});
     }

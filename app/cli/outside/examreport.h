@@ -8,13 +8,16 @@ namespace cli {
 
 struct ExamRow {
     QString name, title, moral;
+    raft::exam::Part part;
     raft::exam::ItemResult result;
     Diagnosis diagnosis{}; // of a failure
     QString recording{};   // likewise; empty if it could not be saved
+    QString cause{};       // likewise; equal for failures that one mistake explains
 };
 
 bool isMostlyStaged(const std::vector<ExamRow>& rows);
-std::string examJson(const std::vector<ExamRow>& rows);
+// The seed is that of an exam in virtual time.
+std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64_t> seed);
 std::string examJUnit(const std::vector<ExamRow>& rows);
 std::string examForGradescope(const std::vector<ExamRow>& rows);
 

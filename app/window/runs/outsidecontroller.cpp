@@ -134,10 +134,10 @@ void OutsideController::launch()
     m_isReviewed = false;
     m_runs.clear();
     m_shown.reset();
-    m_items.empty() ? launchProgram() : launchExam();
     m_output->clear();
     ui::setKind(m_news, "muted");
     m_news->setWords(tr("The program runs in real time. Pausing and slowing down affect only the picture."));
+    m_items.empty() ? launchProgram() : launchExam();
     m_bar->show();
     refresh();
 }
@@ -155,8 +155,8 @@ void OutsideController::launchProgram()
 void OutsideController::launchExam()
 {
     using raft::exam::Exam;
-    using raft::exam::Grade;
     m_exam = std::make_unique<Exam>(m_options, m_items, 1);
+    m_news->setWords(m_exam->progress());
     connect(m_exam.get(), &Exam::attemptBegan, this, [this](const auto& cluster) {
         addRun(cluster);
         std::erase_if(m_runs, [&](const Run& run) {
@@ -166,23 +166,16 @@ void OutsideController::launchExam()
     });
     connect(m_exam.get(), &Exam::noticed, this, &OutsideController::notice);
     connect(m_exam.get(), &Exam::judged, this, [this](std::size_t item) {
-        if (const raft::exam::ItemResult& result = m_exam->results()[item]; result.grade == Grade::NotStaged)
+        m_news->setWords(m_exam->progress());
+        if (const raft::exam::ItemResult& result = m_exam->results()[item];
+            result.grade == raft::exam::Grade::NotStaged)
             print(tr("%1 could not be staged: %2")
-                      .arg(QString::fromStdString(m_items[item].name), result.reason));
+                      .arg(QString::fromStdString(m_items[item].name), reasonOf(result)));
     });
     const auto conclude = [this](const QString& problem) {
-        if (!m_exam)
-            return;
-        const auto count = [this](Grade grade) {
-            return std::ranges::count(m_exam->results(), grade, &raft::exam::ItemResult::grade);
-        };
-        if (!problem.isEmpty())
-            return finish(Program::Outcome::CouldNotRun, problem);
-        finish(Program::Outcome::Done,
-               tr("Passed: %1. Failed: %2. Not staged: %3. Passing proves nothing beyond these items.")
-                   .arg(count(Grade::Passed))
-                   .arg(count(Grade::Failed))
-                   .arg(count(Grade::NotStaged)));
+        if (m_exam)
+            problem.isEmpty() ? finish(Program::Outcome::Done, m_exam->progress())
+                              : finish(Program::Outcome::CouldNotRun, problem);
     };
     connect(m_exam.get(), &Exam::finished, this, conclude, Qt::QueuedConnection);
 }

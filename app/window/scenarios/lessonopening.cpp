@@ -11,6 +11,7 @@
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
 #include "raftcore/exam/items.h"
+#include "raftcore/narration/narrator.h"
 #include "raftcore/scenario/library.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/scenariosdialog.h"
@@ -95,6 +96,10 @@ bool LessonController::tellAttempt()
     auto attempt = raft::exam::performanceIn(*m_context.session.trace());
     if (!attempt || m_editor->isOn())
         return false;
+    if (attempt->proof && !attempt->report.passed()) {
+        const ui::Story story = ui::Narrator().tell(*attempt->proof);
+        attempt->report.failures.front().message = story.subject + " " + story.sentence;
+    }
     m_context.session.setRate(paceFor(attempt->report.end));
     m_lesson->teller().begin(raft::scenario::ScenarioPlayer::forFinishedRun(std::move(attempt->scenario),
                                                                             std::move(attempt->report)),

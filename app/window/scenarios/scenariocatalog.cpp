@@ -334,8 +334,10 @@ told::Story storyOf(const ScenarioPlayer& player)
     for (const Failure& failure : report.failures)
         story.failures << words(failure.message);
     if (player.isOfFinishedRun() && !story.passed) {
-        story.failures.removeAll(QString());
-        story.failures << story.moral;
+        const QString failure = story.failures.first();
+        if (!failure.isEmpty())
+            last.text = ScenarioTr::tr("The item failed: %1.").arg(failure.endsWith(u'.') ? failure.chopped(1) : failure);
+        story.failures = QStringList{story.moral};
     }
     return story;
 }

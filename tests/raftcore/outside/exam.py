@@ -1,87 +1,113 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Examines the planted bugs and correct styles of variants.py. Usage: exam.py CLI [TEST…]
+"""Examines planted bugs and correct styles. Usage: exam.py CLI [TEST…]
 
-It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set.
+It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set. RAFTARIUM_EXAM_SEEDS is the number of seeds for each.
 """
+import gzip
 import json
 import os
 import shutil
+import signal
 import subprocess
 import sys
+import time
 import unittest
-from concurrent.futures import ThreadPoolExecutor
 from xml.etree import ElementTree
 
-from programs import CLI, EXAMPLE, HERE, Case
+from programs import CLI, EXAMPLE, HERE, Case, events_of
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES, patched
 
-# For each bug: the finding that names it when its test fails, and items of the exam of which it fails one.
-EXPECTED = {
-    "vote-not-cleared": ("vote-not-cleared", "re-election"),
-    "timeout-not-random": ("timeouts-not-random", "re-election"),
-    "timer-never-fires": ("no-election", "steady-leader"),
-    "denial-resets-timer": (None, "stale-candidate"),
-    "denial-resets-timer-eager-candidates": ("timer-reset-by-denied-request", "stale-candidate"),
-    "needs-all-votes": ("waits-for-all-votes", "silent-peer"),
-    "waits-for-all-vote-replies": ("waits-for-all-votes", "silent-peer"),
-    "log-compared-by-length": ("granted-to-stale-log", "longer-older-log"),
-    "log-not-compared": ("granted-to-stale-log", "longer-older-log"),
-    "votes-counted-across-terms": ("led-without-majority", "half-the-votes,longer-older-log,shorter-newer-log"),
-    "duplicate-vote-counted": ("led-without-majority", "doubled-vote"),
-    "stale-vote-reply-used": (None, "late-vote"),
-    "last-log-term-is-current": ("wrong-last-log", "longer-older-log"),
-    "heartbeat-clears-vote": (None, "heartbeat-between-votes"),
-    "heartbeats-slow": ("slow-heartbeats", "steady-leader"),
-    "heartbeats-start-late": ("silent-winner", "prompt-heartbeat"),
-    "heartbeats-never-sent": ("silent-winner", "steady-leader"),
-    "heartbeats-too-frequent": ("too-many-heartbeats", None),
-    "heartbeat-does-not-reset-timer": ("heartbeat-does-not-reset-timer", "steady-leader"),
-    "stale-leader-accepted": ("accepted-stale-term", "old-leader-writes"),
-    "reply-term-ignored": (None, "higher-term-in-reply"),
-    "next-index-never-lowered": ("nextindex-not-lowered", "diverged-heartbeat"),
-    "next-index-lowered-slowly": ("backtracking-too-slow", None),
-    "entry-without-term": ("entry-without-term", "first-write"),
-    "prev-term-not-compared": ("accepted-despite-mismatch", "diverged-heartbeat"),
-    "heartbeat-skips-check": ("accepted-despite-mismatch", "diverged-heartbeat"),
-    "conflicts-not-deleted": ("conflict-not-deleted", "diverged-heartbeat"),
-    "follower-always-truncates": ("truncated-on-stale-request", "late-duplicate"),
-    "match-index-from-own-log": (None, "late-acknowledgment"),
-    "stale-append-reply-used": (None, "reply-from-earlier-term"),
-    "leader-never-commits": ("commit-not-advanced", "first-write"),
-    "commit-with-half": ("committed-without-majority", "half-the-replicas"),
-    "old-term-committed": (None, "figure-8-overwritten"),
-    "leader-commit-ignored": ("follower-does-not-apply", "followers-learn-commit"),
-    "commit-beyond-new-entries": ("commits-beyond-match", "commit-beyond-match"),
-    "applier-stuck": ("follower-does-not-apply", "followers-apply"),
-    "leader-does-not-apply": ("leader-does-not-apply", "followers-apply"),
-    "several-appliers": ("several-appliers", None),
-    "start-returns-wrong-index": ("start-index-off", "first-write"),
-    "lock-held-during-rpc": ("lock-held-during-rpc", "silent-peer"),
-    "lock-held-while-applying": ("lock-held-during-apply", "snapshot-catch-up"),
-    "lock-taken-twice": ("lock-taken-twice", "first-write"),
-    "return-without-unlock": ("lock-never-released", "diverged-heartbeat,restart-all"),
-    "index-out-of-range": ("prevlogindex-beyond-log", "figure-7,figure-8-overwritten"),
-    "term-not-persisted": ("state-not-persisted", "restart-all"),
-    "term-not-restored": ("state-not-restored", "restart-all"),
-    "vote-not-persisted": (None, "restart-between-votes"),
-    "vote-not-restored": (None, "restart-between-votes"),
-    "log-not-persisted": ("state-not-persisted", "restart-all"),
-    "log-not-restored": ("state-not-restored", "restart-all"),
-    "follower-log-not-persisted": ("state-not-persisted", "follower-restarts"),
-    "snapshot-overtakes-entries": ("snapshot-overtakes-entries", None),
-    "last-applied-not-restored": ("lastapplied-not-restored", "restart-after-snapshot"),
-    "snapshot-does-not-trim": ("snapshot-does-not-trim", None),
-    "snapshot-off-by-one": ("snapshot-off-by-one", "snapshot-catch-up"),
-    "snapshot-never-sent": ("snapshot-not-sent", "snapshot-catch-up"),
-    "persist-drops-snapshot": ("snapshot-dropped", "restart-after-snapshot"),
-    "old-snapshot-installed": (None, "old-snapshot"),
-    "snapshot-drops-later-entries": (None, "snapshot-keeps-entries"),
+TRIES_ALL = bool(os.environ.get("RAFTARIUM_ALL_VARIANTS"))
+SEEDS = [str(seed + 1) for seed in range(int(os.environ.get("RAFTARIUM_EXAM_SEEDS", 3 if TRIES_ALL else 1)))]
+
+BUGS = {name: patches for name, (_, patches) in GO_BUGS.items()} | {
+    "short-log-never-repaired": [("reply.ConflictIndex = rf.lastIndex() + 1", "reply.ConflictIndex = prev + 1")],
+    "candidate-not-persisted": [("rf.votes = 1\n\trf.persist()", "rf.votes = 1")],
+    "overwrite-not-persisted": [
+        ("rf.log = append(rf.log[:index-rf.base], entries[k:]...)\n\t\t\trf.persist()",
+         "length := len(rf.log)\nrf.log = append(rf.log[:index-rf.base], entries[k:]...)\n"
+         "if len(rf.log) != length {\nrf.persist()\n}")],
+    "candidate-ignores-snapshot": [("rf.me, rf.lastIndex(), rf.entry(", "rf.me, len(rf.log) - 1, rf.entry(")],
+    "voter-ignores-snapshot": [("ownTerm && index >= rf.lastIndex()", "ownTerm && index >= len(rf.log)-1")],
+    "commit-beyond-long-request": [
+        ("rf.log[prev+1-rf.base:]...", "rf.log[prev+1-rf.base:min(prev+101-rf.base, len(rf.log))]..."),
+        ("prev+len(entries))", "rf.lastIndex())")],
+    "lock-kept-on-rare-path": [
+        ("if index > rf.matchIndex[peer] {", "if index < rf.matchIndex[peer] {\nrf.mu.Lock()\n}\n"
+                                             "if index > rf.matchIndex[peer] {")],
 }
-SAMPLE = {
-    "vote-not-cleared", "heartbeat-clears-vote", "next-index-never-lowered", "heartbeat-skips-check",
-    "leader-never-commits", "old-term-committed", "leader-commit-ignored", "lock-held-while-applying",
-    "return-without-unlock", "term-not-restored", "vote-not-persisted", "snapshot-never-sent", "odd-names", "no-op"}
+# For each bug, items of which it fails one. A bug that is not listed takes the whole exam.
+ITEMS_OF_BUG = {
+    "vote-not-cleared": "re-election",
+    "timeout-not-random": "re-election",
+    "timer-never-fires": "steady-leader",
+    "denial-resets-timer": "stale-candidate",
+    "denial-resets-timer-eager-candidates": "stale-candidate",
+    "needs-all-votes": "silent-peer",
+    "waits-for-all-vote-replies": "silent-peer",
+    "log-compared-by-length": "longer-older-log",
+    "log-not-compared": "longer-older-log",
+    "votes-counted-across-terms": "half-the-votes,longer-older-log,shorter-newer-log",
+    "duplicate-vote-counted": "doubled-vote",
+    "stale-vote-reply-used": "late-vote",
+    "last-log-term-is-current": "longer-older-log",
+    "heartbeat-clears-vote": "heartbeat-between-votes",
+    "heartbeats-slow": "steady-leader",
+    "heartbeats-start-late": "prompt-heartbeat",
+    "heartbeats-never-sent": "steady-leader",
+    "heartbeats-too-frequent": "steady-leader",
+    "heartbeat-does-not-reset-timer": "steady-leader",
+    "stale-leader-accepted": "old-leader-writes",
+    "reply-term-ignored": "higher-term-in-reply",
+    "next-index-never-lowered": "diverged-heartbeat",
+    "next-index-lowered-slowly": "far-behind",
+    "entry-without-term": "first-write",
+    "prev-term-not-compared": "diverged-heartbeat",
+    "heartbeat-skips-check": "diverged-heartbeat",
+    "conflicts-not-deleted": "diverged-heartbeat",
+    "follower-always-truncates": "late-duplicate",
+    "match-index-from-own-log": "late-acknowledgment",
+    "stale-append-reply-used": "reply-from-earlier-term",
+    "leader-never-commits": "first-write",
+    "commit-with-half": "half-the-replicas",
+    "old-term-committed": "figure-8-overwritten",
+    "leader-commit-ignored": "followers-learn-commit",
+    "commit-beyond-new-entries": "commit-beyond-match",
+    "applier-stuck": "followers-apply",
+    "leader-does-not-apply": "followers-apply",
+    "several-appliers": "random-faults",
+    "start-returns-wrong-index": "first-write",
+    "lock-held-during-rpc": "silent-peer",
+    "lock-held-while-applying": "snapshot-catch-up",
+    "lock-taken-twice": "first-write",
+    "return-without-unlock": "diverged-heartbeat,restart-all",
+    "index-out-of-range": "figure-7,figure-8-overwritten",
+    "term-not-persisted": "restart-all",
+    "term-not-restored": "restart-all",
+    "vote-not-persisted": "restart-between-votes",
+    "vote-not-restored": "restart-between-votes",
+    "log-not-persisted": "restart-all",
+    "log-not-restored": "restart-all",
+    "follower-log-not-persisted": "follower-restarts",
+    "snapshot-overtakes-entries": "snapshot-while-applying",
+    "last-applied-not-restored": "restart-after-snapshot",
+    "snapshot-does-not-trim": "log-is-trimmed",
+    "snapshot-off-by-one": "snapshot-catch-up",
+    "snapshot-never-sent": "snapshot-catch-up",
+    "persist-drops-snapshot": "restart-after-snapshot",
+    "old-snapshot-installed": "old-snapshot",
+    "snapshot-drops-later-entries": "snapshot-keeps-entries",
+    "short-log-never-repaired": "follower-lacks-entries",
+    "candidate-not-persisted": "candidate-restarts",
+    "overwrite-not-persisted": "restart-after-overwrite",
+    "candidate-ignores-snapshot": "election-after-snapshot",
+    "voter-ignores-snapshot": "election-after-snapshot",
+    "commit-beyond-long-request": "short-requests",
+    "lock-kept-on-rare-path": "random-network",
+}
+SAMPLE = {"heartbeat-clears-vote", "old-term-committed", "lock-held-while-applying", "lock-kept-on-rare-path",
+          "commit-beyond-long-request", "no-op"}
 ITEM_OF_RULE = {
     "stepDownOnHigherTerm": "higher-term-in-reply", "randomTimeouts": "steady-leader",
     "oneVoteATerm": "heartbeat-between-votes", "durableVote": "restart-between-votes",
@@ -90,102 +116,217 @@ ITEM_OF_RULE = {
     "truncateOnConflictOnly": "late-duplicate", "commitWithinMatch": "commit-beyond-match",
     "answerWhatWasAsked": "acknowledged-too-much", "durableEntries": "follower-restarts",
     "commitOwnTermOnly": "figure-8-overwritten", "ignoreStaleReplies": "late-vote,reply-from-earlier-term"}
+# The entries of this node hold a client's request in a form that Raftarium cannot read, and so do its no-ops.
+OWN_SPELLING = PYTHON_STYLES["no-op"] + [
+    ('"command": None', '"command": "nothing"'), ('"command": request', '"command": json.dumps(request)[::-1]'),
+    ('= self.log[self.commit_index]["command"]',
+     '= self.log[self.commit_index]["command"]\n'
+     '            request = None if request == "nothing" else json.loads(request[::-1])')]
 
 
-class VariantCase(Case):
+def outcomes(report):
+    return [(item["result"], item["cause"], item["points"]) for item in report["items"]]
+
+
+class ExamCase(Case):
     def lab(self, name, patches):
         source = shutil.copytree(HERE / "lab/src", self.root / name / "src") / "timed/raft.go"
         source.write_text(patched(source.read_text(), patches))
-        return source.parent
+        self.cwd = source.parent
 
-    def node(self, name, patches):
-        path = self.root / f"{name}.py"
+    def node(self, patches):
+        path = self.root / "node.py"
         path.write_text(patched(EXAMPLE.read_text(), patches))
         return "--disks", "--", sys.executable, "-S", path
 
-    def run_in(self, folder, *arguments):
-        return subprocess.run([CLI, *arguments], cwd=folder, env=self.env, capture_output=True, text=True)
+    def item(self, name, steps, **cluster):
+        path = self.root / f"{name}.json"
+        path.write_text(json.dumps({"scenario": 1, "title": name, "cluster": {"nodes": 3, **cluster}, "steps": steps}))
+        return "--items", path
 
-    def for_each(self, names, check, at_once=3):
-        chosen = [name for name in names if name in SAMPLE or os.environ.get("RAFTARIUM_ALL_VARIANTS")]
-        self.assertTrue(chosen)
-        with ThreadPoolExecutor(at_once) as pool:
-            for name, outcome in [(name, pool.submit(check, name)) for name in chosen]:
-                with self.subTest(name):
-                    outcome.result()
-
-
-class Exam(VariantCase):
-    def results(self, folder, *arguments):
-        done = self.run_in(folder, "exam", "--json", *arguments)
+    def results(self, *arguments):
+        done = subprocess.run([CLI, "exam", "--json", *arguments], cwd=self.cwd, env=self.env, capture_output=True,
+                              text=True)
         self.assertIn(done.returncode, (0, 1, 3), done.stderr)
         report = json.loads(done.stdout)
         self.assertEqual(done.returncode == 1, report["failed"] > 0)
         return report
 
-    def assert_fails(self, folder, items, *arguments):
-        results = self.results(folder, "--only", items, *arguments)["items"]
-        failed = [item for item in results if item["result"] == "failed"]
-        self.assertTrue(failed, results)
-        self.assertTrue("--ours" in arguments or (folder / failed[0]["recording"]).exists())
+    def recording(self, item):
+        return events_of(gzip.decompress((self.cwd / item["recording"]).read_bytes()).decode())[1:]
 
-    def test_our_nodes_pass(self):
-        report = self.results(self.cwd, "--ours")
+    def assert_fails(self, items, *arguments):
+        report = self.results(*(["--only", items] if items else []), *arguments)
+        self.assertGreater(report["failed"], 0, report["items"])
+
+    def assert_fails_nothing(self, report, causes):
+        self.assertEqual([item for item in report["items"] if item["cause"] not in (None, *causes)
+                          or item["result"] == "failed"], [])
+        self.assertGreater(report["passed"], 2 * report["notStaged"])
+
+
+class OurNodes(ExamCase):
+    def test_they_pass(self):
+        report = self.results("--ours")
         # The window plays an item with its own seed, so that one must be staged.
         self.assertEqual([item for item in report["items"] if (item["result"], item["attempts"]) != ("passed", 1)], [])
-        self.assertGreaterEqual(report["passed"], 20)
+        self.assertGreaterEqual(report["passed"], 45)
+        for seed in "10", "20":
+            self.assert_fails_nothing(self.results("--ours", "--seed", seed), [])
 
-    def test_our_nodes_fail_without_a_rule(self):
+    def test_they_fail_without_a_rule(self):
         for rule, items in ITEM_OF_RULE.items():
             for item in items.split(","):
                 with self.subTest(rule):
-                    self.assert_fails(self.cwd, item, "--ours", "--off", rule)
+                    self.assert_fails(item, "--ours", "--off", rule)
 
-    def test_each_bug_in_go_fails_its_item(self):
-        self.for_each([name for name in GO_BUGS if EXPECTED[name][1]],
-                      lambda name: self.assert_fails(self.lab(name, GO_BUGS[name][1]), EXPECTED[name][1]))
+    def test_both_spellings_turn_a_rule_off(self):
+        self.cli(1, "exam", "--ours", "--only", "late-duplicate", "--rule-off", "truncateOnConflictOnly")
+        lab = "lab", "--for", "1s", "--json"
+        without = events_of(self.cli(0, *lab, "--off", "preVote").stdout)[1:]
+        self.assertEqual(without, events_of(self.cli(0, *lab, "--rule-off", "preVote").stdout)[1:])
+        self.assertNotEqual(without, events_of(self.cli(0, *lab).stdout)[1:])
 
-    def test_each_bug_in_python_fails_its_item(self):
-        def check(name):
-            self.assert_fails(self.cwd, EXPECTED[name][1], "--recordings", name, *self.node(name, PYTHON_BUGS[name]))
-        self.for_each(PYTHON_BUGS, check)
-
-    def assert_passes(self, report, at_least):
-        self.assertEqual([item for item in report["items"] if item["result"] == "failed"], [])
-        self.assertGreaterEqual(report["passed"], at_least)
-
-    def test_correct_styles_fail_nothing(self):
-        self.for_each(GO_STYLES, lambda name: self.assert_passes(self.results(self.lab(name, GO_STYLES[name])), 24), 1)
-        self.for_each(PYTHON_STYLES, lambda name: self.assert_passes(
-            self.results(self.cwd, *self.node(name, PYTHON_STYLES[name])), 20), 1)
-
-    def test_reports_for_graders(self):
-        node = self.node("node", PYTHON_BUGS["old-term-committed"])
-        output = self.cli(1, "exam", "--only", "first-write,figure-8-overwritten,old-snapshot", "--junit", "j.xml",
-                          "--gradescope", "g.json", *node).stdout
-        self.assertIn("Proven", output)
-        suite = ElementTree.parse(self.cwd / "j.xml").getroot()
-        self.assertEqual([[part.tag for part in case] for case in suite], [[], ["failure"], ["skipped"]])
-        self.assertEqual([test["score"] for test in json.loads((self.cwd / "g.json").read_text())["tests"]], [1, 0, 1])
-        self.cli(0, "exam", "--only", "first-write,old-snapshot,snapshot-catch-up", "--gradescope", "g.json", *node)
-        self.assertEqual([test["score"] for test in json.loads((self.cwd / "g.json").read_text())["tests"]], [1, 0, 0])
-
-    def test_what_cannot_be_staged_is_no_failure(self):
-        self.assertIn("--disks", self.cli(3, "exam", "--only", "restart-all", "--", sys.executable, EXAMPLE).stdout)
-        self.assertIn("no program at", self.cli(3, "exam", "--junit", "j.xml", "--", "./missing").stderr)
-        self.assertEqual({case[0].tag for case in ElementTree.parse(self.cwd / "j.xml").getroot()}, {"error"})
+    def test_a_part_asks_only_what_is_due(self):
+        def listed(*arguments):
+            return {line[:2]: line.split()[1] for line in self.cli(0, "exam", "--list", *arguments).stdout.splitlines()}
+        parts = listed()
+        self.assertEqual([parts[number] for number in ("01", "04", "07", "26", "31")], ["A", "B", "C", "B", "D"])
+        for name in "A", "b", "3C", "2D":
+            self.assertEqual(listed("--part", name), {n: part for n, part in parts.items() if part <= name[-1].upper()})
+        self.assertIn("A, B, C or D", self.cli(2, "exam", "--part", "E").stderr)
+        self.assertIn("due in part A", self.cli(2, "exam", "--part", "A", "--only", "figure-7").stderr)
         self.assertIn("late-vote", self.cli(2, "exam", "--only", "late-vot").stderr)
 
-    def test_a_lecturers_own_item(self):
-        def item(within, expected):
-            return {"scenario": 1, "title": "Mine", "cluster": {"nodes": 3}, "steps": [
-                {"until": {"event": "role", "to": "leader"}, "within": within, "expect": [{"leaders": expected}]}]}
-        (self.cwd / "mine").mkdir()
-        for name, scenario in {"a": item("20s", 1), "b": item("20s", 3), "c": item("1ms", 1)}.items():
-            (self.cwd / f"mine/{name}.json").write_text(json.dumps(scenario))
-        for program in ["--ours"], self.node("node", []):
-            self.assertEqual([item["result"] for item in self.results(self.cwd, "--items", "mine", *program)["items"]],
-                             ["passed", "failed", "not-staged"])
+    def test_an_item_that_is_not_staged_says_what_was_awaited(self):
+        vote = {"event": "sent", "node": "old", "to": "S9", "msg": {"type": "request_vote_res", "term": 7}}
+        mine = self.item("mine", [{"until": {"leaders": 1}, "as": {"old": "leader"}},
+                                  {"until": {"all": [{"leaders": 1}, vote]}, "within": "1s"}], nodes=9)
+        report = self.results("--ours", *mine)
+        self.assertRegex(report["items"][0]["reason"], r"within 1s: S\d sends a reply to RequestVote \(term 7\) to S9\.$")
+        self.assertEqual(outcomes(report), [("not-staged", "bad-luck", 0)])  # Most items must be staged for a point.
+        staged = self.item("staged", [{"until": {"leaders": 1}}])
+        report = self.results("--ours", *mine, *staged, "--junit", "j.xml")
+        self.assertEqual(outcomes(report), [("not-staged", "bad-luck", 1), ("passed", None, 1)])
+        self.assertEqual([[part.tag for part in case] for case in ElementTree.parse(self.cwd / "j.xml").getroot()],
+                         [["skipped"], []])
+
+
+class GoLabs(ExamCase):
+    def test_each_bug_fails_its_item(self):
+        for name in BUGS.keys() if TRIES_ALL else sorted(SAMPLE & BUGS.keys()):
+            self.lab(name, BUGS[name])
+            for seed in SEEDS:
+                with self.subTest(name, seed=seed):
+                    self.assert_fails(ITEMS_OF_BUG.get(name), "--seed", seed)
+
+    def test_correct_styles_fail_nothing(self):
+        for name in GO_STYLES.keys() if TRIES_ALL else sorted(SAMPLE & GO_STYLES.keys()):
+            self.lab(name, GO_STYLES[name])
+            causes = ["bad-luck", "missing-feature"] if name in GO_STYLES_WITHOUT_SNAPSHOTS else ["bad-luck"]
+            for seed in SEEDS:
+                with self.subTest(name, seed=seed):
+                    self.assert_fails_nothing(self.results("--seed", seed), causes)
+
+    def test_a_seed_repeats_a_failure_and_its_picture_is_true(self):
+        self.lab("lab", BUGS["follower-always-truncates"])
+
+        def attempt(*arguments):
+            report = self.results(*arguments)
+            return report["seed"], self.recording(report["items"][-1])[:-1]  # The end has a hash of the date.
+        seed, events = attempt("--only", "20")
+        self.assertEqual((seed, events), attempt("--only", "15,20", "--seed", "1", "--jobs", "1"))
+        self.assertNotEqual(events, attempt("--only", "20", "--seed", "2")[1])
+        violation = next(event for event in events if event["kind"] == "violation")
+        self.assertEqual([(event["node"], event["from"]) for event in events if event["kind"] == "truncate"],
+                         [(violation["nodes"][0], 3)])
+
+    def test_a_stuck_lab_fails_what_it_keeps_from_being_staged(self):
+        self.lab("lab", BUGS["leader-never-commits"])
+        self.assertEqual(outcomes(self.results("--only", "late-duplicate")), [("failed", "stuck", 0)])
+        self.assertEqual(self.results("--part", "A")["failed"], 0)
+
+    def test_missing_snapshots_earn_no_point(self):
+        self.lab("lab", GO_STYLES["no-snapshots"])
+        report = self.results("--only", "15,16,31,42", "--junit", "j.xml", "--gradescope", "g.json")
+        self.assertEqual(outcomes(report), 2 * [("passed", None, 1)] + 2 * [("not-staged", "missing-feature", 0)])
+        tests = json.loads((self.cwd / "g.json").read_text())["tests"]
+        self.assertEqual([(test["score"], test["max_score"]) for test in tests], [(1, 1), (1, 1), (0, 1), (0, 1)])
+        suite = ElementTree.parse(self.cwd / "j.xml").getroot()
+        self.assertEqual([(part.tag, part.get("type")) for case in suite for part in case],
+                         2 * [("error", "missing-feature")])
+
+    def test_an_entry_of_an_earlier_term_need_not_be_committed(self):
+        self.lab("lab", [])
+        mine = self.item("mine", [
+            {"until": {"event": "role", "to": "leader"}, "as": {"old": "leader"},
+             "do": [{"do": "append", "node": "old", "entries": ["set x 1"]}]},
+            {"until": {"event": "append", "distinct": "node", "times": 3}, "do": [{"do": "isolate", "node": "old"}]},
+            {"until": {"event": "role", "to": "leader"}, "do": [{"do": "heal-all"}]},
+            {"until": {"any": [{"nodes": ["all"], "applied": 1}, {"after": "2s"}]}, "expect": [{"not": {"after": "2s"}}]}],
+            delay="2ms")
+        item, = self.results(*mine)["items"]
+        self.assertEqual((item["result"], item["reason"]),
+                         ("not-staged", "Bad luck. The leader changed after the last write."))
+
+    def test_only_panics_at_one_place_have_the_same_reason(self):
+        self.lab("lab", [("\trf.role = leader\n", '\trf.role = leader\nif len(rf.peers) == 4 {\npanic("four")\n}\n'),
+                         ("\trf.log = append(rf.log, LogEntry{rf.c", '\tpanic("start")\n\trf.log = append(rf.log, LogEntry{rf.c')])
+        output = self.cli(1, "exam", "--only", "15,16,18").stdout
+        self.assertEqual([line for line in output.splitlines() if "same reason" in line],
+                         ["16-followers-apply failed for the same reason as 15-first-write."])
+        self.assertIn("four", output)
+
+
+class MaelstromNodes(ExamCase):
+    """These run in real time."""
+
+    def test_each_bug_fails_its_item(self):
+        for name in PYTHON_BUGS if TRIES_ALL else ["heartbeat-skips-check"]:
+            with self.subTest(name):
+                self.assert_fails(ITEMS_OF_BUG.get(name), *self.node(PYTHON_BUGS[name]))
+
+    def test_correct_styles_fail_nothing(self):
+        styles = {"own-spelling": OWN_SPELLING, **(PYTHON_STYLES if TRIES_ALL else {})}
+        sample = [] if TRIES_ALL else ["--only", "late-duplicate,diverged-heartbeat,restart-all"]
+        for name, patches in styles.items():
+            with self.subTest(name):
+                self.assert_fails_nothing(self.results(*sample, *self.node(patches)), ["bad-luck", "unsupported"])
+
+    def test_an_attempt_does_not_count_if_raftarium_was_late(self):
+        started = self.root / "started"
+        node = self.node([('type="init_ok")', f'type="init_ok")\n    Path({str(started)!r}).touch()')])
+        never = self.item("never", [{"until": {"after": "1500ms"}, "expect": [{"leaders": 3}]}])
+        exam = self.start("exam", "--json", *never, *node)
+        while not started.exists() and exam.poll() is None:
+            time.sleep(0.01)
+        time.sleep(0.3)
+        exam.send_signal(signal.SIGSTOP)
+        time.sleep(0.4)
+        exam.send_signal(signal.SIGCONT)
+        item, = json.loads(exam.communicate()[0])["items"]
+        self.assertGreaterEqual(item["lateAttempts"], 1)
+        self.assertEqual((item["result"], item["attempts"] - item["lateAttempts"]), ("failed", 2))
+
+    def test_a_nodes_own_words_are_shown(self):
+        client = "self.on_client(message)"
+        output = self.cli(1, "exam", "--only", "first-write", *self.node([(client, 'message["payload"]')])).stdout
+        self.assertRegex(output, r"(?s)Traceback.*in receive.*\n    KeyError: 'payload'\n")
+        write = self.item("write", [
+            {"until": {"event": "role", "to": "leader"}, "do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
+            {"until": {"event": "response"}, "expect": [{"event": "response", "ok": True, "say": "it succeeds"}]}])
+        refusal = 'self.reply(message, type="error", code=13, text="disk on fire")'
+        output = self.cli(1, "exam", *write, *self.node([(client, refusal)])).stdout
+        self.assertRegex(output, r"expected that it succeeds, but n\d answered “error 13: disk on fire”")
+        self.assertNotIn("No known cause", output)
+
+    def test_what_cannot_be_staged_is_no_failure_and_earns_nothing(self):
+        report = self.results("--only", "restart-all,old-snapshot", "--", sys.executable, EXAMPLE)
+        self.assertEqual([(item["result"], item["cause"], item["points"], item["maxPoints"]) for item in report["items"]],
+                         [("not-staged", "missing-feature", 0, 1), ("not-staged", "unsupported", 0, 0)])
+        self.assertIn("--disks", report["items"][0]["reason"])
+        self.assertIn("no program at", self.cli(3, "exam", "--junit", "j.xml", "--", "./missing").stderr)
+        self.assertEqual({case[0].tag for case in ElementTree.parse(self.cwd / "j.xml").getroot()}, {"error"})
 
 
 if __name__ == "__main__":

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QString>
+
+#include "raftcore/trace/store.h"
+
+// What the attempts at an item add up to.
+namespace raft::exam {
+
+enum class Ending : std::uint8_t {
+    Passed,
+    Broken,      // a violation or a crash, which no timing can excuse
+    Missed,      // an expectation was not met
+    Stuck,       // the nodes made no progress, although all links worked
+    Unlucky,     // the corner was not reached, but the nodes work
+    NoSnapshots, // likewise, and the item needs snapshots, of which the program showed none
+    Unreadable,  // the item depends on messages that Raftarium cannot read
+    Late,        // it would be Missed or Stuck, but Raftarium had held up the messages
+    Unsupported, // no attempt: no program of this kind can take the item
+    NoDisks,     // no attempt: the item restarts nodes, which keep no state
+};
+
+struct AttemptReport {
+    Ending ending = Ending::Unlucky;
+    QString reason{};                                 // unless it passed
+    std::shared_ptr<const trace::TraceStore> trace{}; // may be null
+};
+
+enum class Grade : std::uint8_t { Passed, Failed, NotStaged };
+std::string_view toString(Grade grade); // "passed", "failed", "not-staged"
+Grade gradeOf(Ending ending);
+
+struct ItemResult {
+    Grade grade = Grade::NotStaged;
+    QString reason{};                                 // unless it passed
+    std::shared_ptr<const trace::TraceStore> trace{}; // of the attempt that decided; may be null
+    std::uint64_t attempts = 0, lateAttempts = 0;
+    std::optional<Ending> ending{}; // of the attempt that decided; none before the first
+};
+
+QString reasonOf(const ItemResult& result); // begins with the cause if that decides about the point
+std::string_view causeOf(Ending ending);    // for scripts, such as "bad-luck"; empty if the grade says it all
+
+// Adds an attempt to the result, and returns true if the item needs no further one.
+bool addAttempt(ItemResult& result, const AttemptReport& attempt, bool isRealTime);
+
+} // namespace raft::exam
