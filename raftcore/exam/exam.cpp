@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/exam/exam.h"
 
+#include "raftcore/exam/endedcluster.h"
 #include "raftcore/exam/examiner.h"
 #include "raftcore/exam/labattempt.h"
 #include "raftcore/exam/tr.h"
+#include "raftcore/outside/lockstep/lockstep.h"
+#include "raftcore/outside/virtual/labbuild.h"
 
 #include <QTimer>
 
@@ -23,18 +26,49 @@ Exam::Exam(outside::Options program, std::vector<Item> items, std::size_t jobs, 
 {
     m_program.play = m_program.kind == outside::Kind::Tap;
     m_program.isExam = true;
+    m_program.seed = std::max<std::uint64_t>(m_program.seed, 1);
     m_program.requestsPerSecond = 0;
     for (std::size_t item = 0; item < m_items.size(); ++item)
         m_waiting.push_back(item);
     m_clock.start();
-    QTimer::singleShot(0, this, m_program.play ? &Exam::build : &Exam::launchMore);
+    QTimer::singleShot(0, this, m_program.play ? &Exam::buildForVirtualTime : &Exam::launchMore);
 }
 
-Exam::~Exam() = default;
+Exam::~Exam()
+{
+    m_isCanceled = true;
+    m_threads.waitForDone();
+}
+
+std::optional<std::uint64_t> Exam::seed() const
+{
+    return m_build ? std::optional(m_program.seed) : std::nullopt;
+}
 
 // A lab is compiled once, and not for each attempt.
-void Exam::build()
+void Exam::buildForVirtualTime()
 {
+    m_program.isVirtual = true;
+    m_threads.start([this, options = m_program] {
+        const auto built = outside::buildVirtual(options, [this] { return m_isCanceled.load(); });
+        QMetaObject::invokeMethod(this, [this, built] {
+            if (!built)
+                return abort(QString::fromStdString(built.error().message));
+            if (const QString misfit = (*built)->misfit; !misfit.isEmpty()) {
+                notice(misfit);
+                return buildForRealTime();
+            }
+            m_build = *built;
+            // These attempts never wait, so more of them than cores would only take more memory.
+            m_jobs = std::min(m_jobs, static_cast<std::size_t>(m_threads.maxThreadCount()));
+            launchMore();
+        });
+    });
+}
+
+void Exam::buildForRealTime()
+{
+    m_program.isVirtual = false;
     const QString built = m_folder.filePath(QStringLiteral("lab.test"));
     outside::Options building = m_program;
     building.command = {QStringLiteral("go"), QStringLiteral("test"), QStringLiteral("-c"),
@@ -50,27 +84,36 @@ void Exam::build()
             });
 }
 
+// Every attempt would give the same hints.
+void Exam::notice(const QString& text)
+{
+    if (const QString kind = text.section(u'{', 0, 0); !m_noticed.contains(kind)) {
+        m_noticed.insert(kind);
+        Q_EMIT noticed(text);
+    }
+}
+
 void Exam::launchMore()
 {
     constexpr qint64 patienceMs = 640'000; // for repeated stagings, of all jobs together
-    while (!m_waiting.empty() && m_attempts.size() < m_jobs) {
+    while (!m_waiting.empty() && m_attempts.size() + m_inLockstep < m_jobs) {
         const std::size_t item = m_waiting.front();
         m_waiting.pop_front();
         ItemResult& result = m_results[item];
         const std::optional<AttemptReport> obstacle = whyNotFor(m_items[item], m_program);
         if (obstacle)
             result = {.reason = obstacle->reason, .ending = obstacle->ending};
-        const bool hasTime = m_clock.elapsed() * static_cast<qint64>(m_jobs) < patienceMs;
+        const bool hasTime = m_build || m_clock.elapsed() * static_cast<qint64>(m_jobs) < patienceMs;
         if (!obstacle && (hasTime || result.attempts == result.lateAttempts || result.grade == Grade::Failed))
-            launch(item);
+            m_build ? launchInLockstep(item) : launchInRealTime(item);
         else
             settle(item);
     }
-    if (m_attempts.empty())
+    if (m_attempts.empty() && m_inLockstep == 0)
         Q_EMIT finished({});
 }
 
-void Exam::launch(std::size_t item)
+outside::Options Exam::optionsFor(std::size_t item) const
 {
     const scenario::Scenario& scenario = m_items[item].scenario;
     outside::Options options = m_program;
@@ -79,6 +122,33 @@ void Exam::launch(std::size_t item)
     options.delay = scenario.cluster.delay;
     options.jitter = scenario.cluster.jitter;
     options.snapshotEntries = snapshotIntervalOf(scenario);
+    // Each item begins with other timers, and its attempts do not depend on which other items are taken.
+    constexpr std::uint64_t checksums = 65'536;
+    const std::uint64_t seed =
+        (m_program.seed + m_results[item].attempts) * checksums + qChecksum(m_items[item].name);
+    options.seed = seed % (Term::limit - 1) + 1;
+    return options;
+}
+
+void Exam::launchInLockstep(std::size_t item)
+{
+    ++m_inLockstep;
+    const auto hint = [this](const QString& text) {
+        QMetaObject::invokeMethod(this, [this, text] { notice(text); });
+    };
+    m_threads.start([this, item, options = outside::lockstepOptions(m_build, optionsFor(item), {hint})] {
+        cluster::Lab lab(options, examMonitors());
+        QMetaObject::invokeMethod(this, [this, item, report = attemptIn(lab, m_items[item], m_isCanceled)] {
+            --m_inLockstep;
+            Q_EMIT attemptBegan(std::make_shared<EndedCluster>(report));
+            count(item, report);
+        });
+    });
+}
+
+void Exam::launchInRealTime(std::size_t item)
+{
+    const outside::Options options = optionsFor(item);
     const auto examiner = std::make_shared<Examiner>(m_items[item], true);
     Attempt& attempt = m_attempts.emplace_back(
         Attempt{item, examiner, std::make_unique<Program>(options, examMonitors, examiner), {}});
@@ -87,12 +157,7 @@ void Exam::launch(std::size_t item)
         attempt.cluster = attempt.program->takeCluster();
         Q_EMIT attemptBegan(attempt.cluster);
     });
-    connect(program, &Program::noticed, this, [this](const QString& text) {
-        if (const QString kind = text.section(u'{', 0, 0); !m_noticed.contains(kind)) {
-            m_noticed.insert(kind);
-            Q_EMIT noticed(text);
-        }
-    });
+    connect(program, &Program::noticed, this, &Exam::notice);
     // The program is destroyed then, so it must have returned from its signal.
     connect(program, &Program::finished, this, [this, program](Program::Outcome, const QString& text) {
         QTimer::singleShot(0, this, [this, program, text] { look(program, text); });
@@ -119,9 +184,9 @@ void Exam::look(const Program* program, const QString& ending)
 
 void Exam::count(std::size_t item, const AttemptReport& report)
 {
-    if (addAttempt(m_results[item], report, true))
+    if (addAttempt(m_results[item], report, !m_build))
         settle(item);
-    else if (m_results[item].grade == Grade::Failed)
+    else if (m_build || m_results[item].grade == Grade::Failed)
         m_waiting.push_front(item);
     else
         m_waiting.push_back(item);

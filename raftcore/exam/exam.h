@@ -3,18 +3,25 @@
 
 #include <QElapsedTimer>
 #include <QTemporaryDir>
+#include <QThreadPool>
 
 #include "raftcore/exam/items.h"
 #include "raftcore/outside/program.h"
 
+#include <atomic>
 #include <deque>
 #include <list>
+
+namespace raft::outside {
+struct LabBuild;
+} // namespace raft::outside
 
 namespace raft::exam {
 
 class Examiner;
 
 // Stages items on another program, several at a time. Each attempt has processes of its own.
+// A course lab runs in lockstep with a Lab where virtual time fits it, and every other program in real time.
 class Exam : public QObject {
     Q_OBJECT
 
@@ -25,7 +32,8 @@ public:
 
     const std::vector<Item>& items() const { return m_items; }
     const std::vector<ItemResult>& results() const { return m_results; }
-    QString progress() const; // how many items are judged, and how
+    QString progress() const;                  // how many items are judged, and how
+    std::optional<std::uint64_t> seed() const; // that repeats the exam; nothing in real time
 
 Q_SIGNALS:
     void attemptBegan(const std::shared_ptr<raft::outside::OutsideCluster>& cluster);
@@ -41,9 +49,13 @@ private:
         std::shared_ptr<outside::OutsideCluster> cluster;
     };
 
-    void build();
+    void buildForVirtualTime();
+    void buildForRealTime();
+    void notice(const QString& text);
     void launchMore();
-    void launch(std::size_t item);
+    outside::Options optionsFor(std::size_t item) const;
+    void launchInLockstep(std::size_t item);
+    void launchInRealTime(std::size_t item);
     void look(const outside::Program* program, const QString& ending);
     void count(std::size_t item, const AttemptReport& report);
     void settle(std::size_t item);
@@ -60,6 +72,10 @@ private:
     std::list<Attempt> m_attempts;
     QSet<QString> m_noticed;
     QElapsedTimer m_clock;
+    std::shared_ptr<const outside::LabBuild> m_build; // null in real time
+    std::size_t m_inLockstep = 0;                     // attempts that run there now
+    std::atomic<bool> m_isCanceled = false;
+    QThreadPool m_threads;
 };
 
 } // namespace raft::exam

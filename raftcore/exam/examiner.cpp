@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/exam/examiner.h"
 
+#include "raftcore/exam/endedcluster.h"
 #include "raftcore/exam/tr.h"
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/trace/observe/witness.h"
@@ -81,9 +82,7 @@ scenario::Scenario healthCheckFor(Part part, const trace::Header& header, Time n
 
 outside::OutsideCluster::State Examiner::result() const
 {
-    using State = outside::OutsideCluster::State;
-    const Grade grade = m_ending ? gradeOf(*m_ending) : Grade::NotStaged;
-    return grade == Grade::Passed ? State::Passed : grade == Grade::Failed ? State::Failed : State::Ended;
+    return EndedCluster::stateAfter(m_ending.value_or(Ending::Unlucky));
 }
 
 void Examiner::begin(const trace::Header& header, Controls& controls)

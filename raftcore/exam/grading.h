@@ -25,6 +25,7 @@ struct AttemptReport {
     Ending ending = Ending::Unlucky;
     QString reason{};                                 // unless it passed
     std::shared_ptr<const trace::TraceStore> trace{}; // may be null
+    QString output{};                                 // the end of what a lab printed in virtual time
 };
 
 enum class Grade : std::uint8_t { Passed, Failed, NotStaged };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/exam/labattempt.h"
 
+#include "raftcore/cluster/lab/labprogram.h"
 #include "raftcore/exam/examiner.h"
 #include "raftcore/exam/tr.h"
 #include "raftcore/scenario/monitorobserver.h"
@@ -43,7 +44,7 @@ AttemptReport attemptIn(cluster::Lab& lab, const Item& item, const std::atomic<b
     Examiner examiner(item, false);
     LabControls controls(lab);
     while (const std::optional<Time> wake = examiner.steer(lab.now(), *lab.trace(), controls)) {
-        if (isCanceled)
+        if (isCanceled || (lab.program() != nullptr && lab.program()->hasEnded()))
             break;
         if (lab.trace()->size() > maxAttemptEvents) {
             const QString reason =
@@ -60,6 +61,8 @@ AttemptReport attemptIn(cluster::Lab& lab, const Item& item, const std::atomic<b
     lab.core().conclude();
     AttemptReport report = examiner.report();
     report.trace = lab.trace();
+    if (lab.program() != nullptr)
+        report.output = QString::fromStdString(lab.program()->output());
     return report;
 }
 

@@ -287,7 +287,7 @@ int examine(const ExamArguments& arguments, ExamSheet& sheet)
     });
     tick.start(50);
     loop.exec();
-    return sheet.conclude(problem, std::nullopt);
+    return sheet.conclude(problem, exam.seed());
 }
 
 } // namespace
