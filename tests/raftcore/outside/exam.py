@@ -76,7 +76,7 @@ ITEMS_OF_BUG = {
     "commit-beyond-new-entries": "commit-beyond-match",
     "applier-stuck": "followers-apply",
     "leader-does-not-apply": "followers-apply",
-    "several-appliers": "random-faults",
+    "several-appliers": "snapshot-while-applying",
     "start-returns-wrong-index": "first-write",
     "lock-held-during-rpc": "silent-peer",
     "lock-held-while-applying": "snapshot-catch-up",
