@@ -53,8 +53,9 @@ void showLostEntry(const trace::ClusterState& state, outside::Pilot::Controls& c
 }
 
 // The limit is the one that the course's tester sets for an agreement. Part A has no log yet, so a leader must do.
-scenario::Scenario healthCheckFor(Part part, const trace::Header& header, Time now)
+scenario::Scenario healthCheckFor(const scenario::Scenario& item, const trace::Header& header, Time now)
 {
+    const Part part = partOf(item);
     const std::size_t size = header.nodes.size();
     const auto onNodes = [now](std::size_t count, const char* pattern) {
         return QStringLiteral(R"({%1, "t": ">= %2", "distinct": "node", "times": ">= %3"})")
@@ -75,6 +76,12 @@ scenario::Scenario healthCheckFor(Part part, const trace::Header& header, Time n
     for (std::size_t k = 0; part != Part::A && k < size; ++k)
         check.steps[1].commands.emplace_back(
             cluster::command::AppendCommand{header.nodes[k], "you", {"set healthy 1"}, {}, {}});
+    for (const scenario::Step& step : item.steps) {
+        for (const cluster::Command& command : step.commands) {
+            if (const auto* stream = std::get_if<cluster::command::AppendStream>(&command))
+                check.steps[0].commands.emplace_back(cluster::command::AppendStream{{}, stream->client, 0});
+        }
+    }
     return check;
 }
 
@@ -180,7 +187,7 @@ bool Examiner::isExcusedByNewLeader(const scenario::Failure& failure) const
 void Examiner::checkHealth(Time now, const trace::TraceStore& run, Controls& controls)
 {
     const Part part = partOf(m_item.scenario);
-    m_healthCheck = healthCheckFor(part, run.header(), now);
+    m_healthCheck = healthCheckFor(m_item.scenario, run.header(), now);
     m_health.emplace(m_healthCheck, std::string(scenario::standard), run.header());
     run.forEach(1, m_director->state().n, [this](const trace::Event& event) {
         m_health->observe(event);
