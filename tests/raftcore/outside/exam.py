@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Examines planted bugs and correct styles. Usage: exam.py CLI [TEST…]
 
-It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set. RAFTARIUM_EXAM_SEEDS is the number of seeds for each.
+It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set. RAFTARIUM_EXAM_SEEDS is the number of seeds.
 """
 import gzip
 import json
@@ -203,7 +203,8 @@ class OurNodes(ExamCase):
         mine = self.item("mine", [{"until": {"leaders": 1}, "as": {"old": "leader"}},
                                   {"until": {"all": [{"leaders": 1}, vote]}, "within": "1s"}], nodes=9)
         report = self.results("--ours", *mine)
-        self.assertRegex(report["items"][0]["reason"], r"within 1s: S\d sends a reply to RequestVote \(term 7\) to S9\.$")
+        self.assertRegex(report["items"][0]["reason"],
+                         r"within 1s: S\d sends a reply to RequestVote \(term 7\) to S9\.$")
         self.assertEqual(outcomes(report), [("not-staged", "bad-luck", 0)])  # Most items must be staged for a point.
         staged = self.item("staged", [{"until": {"leaders": 1}}])
         report = self.results("--ours", *mine, *staged, "--junit", "j.xml")
@@ -263,15 +264,24 @@ class GoLabs(ExamCase):
              "do": [{"do": "append", "node": "old", "entries": ["set x 1"]}]},
             {"until": {"event": "append", "distinct": "node", "times": 3}, "do": [{"do": "isolate", "node": "old"}]},
             {"until": {"event": "role", "to": "leader"}, "do": [{"do": "heal-all"}]},
-            {"until": {"any": [{"nodes": ["all"], "applied": 1}, {"after": "2s"}]}, "expect": [{"not": {"after": "2s"}}]}],
+            {"until": {"any": [{"nodes": ["all"], "applied": 1}, {"after": "2s"}]},
+             "expect": [{"not": {"after": "2s"}}]}],
             delay="2ms")
         item, = self.results(*mine)["items"]
         self.assertEqual((item["result"], item["reason"]),
                          ("not-staged", "Bad luck. The leader changed after the last write."))
 
+    def test_it_says_why_it_falls_back_to_real_time(self):
+        self.lab("lab", [])
+        self.env["GOFLAGS"] = "-bench=None"
+        done = self.cli(0, "exam", "--json", "--only", "first-write")
+        self.assertRegex(done.stderr, r"^[^\n]*so this runs in real time\.\n$")
+        self.assertEqual([json.loads(done.stdout)[name] for name in ("passed", "seed")], [1, None])
+
     def test_only_panics_at_one_place_have_the_same_reason(self):
-        self.lab("lab", [("\trf.role = leader\n", '\trf.role = leader\nif len(rf.peers) == 4 {\npanic("four")\n}\n'),
-                         ("\trf.log = append(rf.log, LogEntry{rf.c", '\tpanic("start")\n\trf.log = append(rf.log, LogEntry{rf.c')])
+        winning, starting = "\trf.role = leader\n", "\trf.log = append(rf.log, LogEntry{rf.c"
+        self.lab("lab", [(winning, winning + 'if len(rf.peers) == 4 {\npanic("four")\n}\n'),
+                         (starting, 'panic("start")\n' + starting)])
         output = self.cli(1, "exam", "--only", "15,16,18").stdout
         self.assertEqual([line for line in output.splitlines() if "same reason" in line],
                          ["16-followers-apply failed for the same reason as 15-first-write."])
@@ -313,7 +323,8 @@ class MaelstromNodes(ExamCase):
         output = self.cli(1, "exam", "--only", "first-write", *self.node([(client, 'message["payload"]')])).stdout
         self.assertRegex(output, r"(?s)Traceback.*in receive.*\n    KeyError: 'payload'\n")
         write = self.item("write", [
-            {"until": {"event": "role", "to": "leader"}, "do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
+            {"until": {"event": "role", "to": "leader"},
+             "do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
             {"until": {"event": "response"}, "expect": [{"event": "response", "ok": True, "say": "it succeeds"}]}])
         refusal = 'self.reply(message, type="error", code=13, text="disk on fire")'
         output = self.cli(1, "exam", *write, *self.node([(client, refusal)])).stdout
@@ -322,8 +333,8 @@ class MaelstromNodes(ExamCase):
 
     def test_what_cannot_be_staged_is_no_failure_and_earns_nothing(self):
         report = self.results("--only", "restart-all,old-snapshot", "--", sys.executable, EXAMPLE)
-        self.assertEqual([(item["result"], item["cause"], item["points"], item["maxPoints"]) for item in report["items"]],
-                         [("not-staged", "missing-feature", 0, 1), ("not-staged", "unsupported", 0, 0)])
+        self.assertEqual(outcomes(report), [("not-staged", "missing-feature", 0), ("not-staged", "unsupported", 0)])
+        self.assertEqual([item["maxPoints"] for item in report["items"]], [1, 0])
         self.assertIn("--disks", report["items"][0]["reason"])
         self.assertIn("no program at", self.cli(3, "exam", "--junit", "j.xml", "--", "./missing").stderr)
         self.assertEqual({case[0].tag for case in ElementTree.parse(self.cwd / "j.xml").getroot()}, {"error"})
