@@ -59,6 +59,8 @@ public:
     {
         if (state() != State::Running)
             return OutsideText::tr("This run has ended.");
+        if (m_run->options.isExam)
+            return OutsideText::tr("The exam gives the commands.");
         if (const auto* heal = std::get_if<cluster::command::Heal>(&command);
             heal && heal->id >= trace::firstOutsideFault)
             return OutsideText::tr("The test injected this fault, and only the test can heal it.");
@@ -244,8 +246,12 @@ public:
         if (problem.isEmpty())
             return;
         if (m_pilot) {
-            witness(
-                {.what = std::string(trace::witness::failed), .text = problem.simplified().toStdString()});
+            // The last line of a traceback says what went wrong.
+            const QStringList lines = problem.split(u'\n');
+            const QString gist = lines.size() > 1 ? lines.first() + u' ' + lines.last().trimmed() : problem;
+            witness({.what = std::string(trace::witness::failed),
+                     .text = gist.toStdString(),
+                     .detail = lines.mid(1).join(u'\n').toStdString()});
             end(OutsideCluster::State::Failed);
             return finish(Program::Outcome::TestFailed, problem);
         }
@@ -317,6 +323,7 @@ private:
         return reason.isEmpty() ? m_run->execute(command) : Error{reason.toStdString()};
     }
     void witness(trace::Witnessed seen) override { m_run->witness(NodeId(), std::move(seen)); }
+    void truncate(const NodeId& node, Index from) override { m_run->facts().truncate(node, from); }
 
     // The run, brought up to the present; null between clusters, and once its pilot has ended it.
     Run* current()
