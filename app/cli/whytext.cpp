@@ -46,14 +46,29 @@ QJsonValue textOrNull(const QString& text)
     return text.isEmpty() ? QJsonValue() : QJsonValue(text);
 }
 
+QJsonArray numbersJson(const std::vector<std::uint64_t>& numbers)
+{
+    QJsonArray all;
+    for (const std::uint64_t number : numbers)
+        all.append(static_cast<qint64>(number));
+    return all;
+}
+
+QJsonValue placeJson(const std::optional<ui::why::observed::CodePlace>& place)
+{
+    if (!place)
+        return {};
+    return QJsonObject{{QStringLiteral("file"), QString::fromStdString(place->file)},
+                       {QStringLiteral("line"), static_cast<qint64>(place->line)},
+                       {QStringLiteral("function"), QString::fromStdString(place->function)},
+                       {QStringLiteral("path"), numbersJson(place->path)}};
+}
+
 QJsonValue experimentJson(const std::optional<ui::why::Experiment>& experiment)
 {
     if (!experiment)
         return {};
-    QJsonArray without;
     QJsonArray with;
-    for (const std::uint64_t n : experiment->change.without)
-        without.append(static_cast<qint64>(n));
     for (const raft::Rule rule : experiment->change.with)
         with.append(QString(ui::Text(toString(rule))));
     QJsonObject timers;
@@ -65,7 +80,7 @@ QJsonValue experimentJson(const std::optional<ui::why::Experiment>& experiment)
             timers.insert(QLatin1String(name), static_cast<qint64>(value.count()));
     }
     return QJsonObject{{QStringLiteral("fork"), static_cast<qint64>(experiment->change.fork)},
-                       {QStringLiteral("without"), without},
+                       {QStringLiteral("without"), numbersJson(experiment->change.without)},
                        {QStringLiteral("with"), with},
                        {QStringLiteral("timers"), timers}};
 }
@@ -114,16 +129,18 @@ QJsonArray findingsJson(const std::vector<ui::why::Finding>& findings)
 {
     QJsonArray all;
     for (const ui::why::Finding& finding : findings) {
-        QJsonArray events;
-        for (const std::uint64_t n : finding.events)
-            events.append(static_cast<qint64>(n));
+        ui::Text evidence;
+        for (const ui::why::observed::Claim& claim : finding.claims)
+            ui::why::addSentence(evidence, claim.text);
         all.append(
             QJsonObject{{QStringLiteral("code"), QString::fromStdString(finding.code)},
                         {QStringLiteral("proven"), finding.isProven},
                         {QStringLiteral("node"), textOrNull(ui::text::of(finding.node))},
-                        {QStringLiteral("events"), events},
+                        {QStringLiteral("alsoFound"), finding.isAlsoFound},
+                        {QStringLiteral("place"), placeJson(finding.place)},
+                        {QStringLiteral("events"), numbersJson(finding.events)},
                         {QStringLiteral("text"), QString(finding.text)},
-                        {QStringLiteral("evidence"), textOrNull(finding.sign)},
+                        {QStringLiteral("evidence"), textOrNull(evidence)},
                         {QStringLiteral("rule"),
                          finding.rule ? textOrNull(ui::Text(toString(*finding.rule))) : QJsonValue()},
                         {QStringLiteral("lesson"), textOrNull(QString::fromStdString(finding.lesson))}});

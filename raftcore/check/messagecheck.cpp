@@ -43,6 +43,7 @@ void MessageCheck::observe(const trace::Event& event, std::vector<Breach>& found
     m_n = event.n;
     m_now = event.t;
     m_found = &found;
+    m_answers = m_matcher.observe(event);
     if (const auto* packet = std::get_if<trace::PacketSent>(&event.body)) {
         sent(event.node, *packet);
     } else if (const auto* arrival = std::get_if<trace::PacketDelivered>(&event.body)) {
@@ -100,7 +101,8 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
     } else if (const auto* request = std::get_if<AppendEntries>(&message)) {
         leads(from, packet.to, flight.term);
         appends(*request, flight);
-        checkCommands(from, *request);
+        if (trace::hasOrderedTerms(*request))
+            checkCommands(from, *request);
     } else if (const auto* snapshot = std::get_if<InstallSnapshot>(&message)) {
         leads(from, packet.to, flight.term);
         flight.round = snapshot->round;
@@ -114,7 +116,9 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
                 rejected->conflictTerm.isZero() && !m_hasHints ? rejected->conflictIndex : Index());
     } else {
         provesTerm = false; // a denial may repeat the candidate's term without adopting it
-        m_seesAll = m_seesAll && trace::unrecognizedText(message) == nullptr;
+        // In a dialect that we can read, an odd message changes nothing unless it arrives.
+        flight.isUnreadable = trace::unrecognizedText(message) != nullptr;
+        m_seesAll = m_seesAll && (!flight.isUnreadable || m_hasReadEntries);
     }
     if (provesTerm && flight.term > node.floor.value)
         node.floor = {flight.term, m_n};
@@ -130,6 +134,7 @@ void MessageCheck::delivered(const NodeId& to, Packet packet, bool isCopy)
     Node& node = m_nodes[to];
     packet.delivered = m_n;
     packet.floor = node.floor;
+    m_seesAll = m_seesAll && !packet.isUnreadable;
     if (packet.kind == MessageKind::RequestVote) {
         // A grant may answer any of the candidate's requests of that term.
         Packet& first = node.asked.try_emplace({packet.term, packet.from}, packet).first->second;
@@ -341,18 +346,22 @@ void MessageCheck::appends(const AppendEntries& request, Packet& packet)
     packet.commit = request.leaderCommit;
     packet.previous = {request.prevLogTerm, request.prevLogIndex};
     inherit(packet.previous);
+    // Entries that changed after the request was built say nothing about the leader's log. Its receiver may store them.
+    const bool showsLog = trace::hasOrderedTerms(request);
     Index index = request.prevLogIndex;
     for (const EntryPtr& entry : request.entries) {
         index = index.next();
         if (packet.ends.empty() || packet.ends.back().term != entry->term) {
             packet.ends.push_back({entry->term, index});
-            shows(packet.from, request.term, packet.ends.back());
+            if (showsLog)
+                shows(packet.from, request.term, packet.ends.back());
         }
         packet.ends.back().index = index;
         if (entry->type == EntryType::Configuration && entry->term >= m_firstElection)
             m_seesAll = false;
     }
-    if (!packet.ends.empty()) { // the position in a heartbeat may be unset
+    if (!packet.ends.empty() && showsLog) { // the position in a heartbeat may be unset
+        m_hasReadEntries = true;
         m_pairsReplies = m_pairsReplies && request.round != 0;
         shows(packet.from, request.term, packet.previous);
         for (const Position& end : packet.ends)
@@ -450,7 +459,7 @@ void MessageCheck::answers(const NodeId& to, Packet& reply, Index match)
     const bool accepts = reply.kind == MessageKind::EntriesAccepted, mayAccept = accepts || !match.isZero();
     if (accepts)
         acknowledges(reply.from, to, reply.term, match);
-    const auto found = std::ranges::find(node.pending, reply.round, &Packet::round);
+    const auto found = std::ranges::find(node.pending, reply.round == 0 ? 0 : m_answers, &Packet::delivered);
     if (found == node.pending.end()) {
         m_pairsReplies = m_pairsReplies && reply.round != 0;
         // A repeated rejection may have been taken for the reply to a repeated request, and this is the true one.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/check/replymatcher.h"
 #include "raftcore/check/reporter.h"
 #include "raftcore/trace/header.h"
 
@@ -48,6 +49,7 @@ private:
         Proven<Term> floor{};         // the receiver's, at delivery
         Proven<Term> request{};       // the one that it answers
         Index commit{};
+        bool isUnreadable = false;
     };
     // Replies that told a leader of a higher term, each to a request that was sent after the reply before.
     struct Warning {
@@ -122,7 +124,9 @@ private:
     bool m_seesAll = true, m_pairsReplies;
     bool m_hasHints; // a conflictIndex is the program's own, and not our mark of a doubtful reply
     bool m_hasInbox; // delivered messages may wait in a pipe or socket
-    std::uint64_t m_n = 0;
+    bool m_hasReadEntries = false;
+    ReplyMatcher m_matcher;
+    std::uint64_t m_n = 0, m_answers = 0; // this event, and the delivery of the request that it answers
     Time m_now{};
     std::vector<Breach>* m_found = nullptr;
     std::map<NodeId, Node> m_nodes;

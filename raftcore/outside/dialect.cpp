@@ -255,9 +255,9 @@ Entries Dialect::readEntries(const QJsonArray& list, Fields& fields, qint64& pre
         Fields parts = fieldsOf(value.toObject());
         parts.inferEntry();
         const qint64 term = parts.number(termNames);
-        fields.require(parts.unclear() == nullptr && term <= leaderTerm
-                           && std::max<qint64>(term, 0) >= previousTerm,
-                       entriesNames);
+        // Once entries have been read, terms that are out of order are the program's mistake and not ours.
+        const bool isInOrder = term <= leaderTerm && std::max<qint64>(term, 0) >= previousTerm;
+        fields.require(parts.unclear() == nullptr && (isInOrder || (m_appendBase && term > 0)), entriesNames);
         previousTerm = term;
         if (term <= 0) { // a placeholder in front of the log, unless it has a client's command
             const QJsonValue held = parts.find(commandNames);

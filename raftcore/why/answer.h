@@ -6,6 +6,7 @@
 #include "raftcore/consensus/types.h"
 #include "raftcore/narration/citation.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/why/observed/claim.h"
 #include "raftcore/why/selection.h"
 #include "raftcore/why/symptom.h"
 
@@ -85,17 +86,19 @@ struct Reason {
     Text toText() const; // with its citation
 };
 
-// A mistake of another program. observed/mistakes.cpp lists the codes.
+// A mistake of another program. The table of observed/cause.h lists the codes.
 struct Finding {
     std::string code;
     bool isProven = false; // otherwise it is a likely cause
     raft::NodeId node;     // may be empty
     std::vector<std::uint64_t> events;
-    Text sign{}; // the evidence for a likely cause
+    std::vector<observed::Claim> claims{}; // the evidence
     Text text{};
     raft::Citation citation{};
     std::optional<raft::Rule> rule{};
     std::string lesson{};
+    std::optional<observed::CodePlace> place{};
+    bool isAlsoFound = false; // it does not explain this failure
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 
@@ -105,7 +108,7 @@ struct Answer {
     std::vector<Reason> reasons;
     Text help;    // what a person can do about it; may be empty
     Text limit;   // what the run does not record, and why a cause is only an estimate
-    std::vector<Finding> findings{}; // of Ask::Failure: what is proven, then the likely causes in order
+    std::vector<Finding> findings{}; // of Ask::Failure: what is proven, the likely causes in order, what was also found
     Text pattern{};                  // the verdict's first sentence, if it names one
     friend bool operator==(const Answer&, const Answer&) = default;
     Text toText() const;

@@ -13,7 +13,9 @@
 
 namespace ui::why {
 
+namespace observed {
 class Ledger;
+}
 
 // What searches of a trace have found, so that the next one about the same thing looks at new events only. Belongs to
 // one trace: clear it when another is shown.
@@ -24,7 +26,7 @@ struct Memory {
     };
     std::map<std::string, Found> found;
     std::pair<std::uint64_t, Answer> span; // the last answer about a time range, and the last event that it covers
-    std::shared_ptr<Ledger> ledger;        // of another program's run
+    std::shared_ptr<observed::Ledger> ledger; // of another program's run
 };
 
 // What became of a message between two nodes.

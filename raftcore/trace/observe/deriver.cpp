@@ -241,7 +241,7 @@ void Deriver::sending(const NodeId& from, const NodeId& to, const Message& messa
             role(from, Role::Leader, named);
             state->hasLeader = true;
         }
-        if (entries != nullptr)
+        if (entries != nullptr && hasOrderedTerms(*entries))
             replicates(from, *entries);
     } else if (const auto* reply = std::get_if<EntriesAccepted>(&message)) {
         term(from, named);

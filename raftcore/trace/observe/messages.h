@@ -18,6 +18,18 @@ constexpr std::string_view observedDisk = "unknown"; // Started::disk of such a 
 constexpr std::uint64_t firstOutsideFault =
     1'000'000'000; // faults from here on were injected by the program's test
 
+// False if the terms of a request's entries fall, or exceed its own. No leader's log is like that.
+inline bool hasOrderedTerms(const AppendEntries& request)
+{
+    Term last = request.prevLogTerm;
+    for (const EntryPtr& entry : request.entries) {
+        if (entry->term < last || entry->term > request.term)
+            return false;
+        last = entry->term;
+    }
+    return true;
+}
+
 // A message that could mean anything. After one, the checks that need every message are no longer made.
 inline Message unrecognizedMessage(std::string text)
 {

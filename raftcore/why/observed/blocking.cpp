@@ -1,166 +1,234 @@
 // SPDX-License-Identifier: MIT
 // Nodes that stop answering, and what their stacks show.
-#include "raftcore/why/observed/inquiry.h"
+#include "raftcore/why/observed/cause.h"
+#include "raftcore/why/observed/claimkinds.h"
 
 #include <algorithm>
-#include <array>
 
-namespace ui::why {
+namespace ui::why::observed {
 
 namespace {
 
-// The calls that a node has left unanswered for a second or more, if it has answered no later one of their kind.
-Rpcs unansweredBy(const Inquiry& inquiry, const raft::NodeId& node)
+// A handler needs microseconds, and the shim dumps a node's stacks when a call into it has taken 0.4 s.
+constexpr Duration longestCall = std::chrono::milliseconds(500);
+// The ticker and one handler may meet at the lock at any moment. A third goroutine makes it a queue.
+constexpr Count queueLength = 3;
+
+// The oldest call that a node has left unanswered, if it has answered no later one of its kind.
+const Rpc* unansweredBy(const Inquiry& inquiry, const NodeId& node, Mark spoke)
 {
-    constexpr raft::Duration patience{1'000'000};
-    const Mark started = inquiry.startOf(node);
     // Maelstrom nodes need not answer a request that they ignore, so only total silence counts there.
     const bool mustAnswer = inquiry.evidence.run.knows(raft::trace::Known::Handling);
-    const auto spoke = inquiry.ledger.lastWords.find(node);
-    const Mark silent = mustAnswer || spoke == inquiry.ledger.lastWords.end() ? started : spoke->second;
-    Rpcs longest;
+    const Mark silent = std::max(inquiry.startOf(node, inquiry.end), mustAnswer ? Mark() : spoke);
     for (const Rpc::Kind kind : {Rpc::Kind::Append, Rpc::Kind::Vote, Rpc::Kind::Snapshot}) {
-        Rpcs open = inquiry.rpcsWhere(
-            [&](const Rpc& rpc) { return rpc.to == node && rpc.kind == kind && rpc.delivered > silent; });
+        Rpcs open = inquiry.rpcsWhere([&](const Rpc& rpc) {
+            return rpc.to == node && rpc.kind == kind
+                && rpc.delivered > std::max(silent, inquiry.ledger.lastUnreadable);
+        });
         open.erase(open.begin(), std::find_if(open.rbegin(), open.rend(), [](const Rpc* rpc) {
                                      return bool(rpc->answered);
                                  }).base());
         // The network drops the reply to a call whose link was cut meanwhile.
-        const bool isSure = !open.empty() && inquiry.since(open.front()->delivered) >= patience
-            && ((mustAnswer && open.front()->delivered > inquiry.calm) || open.size() >= 5);
-        if (isSure && open.size() > longest.size())
-            longest = open;
+        if (!open.empty() && inquiry.since(open.front()->delivered) >= threshold::electionRound
+            && ((mustAnswer && open.front()->delivered > inquiry.calm) || open.size() >= threshold::repeats))
+            return open.front();
     }
-    return longest;
+    return nullptr;
 }
 
-// What the newest dump of a node's stacks showed, unless the node has recovered and the test has gone on since.
-std::vector<const Sighting*> stacksOf(const Inquiry& inquiry, const raft::NodeId& node, std::string_view what)
+// What a node's stacks showed, unless it has recovered and the test has gone on since.
+struct Stacks {
+    Stacks(const Inquiry& inquiry, const NodeId& of);
+    const Sighting* find(std::string_view what, std::string_view how) const;
+    Detection detection(std::vector<Claim> evidence, const Sighting* at) const;
+
+    NodeId node;
+    Sightings seen; // the newest first
+    const Sighting* waiter = nullptr;
+    std::optional<Claim> silence;
+    bool isStuck = false, isInSnapshot = false;
+};
+
+Stacks::Stacks(const Inquiry& inquiry, const NodeId& of) : node(of)
 {
-    const auto spoke = inquiry.ledger.lastWords.find(node);
-    const Mark from =
-        std::max(inquiry.startOf(node),
-                 spoke == inquiry.ledger.lastWords.end() ? Mark() : std::min(spoke->second, inquiry.calm));
-    std::vector<const Sighting*> found;
-    for (const Sighting& seen : inquiry.ledger.sightings) {
-        if (seen.node == node && seen.what == what && seen.at > from)
-            found.insert(found.begin(), &seen);
+    const auto message = inquiry.ledger.lastMessages.find(node);
+    const Mark spoke = message == inquiry.ledger.lastMessages.end() ? Mark() : message->second;
+    const Mark from = std::max(inquiry.startOf(node, inquiry.end), std::min(spoke, inquiry.calm));
+    for (const std::string_view what : {witness::holds, witness::waits, witness::leaks}) {
+        std::copy_if(inquiry.all(what).rbegin(), inquiry.all(what).rend(), std::back_inserter(seen),
+                     [&](const Sighting* each) { return each->node == node && each->at > from; });
     }
-    return found;
+    waiter = find(witness::waits, "lock");
+    if (const Rpc* open = unansweredBy(inquiry, node, spoke))
+        silence =
+            says::unanswered({open->sent.n, inquiry.end.n}, node, open->from, inquiry.since(open->delivered));
+    // Stacks are taken before the failure only when a call has hung. The test may also fail soon after the node fell
+    // silent, with requests queued up at its lock.
+    isStuck = silence || std::ranges::any_of(seen, [&](const Sighting* each) {
+                  return each->what == witness::waits && each->detail == "lock" && each->at > spoke
+                      && (inquiry.since(each->at) > longestCall
+                          || (each->count >= queueLength && each->at.t - spoke.t > longestCall));
+              });
+    const Sighting* applied = inquiry.latest(witness::apply, node);
+    const Sighting* snapshot = inquiry.latest(witness::snapshot, node);
+    isInSnapshot = applied != nullptr && snapshot != nullptr && snapshot->at > applied->at;
 }
 
-const Sighting* blockedBy(const std::vector<const Sighting*>& stacks, std::string_view how)
+const Sighting* Stacks::find(std::string_view what, std::string_view how) const
 {
-    const auto found = std::ranges::find(stacks, how, &Sighting::detail);
-    return found == stacks.end() ? nullptr : *found;
+    const auto found = std::ranges::find_if(
+        seen, [&](const Sighting* each) { return each->what == what && each->detail == how; });
+    return found == seen.end() ? nullptr : *found;
 }
 
-bool suspectHolder(Inquiry& inquiry, const raft::NodeId& node, const Sighting* waiter, bool isStuck)
+Detection Stacks::detection(std::vector<Claim> evidence, const Sighting* at) const
 {
-    struct Blocking {
-        std::string_view how, code;
-        Text sign;
-    };
-    const Text waits = Tr::tr("%1 holds its lock at %2 while it waits for a channel or a timer.");
-    const std::array<Blocking, 9> blockings{{
-        {"relock", "lock-taken-twice", Tr::tr("%1 waits at %2 for a lock that the same goroutine holds.")},
-        {"applyCh", "lock-held-during-apply", Tr::tr("%1 holds its lock at %2 while it sends on applyCh.")},
-        {"rpc", "lock-held-during-rpc", Tr::tr("%1 holds its lock at %2 while it waits for a reply.")},
-        {"send", "lock-held-while-waiting", waits},
-        {"receive", "lock-held-while-waiting", waits},
-        {"select", "lock-held-while-waiting", waits},
-        {"sleep", "lock-held-while-waiting", waits},
-        {"lock", "lock-order", Tr::tr("%1 holds one lock at %2 while it waits for another.")},
-        {"running", "endless-loop", Tr::tr("%1 holds its lock and keeps running at %2.")},
-    }};
-    const std::vector<const Sighting*> holders = stacksOf(inquiry, node, raft::trace::witness::holds);
-    for (const Blocking& blocking : blockings) {
-        const Sighting* holder = blockedBy(holders, blocking.how);
+    if (waiter != nullptr)
+        evidence.push_back(says::waitsForLock({waiter->at.n}, node, waiter->text));
+    if (silence)
+        evidence.push_back(*silence);
+    return {node, std::move(evidence), false, at != nullptr ? parsePlace(at->text) : std::nullopt};
+}
+
+// Of the goroutines that hold a lock, the one that tells most. The values of `detail` come in that order.
+const Sighting* holderIn(const Stacks& stacks)
+{
+    for (const std::string_view how :
+         {"relock", "applyCh", "rpc", "send", "receive", "select", "sleep", "lock", "running"}) {
         // Any node is caught now and then while it computes, or while it waits briefly for a second lock.
-        const bool isTelling = blocking.how == "relock" || isStuck
-            || (waiter != nullptr && blocking.how != "running" && blocking.how != "lock");
-        if (holder == nullptr || !isTelling)
-            continue;
-        Text sign = blocking.sign.arg(text::of(node), text::plain(holder->text));
-        if (waiter != nullptr)
-            addSentence(sign,
-                        Tr::tr("Another goroutine waits for the lock at %1.").arg(text::plain(waiter->text)));
-        inquiry.suspect(blocking.code, node, {holder->at.n, waiter != nullptr ? waiter->at.n : 0}, sign);
-        return true;
+        const bool isTelling = how == "relock" || stacks.isStuck
+            || (stacks.waiter != nullptr && how != "running" && how != "lock");
+        if (const Sighting* holder = stacks.find(witness::holds, how); holder != nullptr && isTelling)
+            return holder;
     }
-    return false;
+    return nullptr;
 }
 
-bool inquireNode(Inquiry& inquiry, const raft::NodeId& node)
+using StackTest = std::function<Detected(const Stacks&, const Sighting* holder)>;
+
+auto inStacks(StackTest test)
 {
-    namespace witness = raft::trace::witness;
-    const Text who = text::of(node);
-    const Rpcs open = unansweredBy(inquiry, node);
-    const std::vector<const Sighting*> waiting = stacksOf(inquiry, node, witness::waits);
-    // A service that waits in Snapshot() cannot receive from applyCh, so that waiter closes a cycle.
-    const auto service = std::ranges::find_if(waiting, [](const Sighting* seen) {
-        return seen->detail == "lock" && seen->text.ends_with(" Snapshot");
-    });
-    const Sighting* waiter = service != waiting.end() ? *service : blockedBy(waiting, "lock");
-    // Stacks are taken before the failure only when a call into the node has hung.
-    const auto spoke = inquiry.ledger.lastWords.find(node);
-    const bool hasHung = waiter != nullptr && std::ranges::any_of(waiting, [&](const Sighting* seen) {
-                             return seen->detail == "lock"
-                                 && inquiry.since(seen->at) > raft::Duration(500'000)
-                                 && (spoke == inquiry.ledger.lastWords.end() || spoke->second < seen->at);
-                         });
-    // The test may also fail soon after the node fell silent, with requests queued up at its lock.
-    const bool hasQueue =
-        spoke != inquiry.ledger.lastWords.end() && std::ranges::any_of(waiting, [&](const Sighting* seen) {
-            return seen->detail == "lock" && seen->count >= 3
-                && seen->at.t - spoke->second.t > raft::Duration(500'000);
-        });
-    const bool isStuck = !open.empty() || hasHung || hasQueue;
-    if (!open.empty())
-        inquiry.miss(Tr::tr("%1 stopped answering at %2. Requests that reached it and got no reply: %3.")
-                         .arg(who, text::clock(open.front()->delivered.t), text::of(open.size())));
-    if (suspectHolder(inquiry, node, waiter, isStuck)) {
-        inquiry.miss(Tr::tr("%1 could not work, because its lock was not free.").arg(who));
-        return true;
-    }
-    if (!isStuck)
-        return false;
-    inquiry.miss(Tr::tr("%1 could not work, because its lock was not free.").arg(who));
-    const Sighting* sender = blockedBy(waiting, "send");
-    if (waiter != nullptr) {
-        Text sign = Tr::tr("%1 waits for its lock at %2, and no goroutine is using it.")
-                        .arg(who, text::plain(waiter->text));
-        const std::vector<const Sighting*> leaks = stacksOf(inquiry, node, witness::leaks);
-        TextList places;
-        for (const Sighting* leak : leaks) {
-            if (const Text place = text::plain(leak->text); std::ranges::count(places, place) == 0)
-                places.push_back(place);
+    return [test = std::move(test)](const Inquiry& inquiry) -> Detected {
+        for (const NodeId& node : inquiry.awaited) {
+            const Stacks stacks(inquiry, node);
+            if (Detected detected = test(stacks, holderIn(stacks)))
+                return detected;
         }
-        if (!places.empty())
-            addSentence(
-                sign, Tr::tr("A function can return without unlocking at %1.").arg(Text::join(places, "; ")));
-        inquiry.suspect("lock-never-released", node, {waiter->at.n}, sign);
-    } else if (sender != nullptr) {
-        inquiry.suspect("handler-blocked", node, {sender->at.n},
-                        Tr::tr("%1 sends on a channel at %2, and nothing receives from it.")
-                            .arg(who, text::plain(sender->text)));
-    } else {
-        inquiry.suspect("stopped-answering", node, {open.front()->delivered.n, open.back()->delivered.n},
-                        Tr::tr("%1 has left a request from %2 unanswered for %3.")
-                            .arg(who, text::of(open.front()->from),
-                                 text::duration(inquiry.since(open.front()->delivered))));
+        return std::nullopt;
+    };
+}
+
+auto holding(std::string_view how, const ClaimKind<NodeId, std::string>& claim)
+{
+    return inStacks([how, &claim](const Stacks& stacks, const Sighting* holder) -> Detected {
+        if (holder == nullptr || holder->detail != how)
+            return std::nullopt;
+        return stacks.detection({claim({holder->at.n}, stacks.node, holder->text)}, holder);
+    });
+}
+
+// A service that is inside Snapshot() cannot receive, so a blocked send is on applyCh, whatever the channel is called.
+bool sendsOnApplyCh(const Stacks& stacks, const Sighting& holder)
+{
+    return holder.detail == "applyCh" || (holder.detail == "send" && stacks.isInSnapshot);
+}
+
+Detected detectLockedApply(const Stacks& stacks, const Sighting* holder)
+{
+    if (holder == nullptr || !sendsOnApplyCh(stacks, *holder))
+        return std::nullopt;
+    return stacks.detection({says::holdsAndSends({holder->at.n}, stacks.node, holder->text)}, holder);
+}
+
+Detected detectLockedWait(const Stacks& stacks, const Sighting* holder)
+{
+    constexpr std::array<std::string_view, 4> waits{"send", "receive", "select", "sleep"};
+    if (holder == nullptr || std::ranges::count(waits, holder->detail) == 0
+        || sendsOnApplyCh(stacks, *holder))
+        return std::nullopt;
+    Detection detection =
+        stacks.detection({says::holdsAndWaits({holder->at.n}, stacks.node, holder->text)}, holder);
+    detection.isOver = !stacks.isStuck; // one sample does not show that the wait is long
+    return detection;
+}
+
+Detected detectLeakedLock(const Stacks& stacks, const Sighting* holder)
+{
+    if (holder != nullptr || !stacks.isStuck || stacks.waiter == nullptr)
+        return std::nullopt;
+    Detection detection = stacks.detection({}, stacks.waiter);
+    std::vector<std::string> places;
+    for (const Sighting* leak : stacks.seen) {
+        if (leak->what != witness::leaks || std::ranges::count(places, leak->text) > 0)
+            continue;
+        places.push_back(leak->text);
+        detection.evidence.push_back(says::mayKeepLock({leak->at.n}, leak->text));
+        detection.place = parsePlace(leak->text);
     }
-    return true;
+    return detection;
+}
+
+Detected detectBlockedHandler(const Stacks& stacks, const Sighting* holder)
+{
+    const Sighting* sender = stacks.find(witness::waits, "send");
+    if (holder != nullptr || !stacks.silence || stacks.waiter != nullptr || sender == nullptr)
+        return std::nullopt;
+    return stacks.detection({says::waitsToSend({sender->at.n}, stacks.node, sender->text)}, sender);
+}
+
+Detected detectSilentNode(const Stacks& stacks, const Sighting* holder)
+{
+    if (holder != nullptr || !stacks.silence || stacks.waiter != nullptr
+        || stacks.find(witness::waits, "send") != nullptr)
+        return std::nullopt;
+    return stacks.detection({}, nullptr);
 }
 
 } // namespace
 
-bool inquireBlocking(Inquiry& inquiry)
+Causes blockingCauses()
 {
-    bool isFound = false;
-    for (const raft::trace::NodeState& node : inquiry.evidence.state.nodes)
-        isFound = (isRunning(&node) && inquireNode(inquiry, node.id)) || isFound;
-    return isFound;
+    return {
+        {"lock-taken-twice", Step::Running, standstill, holding("relock", says::relocks),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "a function that locks is called with the lock held. Go's mutexes are not reentrant.")},
+        {"lock-held-during-apply",
+         Step::Running,
+         standstill,
+         inStacks(detectLockedApply),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the lock is held while sending on applyCh, and the receiver calls back into "
+                             "Raft. Unlock before you send."),
+         {},
+         {},
+         "03-replicate-commit-apply"},
+        {"lock-held-during-rpc",
+         Step::Running,
+         standstill,
+         holding("rpc", says::holdsAndCalls),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why", "the lock is held during an RPC, which can take seconds. Unlock before you call."),
+         {},
+         {},
+         "27-slow-and-fast"},
+        {"lock-held-while-waiting", Step::Running, standstill, inStacks(detectLockedWait),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "the lock is held while waiting for a goroutine that may need it. Unlock before you wait.")},
+        {"lock-order", Step::Running, standstill, holding("lock", says::holdsAndLocks),
+         RAFT_TRANSLATE_NOOP("ui::why", "two locks are taken in different orders.")},
+        {"endless-loop", Step::Running, standstill, holding("running", says::holdsAndRuns),
+         RAFT_TRANSLATE_NOOP("ui::why", "a loop does not end while it holds the lock.")},
+        {"lock-never-released", Step::Running, standstill, inStacks(detectLeakedLock),
+         RAFT_TRANSLATE_NOOP("ui::why", "a path leaves a function or a loop without unlocking.")},
+        {"handler-blocked", Step::Running, standstill, inStacks(detectBlockedHandler),
+         RAFT_TRANSLATE_NOOP("ui::why", "a handler waits for a goroutine that has ended or is busy.")},
+        {"stopped-answering", Step::Running, standstill, inStacks(detectSilentNode),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "a deadlock. Look for a lock that is held during an RPC or while sending on applyCh.")},
+    };
 }
 
-} // namespace ui::why
+} // namespace ui::why::observed

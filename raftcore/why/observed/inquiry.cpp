@@ -4,52 +4,124 @@
 #include <algorithm>
 #include <set>
 
-namespace ui::why {
+namespace ui::why::observed {
 
 Inquiry::Inquiry(const Evidence& given, const Ledger& read)
     : evidence(given)
     , ledger(read)
-    , end(given.playhead)
-    , calm(read.changes.empty() ? Mark() : read.changes.back())
+    , end{read.newest.n, given.playhead}
     , majority(given.state.nodes.size() / 2 + 1)
 {
-    namespace witness = raft::trace::witness;
-    for (const Sighting& seen : ledger.sightings) {
-        const bool ends = seen.what == witness::failed || seen.what == witness::passed;
-        if (ends && !hasFailed && !hasPassed)
-            end = seen.at.t;
-        hasFailed = hasFailed || seen.what == witness::failed;
-        hasPassed = !hasFailed && (hasPassed || ends);
-        if (seen.what == witness::failed && message.empty())
-            message = seen.text;
+    readVerdict();
+    findGroup();
+    findWait();
+    findLeadership();
+}
+
+void Inquiry::readVerdict()
+{
+    const Sightings &failures = all(witness::failed), &passes = all(witness::passed);
+    const Sighting* panic = latest(witness::panic);
+    if (failures.empty() && panic == nullptr) {
+        complaint.kind = passes.empty() ? Complaint::NoVerdict : Complaint::Passed;
+        end = passes.empty() ? end : passes.front()->at;
+        return;
     }
+    end = failures.empty() ? panic->at : failures.front()->at;
+    const auto told =
+        std::ranges::find_if(failures, [](const Sighting* seen) { return !seen->text.empty(); });
+    const std::string message = told == failures.end() ? std::string() : (*told)->text;
+    // An exam's own sentences are made for people, so they are not parsed.
+    complaint =
+        all(witness::item).empty() ? parseComplaint(message) : Complaint{Complaint::Expectation, message};
+    const bool isVague = complaint.kind == Complaint::Unknown || complaint.kind == Complaint::Expectation;
+    if (isVague && panic != nullptr)
+        complaint.kind = Complaint::Panic;
+    else if (message.empty() && latest(witness::race) != nullptr)
+        complaint.kind = Complaint::Race;
+    else if (message.empty() && !ledger.violations.empty())
+        complaint.kind = Complaint::Violation;
+}
+
+void Inquiry::findGroup()
+{
     const raft::trace::ClusterState& state = evidence.state;
     for (const raft::trace::NodeState& center : state.nodes) {
-        std::vector<raft::NodeId> reached;
+        if (!isRunning(&center))
+            continue;
+        awaited.push_back(center.id);
+        Nodes reached;
         for (const raft::trace::NodeState& other : state.nodes) {
             const bool isLinked = &other == &center
                 || (blockOf(state, center.id, other.id) == nullptr
                     && blockOf(state, other.id, center.id) == nullptr);
-            if (isRunning(&center) && isRunning(&other) && isLinked)
+            if (isRunning(&other) && isLinked)
                 reached.push_back(other.id);
         }
         if (reached.size() > group.size())
             group = reached;
     }
-    // A leader counts until it restarts, or until a later election has reached it or was its own.
-    for (const Rpc& rpc : ledger.rpcs) {
-        if (!rpc.isBallot() && isInGroup(rpc.from) && rpc.sent > startOf(rpc.from)
-            && (reign == nullptr || rpc.term > reign->term))
-            reign = &rpc;
-    }
-    if (reign != nullptr && std::ranges::any_of(ledger.rpcs, [&](const Rpc& rpc) {
-            return rpc.kind != Rpc::Kind::PreVote && rpc.term > reign->term
-                && (rpc.from == reign->from || (rpc.to == reign->from && rpc.delivered));
-        }))
-        reign = nullptr;
+    // These waits ask only the connected nodes. Any other may have hung in a call into a node that is cut off.
+    if (Complaints{Complaint::NoLeader, Complaint::NoAgreement, Complaint::UnstableTerm}.has(complaint.kind))
+        awaited = group;
 }
 
-Rpcs Inquiry::rpcsWhere(const std::function<bool(const Rpc&)>& fits) const
+void Inquiry::findWait()
+{
+    const auto change = std::ranges::upper_bound(ledger.changes, end);
+    calm = change == ledger.changes.begin() ? Mark() : *std::prev(change);
+    // The shim shortens a long command in the tester's message at another place than in Start().
+    constexpr std::size_t comparedBytes = 100;
+    const auto isAwaitedCommand = [&](const Sighting& seen) {
+        return complaint.command.empty()
+            ? seen.at > calm
+            : seen.text.compare(0, comparedBytes, complaint.command, 0, comparedBytes) == 0;
+    };
+    command = latest(witness::start, {}, isAwaitedCommand);
+    // The tester offers its command again and again, and no other in between.
+    Mark offered;
+    for (auto seen = ledger.sightings.rbegin(); seen != ledger.sightings.rend() && !complaint.command.empty();
+         ++seen) {
+        if (seen->what != witness::start && seen->what != witness::refusal)
+            continue;
+        if (!isAwaitedCommand(*seen))
+            break;
+        offered = seen->at;
+    }
+    wait = std::max(calm, offered);
+    if (!offered && since(wait) > threshold::longestWait) {
+        const std::uint64_t first =
+            std::min(evidence.store.firstAtOrAfter(end.t - threshold::longestWait), end.n);
+        const raft::Time at = evidence.timeOf(first);
+        // A cluster that has fallen silent keeps the whole silence in view.
+        const Rpc* last = ledger.rpcs.empty() ? nullptr : &ledger.rpcs.back();
+        wait = std::max(calm, std::min(Mark{first, at}, last != nullptr ? last->sent : Mark()));
+    }
+    recent =
+        rpcsWhere([&](const Rpc& rpc) { return rpc.sent >= wait && rpc.sent <= end && isInGroup(rpc.from); });
+    isReadable = ledger.lastUnreadable < std::max(wait, Mark{1, {}})
+        && evidence.run.knows(raft::trace::Known::Replies);
+}
+
+// A leader counts until it restarts, or until a later election has reached it or was its own.
+void Inquiry::findLeadership()
+{
+    for (const auto& [term, leaders] : ledger.leaderships) {
+        for (const auto& [node, requests] : leaders) {
+            if (isInGroup(node) && requests.front()->sent > startOf(node, end))
+                leadership = requests.front();
+        }
+    }
+    if (leadership != nullptr
+        && lastRpc([&](const Rpc& rpc) {
+               return rpc.kind != Rpc::Kind::PreVote && rpc.term > leadership->term
+                   && (rpc.from == leadership->from || (rpc.to == leadership->from && rpc.delivered));
+           })
+            != nullptr)
+        leadership = nullptr;
+}
+
+Rpcs Inquiry::rpcsWhere(const RpcTest& fits) const
 {
     Rpcs found;
     for (const Rpc& rpc : ledger.rpcs) {
@@ -59,14 +131,44 @@ Rpcs Inquiry::rpcsWhere(const std::function<bool(const Rpc&)>& fits) const
     return found;
 }
 
-const Sighting* Inquiry::latest(std::string_view what, const raft::NodeId& node,
-                                const std::function<bool(const Sighting&)>& fits) const
+Rpcs where(Rpcs rpcs, const Inquiry::RpcTest& fits)
+{
+    std::erase_if(rpcs, [&](const Rpc* rpc) { return !fits(*rpc); });
+    return rpcs;
+}
+
+const Sightings& Inquiry::all(std::string_view what) const
+{
+    static const Sightings none;
+    const auto found = ledger.sightingsByKind.find(what);
+    return found == ledger.sightingsByKind.end() ? none : found->second;
+}
+
+const Rpc* Inquiry::lastRpc(const RpcTest& fits) const
+{
+    const auto found = std::find_if(ledger.rpcs.rbegin(), ledger.rpcs.rend(), fits);
+    return found == ledger.rpcs.rend() ? nullptr : &*found;
+}
+
+const Sighting* Inquiry::latest(std::string_view what, const NodeId& node, const SightingTest& fits) const
+{
+    const Sightings& sightings = all(what);
+    const auto found = std::find_if(sightings.rbegin(), sightings.rend(), [&](const Sighting* seen) {
+        return (node.isEmpty() || seen->node == node) && (!fits || fits(*seen));
+    });
+    return found == sightings.rend() ? nullptr : *found;
+}
+
+const Violation* Inquiry::firstViolation(std::string_view code) const
 {
     const auto found =
-        std::find_if(ledger.sightings.rbegin(), ledger.sightings.rend(), [&](const Sighting& seen) {
-            return seen.what == what && (node.isEmpty() || seen.node == node) && (!fits || fits(seen));
-        });
-    return found == ledger.sightings.rend() ? nullptr : &*found;
+        std::ranges::find_if(ledger.violations, [&](const Violation& each) { return each.why.code == code; });
+    return found == ledger.violations.end() ? nullptr : &*found;
+}
+
+Duration Inquiry::patience(Duration afterFailure) const
+{
+    return hasFailed() ? afterFailure : afterFailure * threshold::withoutFailure;
 }
 
 bool Inquiry::isUnchanged(Mark from, Mark to) const
@@ -77,45 +179,75 @@ bool Inquiry::isUnchanged(Mark from, Mark to) const
 
 bool Inquiry::wasStalled(raft::Time from, raft::Time to) const
 {
-    return latest(raft::trace::witness::stall, {},
-                  [&](const Sighting& stall) {
-                      return stall.at.t > from
-                          && stall.at.t - raft::Duration(static_cast<std::int64_t>(stall.count)) < to;
-                  })
-        != nullptr;
+    // A stall is recorded at its end. A delay counts on both sides of its event.
+    const auto overlaps = [&](const Sighting& seen) {
+        const Duration length(static_cast<std::int64_t>(seen.count));
+        return seen.at.t - length < to
+            && seen.at.t + (seen.what == witness::stall ? Duration() : length) > from;
+    };
+    return latest(witness::stall, {}, overlaps) != nullptr || latest("delay", {}, overlaps) != nullptr;
 }
 
-Mark Inquiry::startOf(const raft::NodeId& node) const
+Mark Inquiry::startOf(const NodeId& node, Mark at) const
 {
     const auto found = ledger.starts.find(node);
-    return found == ledger.starts.end() ? Mark() : found->second;
+    if (found == ledger.starts.end())
+        return {};
+    const auto next = std::ranges::upper_bound(found->second, at);
+    return next == found->second.begin() ? Mark() : *std::prev(next);
 }
 
-bool Inquiry::hasWon(const raft::NodeId& node, raft::Term term) const
+// A node's log ends where its last RequestVote says, unless it has sent, got or started later entries since.
+LogPosition Inquiry::logEndOf(const NodeId& node, Mark at) const
 {
-    std::set<raft::NodeId> voters{node};
+    LogPosition last;
+    Mark stated;
+    for (const Rpc& rpc : ledger.rpcs) {
+        if (rpc.sent < at && rpc.from == node && rpc.isBallot()) {
+            last = rpc.last;
+            stated = rpc.sent;
+        }
+    }
+    for (const Rpc& rpc : ledger.rpcs) {
+        const Mark had = rpc.from == node         ? rpc.sent
+            : rpc.to == node && !rpc.isRejected() ? rpc.delivered
+                                                  : Mark();
+        if (!rpc.isBallot() && had > stated && had < at)
+            last = std::max(last, rpc.last);
+    }
+    const Sighting* start =
+        latest(witness::start, node, [&](const Sighting& seen) { return seen.at > stated && seen.at < at; });
+    return start != nullptr ? std::max(last, LogPosition{start->term, start->index}) : last;
+}
+
+const Sighting* Inquiry::snapshotOf(const NodeId& node, Mark at) const
+{
+    const Sighting* highest = nullptr;
+    for (const std::string_view what : {witness::snapshot, witness::applySnapshot}) {
+        for (const Sighting* seen : all(what)) {
+            if (seen->node == node && seen->at < at && (highest == nullptr || seen->index > highest->index))
+                highest = seen;
+        }
+    }
+    return highest;
+}
+
+Count Inquiry::votesOf(const NodeId& node, Term term) const
+{
+    std::set<NodeId> voters{node};
     for (const Rpc& rpc : ledger.rpcs) {
         if (rpc.kind == Rpc::Kind::Vote && rpc.from == node && rpc.term == term && rpc.isAccepted)
             voters.insert(rpc.to);
     }
-    return voters.size() >= majority;
+    return voters.size();
 }
 
-void Inquiry::miss(const Text& step)
+const Rpcs& Inquiry::requestsOf(const NodeId& node, Term term) const
 {
-    if (missing.isEmpty())
-        missing = step;
+    static const Rpcs none;
+    const auto leaders = ledger.leaderships.find(term);
+    return leaders != ledger.leaderships.end() && leaders->second.contains(node) ? leaders->second.at(node)
+                                                                                 : none;
 }
 
-void Inquiry::suspect(std::string_view code, const raft::NodeId& node, std::vector<std::uint64_t> events,
-                      Text sign)
-{
-    if (std::ranges::find(suspects, code, &Finding::code) != suspects.end())
-        return;
-    std::erase(events, 0U);
-    std::ranges::sort(events);
-    events.erase(std::unique(events.begin(), events.end()), events.end());
-    suspects.push_back({std::string(code), false, node, std::move(events), std::move(sign)});
-}
-
-} // namespace ui::why
+} // namespace ui::why::observed

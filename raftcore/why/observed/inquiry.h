@@ -3,75 +3,72 @@
 
 #include "raftcore/trace/observe/witness.h"
 #include "raftcore/why/evidence.h"
+#include "raftcore/why/observed/complaint.h"
 #include "raftcore/why/observed/ledger.h"
+#include "raftcore/why/observed/thresholds.h"
 
-namespace ui::why {
+namespace ui::why::observed {
 
-using Rpcs = std::vector<const Rpc*>;
+namespace witness = raft::trace::witness;
 
-// One search for the step that another program should have taken and did not. It works backward from what was being
-// waited for: an applied entry needs a commit, which needs replicas, a leader, votes, and nodes that answer at all.
-// Its suspects are likely causes. Only the safety monitor and Go's runtime prove anything.
+// What every detector starts from: the tester's complaint, its last wait, and the nodes that it waited for.
 class Inquiry {
 public:
     Inquiry(const Evidence& given, const Ledger& read);
 
-    Rpcs rpcsWhere(const std::function<bool(const Rpc&)>& fits) const;
-    // The newest sighting of a sort, of any node if none is given; null if there is none.
-    const Sighting* latest(std::string_view what, const raft::NodeId& node = {},
-                           const std::function<bool(const Sighting&)>& fits = {}) const;
-    // An exam's own sentences are not a tester's, whatever words they have.
-    bool says(std::string_view words) const
-    {
-        return !message.starts_with("expected that ") && message.find(words) != std::string::npos;
-    }
-    bool isInGroup(const raft::NodeId& node) const { return isAmong(group, node); }
-    bool isUnchanged(Mark from, Mark to) const; // no link or node went up or down between them
-    bool wasStalled(raft::Time from, raft::Time to) const;
-    raft::Duration since(Mark mark) const { return end - mark.t; }
-    Mark startOf(const raft::NodeId& node) const;
-    bool hasWon(const raft::NodeId& node, raft::Term term) const;
+    using RpcTest = std::function<bool(const Rpc&)>;
+    using SightingTest = std::function<bool(const Sighting&)>;
+    // These search the whole run. The last two return the newest that fits, or null.
+    Rpcs rpcsWhere(const RpcTest& fits) const;
+    const Sightings& all(std::string_view what) const;
+    const Rpc* lastRpc(const RpcTest& fits) const;
+    const Sighting* latest(std::string_view what, const NodeId& node = {},
+                           const SightingTest& fits = {}) const;
+    const Violation* firstViolation(std::string_view code) const;
 
-    // The first missing step that is named is the one that the answer tells.
-    void miss(const Text& step);
-    void suspect(std::string_view code, const raft::NodeId& node, std::vector<std::uint64_t> events,
-                 Text sign);
+    bool hasFailed() const
+    {
+        return complaint.kind != Complaint::NoVerdict && complaint.kind != Complaint::Passed;
+    }
+    bool isAwaited(const NodeId& node) const { return isAmong(awaited, node); }
+    bool isInGroup(const NodeId& node) const { return isAmong(group, node); }
+    Duration since(Mark mark) const { return end.t - mark.t; }
+    // Whether something that was last seen at this event still went on at the failure.
+    bool lasts(Mark mark) const { return since(mark) < threshold::slowestRound; }
+    Duration patience(Duration afterFailure) const; // it is longer if no test has failed
+    bool isUnchanged(Mark from, Mark to) const;     // no link or node went up or down between them
+    // Whether the machine, or a seed's delay before a Lock statement, held up a node in this time.
+    bool wasStalled(raft::Time from, raft::Time to) const;
+
+    // A node as of an event.
+    Mark startOf(const NodeId& node, Mark at) const;
+    LogPosition logEndOf(const NodeId& node, Mark at) const;       // at the latest
+    const Sighting* snapshotOf(const NodeId& node, Mark at) const; // the highest one that it took or applied
+    Count votesOf(const NodeId& node, Term term) const;            // including its own
+    const Rpcs& requestsOf(const NodeId& node, Term term) const;   // as that term's leader
 
     const Evidence& evidence;
     const Ledger& ledger;
-    bool hasFailed = false, hasPassed = false; // neither if no tester gave a verdict
-    std::string message;                       // the tester's
-    raft::Time end{};
-    Mark calm;                       // the last change of links or nodes
-    std::vector<raft::NodeId> group; // the most running nodes that reach each other
+    Complaint complaint;
+    Mark end;      // the verdict, or else the playhead
+    Mark calm;     // the last change of links or nodes
+    Mark wait;     // the beginning of the tester's last wait; never before `calm`
+    Nodes group;   // the most running nodes that reach each other
+    Nodes awaited; // the group, or all running nodes if the tester may have waited for any
     std::size_t majority = 0;
-    const Rpc* reign = nullptr; // the first request of the group's leader; null if it has none
+    Rpcs recent;                       // sent by the group during the last wait
+    const Rpc* leadership = nullptr;   // the first request of the group's present leader, if it has one
+    const Sighting* command = nullptr; // the last Start() that took the command which the tester waited for
+    bool isReadable = false; // all messages of the last wait were read, and paired with their replies
 
-    Text missing;
-    std::vector<Finding> suspects;
+private:
+    void readVerdict();
+    void findGroup();
+    void findWait();
+    void findLeadership();
 };
 
-// Each of these adds suspects. Those that return true have found out why the cluster stands still.
-bool inquireBlocking(Inquiry& inquiry);
-void inquireNoLeader(Inquiry& inquiry);
-bool inquireLostLeaders(Inquiry& inquiry, Mark from, std::size_t least = 1); // needless elections
-void inquireUsurper(Inquiry& inquiry, const raft::NodeId& node, raft::Term term);
-void inquireClaims(Inquiry& inquiry);
-void inquireBoasts(Inquiry& inquiry);
-void inquireAgreement(Inquiry& inquiry);
-bool inquireLag(Inquiry& inquiry, const raft::NodeId& follower, LogPosition awaited, Mark from);
-void inquireLagOfAllTerms(Inquiry& inquiry, const raft::NodeId& follower);
-void inquireApplying(Inquiry& inquiry, const Sighting& start, raft::Index index);
-void inquireOrder(Inquiry& inquiry);
-void inquireWrongApply(Inquiry& inquiry, const Sighting& applied);
-void inquireRestart(Inquiry& inquiry, const raft::trace::Violated& violated, std::uint64_t n);
-void inquireLostLogs(Inquiry& inquiry);
-void inquirePanic(Inquiry& inquiry, const Sighting& panic);
-void inquireSnapshots(Inquiry& inquiry);
-void inquireTraffic(Inquiry& inquiry);
-bool inquirePace(Inquiry& inquiry);
+// The requests that pass a test, in their order.
+Rpcs where(Rpcs rpcs, const Inquiry::RpcTest& fits);
 
-// Gives a finding the sentence, the rule and the lesson of its code.
-void describe(Finding& finding);
-
-} // namespace ui::why
+} // namespace ui::why::observed

@@ -2,12 +2,14 @@
 #pragma once
 
 #include "raftcore/check/observedmonitor.h"
+#include "raftcore/check/replymatcher.h"
 #include "raftcore/trace/store.h"
+#include "raftcore/why/observed/claim.h"
 
 #include <deque>
 #include <map>
 
-namespace ui::why {
+namespace ui::why::observed {
 
 struct Mark { // an event; empty if it has not happened
     std::uint64_t n = 0;
@@ -17,8 +19,8 @@ struct Mark { // an event; empty if it has not happened
 };
 
 struct LogPosition { // ordered by how up to date a log is that ends here (§5.4.1)
-    raft::Term term;
-    raft::Index index;
+    Term term;
+    Index index;
     friend auto operator<=>(const LogPosition&, const LogPosition&) = default;
 };
 
@@ -26,25 +28,32 @@ struct LogPosition { // ordered by how up to date a log is that ends here (§5.4
 struct Rpc {
     enum class Kind : std::uint8_t { Vote, PreVote, Append, Snapshot };
     Kind kind = Kind::Append;
-    raft::NodeId from, to;
-    raft::Term term;
+    NodeId from, to;
+    Term term;
     LogPosition previous{}, last{}; // equal if it has no entries; a candidate's last entry; a snapshot's
-    raft::Index commit{};
-    std::uint64_t round = 0;
+    Index commit{};
     Mark sent{}, delivered{}, answered{}, returned{};
     bool isAccepted = false;
-    raft::Term replyTerm{};
+    Term replyTerm{};
 
     bool isBallot() const { return kind == Kind::Vote || kind == Kind::PreVote; }
     bool isRejected() const { return answered && !isAccepted; }
-    bool hasEntries() const { return last != previous; }
-    bool carries(raft::Index index) const { return previous.index < index && index <= last.index; }
+    // It was rejected for its prevLogIndex, and not for its term.
+    bool isMismatch() const { return kind == Kind::Append && isRejected() && replyTerm <= term; }
+    bool hasEntries() const { return kind == Kind::Append && last != previous; }
+    bool carries(Index index) const { return hasEntries() && previous.index < index && index <= last.index; }
 };
+using Rpcs = std::vector<const Rpc*>;
 
 // Something that the tester saw.
 struct Sighting : raft::trace::Witnessed {
-    raft::NodeId node;
+    NodeId node;
     Mark at;
+};
+using Sightings = std::vector<const Sighting*>;
+
+struct Violation : raft::trace::Violated {
+    Mark at; // the event that proves it
 };
 
 // The run of another program as a list of calls, which is how its author thinks of it. It can follow a growing trace.
@@ -52,25 +61,39 @@ class Ledger {
 public:
     void readUpTo(const raft::trace::TraceStore& store, std::uint64_t last);
 
+    struct SentEntry {
+        raft::EntryPtr entry;
+        const Rpc* request = nullptr; // the first that carried it
+    };
+    struct Unreadable {
+        NodeId from;
+        Mark at;
+        std::string message;
+    };
+
     std::deque<Rpc> rpcs; // in the order of sending
     std::deque<Sighting> sightings;
-    std::map<LogPosition, raft::EntryPtr> entries;  // all that were sent
-    std::vector<Mark> changes;                      // of links, and of nodes going up or down
-    std::map<raft::NodeId, Mark> starts, lastWords; // each node's latest start, and its latest message
-    // The first violation, at the event that proves it. It is judged anew, because older recordings lack newer checks.
-    std::optional<raft::trace::Event> violation;
-    std::uint64_t firstUnreadable = 0; // the event of a message; 0 = none
-    std::uint64_t size = 0;            // the events read so far
+    std::map<std::string, Sightings, std::less<>> sightingsByKind;
+    std::map<Term, std::map<NodeId, Rpcs>> leaderships; // each leader's requests
+    std::map<LogPosition, SentEntry> entries;
+    std::vector<Mark> changes; // of links, and of nodes going up or down
+    std::map<NodeId, std::vector<Mark>> starts;
+    std::map<NodeId, Mark> lastMessages;
+    // They are judged anew, so that an older recording gets today's checks and loses its false alarms.
+    std::vector<Violation> violations;
+    std::optional<Unreadable> firstUnreadable;
+    Mark lastUnreadable;
+    const Rpc* firstMalformed = nullptr; // its entries' terms are not in order
+    Mark newest;                         // the last event that was read
 
 private:
     void read(const raft::trace::Event& event);
-    void request(const raft::NodeId& from, const raft::trace::PacketSent& packet, Mark now);
-    void reply(const raft::NodeId& from, const raft::trace::PacketSent& packet, Mark now);
+    void readRequest(const NodeId& from, const raft::trace::PacketSent& packet);
 
     std::unique_ptr<raft::check::ObservedMonitor> m_monitor;
-    std::map<raft::PacketId, std::pair<std::size_t, bool>> m_flights; // its call, and whether it is the reply
-    std::map<std::pair<raft::NodeId, raft::NodeId>, std::deque<std::size_t>>
-        m_open; // delivered and unanswered
+    raft::check::ReplyMatcher m_matcher;
+    std::map<raft::PacketId, Rpc*> m_flights;
+    std::map<std::uint64_t, Rpc*> m_unanswered; // by the event of their delivery
 };
 
-} // namespace ui::why
+} // namespace ui::why::observed

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/why/observed/cause.h"
+
+#include <algorithm>
+
+namespace ui::why::observed {
+
+namespace {
+
+// A reader follows up no more than this many findings of one sort.
+constexpr std::size_t maxOfOneSort = 3;
+
+struct Suspicion {
+    const Cause* cause;
+    Detection detection;
+    std::uint64_t event = 0; // the last that it cites
+    bool isProven() const { return cause->step == Step::Proven; }
+};
+using Suspicions = std::vector<Suspicion>;
+
+Events eventsOf(const Detection& detection)
+{
+    Events events = detection.events;
+    for (const Claim& claim : detection.evidence)
+        events.insert(events.end(), claim.events.begin(), claim.events.end());
+    std::erase(events, 0U);
+    std::ranges::sort(events);
+    events.erase(std::unique(events.begin(), events.end()), events.end());
+    return events;
+}
+
+Suspicions detectAll(const Inquiry& inquiry)
+{
+    Suspicions found;
+    for (const Cause& cause : causes()) {
+        const bool answers = cause.answers.has(inquiry.complaint.kind);
+        const bool isKnown =
+            std::ranges::any_of(found, [&](const Suspicion& each) { return each.cause->code == cause.code; });
+        Detected detected =
+            !isKnown && (answers || cause.step == Step::Proven) ? cause.detect(inquiry) : Detected();
+        if (!detected)
+            continue;
+        // Without a failure, there is nothing that a proven finding could be unrelated to.
+        if (cause.step == Step::Proven)
+            detected->isOver = inquiry.hasFailed() && (detected->isOver || !answers);
+        const Events events = eventsOf(*detected);
+        found.push_back({&cause, std::move(*detected), events.empty() ? 0 : events.back()});
+    }
+    return found;
+}
+
+Finding toFinding(const Suspicion& suspicion, bool isAlsoFound)
+{
+    const Detection& detection = suspicion.detection;
+    Finding finding{std::string(suspicion.cause->code), suspicion.isProven(), detection.node,
+                    eventsOf(detection)};
+    finding.text = detection.text;
+    const auto fillFrom = [&](const Cause& row) {
+        if (finding.text.isEmpty() && row.text != nullptr)
+            finding.text = Tr::tr(row.text);
+        if (finding.lesson.empty()) {
+            finding.citation = row.citation;
+            finding.rule = row.rule;
+            finding.lesson = row.lesson;
+        }
+    };
+    fillFrom(*suspicion.cause);
+    for (const Cause& row : causes()) {
+        if (row.code == finding.code)
+            fillFrom(row);
+    }
+    finding.claims = detection.evidence;
+    finding.place = detection.place;
+    finding.isAlsoFound = isAlsoFound;
+    return finding;
+}
+
+// Later violations usually follow from the first, so of those that explain the failure only that is told. Of the
+// others, those before it are told, or just the first if none explains the failure.
+void dropConsequences(const Inquiry& inquiry, Suspicions& proven)
+{
+    bool hasExplanation = false, hasOther = false;
+    const auto isViolation = [&](const Suspicion& each) {
+        return inquiry.firstViolation(each.cause->code) != nullptr;
+    };
+    const bool isExplained = std::ranges::any_of(
+        proven, [&](const Suspicion& each) { return isViolation(each) && !each.detection.isOver; });
+    Suspicions kept;
+    for (Suspicion& each : proven) {
+        if (isViolation(each)) {
+            if (hasExplanation || (hasOther && !isExplained))
+                continue;
+            (each.detection.isOver ? hasOther : hasExplanation) = true;
+        }
+        kept.push_back(std::move(each));
+    }
+    proven = std::move(kept);
+}
+
+} // namespace
+
+const Causes& causes()
+{
+    static const Causes all = [] {
+        Causes rows;
+        for (const auto part : {
+                 provenCauses,
+                 blockingCauses,
+             }) {
+            const Causes more = part();
+            rows.insert(rows.end(), more.begin(), more.end());
+        }
+        return rows;
+    }();
+    return all;
+}
+
+std::vector<Finding> findingsOf(const Inquiry& inquiry)
+{
+    Suspicions proven, likely;
+    for (Suspicion& each : detectAll(inquiry))
+        (each.isProven() ? proven : likely).push_back(std::move(each));
+    std::ranges::stable_sort(proven, {}, &Suspicion::event);
+    dropConsequences(inquiry, proven);
+
+    // The cause of a violation shares its fate.
+    const auto explained = [&](const Suspicion& cause) {
+        return std::ranges::find_if(proven, [&](const Suspicion& each) {
+            return each.event == cause.detection.explains && each.detection.explains == 0;
+        });
+    };
+    std::erase_if(likely, [&](const Suspicion& each) {
+        return each.detection.explains != 0 && explained(each) == proven.end();
+    });
+    Events replaced;
+    for (Suspicions* list : {&proven, &likely}) {
+        for (Suspicion& each : *list) {
+            if (each.detection.explains == 0 || explained(each) == proven.end())
+                continue;
+            each.detection.isOver = explained(each)->detection.isOver;
+            if (each.detection.replaces)
+                replaced.push_back(each.detection.explains);
+        }
+    }
+    const bool isExplained =
+        std::ranges::any_of(proven, [](const Suspicion& each) { return !each.detection.isOver; })
+        && inquiry.complaint.kind != Complaint::NoVerdict;
+    const bool isBlocked = std::ranges::any_of(likely, [](const Suspicion& each) {
+        return each.cause->step == Step::Running && !each.detection.isOver;
+    });
+    std::erase_if(proven, [&](const Suspicion& each) {
+        return each.detection.explains == 0 && std::ranges::count(replaced, each.event) > 0;
+    });
+    std::erase_if(likely, [&](const Suspicion& each) {
+        return each.detection.explains == 0 && (isExplained || isBlocked) && each.cause->step > Step::Service;
+    });
+    std::ranges::stable_sort(likely, {}, [](const Suspicion& each) {
+        return std::tuple(each.detection.isOver, each.detection.explains == 0, each.cause->step);
+    });
+
+    std::vector<Finding> findings;
+    const auto isAside = [](const Suspicion& each) {
+        return each.detection.isOver && (each.isProven() || each.detection.explains != 0);
+    };
+    for (const bool isAlsoFound : {false, true}) {
+        for (const Suspicions* list : {&proven, &likely}) {
+            std::size_t told = 0;
+            for (const Suspicion& each : *list) {
+                if (isAside(each) == isAlsoFound && told++ < maxOfOneSort)
+                    findings.push_back(toFinding(each, isAlsoFound));
+            }
+        }
+    }
+    return findings;
+}
+
+} // namespace ui::why::observed

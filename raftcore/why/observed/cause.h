@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/why/observed/inquiry.h"
+
+namespace ui::why::observed {
+
+// What a detector found.
+struct Detection {
+    NodeId node; // whose code is at fault; may be empty
+    std::vector<Claim> evidence;
+    // It had ended before the failure, or has nothing to do with it. A likely cause then ranks after all that last, and
+    // a proven one goes under "Also found".
+    bool isOver = false;
+    std::optional<CodePlace> place{};
+    // The event of the violation or panic that this is the cause of. It is then told only together with that.
+    std::uint64_t explains = 0;
+    bool replaces =
+        false;       // it is told instead, because that violation's own sentence points to the wrong handler
+    Text text{};     // a whole sentence, for a cause whose row has none
+    Events events{}; // that prove it, besides those of the evidence
+};
+using Detected = std::optional<Detection>;
+
+// What a cause breaks. Each step needs those before it, so likely causes rank in this order.
+enum class Step : std::uint8_t {
+    Proven,  // not a step: the run shows the mistake itself, whatever the tester complained of
+    Running, // a blocked node explains every later step that is missing
+    Storage,
+    Service,
+    Election,
+    Replication,
+    Heartbeat,
+    Commit,
+    Apply,
+    Speed
+};
+
+// One row of the table of causes. No lesson is about Go.
+struct Cause {
+    std::string_view code; // part of the JSON format
+    Step step;
+    Complaints answers; // the detector of a likely cause is not asked about any other
+    std::function<Detected(const Inquiry&)> detect;
+    // It continues "Likely cause: " or "Proven: ". Several rows may detect one code: the first that detects it is told,
+    // and a row without a text or a lesson takes them, with the citation and the rule, from another.
+    const char* text = nullptr;
+    raft::Citation citation{};
+    std::optional<raft::Rule> rule{};
+    std::string_view lesson{};
+};
+using Causes = std::vector<Cause>;
+
+// The whole table. Each part is in the file of its detectors.
+const Causes& causes();
+Causes provenCauses();
+Causes blockingCauses();
+
+// Asks the detectors, and ranks what they find: the proven findings that explain the failure, the likely causes, and
+// then what was also found.
+std::vector<Finding> findingsOf(const Inquiry& inquiry);
+
+} // namespace ui::why::observed
