@@ -4,8 +4,10 @@ raftarium_library(raftcore_why COLD
     backoff.cpp blame.cpp campaign.cpp causes.cpp claims.cpp commitstatus.cpp conditions.cpp contrast.cpp diagnosis.cpp
     ending.cpp entries.cpp events.cpp evidence.cpp faults.cpp faultwords.cpp leader.cpp nodes.cpp noleader.cpp proof.cpp
     questions.cpp recovery.cpp replication.cpp requests.cpp span.cpp splitvote.cpp symptom.cpp timers.cpp unseating.cpp
-    observed/blocking.cpp observed/cause.cpp observed/claim.cpp observed/complaint.cpp observed/failure.cpp
-    observed/inquiry.cpp observed/ledger.cpp observed/proven.cpp
+    observed/applying.cpp observed/blocking.cpp observed/cause.cpp observed/claim.cpp observed/commits.cpp
+    observed/complaint.cpp observed/elections.cpp observed/failure.cpp observed/inquiry.cpp observed/lag.cpp
+    observed/leaders.cpp observed/panics.cpp observed/progress.cpp observed/speed.cpp observed/storage.cpp
+    observed/ledger.cpp observed/proven.cpp
   LINK raftcore_check raftcore_narration raftcore_cluster raftcore_network raftcore_index)
 # The diagnosis is compiled apart from the other answers, so that a new cause does not rebuild them.
 get_target_property(sources engine_why SOURCES)

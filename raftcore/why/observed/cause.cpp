@@ -43,6 +43,7 @@ Suspicions detectAll(const Inquiry& inquiry)
         // Without a failure, there is nothing that a proven finding could be unrelated to.
         if (cause.step == Step::Proven)
             detected->isOver = inquiry.hasFailed() && (detected->isOver || !answers);
+        detected->isOver = detected->isOver || detected->isUnrelated;
         const Events events = eventsOf(*detected);
         found.push_back({&cause, std::move(*detected), events.empty() ? 0 : events.back()});
     }
@@ -106,6 +107,14 @@ const Causes& causes()
         for (const auto part : {
                  provenCauses,
                  blockingCauses,
+                 storageCauses,
+                 electionCauses,
+                 leaderCauses,
+                 lagCauses,
+                 commitCauses,
+                 applyingCauses,
+                 panicCauses,
+                 speedCauses,
              }) {
             const Causes more = part();
             rows.insert(rows.end(), more.begin(), more.end());
@@ -159,8 +168,11 @@ std::vector<Finding> findingsOf(const Inquiry& inquiry)
     });
 
     std::vector<Finding> findings;
-    const auto isAside = [](const Suspicion& each) {
-        return each.detection.isOver && (each.isProven() || each.detection.explains != 0);
+    const bool hasLasted = isExplained
+        || std::ranges::any_of(likely, [](const Suspicion& each) { return !each.detection.isOver; });
+    const auto isAside = [&](const Suspicion& each) {
+        const Detection& found = each.detection;
+        return found.isUnrelated || (found.isOver && (hasLasted || each.isProven() || found.explains != 0));
     };
     for (const bool isAlsoFound : {false, true}) {
         for (const Suspicions* list : {&proven, &likely}) {

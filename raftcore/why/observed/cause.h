@@ -9,8 +9,8 @@ namespace ui::why::observed {
 struct Detection {
     NodeId node; // whose code is at fault; may be empty
     std::vector<Claim> evidence;
-    // It had ended before the failure, or has nothing to do with it. A likely cause then ranks after all that last, and
-    // a proven one goes under "Also found".
+    // It had ended before the failure. A proven finding then goes under "Also found", and so does a likely cause if
+    // something else lasted.
     bool isOver = false;
     std::optional<CodePlace> place{};
     // The event of the violation or panic that this is the cause of. It is then told only together with that.
@@ -19,6 +19,7 @@ struct Detection {
         false;       // it is told instead, because that violation's own sentence points to the wrong handler
     Text text{};     // a whole sentence, for a cause whose row has none
     Events events{}; // that prove it, besides those of the evidence
+    bool isUnrelated = false; // a likely cause, but not of this failure
 };
 using Detected = std::optional<Detection>;
 
@@ -51,10 +52,30 @@ struct Cause {
 };
 using Causes = std::vector<Cause>;
 
+// One examination may tell several causes apart. when() makes it the detector of one of them.
+template <class Kind>
+using Classified = std::optional<std::pair<Kind, Detection>>;
+template <class Kind>
+std::function<Detected(const Inquiry&)> when(Kind kind, Classified<Kind> (*examine)(const Inquiry&))
+{
+    return [kind, examine](const Inquiry& inquiry) {
+        Classified<Kind> found = examine(inquiry);
+        return found && found->first == kind ? Detected(std::move(found->second)) : std::nullopt;
+    };
+}
+
 // The whole table. Each part is in the file of its detectors.
 const Causes& causes();
 Causes provenCauses();
 Causes blockingCauses();
+Causes storageCauses();
+Causes electionCauses();
+Causes leaderCauses();
+Causes lagCauses();
+Causes commitCauses();
+Causes applyingCauses();
+Causes panicCauses();
+Causes speedCauses();
 
 // Asks the detectors, and ranks what they find: the proven findings that explain the failure, the likely causes, and
 // then what was also found.

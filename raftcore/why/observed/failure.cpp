@@ -3,6 +3,7 @@
 #include "raftcore/why/observed/failure.h"
 
 #include "raftcore/why/observed/cause.h"
+#include "raftcore/why/observed/progress.h"
 
 #include <algorithm>
 
@@ -31,9 +32,9 @@ void tellFinding(const Evidence& evidence, const Finding& finding, Answer& answe
                 {Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence), {}, n, {}, {}});
         }
     }
-    const Text label = !finding.isProven ? Tr::tr("Likely cause: %1")
-        : finding.isAlsoFound            ? Tr::tr("Also found: %1")
-                                         : Tr::tr("Proven: %1");
+    const Text label = finding.isAlsoFound
+        ? (finding.isProven ? Tr::tr("Also found: %1") : Tr::tr("Also found, but not proven: %1"))
+        : (finding.isProven ? Tr::tr("Proven: %1") : Tr::tr("Likely cause: %1"));
     answer.reasons.push_back({label.arg(finding.text),
                               finding.citation,
                               finding.events.empty() ? 0 : finding.events.back(),
@@ -126,7 +127,11 @@ void answerFailure(const Evidence& evidence, Answer& answer)
 
     const bool hasPassed = inquiry.complaint.kind == observed::Complaint::Passed;
     const bool isExplained = !answer.findings.empty() && !answer.findings.front().isAlsoFound;
-    //STEP
+    for (const observed::Claim& step :
+         inquiry.hasFailed() || isExplained ? observed::missingStep(inquiry) : std::vector<observed::Claim>())
+        answer.verdict += "\n" + step.text;
+    if (!isExplained && !hasPassed && inquiry.isReadable)
+        std::ranges::transform(observed::lastSteps(inquiry), std::back_inserter(answer.reasons), reasonFor);
     if (!isExplained && inquiry.hasFailed())
         answer.verdict += "\n"
             + (answer.reasons.empty() ? Tr::tr("No known cause fits.")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/observed/inquiry.h"
 
+#include "raftcore/trace/observe/virtualtime.h"
+
 #include <algorithm>
 #include <set>
 
@@ -77,7 +79,12 @@ void Inquiry::findWait()
             ? seen.at > calm
             : seen.text.compare(0, comparedBytes, complaint.command, 0, comparedBytes) == 0;
     };
-    command = latest(witness::start, {}, isAwaitedCommand);
+    // A command that was taken just before the end has had no time, so an earlier attempt tells more.
+    command = latest(witness::start, {}, [&](const Sighting& seen) {
+        return isAwaitedCommand(seen) && since(seen.at) >= patience(threshold::fewHeartbeats);
+    });
+    if (command == nullptr && !complaint.command.empty())
+        command = latest(witness::start, {}, isAwaitedCommand);
     // The tester offers its command again and again, and no other in between.
     Mark offered;
     for (auto seen = ledger.sightings.rbegin(); seen != ledger.sightings.rend() && !complaint.command.empty();
@@ -185,7 +192,7 @@ bool Inquiry::wasStalled(raft::Time from, raft::Time to) const
         return seen.at.t - length < to
             && seen.at.t + (seen.what == witness::stall ? Duration() : length) > from;
     };
-    return latest(witness::stall, {}, overlaps) != nullptr || latest("delay", {}, overlaps) != nullptr;
+    return latest(witness::stall, {}, overlaps) != nullptr || latest(witness::delay, {}, overlaps) != nullptr;
 }
 
 Mark Inquiry::startOf(const NodeId& node, Mark at) const

@@ -5,6 +5,11 @@
 
 namespace ui::why::observed {
 
+Count snapshotSizeOf(const Sighting& persisted)
+{
+    return std::strtoull(persisted.detail.c_str(), nullptr, 10);
+}
+
 void Ledger::readUpTo(const raft::trace::TraceStore& store, std::uint64_t last)
 {
     if (last < newest.n)
@@ -34,6 +39,7 @@ void Ledger::read(const raft::trace::Event& event)
         lastMessages[event.node] = newest;
         if (const std::string* message = trace::unrecognizedText(packet->msg)) {
             lastUnreadable = newest;
+            m_flights[packet->id] = nullptr;
             if (!firstUnreadable)
                 firstUnreadable = Unreadable{event.node, newest, *message};
         } else if (const auto answered = m_unanswered.extract(delivery)) {
@@ -47,7 +53,9 @@ void Ledger::read(const raft::trace::Event& event)
             readRequest(event.node, *packet);
         }
     } else if (const auto* arrival = std::get_if<trace::PacketDelivered>(&event.body)) {
-        if (const auto flight = m_flights.extract(arrival->id)) {
+        const auto flight = m_flights.extract(arrival->id);
+        hasDeliveredUnreadable = hasDeliveredUnreadable || (flight && flight.mapped() == nullptr);
+        if (flight && flight.mapped() != nullptr) {
             Rpc& rpc = *flight.mapped();
             (rpc.answered ? rpc.returned : rpc.delivered) = newest;
             if (!rpc.answered)

@@ -51,6 +51,7 @@ struct Sighting : raft::trace::Witnessed {
     Mark at;
 };
 using Sightings = std::vector<const Sighting*>;
+Count snapshotSizeOf(const Sighting& persisted); // in bytes, of a `persist` or a `restore`
 
 struct Violation : raft::trace::Violated {
     Mark at; // the event that proves it
@@ -83,6 +84,7 @@ public:
     std::vector<Violation> violations;
     std::optional<Unreadable> firstUnreadable;
     Mark lastUnreadable;
+    bool hasDeliveredUnreadable = false;
     const Rpc* firstMalformed = nullptr; // its entries' terms are not in order
     Mark newest;                         // the last event that was read
 
@@ -92,7 +94,7 @@ private:
 
     std::unique_ptr<raft::check::ObservedMonitor> m_monitor;
     raft::check::ReplyMatcher m_matcher;
-    std::map<raft::PacketId, Rpc*> m_flights;
+    std::map<raft::PacketId, Rpc*> m_flights;   // null for a message that could not be read
     std::map<std::uint64_t, Rpc*> m_unanswered; // by the event of their delivery
 };
 
