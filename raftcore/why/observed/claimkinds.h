@@ -127,11 +127,11 @@ inline constexpr ClaimKind<NodeId, Term, Duration> stillLed{
         "ui::why", "%3 later, %1 still acted as the leader of term %2.")}; // its request or Start(), from
 inline constexpr ClaimKind<NodeId, NodeId, Duration> sentNothing{
     "sent-nothing", RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent %2 nothing for %3.")}; // from, to
-inline constexpr ClaimKind<NodeId, Duration, NodeId>
-    timedOutEarly{"timed-out-early",
-                  RAFT_TRANSLATE_NOOP("ui::why",
-                                      "%1 started an election only %2 after a request of the leader %3 had "
-                                      "reached it.")}; // its request, the delivery
+inline constexpr ClaimKind<NodeId, Duration, NodeId> timedOutEarly{
+    "timed-out-early",
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "%1 started an election only %2 after a request of the leader %3 had "
+                        "reached it.")}; // its request, the delivery
 inline constexpr ClaimKind<NodeId, Term> claimedToLead{
     "claimed-to-lead", RAFT_TRANSLATE_NOOP("ui::why", "%1 told the tester that it leads term %2.")};
 inline constexpr ClaimKind<NodeId> claimedToFollow{
@@ -238,6 +238,9 @@ inline constexpr ClaimKind<NodeId, std::string> readNumbers{
     "read-numbers",
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%1 read back these values, with the length of each list in brackets: %2.")};
+inline constexpr ClaimKind<NodeId, Index> lacksNumber{
+    "lacks-number",
+    RAFT_TRANSLATE_NOOP("ui::why", "The number %2 is not among the values that %1 read back.")};
 inline constexpr ClaimKind<NodeId, Bytes> readSnapshot{
     "read-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "%1 restarted with a snapshot of %2.")};
 inline constexpr ClaimKind<NodeId, Count> savedLog{

@@ -103,6 +103,10 @@ Detected detectCommitBeyondLeader(const Inquiry& inquiry)
         return std::nullopt;
     Detection detection{found->node,
                         {toldApply(*found), says::highestCommit({found->at.n}, found->node, highest)}};
+    detection.text =
+        Tr::tr("%1 committed entry %2 as a follower, beyond leaderCommit. Figure 2, AppendEntries rule 5: "
+               "commitIndex becomes the smaller of leaderCommit and the index of the last new entry.")
+            .arg(text::of(found->node), text::of(found->index));
     // As a leader, such a node announces that commit index, but its code as a leader is not at fault.
     for (const std::string_view code : {"committed-without-majority", "committed-earlier-term"}) {
         const Violation* later = inquiry.firstViolation(code);
@@ -266,12 +270,7 @@ Causes commitCauses()
     const auto wrong = [](WrongApply kind) { return when(kind, examineWrongApply); };
     return {
         {"committed-beyond-leadercommit", Step::Proven, wrongCommand | Complaints{Complaint::Panic},
-         detectCommitBeyondLeader,
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "as a follower, a node committed an entry beyond leaderCommit. Figure 2, AppendEntries rule 5: "
-             "commitIndex becomes the smaller of leaderCommit and the index of the last new entry."),
-         paper("5.3"), Rule::CommitWithinMatch, "16-commit-within-match"},
+         detectCommitBeyondLeader, nullptr, paper("5.3"), Rule::CommitWithinMatch, "16-commit-within-match"},
         {"leadercommit-not-sent",
          Step::Commit,
          noProgress,

@@ -256,6 +256,9 @@ Detected detectIdleFavorite(const Inquiry& inquiry, const Leaderless& period)
 // A node that was told of a term must go beyond it in its next election.
 Detected findLowTerm(const Inquiry& inquiry, const Leaderless& period, bool byDenial)
 {
+    // The widest gap between the two terms shows it best.
+    Detected found;
+    std::uint64_t widest = 0;
     for (const Rpcs& asked : period.candidacies) {
         const Rpc& own = *asked.front();
         for (const Rpc* rpc : own.kind == Rpc::Kind::Vote ? inquiry.recent : Rpcs()) {
@@ -270,13 +273,16 @@ Detected findLowTerm(const Inquiry& inquiry, const Leaderless& period, bool byDe
                 || (isRequest && own.sent.t - rpc->answered.t < threshold::scheduling)
                 || inquiry.wasStalled(told.t, own.sent.t))
                 continue;
-            return {{own.from,
+            if (found && term.value() - own.term.value() <= widest)
+                continue;
+            widest = term.value() - own.term.value();
+            found = {own.from,
                      {isDenial ? says::deniedVote({rpc->answered.n, rpc->sent.n}, own.from, rpc->from, term)
                                : says::heardOfTerm({told.n}, own.from, term),
-                      says::askedForVotes({own.sent.n}, own.from, own.term)}}};
+                      says::askedForVotes({own.sent.n}, own.from, own.term)}};
         }
     }
-    return std::nullopt;
+    return found;
 }
 
 Detected detectTermKeptByDenial(const Inquiry& inquiry, const Leaderless& period)

@@ -29,7 +29,7 @@ void Inquiry::readVerdict()
         end = passes.empty() ? end : passes.front()->at;
         return;
     }
-    end = failures.empty() ? panic->at : failures.front()->at;
+    end = failures.empty() ? panic->at : beginOfLastDump(failures.front()->at);
     const auto told =
         std::ranges::find_if(failures, [](const Sighting* seen) { return !seen->text.empty(); });
     const std::string message = told == failures.end() ? std::string() : (*told)->text;
@@ -43,6 +43,27 @@ void Inquiry::readVerdict()
         complaint.kind = Complaint::Race;
     else if (message.empty() && !ledger.violations.empty())
         complaint.kind = Complaint::Violation;
+}
+
+// Before it reports a failure, the shim dumps each node's stacks. The nodes stand still meanwhile, which takes seconds
+// on a busy machine, and is no part of the tester's wait.
+Mark Inquiry::beginOfLastDump(Mark failure) const
+{
+    Mark begin = failure;
+    Nodes dumped;
+    for (auto seen = ledger.sightings.rbegin(); seen != ledger.sightings.rend(); ++seen) {
+        if (seen->at >= failure)
+            continue;
+        const bool isStack =
+            seen->what == witness::holds || seen->what == witness::waits || seen->what == witness::leaks;
+        const bool isSameDump = !dumped.empty() && seen->node == dumped.back();
+        if (!isStack || seen->at.n + 1 != begin.n || begin.t - seen->at.t > threshold::electionRound
+            || (!isSameDump && isAmong(dumped, seen->node)))
+            break;
+        dumped.push_back(seen->node);
+        begin = seen->at;
+    }
+    return failure.t - begin.t > threshold::scheduling ? begin : failure;
 }
 
 void Inquiry::findGroup()

@@ -63,6 +63,7 @@ public:
 
 private:
     void readVerdict();
+    Mark beginOfLastDump(Mark failure) const;
     void findGroup();
     void findWait();
     void findLeadership();

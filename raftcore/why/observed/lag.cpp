@@ -61,7 +61,7 @@ Claim toldRejection(const Rpc& rpc)
 }
 
 enum class Lag : std::uint8_t {
-    SnapshotNotInstalled,
+
     SnapshotRepeated,
     WrongPreviousTerm,
     WrongSnapshotTerm,
@@ -77,37 +77,42 @@ enum class Lag : std::uint8_t {
     FewEntries
 };
 
-Classified<Lag> examineSnapshots(const Inquiry& inquiry, const Repair& repair)
+// A follower that accepts each new snapshot may well have acknowledged the awaited entry, and still never catch up.
+Detected detectUninstalledSnapshot(const Inquiry& inquiry)
 {
     constexpr std::size_t minRounds = 3; // a program may install a snapshot a moment after its reply
-    std::map<Index, Rpcs> accepted;
-    Rpcs refused;
-    const Rpc* last = nullptr;
-    for (const Rpc* rpc : repair.sent) {
-        if (rpc->kind == Rpc::Kind::Snapshot && rpc->isAccepted && rpc->returned)
-            accepted[(last = rpc)->last.index].push_back(rpc);
-        const auto offers = accepted.find(rpc->previous.index);
-        if (rpc->kind == Rpc::Kind::Append && offers != accepted.end()
-            && offers->second.front()->answered < rpc->sent) {
-            if (rpc->isMismatch())
+    for (const NodeId& follower : inquiry.isReadable ? inquiry.group : Nodes()) {
+        std::map<LogPosition, const Rpc*> accepted;
+        Rpcs refused;
+        for (const Rpc* rpc : where(inquiry.recent, [&](const Rpc& each) { return each.to == follower; })) {
+            if (rpc->kind == Rpc::Kind::Snapshot && rpc->isAccepted)
+                accepted.try_emplace(rpc->last, rpc);
+            const auto offer = accepted.find(rpc->previous);
+            if (rpc->isMismatch() && offer != accepted.end() && offer->second->answered < rpc->sent)
                 refused.push_back(rpc);
             else if (rpc->isAccepted && rpc->hasEntries())
                 refused.clear();
         }
+        if (refused.size() < minRounds || !inquiry.lasts(refused.back()->sent))
+            continue;
+        const Rpc& offer = *accepted[refused.back()->previous];
+        return {{follower,
+                 {says::sentSnapshot({offer.sent.n}, offer.from, follower, offer.last.index),
+                  toldRejection(*refused.back()),
+                  says::rejectedAfterSnapshot(repliesOf(refused), follower, refused.size())}}};
     }
-    if (refused.size() >= minRounds && inquiry.lasts(refused.back()->sent)) {
-        const Rpc &rejection = *refused.back(), &offer = *accepted[rejection.previous.index].front();
-        if (offer.last == rejection.previous)
-            return {{Lag::SnapshotNotInstalled,
-                     {repair.follower,
-                      {says::sentSnapshot({offer.sent.n}, offer.from, offer.to, offer.last.index),
-                       toldRejection(rejection),
-                       says::rejectedAfterSnapshot(repliesOf(refused), repair.follower, refused.size())}}}};
-    }
-    if (last == nullptr)
+    return std::nullopt;
+}
+
+Classified<Lag> examineSnapshots(const Inquiry&, const Repair& repair)
+{
+    Rpcs offers = where(repair.sent, [](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Snapshot && rpc.isAccepted && rpc.returned;
+    });
+    if (offers.empty())
         return std::nullopt;
-    const Rpcs offers =
-        where(accepted[last->last.index], [&](const Rpc& rpc) { return rpc.term == last->term; });
+    const Rpc* last = offers.back();
+    offers = where(offers, [&](const Rpc& rpc) { return rpc.term == last->term && rpc.last == last->last; });
     const bool hasMovedOn = std::ranges::any_of(repair.sent, [&](const Rpc* rpc) {
         return rpc->hasEntries() && rpc->sent > offers.front()->sent
             && rpc->previous.index >= last->last.index;
@@ -161,7 +166,7 @@ Rpcs futileRetries(const Inquiry& inquiry, const Repair& repair)
     Rpcs futile;
     for (const auto& [term, first] : firsts) {
         const Rpcs sent = where(inquiry.requestsOf(first->from, term), [&](const Rpc& rpc) {
-            return rpc.to == repair.follower && rpc.sent >= first->sent
+            return rpc.to == repair.follower && rpc.sent >= first->sent && !rpc.isBare()
                 && (rpc.last != rpc.previous || !rpc.isAccepted);
         });
         if (sent.empty())
@@ -187,7 +192,7 @@ bool hasEverLowered(const Inquiry& inquiry)
 {
     std::map<std::pair<Term, NodeId>, Index> rejected;
     return std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-        if (rpc.kind != Rpc::Kind::Append)
+        if (rpc.kind != Rpc::Kind::Append || rpc.isBare())
             return false;
         Index& before = rejected[{rpc.term, rpc.to}];
         const bool isLower = rpc.previous.index < before;
@@ -275,6 +280,7 @@ Classified<Lag> examineAcceptances(const Inquiry& inquiry, const Repair& repair)
     const Rpc* leadership = inquiry.leadership;
     const Rpcs answered = where(repair.sent, [&](const Rpc& rpc) {
         return leadership != nullptr && rpc.term == leadership->term && rpc.returned
+            && (rpc.isAccepted || !rpc.isBare())
             && (inquiry.command == nullptr || rpc.sent > inquiry.command->at);
     });
     if (answered.size() < threshold::repeats || !answered.back()->isAccepted)
@@ -303,6 +309,8 @@ Classified<Lag> examineAcceptances(const Inquiry& inquiry, const Repair& repair)
 // The signs come in the order of their strength, so that the follower with the clearest one decides.
 Classified<Lag> examineLag(const Inquiry& inquiry)
 {
+    if (detectUninstalledSnapshot(inquiry))
+        return std::nullopt;
     const std::optional<LogPosition> awaited = awaitedEntry(inquiry);
     std::vector<Repair> repairs;
     for (const NodeId& follower : awaited ? followersWithout(inquiry, *awaited) : Nodes())
@@ -378,7 +386,7 @@ Causes lagCauses()
         {"snapshot-not-installed",
          Step::Replication,
          noProgress,
-         lag(Lag::SnapshotNotInstalled),
+         detectUninstalledSnapshot,
          RAFT_TRANSLATE_NOOP("ui::why",
                              "the follower does not adopt the snapshot's last index and term (Figure 13)."),
          paper("7"),

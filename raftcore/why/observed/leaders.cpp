@@ -11,7 +11,7 @@ namespace ui::why::observed {
 
 namespace {
 
-// The lab's own interval between heartbeats: the usual pause before an empty request, after one that was accepted at
+// The lab's own interval between heartbeats: the usual pause before an empty request, after one that was answered at
 // once. It is 0 if the run has too few of them.
 Duration heartbeatIntervalOf(const Inquiry& inquiry)
 {
@@ -23,7 +23,7 @@ Duration heartbeatIntervalOf(const Inquiry& inquiry)
             std::map<NodeId, const Rpc*> latest;
             for (const Rpc* rpc : requests) {
                 const Rpc* before = std::exchange(latest[rpc->to], rpc);
-                if (before != nullptr && before->isAccepted && before->returned && !rpc->hasEntries()
+                if (before != nullptr && !before->isMismatch() && before->returned && !rpc->hasEntries()
                     && before->returned < rpc->sent && rpc->sent.t - before->sent.t > burst)
                     gaps.push_back(rpc->sent.t - before->sent.t);
             }

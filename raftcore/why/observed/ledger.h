@@ -38,8 +38,10 @@ struct Rpc {
 
     bool isBallot() const { return kind == Kind::Vote || kind == Kind::PreVote; }
     bool isRejected() const { return answered && !isAccepted; }
+    // A heartbeat without a consistency check. Some programs never set `success` in its reply.
+    bool isBare() const { return kind == Kind::Append && last.index.isZero(); }
     // It was rejected for its prevLogIndex, and not for its term.
-    bool isMismatch() const { return kind == Kind::Append && isRejected() && replyTerm <= term; }
+    bool isMismatch() const { return kind == Kind::Append && !isBare() && isRejected() && replyTerm <= term; }
     bool hasEntries() const { return kind == Kind::Append && last != previous; }
     bool carries(Index index) const { return hasEntries() && previous.index < index && index <= last.index; }
 };

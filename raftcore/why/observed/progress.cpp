@@ -28,6 +28,23 @@ std::vector<Rpcs> candidaciesIn(const Rpcs& rpcs)
     return all;
 }
 
+namespace {
+
+// How many leaders the last wait had, if that is more than a fault and a split vote explain. Otherwise it is 0.
+Count frequentLeaders(const Inquiry& inquiry)
+{
+    constexpr Count frequent = 3;
+    Count elected = 0;
+    for (const auto& [term, leaders] : inquiry.ledger.leaderships) {
+        for (const auto& [node, requests] : leaders)
+            elected +=
+                requests.front()->sent > inquiry.wait && requests.front()->sent < inquiry.end ? 1U : 0U;
+    }
+    return elected >= frequent ? elected : 0;
+}
+
+} // namespace
+
 std::optional<Period> leaderlessPeriod(const Inquiry& inquiry)
 {
     if (!inquiry.isReadable || inquiry.group.size() < inquiry.majority)
@@ -40,7 +57,9 @@ std::optional<Period> leaderlessPeriod(const Inquiry& inquiry)
             longest = gap;
         last.from = rpc->sent;
     }
-    const Duration patience = inquiry.patience(threshold::electionRound);
+    // Where leaders come and go, the run may just have ended between two of them.
+    const Duration patience =
+        inquiry.patience(frequentLeaders(inquiry) > 0 ? threshold::slowestRound : threshold::electionRound);
     if (inquiry.leadership == nullptr && last.length() >= patience)
         return last;
     const bool fillsWait =
@@ -171,7 +190,7 @@ std::optional<Claim> missingStepOf(const Inquiry& inquiry, LogPosition entry)
 
 std::vector<Claim> missingStep(const Inquiry& inquiry)
 {
-    constexpr Count frequent = 3; // a fault may well cost one leader, and a split vote another
+
     const Complaint::Kind kind = inquiry.complaint.kind;
     if (!standstill.has(kind) || kind == Complaint::Unknown || !inquiry.isReadable)
         return {};
@@ -181,13 +200,7 @@ std::vector<Claim> missingStep(const Inquiry& inquiry)
     if (const auto period = leaderlessPeriod(inquiry))
         return {says::noLeader({period->from.n, period->to.n}, inquiry.group, period->length())};
     std::vector<Claim> claims;
-    Count elected = 0;
-    for (const auto& [term, leaders] : inquiry.ledger.leaderships) {
-        for (const auto& [node, requests] : leaders)
-            elected +=
-                requests.front()->sent > inquiry.wait && requests.front()->sent < inquiry.end ? 1U : 0U;
-    }
-    if (elected >= frequent)
+    if (const Count elected = frequentLeaders(inquiry); elected > 0)
         claims.push_back(
             says::leadersElected({inquiry.wait.n, inquiry.end.n}, elected, inquiry.since(inquiry.wait)));
     // A test that merely ran out of time was not waiting for the entry that happened to be under way.

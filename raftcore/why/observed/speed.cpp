@@ -93,7 +93,7 @@ Detected detectTimeLimit(const Inquiry& inquiry)
     return {{{}, {toldApply(*inquiry.latest(witness::apply)), says::ranFor({inquiry.end.n}, inquiry.end.t)}}};
 }
 
-Detected detectSlowMachine(const Inquiry& inquiry)
+Detected findStalls(const Inquiry& inquiry, Duration least)
 {
     Duration total{};
     Events stalls;
@@ -103,9 +103,20 @@ Detected detectSlowMachine(const Inquiry& inquiry)
             stalls.push_back(stall->at.n);
         }
     }
-    if (total < threshold::fewHeartbeats || !inquiry.hasFailed())
+    if (total < least || !inquiry.hasFailed())
         return std::nullopt;
     return {{{}, {says::stalled(stalls, total)}}};
+}
+
+// A machine that stood still for most of the wait explains every missing step.
+Detected detectStoppedMachine(const Inquiry& inquiry)
+{
+    return findStalls(inquiry, std::max<Duration>(inquiry.since(inquiry.wait) / 2, threshold::electionRound));
+}
+
+Detected detectSlowMachine(const Inquiry& inquiry)
+{
+    return findStalls(inquiry, threshold::fewHeartbeats);
 }
 
 } // namespace
@@ -144,6 +155,7 @@ Causes speedCauses()
          {},
          {},
          "28-timing"},
+        {"slow-machine", Step::Running, late, detectStoppedMachine},
         {"slow-machine",
          Step::Speed,
          late,

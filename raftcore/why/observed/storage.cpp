@@ -72,7 +72,10 @@ Classified<Forgotten> examineLostEntries(const Inquiry& inquiry, const Violation
         && ballot->last.index.value() <= *outline.longestList;
     if (outline.has(snapshot->index) && !countsFromList)
         return {{Forgotten::NotRestored, detection}};
-    detection.evidence = {toldSnapshot(*snapshot), says::readNumbers({read.at.n}, read.node, read.text)};
+    detection.evidence = {toldSnapshot(*snapshot),
+                          outline.has(snapshot->index)
+                              ? detection.evidence.front()
+                              : says::lacksNumber({read.at.n}, read.node, snapshot->index)};
     if (ballot != nullptr)
         detection.evidence.push_back(
             says::statedLog({ballot->sent.n}, ballot->from, ballot->last.index, ballot->last.term));

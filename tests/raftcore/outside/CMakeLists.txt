@@ -4,15 +4,11 @@ raftarium_test(tst_styles SOURCES tst_styles.cpp LINK raftcore_observe raftcore_
 add_test(NAME outside_programs
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/programs.py $<TARGET_FILE:raftarium-cli>)
 set_tests_properties(outside_programs PROPERTIES TIMEOUT 600 LABELS outside)
-foreach(name outside_diagnoses outside_diagnoses_long)
-  add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/diagnoses.py $<TARGET_FILE:raftarium-cli>)
-endforeach()
-# Their nodes run on real timers, which a machine that is busy with other tests would not serve.
-set_tests_properties(outside_diagnoses PROPERTIES TIMEOUT 900 LABELS outside RUN_SERIAL ON)
-set_tests_properties(outside_diagnoses_long PROPERTIES TIMEOUT 3600 LABELS long RUN_SERIAL ON
-  ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
+add_subdirectory(pinned)
+add_test(NAME outside_reports COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/reports.py $<TARGET_FILE:raftarium-cli>)
+set_tests_properties(outside_reports PROPERTIES TIMEOUT 300 LABELS outside)
 test_needs(outside_programs raftarium-cli)
-test_needs(outside_diagnoses raftarium-cli)
+test_needs(outside_reports raftarium-cli)
 
 foreach(name outside_exam outside_exam_long)
   add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/exam.py $<TARGET_FILE:raftarium-cli>)

@@ -1,0 +1,317 @@
+# SPDX-License-Identifier: MIT
+"""The pinned recordings: the mistake that each one plants, the test that shows it, and the findings that it must get."""
+from dataclasses import dataclass
+
+from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, MISMATCH, ONE_ENTRY,
+                      PYTHON_BUGS, PYTHON_STYLES, UP_TO_DATE, after, before)
+
+
+@dataclass
+class Pin:
+    codes: str  # the first proven and the first likely finding, and "also-CODE", joined by "+"; or "none"
+    variant: str
+    test: str | None  # None for a Maelstrom node
+    patches: list[tuple[str, str]]
+    flags: tuple[str, ...] = ()  # of go test, or of exec
+    real_time: bool = False
+    probes: bool = False  # without them, the causes must follow from the messages and from what the tester saw
+    package: str = "timed"
+    file: str = "raft.go"
+    tries: int = 10
+
+    @property
+    def name(self) -> str:
+        return f"{self.codes}.{self.variant}.raftlog.gz"
+
+
+def bug(name: str) -> list[tuple[str, str]]:
+    return GO_BUGS[name][1]
+
+
+def known(codes: str, name: str, test: str | None = None, **options) -> Pin:
+    return Pin(codes, name, test or GO_BUGS[name][0], bug(name), **options)
+
+
+def maelstrom(codes: str, name: str, patches: list[tuple[str, str]], *flags: str) -> Pin:
+    return Pin(codes, "maelstrom-" + name, None, patches, flags, tries=4)
+
+
+IS_FREE = "rf.votedFor == nobody || rf.votedFor == args.CandidateId"
+CLOSE_TIMEOUTS = ("= 600 * time", "= 360 * time")
+START = "rf.log = append(rf.log, LogEntry{rf.currentTerm, command})"
+HANDLER = "func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {\n"
+COPY = "append([]LogEntry{}, rf.log[prev+1-rf.base:]...)"
+FOLLOWER_COMMIT = "min(args.LeaderCommit, prev+len(entries))"
+CONFLICT = "(index > rf.base && rf.entry(index).Term != entry.Term)"
+INSTALL = "rf.compact(args.LastIncludedIndex, args.LastIncludedTerm, args.Data)"
+SEND_ENTRIES = "go rf.sendEntries(peer, &AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.entry(prev).Term, "
+ONLY_WITH_HEARTBEATS = ("rf.broadcast()\n\treturn rf.lastIndex()", "return rf.lastIndex()")
+# The leader does not step down, and does not say its term, which would prove that at once.
+DEAF_LEADER = [
+    ("if term <= rf.currentTerm {", "if term <= rf.currentTerm || rf.role == leader {"),
+    ("\t*replyTerm = rf.currentTerm\n", "\tif rf.role == leader {\n\t\treturn false\n\t}\n\t*replyTerm = rf.currentTerm\n")]
+
+PINS = [
+    # Violations
+    Pin("granted-two-votes", "voter-forgets", "TestElection", [(IS_FREE, "rf.votedFor != rf.me"), CLOSE_TIMEOUTS]),
+    Pin("candidate-granted-vote", "always-free", "TestElection", [(IS_FREE, "true"), CLOSE_TIMEOUTS]),
+    Pin("two-leaders", "unreadable-votes", "TestElection", [
+        (IS_FREE, "true"), CLOSE_TIMEOUTS, ("LastLogTerm int }", "LastLogTerm int; Urgent bool }"),
+        ("rf.entry(rf.lastIndex()).Term}", "rf.entry(rf.lastIndex()).Term, true}")]),
+    known("granted-to-stale-log", "log-compared-by-length", "TestConflict"),
+    known("led-without-majority+stale-votes", "votes-counted-across-terms"),
+    Pin("led-without-majority+term-raised-on-winning", "winner-counts-on", "TestBasic", [
+        after("rf.role = leader\n", "\trf.currentTerm++\n")]),
+    Pin("led-without-majority+former-leader-sends", "role-not-checked", "TestLeaderFails", [
+        after("\trf.observeTerm(replyTerm)\n", "\tif replyTerm > requestTerm {\n\t\trf.broadcast()\n\t}\n")]),
+    known("accepted-stale-term", "stale-leader-accepted", "TestConflict"),
+    Pin("replied-with-lower-term", "term-of-log", "TestLongLag", [
+        ("*replyTerm = rf.currentTerm", "*replyTerm = rf.entry(rf.lastIndex()).Term")]
+        + bug("next-index-lowered-slowly")),
+    Pin("led-despite-higher-term", "deaf-leader", "TestLeaderFails", DEAF_LEADER),
+    known("accepted-despite-mismatch", "prev-term-not-compared", "TestConflict"),
+    known("committed-without-majority", "commit-with-half"),
+    known("committed-earlier-term", "old-term-committed", "TestOldEntry"),
+    known("led-without-committed-entry+wrong-last-log", "last-log-term-is-current", "TestConflict"),
+    known("forgot-term+state-not-persisted", "term-not-persisted"),
+    known("forgot-term+state-not-restored", "term-not-restored"),
+    known("forgot-vote+state-not-persisted", "vote-not-persisted", "TestVoterRestarts"),
+    known("forgot-entries+state-not-persisted", "log-not-persisted"),
+    known("forgot-entries+state-not-restored", "log-not-restored"),
+    known("truncated-on-stale-request", "follower-always-truncates"),
+    Pin("two-commands", "start-overwrites", "TestConflict", [before(
+        START, "if rf.lastIndex() > rf.commitIndex {\n\t\trf.log = rf.log[:len(rf.log)-1]\n\t}\n\t")]),
+    Pin("committed-beyond-leadercommit", "commits-all", "TestFollowerFails", [(FOLLOWER_COMMIT, "prev + len(entries)")]),
+    Pin("entries-do-not-fit", "entries-shared", "TestConflict", [
+        ("go rf.sendEntries(peer, &", "go rf.repeat(peer, &"), (COPY, "rf.log[prev+1-rf.base:]"),
+        ("log: []LogEntry{{}}", "log: make([]LogEntry, 1, 100)"), before("// Elections\n", """\
+func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
+    rf.sendEntries(peer, args)
+    if len(args.Entries) > 2 {
+        time.Sleep(50 * time.Millisecond)
+        rf.peers[peer].Call("Raft.AppendEntries", args, &AppendEntriesReply{})
+    }
+}
+
+""")]),
+    Pin("data-race", "unlocked-state", "TestBasic", [
+        ("rf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\treturn rf.currentTerm", "return rf.currentTerm"),
+        before("if rf.role == leader && time", "rf.role += 0\n\t\trf.currentTerm = max(rf.currentTerm, 0)\n\t\t")],
+        flags=("-race",), real_time=True, tries=2),
+    # A violation that does not explain the failure
+    Pin("nextindex-not-lowered+also-candidate-granted-vote", "two-bugs", "TestLag", [
+        (IS_FREE, "rf.votedFor == nobody || rf.votedFor == rf.me"),
+        after("\trf.resetElectionTimer()\n\tgo rf.ticker()", "\n\trf.electionDeadline = time.Now().Add(minTimeout)"),
+        ("go rf.sendRequestVote(peer, &args)",
+         "peer := peer\n\t\t\ttime.AfterFunc(time.Duration(rf.me*rf.me)*5*time.Millisecond, "
+         "func() { rf.sendRequestVote(peer, &args) })")] + bug("next-index-never-lowered")),
+
+    # Locks
+    known("lock-taken-twice", "lock-taken-twice", "TestBasic", flags=("-timeout", "3s")),
+    known("lock-held-during-apply", "lock-held-while-applying", "TestInstall"),
+    known("lock-held-during-rpc", "lock-held-during-rpc", "TestFollowerFails"),
+    known("lock-never-released", "return-without-unlock", "TestBasic", flags=("-timeout", "3s")),
+    Pin("lock-held-while-waiting", "waits-for-helper", "TestBasic", [before(
+        START, "done := make(chan bool)\n\tgo func() {\n\t\trf.GetState()\n\t\tdone <- true\n\t}()\n\t<-done\n\t")],
+        flags=("-timeout", "3s")),
+    Pin("lock-order", "two-mutexes", "TestBasic", [
+        after("\tmu        sync.Mutex\n", "\tlogMu     sync.Mutex\n"),
+        before(START, "go rf.flush()\n\ttime.Sleep(time.Millisecond)\n\trf.logMu.Lock()\n\tdefer rf.logMu.Unlock()\n\t"),
+        before("// Elections\n", "func (rf *Raft) flush() {\n\trf.logMu.Lock()\n\tdefer rf.logMu.Unlock()\n"
+                                 "\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\trf.persist()\n}\n\n")],
+        flags=("-timeout", "3s")),
+    Pin("endless-loop", "index-not-lowered", "TestBasic", [("index > rf.commitIndex; index-- {", "index > 0; {")],
+        flags=("-timeout", "3s"), real_time=True, tries=2),
+    Pin("handler-blocked", "nobody-receives", "TestBasic", [after(
+        HANDLER, "\tif len(args.Entries) > 0 || args.PrevLogIndex == 0 {\n\t\tmake(chan bool) <- true\n\t}\n")]),
+    Pin("stopped-answering", "handler-sleeps", "TestBasic", [after(HANDLER, "\ttime.Sleep(time.Hour)\n")]),
+
+    # Elections
+    known("no-election", "timer-never-fires"),
+    known("vote-not-cleared", "vote-not-cleared", "TestLeaderFails"),
+    Pin("denies-every-vote", "equal-log-refused", "TestElection", [("index >= rf.lastIndex())", "index > rf.lastIndex())")]),
+    Pin("denies-up-to-date-log", "equal-log-refused-later", "TestLeaderFails", [
+        (UP_TO_DATE, "ownTerm == 0 || term > ownTerm || index > rf.lastIndex()")]),
+    Pin("wrong-last-log", "last-index-too-low", "TestLeaderFails", [
+        ("rf.me, rf.lastIndex(), rf.entry", "rf.me, max(rf.lastIndex()-1, 0), rf.entry")]),
+    known("timeouts-not-random", "timeout-not-random"),
+    known("timer-reset-by-denied-request", "denial-resets-timer-eager-candidates", "TestLag"),
+    known("silent-winner", "heartbeats-never-sent"),
+    known("waits-for-all-votes", "needs-all-votes", "TestLeaderFails"),
+    Pin("votes-requested-in-turn", "one-goroutine", "TestReElection", [(
+        "for peer := range rf.peers {\n\t\tif peer != rf.me {\n\t\t\tgo rf.sendRequestVote(peer, &args)\n\t\t}\n\t}",
+        "go func() {\n\t\tfor peer := range rf.peers {\n\t\t\tif peer != rf.me {\n"
+        "\t\t\t\trf.sendRequestVote(peer, &args)\n\t\t\t}\n\t\t}\n\t}()")]),
+    Pin("election-timeout-too-short", "timer-not-restarted", "TestElection", [
+        ("rf.resetElectionTimer()\n\targs := ", "args := "), ("Sleep(10 * ", "Sleep(30 * "), CLOSE_TIMEOUTS],
+        flags=("-timeout", "1500ms")),
+    Pin("election-timeout-too-long", "five-seconds", "TestElection", [
+        ("= 300 * time", "= 4920 * time"), ("= 600 * time", "= 5000 * time")]),
+    Pin("denial-keeps-term", "term-only-with-grant", "TestLongAway", [
+        ("rf.observeTerm(args.Term)\n\treply.Term = rf.currentTerm\n",
+         "if !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm) {\n\t\treturn\n\t}\n\trf.observeTerm(args.Term)\n"),
+        ("\trf.observeTerm(reply.Term)\n", "")]),
+    Pin("term-not-adopted", "term-cached", "TestElection", [
+        ("return rf.currentTerm, rf.role == leader", "if rf.role != leader {\n\t\treturn 0, false\n\t}\n\treturn rf.currentTerm, true")]),
+
+    # Leaders
+    Pin("leader-ignores-higher-term", "deaf-leader", "TestLeaderFails", DEAF_LEADER + [
+        before("rf.nextHeartbeat = time.Now().Add(heartbeatInterval)", "defer rf.pause()\n\t"),
+        before("// Elections\n", "func (rf *Raft) pause() {\n\tif rf.currentTerm == 1 {\n"
+                                 "\t\trf.nextHeartbeat = time.Now().Add(time.Second)\n\t}\n}\n\n")]),
+    Pin("wrong-term-reported", "term-plus-one", "TestElection", [
+        ("return rf.currentTerm, rf.role == leader",
+         "if rf.role == leader {\n\t\treturn rf.currentTerm + 1, true\n\t}\n\treturn rf.currentTerm, false")]),
+    Pin("claims-unwon-term", "candidate-leads", "TestReElection", [
+        ("return rf.currentTerm, rf.role == leader", "return rf.currentTerm, rf.role != follower")]),
+    Pin("denies-leadership", "wrong-role", "TestElection", [
+        ("return rf.currentTerm, rf.role == leader", "return rf.currentTerm, rf.role == leader+1")]),
+    known("heartbeat-does-not-reset-timer", "heartbeat-does-not-reset-timer"),
+    Pin("candidate-ignores-leader", "stays-candidate", "TestElection", [
+        ("rf.role = follower\n\trf.resetElectionTimer()", "if rf.role != candidate {\n\t\trf.resetElectionTimer()\n\t}"),
+        ("= 600 * time", "= 400 * time")]),
+    known("slow-heartbeats", "heartbeats-slow"),
+    Pin("leader-fell-silent", "loop-ends", "TestElection", [
+        ("rf.nextHeartbeat = time.Now().Add(heartbeatInterval)",
+         "rf.nextHeartbeat = time.Now().Add(heartbeatInterval)\n\tif rf.votes++; rf.votes > 5 {\n"
+         "\t\trf.nextHeartbeat = time.Now().Add(time.Hour)\n\t}")]),
+    Pin("leader-waits-for-reply", "one-round-at-a-time", "TestFollowerFails", [
+        after("\trole, votes ", ", calls "), before("rf.nextHeartbeat = time.Now().Add(heartbeatInterval)",
+                                                   "if rf.calls > 0 {\n\t\treturn\n\t}\n\t"),
+        before(SEND_ENTRIES, "rf.calls++\n\t"), before("if !ok || !rf.stillLeads", "rf.calls--\n\t")]),
+    Pin("leader-starts-election", "timer-runs-on", "TestElection", [("rf.role != leader && time", "time")]),
+
+    # Replication
+    known("nextindex-not-lowered", "next-index-never-lowered", "TestLag"),
+    Pin("nextindex-stuck", "hint-from-end", "TestLag", [(BACK_UP, "rf.lastIndex() - 2")]),
+    known("backtracking-too-slow", "next-index-lowered-slowly", "TestLongLag"),
+    known("entry-without-term", "entry-without-term", "TestBasic"),
+    Pin("wrong-prevlogterm", "current-term-sent", "TestLeaderFails", [
+        ("prev, rf.entry(prev).Term, ", "prev, min(prev, 1) * rf.currentTerm, "), (BACK_UP, "max(args.PrevLogIndex, 2)")]),
+    Pin("rejects-matching-request", "check-off-by-one", "TestBasic", [
+        ("if prev > rf.lastIndex() {", "if prev > 0 && prev >= rf.lastIndex() {")]),
+    Pin("nextindex-not-advanced", "same-entry-again", "TestBasic", ONE_ENTRY[:1] + [
+        ("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.matchIndex[peer] = index")]),
+    Pin("nextindex-not-advanced", "whole-log-again", "TestFewBytes", [
+        ("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.matchIndex[peer] = index"),
+        before("\tif !ok || !rf.stillLeads", "\tif rf.lastIndex() > 1 && rf.commitIndex < rf.lastIndex() {\n\t\trf.replicate(peer)\n\t}\n")]),
+    Pin("entry-never-sent", "no-entries", "TestBasic", [(COPY, "[]LogEntry{}")]),
+    Pin("replication-too-slow", "one-entry-a-heartbeat", "TestLongLag", ONE_ENTRY[:1] + [ONLY_WITH_HEARTBEATS]),
+    Pin("replication-too-slow", "only-with-heartbeats", "TestManyCommands", [ONLY_WITH_HEARTBEATS], flags=("-timeout", "2s")),
+    Pin("entries-sent-twice", "three-broadcasts", "TestFewBytes", [
+        before("return rf.lastIndex(), rf.currentTerm, true", "rf.broadcast()\n\trf.broadcast()\n\t"),
+        ("= 100 * time", "= 150 * time")]),
+    known("too-many-heartbeats", "heartbeats-too-frequent"),
+    Pin("time-limit", "correct", "TestManyCommands", [], flags=("-timeout", "1500ms")),
+    Pin("slow-machine", "process-stopped", "TestElection", [
+        after('\t"math/rand"\n', '\t"os/exec"\n'), after("\tgo rf.applier()\n", """\
+    if me == 0 { // the test stops itself for longer than the tester waits
+        time.AfterFunc(150*time.Millisecond, func() { exec.Command("sh", "-c", "kill -STOP $PPID; sleep 6; kill -CONT $PPID").Run() })
+    }
+""")], real_time=True, tries=2),
+
+    # Committing and applying
+    known("commit-not-advanced", "leader-never-commits", "TestBasic"),
+    Pin("commit-needs-too-many", "leader-not-counted", "TestFollowerFails", [("replicas := 1", "replicas := 0")]),
+    Pin("leadercommit-not-sent", "always-zero", "TestBasic", [("rf.commitIndex, entries}", "0, entries}")]),
+    Pin("applier-stuck", "never-started", "TestBasic", [("\tgo rf.applier()\n", "")]),
+    known("follower-does-not-apply", "leader-commit-ignored", "TestBasic"),
+    known("leader-does-not-apply", "leader-does-not-apply", "TestBasic"),
+    Pin("command-not-valid", "flag-unset", "TestBasic", [("CommandValid: true, ", "")]),
+    known("start-index-off", "start-returns-wrong-index", "TestBasic"),
+    Pin("start-index-off", "first-index", "TestFirstIndex", bug("start-returns-wrong-index")),
+    Pin("apply-index-off", "index-plus-one", "TestBasic", [("CommandIndex: rf.lastApplied}", "CommandIndex: rf.lastApplied + 1}")]),
+    known("applied-out-of-order+several-appliers", "several-appliers"),
+    Pin("applies-before-commit", "start-commits", "TestNoMajority", [
+        before("return rf.lastIndex(), rf.currentTerm, true",
+               "if rf.lastIndex() > 1 {\n\t\trf.commitIndex = rf.lastIndex()\n\t\trf.nextHeartbeat = time.Now().Add(time.Second)\n"
+               "\t\trf.applyCond.Signal()\n\t}\n\t")]),
+    Pin("applies-without-majority", "own-index-kept-apart", "TestAgreement", bug("commit-with-half") + [
+        ("rf.commitIndex, entries}", "min(rf.commitIndex, 3), entries}")]),
+    Pin("applied-different-commands+conflict-not-deleted", "last-entry-kept", "TestLastConflict", [
+        (CONFLICT, "(index > rf.base && index < rf.lastIndex() && rf.entry(index).Term != entry.Term)")]),
+    Pin("applied-different-commands+entries-misplaced", "appends-again", "TestBasic", [
+        ("for k, entry := range entries {", "rf.log = append(rf.log, entries...)\n\tfor k, entry := range entries[:0] {")]),
+    Pin("applied-different-commands+commits-before-check", "commit-first", "TestConflict", [before(
+        "if prev > rf.lastIndex() {",
+        "rf.commitIndex = max(rf.commitIndex, min(args.LeaderCommit, rf.lastIndex()))\n\trf.applyCond.Signal()\n\t")]),
+    known("applied-different-commands+commits-beyond-match", "commit-beyond-new-entries"),
+    Pin("applied-different-commands+prevlogterm-not-compared", "heartbeats-unchecked", "TestReturn", [
+        before(MISMATCH, "len(entries) > 0 && "),
+        ("prev := rf.nextIndex[peer] - 1", "prev := rf.nextIndex[peer] - 1\n\tif rf.commitIndex == rf.lastIndex() {\n\t\tprev = rf.lastIndex()\n\t}")]),
+
+    # Panics
+    known("panic+prevlogindex-beyond-log", "index-out-of-range", "TestLag"),
+    Pin("panic+lastlogindex-beyond-log", "voter-reads-index", "TestLag", [
+        ("ownTerm := rf.entry(rf.lastIndex()).Term", "ownTerm := rf.entry(index).Term")]),
+    Pin("panic+commit-beyond-log", "commit-not-limited", "TestLag", ONE_ENTRY + [(FOLLOWER_COMMIT, "args.LeaderCommit")]),
+    Pin("panic+nextindex-below-one", "failed-call-lowers", "TestFollowerFails", [
+        before("if !ok || !rf.stillLeads", "if !ok && rf.role == leader {\n\t\trf.nextIndex[peer]--\n\t}\n\t"),
+        ("if prev < rf.base {", "if rf.base > 0 && prev < rf.base {"), (COPY, "rf.log[max(prev+1, 1):]"),
+        (CALL_APPEND, "ok := rf.call(peer, args, &reply)\n"), before("// Elections\n", """\
+func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesReply) bool {
+    done := make(chan bool, 1)
+    go func() { done <- rf.peers[peer].Call("Raft.AppendEntries", args, reply) }()
+    select {
+    case ok := <-done:
+        return ok
+    case <-time.After(5 * time.Millisecond):
+        return false
+    }
+}
+
+""")]),
+    Pin("panic+index-inside-snapshot", "no-snapshot-check", "TestInstall", [
+        ("if prev < rf.base {", "if prev < 0 {")]),
+    Pin("panic+lastapplied-not-restored", "starts-at-zero", "TestInstall", bug("last-applied-not-restored")[:1]),
+
+    # Snapshots
+    known("lastapplied-not-restored", "last-applied-not-restored", "TestInstall"),
+    known("snapshot-overtakes-entries", "snapshot-overtakes-entries"),
+    Pin("old-snapshot-applied", "snapshot-delayed", "TestInstall", [(
+        "rf.snapshotPending = true",
+        "rf.snapshotPending = true\n\t\tmessage := rf.snapshotMsg()\n"
+        "\t\ttime.AfterFunc(heartbeatInterval*3/2, func() { rf.applyCh <- message })"),
+        ONLY_WITH_HEARTBEATS]),
+    Pin("snapshot-not-applied", "applier-not-told", "TestInstall", [("\t\trf.snapshotPending = true\n", "")]),
+    known("snapshot-not-sent", "snapshot-never-sent", "TestInstall"),
+    Pin("snapshot-not-installed", "log-not-replaced", "TestInstall", [
+        (INSTALL, "rf.snapshot = args.Data"), (" && args.LastIncludedIndex > rf.commitIndex", ""),
+        ("\t\trf.commitIndex, rf.lastApplied = args.LastIncludedIndex, args.LastIncludedIndex\n\t\trf.snapshotPending = true\n", "")]),
+    Pin("nextindex-stuck-after-snapshot", "reply-ignored", "TestInstall", [
+        ("rf.acknowledge(peer, args.LastIncludedIndex)", "rf.advanceCommit()")]),
+    Pin("rejects-before-snapshot", "follower-refuses", "TestSlowService", [
+        before("if prev > rf.lastIndex() {", "if prev < rf.base {\n\t\treply.ConflictIndex = prev + 1\n\t\treturn\n\t}\n\t"),
+        ("rf.nextIndex[peer] = rf.lastIndex() + 1", "rf.nextIndex[peer] = rf.base + 1"),
+        ("if index > rf.base {", "if index > rf.base && rf.role != leader {")]),
+    known("snapshot-does-not-trim", "snapshot-does-not-trim", "TestInstall"),
+    known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
+    known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
+    Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
+    Pin("old-snapshot-saved", "bytes-not-replaced", "TestInstall", [
+        (INSTALL, "old := rf.snapshot\n\t\trf.compact(args.LastIncludedIndex, args.LastIncludedTerm, old)\n\t\trf.received = args.Data"),
+        after("\tsnapshot              ", ", received "), ("Snapshot: rf.snapshot,", "Snapshot: rf.received,")]),
+    Pin("wrong-snapshot-sent", "raft-state-sent", "TestInstall", [
+        ("rf.log[0].Term, rf.snapshot})", "rf.log[0].Term, rf.persister.ReadRaftState()})")]),
+    Pin("wrong-snapshot", "bytes-not-applied", "TestInstall", [("Snapshot: rf.snapshot, ", "")]),
+
+    # Maelstrom nodes have no tester, so their causes follow from the messages alone.
+    maelstrom("no-election", "timer-never-fires", PYTHON_BUGS["timer-never-fires"], "--for", "5s", "--requests", "0"),
+    maelstrom("commit-not-advanced", "leader-never-commits", PYTHON_BUGS["leader-never-commits"], "--for", "5s", "--requests", "1"),
+    maelstrom("slow-heartbeats", "heartbeats-slow", PYTHON_BUGS["heartbeats-slow"], "--for", "6s", "--requests", "0"),
+    maelstrom("committed-without-majority", "commit-with-half", PYTHON_BUGS["commit-with-half"], "--for", "3s",
+              "--nodes", "5", "--loss", "50%@1500ms"),
+    maelstrom("accepted-stale-term", "stale-leader-accepted", PYTHON_BUGS["stale-leader-accepted"]
+              + PYTHON_BUGS["reply-term-ignored"], "--for", "4s", "--isolate", "leader@1500ms", "--heal-at", "3s"),
+    maelstrom("answer-from-nowhere", "invents-values", [('"value": self.store[key]}', '"value": -7}')],
+              "--for", "3s", "--requests", "15"),
+    maelstrom("no-order-explains", "keeps-first-value", [
+        ('self.store[key] = body["to" if body["type"] == "cas" else "value"]',
+         'self.store.setdefault(key, body["to" if body["type"] == "cas" else "value"])')], "--for", "4s", "--requests", "15"),
+
+    # Correct styles
+    Pin("none", "plain", "TestTour", []),
+    *(Pin("none", name, "TestTour", patches) for name, patches in GO_STYLES.items()),
+    *(maelstrom("none", name, patches, "--for", "4s", "--requests", "2", "--isolate", "leader@1500ms", "--heal-at", "3s")
+      for name, patches in PYTHON_STYLES.items()),
+]

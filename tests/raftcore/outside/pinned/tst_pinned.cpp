@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: MIT
+// Replays the recordings that record.py made. A name begins with the findings that its diagnosis must have.
+// RAFTARIUM_RECORDINGS can name a folder of further recordings, whose claims are then verified too.
+#include "raftcore/trace/file.h"
+#include "raftcore/trace/history.h"
+#include "raftcore/why/ending.h"
+#include "raftcore/why/observed/cause.h"
+#include "raftcore/why/observed/failure.h"
+#include "raftcore/why/observed/progress.h"
+#include "tests/raftcore/outside/pinned/verifiers.h"
+#include "tests/support/testclass.h"
+
+#include <QDir>
+#include <QTest>
+
+#include <set>
+
+namespace pinned {
+
+namespace {
+
+namespace observed = ui::why::observed;
+
+struct Replay {
+    QString name;
+    bool isPinned = false;
+    Recording recording;
+    ui::why::Answer answer;
+    std::vector<Claim> claims; // all that the diagnosis can tell about it
+};
+
+// Wrong values, of which a verifier must refuse at least one.
+std::vector<Claim::Value> falsified(const Claim::Value& value, const Recording& run)
+{
+    std::vector<Claim::Value> others;
+    std::visit(
+        [&]<class T>(const T& right) {
+            if constexpr (std::is_same_v<T, NodeId>) {
+                others.assign(run.nodes.begin(), run.nodes.end());
+                others.emplace_back(NodeId("nobody"));
+            } else if constexpr (std::is_same_v<T, Nodes>) {
+                others = {run.nodes, Nodes(), Nodes{run.nodes.front()}};
+            } else if constexpr (std::is_same_v<T, Term> || std::is_same_v<T, Index>) {
+                others = {T(), T(1), right.next(), T(right.isZero() ? 0 : right.value() - 1)};
+            } else if constexpr (std::is_same_v<T, Count>) {
+                others = {right + 1};
+            } else if constexpr (std::is_same_v<T, Duration>) {
+                others = {Duration(), right * 100};
+            } else if constexpr (std::is_same_v<T, Bytes>) {
+                others = {Bytes{right.count + 1}};
+            } else {
+                others = {T{"something else"}};
+            }
+        },
+        value);
+    return others;
+}
+
+} // namespace
+
+class PinnedTest : public QObject {
+    Q_OBJECT
+
+    void replay(const QFileInfo& file, bool isPinned)
+    {
+        const auto loaded = trace::loadFile(file.filePath().toStdString());
+        QVERIFY2(loaded, qPrintable(file.fileName()));
+        const trace::TraceStore& store = *loaded->store;
+        trace::History history(loaded->store);
+        const trace::ClusterState& state = history.stateAfter(ui::why::lastEventOfRun(store));
+        const index::RunIndex index = ui::indexOf(store);
+        ui::why::Memory memory;
+        const ui::why::Evidence evidence(state, state.t, store, index, &memory);
+        Replay run{file.fileName(), isPinned, Recording(store), {}, {}};
+        ui::why::answerFailure(evidence, run.answer);
+        const observed::Inquiry inquiry(evidence, *memory.ledger);
+        for (const std::vector<Claim>& claims :
+             {observed::missingStep(inquiry), observed::lastSteps(inquiry)})
+            run.claims.insert(run.claims.end(), claims.begin(), claims.end());
+        // A detection that is outranked here may be told for another recording.
+        for (const observed::Cause& cause : observed::causes()) {
+            const bool isAsked =
+                cause.step == observed::Step::Proven || cause.answers.has(inquiry.complaint.kind);
+            if (const observed::Detected found = isAsked ? cause.detect(inquiry) : std::nullopt)
+                run.claims.insert(run.claims.end(), found->evidence.begin(), found->evidence.end());
+        }
+        m_replays.push_back(std::move(run));
+    }
+
+    static QStringList codesOf(const Replay& run) { return run.name.section(u'.', 0, 0).split(u'+'); }
+
+    std::vector<Replay> m_replays;
+    Verifiers m_verifiers;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        addMessageVerifiers(m_verifiers);
+        addWitnessVerifiers(m_verifiers);
+        const QStringList pattern{"*.raftlog*"};
+        for (const QFileInfo& file :
+             QDir(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings").entryInfoList(pattern))
+            replay(file, true);
+        if (const QString more = qEnvironmentVariable("RAFTARIUM_RECORDINGS"); !more.isEmpty()) {
+            for (const QFileInfo& file : QDir(more).entryInfoList(pattern))
+                replay(file, false);
+        }
+    }
+
+    void eachRecordingGetsItsFindings()
+    {
+        QStringList wrong;
+        for (const Replay& run : m_replays) {
+            QStringList leading;
+            std::set<bool> sorts;
+            for (const ui::why::Finding& finding : run.answer.findings) {
+                QVERIFY2(!finding.text.isEmpty() && !finding.events.empty(), qPrintable(run.name));
+                if (finding.isAlsoFound || sorts.insert(finding.isProven).second)
+                    leading << QString::fromStdString((finding.isAlsoFound ? "also-" : "") + finding.code);
+            }
+            if (leading.isEmpty())
+                leading << "none";
+            if (run.isPinned && !std::ranges::all_of(codesOf(run), [&](const QString& code) {
+                    return leading.contains(code);
+                }))
+                wrong << run.name + " gets " + leading.join(u'+');
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
+    void eachCauseHasARecording()
+    {
+        QStringList shown, missing;
+        for (const Replay& run : m_replays)
+            shown << (run.isPinned ? codesOf(run) : QStringList());
+        for (const observed::Cause& cause : observed::causes()) {
+            const QString code = QString::fromUtf8(cause.code);
+            if (!shown.contains(code) && !shown.contains("also-" + code))
+                missing << code;
+        }
+        QVERIFY2(missing.isEmpty(), qPrintable(missing.join(u' ')));
+    }
+
+    void eachClaimIsTrue()
+    {
+        QStringList untrue;
+        for (const Replay& run : m_replays) {
+            for (const Claim& claim : run.claims) {
+                const auto verifier = m_verifiers.byKind.find(claim.kind);
+                QVERIFY2(verifier != m_verifiers.byKind.end(), std::string(claim.kind).c_str());
+                if (claim.events.empty() || !verifier->second(run.recording, claim))
+                    untrue << run.name + ": " + QString(claim.text);
+            }
+        }
+        QVERIFY2(untrue.isEmpty(), qPrintable(untrue.join(u'\n')));
+    }
+
+    void eachVerifierIsUsedAndRefusesWrongValues()
+    {
+        std::map<std::string_view, std::vector<bool>> refused;
+        for (const Replay& run : m_replays) {
+            for (const Claim& claim : run.isPinned ? run.claims : std::vector<Claim>()) {
+                std::vector<bool>& values =
+                    refused.try_emplace(claim.kind, claim.values.size()).first->second;
+                for (std::size_t k = 0; k < values.size() && m_verifiers.byKind.contains(claim.kind); ++k) {
+                    Claim changed = claim;
+                    for (const Claim::Value& other : falsified(claim.values[k], run.recording)) {
+                        changed.values[k] = other;
+                        values[k] = values[k] || !m_verifiers.byKind[claim.kind](run.recording, changed);
+                    }
+                }
+            }
+        }
+        QStringList weak;
+        for (const auto& [kind, verifier] : m_verifiers.byKind) {
+            if (!refused.contains(kind))
+                weak << QString::fromUtf8(kind) + " (unused)";
+            else if (const auto lax = std::ranges::find(refused[kind], false); lax != refused[kind].end())
+                weak << QString("%1 (value %2)")
+                            .arg(QString::fromUtf8(kind))
+                            .arg(lax - refused[kind].begin() + 1);
+        }
+        QVERIFY2(weak.isEmpty(), qPrintable(weak.join(u' ')));
+    }
+
+    void aBlockedNodeHasItsPlaceInTheCode()
+    {
+        const auto run = std::ranges::find_if(
+            m_replays, [](const Replay& each) { return codesOf(each)[0] == "lock-taken-twice"; });
+        QVERIFY(run != m_replays.end());
+        const std::optional<observed::CodePlace>& place = run->answer.findings.at(0).place;
+        QVERIFY(place && place->line > 0);
+        QCOMPARE(place->file + ' ' + place->function, "raft.go GetState");
+    }
+
+    void aTestersMessageIsParsed()
+    {
+        using observed::Complaint;
+        const Complaint order =
+            observed::parseComplaint("apply error: server 2 apply out of order, expected index 10, got 20");
+        QVERIFY(order.kind == Complaint::OutOfOrder && order.node == NodeId("S2")
+                && order.index == Index(20));
+        const Complaint commands =
+            observed::parseComplaint("apply error: commit index=3 server=1 105 != server=2 104");
+        QVERIFY(commands.kind == Complaint::DifferentCommands && commands.node == NodeId("S1")
+                && commands.index == Index(3));
+        QCOMPARE(observed::parseComplaint("one(set x (1)) failed to reach agreement").command, "set x (1)");
+        // A long command pushes the rest out of the recorded message, and may contain any word.
+        const Complaint cut = observed::parseComplaint("one(snapshot");
+        QVERIFY(cut.kind == Complaint::NoAgreement && cut.command == "snapshot");
+        const Complaint odd = observed::parseComplaint("server 99999999999999999999999 is unwell, got ");
+        QVERIFY(odd.kind == Complaint::Unknown && odd.node.isEmpty() && odd.index.isZero());
+    }
+};
+
+RAFTARIUM_TEST(PinnedTest, QCoreApplication)
+
+} // namespace pinned
+
+#include "tst_pinned.moc"
