@@ -90,12 +90,23 @@ Detection Stacks::detection(std::vector<Claim> evidence, const Sighting* at) con
     return {node, std::move(evidence), false, at != nullptr ? parsePlace(at->text) : std::nullopt};
 }
 
+// A cycle of locks takes two goroutines, at different places, that each hold one and want another.
+bool hasTwoLockers(const Stacks& stacks)
+{
+    const Sighting* first = stacks.find(witness::holds, "lock");
+    return std::ranges::any_of(stacks.seen, [&](const Sighting* each) {
+        return each->what == witness::holds && each->detail == "lock" && each->text != first->text;
+    });
+}
+
 // Of the goroutines that hold a lock, the one that tells most. The values of `detail` come in that order.
 const Sighting* holderIn(const Stacks& stacks)
 {
     for (const std::string_view how :
-         {"relock", "applyCh", "rpc", "send", "receive", "select", "sleep", "lock", "running"}) {
+         {"relock", "applyCh", "rpc", "send", "receive", "select", "sleep", "running", "lock"}) {
         // Any node is caught now and then while it computes, or while it waits briefly for a second lock.
+        if (how == "lock" && !hasTwoLockers(stacks))
+            continue;
         const bool isTelling = how == "relock" || stacks.isStuck
             || (stacks.waiter != nullptr && how != "running" && how != "lock");
         if (const Sighting* holder = stacks.find(witness::holds, how); holder != nullptr && isTelling)

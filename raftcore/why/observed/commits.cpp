@@ -126,8 +126,7 @@ enum class WrongApply : std::uint8_t {
     WithoutMajority,
     ConflictKept,
     BeforeCheck,
-    BeyondMatch,
-    UncheckedTerm
+    BeyondMatch
 };
 
 // The command was sent, but for another index.
@@ -230,12 +229,19 @@ Classified<WrongApply> examineApply(const Inquiry& inquiry, const Sighting& appl
     if (accepted == told.rend()) {
         const Rpc& request = *told.back();
         std::vector<Claim> evidence{says::gotCommit({request.delivered.n}, applied.node, request.commit)};
+        if (request.isBare()) { // it confirmed nothing, whatever the reply says
+            evidence.push_back(
+                says::sentPrevious({request.sent.n}, request.from, Index(), request.previous.term));
+            return tell(WrongApply::BeyondMatch, evidence);
+        }
         if (request.isRejected())
             evidence.push_back(says::rejected({request.answered.n}, applied.node, request.previous.index));
         return tell(WrongApply::BeforeCheck, evidence);
     }
     const Rpc& request = **accepted;
-    return tell(request.last.index < applied.index ? WrongApply::BeyondMatch : WrongApply::UncheckedTerm,
+    if (request.last.index >= applied.index) // The monitor proves that it accepted this despite a mismatch.
+        return std::nullopt;
+    return tell(WrongApply::BeyondMatch,
                 {says::acceptedUpTo({request.answered.n}, applied.node, request.commit, request.last.index)});
 }
 
@@ -332,11 +338,6 @@ Causes commitCauses()
                              "the follower commits beyond the last new entry of the request (Figure 2, "
                              "AppendEntries rule 5)."),
          paper("5.3"), Rule::CommitWithinMatch, "16-commit-within-match"},
-        {"prevlogterm-not-compared", Step::Replication, anyVerdict, wrong(WrongApply::UncheckedTerm),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the follower does not compare prevLogTerm, or not in heartbeats (Figure 2, "
-                             "AppendEntries rule 2)."),
-         paper("5.3"), Rule::LogMatchingCheck, "16-heartbeat-check"},
     };
 }
 

@@ -129,6 +129,17 @@ bool hasChangedVote(const Inquiry& inquiry)
     return false;
 }
 
+// Whether the voter saved one more -1, which is "nobody", while it handled this request.
+bool hasSavedNobody(const Inquiry& inquiry, const Rpc& request)
+{
+    const auto negativesBefore = [&](Mark mark) {
+        const Sighting* saved = inquiry.latest(witness::persist, request.to,
+                                               [&](const Sighting& seen) { return seen.at < mark; });
+        return saved == nullptr ? 0 : std::ranges::count(saved->text, '-');
+    };
+    return negativesBefore(request.answered) > negativesBefore(request.delivered);
+}
+
 enum class Denial : std::uint8_t { OfEveryone, ForLog, ForOldVote };
 
 Classified<Denial> examineDenials(const Inquiry& inquiry)
@@ -162,7 +173,8 @@ Classified<Denial> examineDenials(const Inquiry& inquiry)
     const bool wereAllShorter = std::ranges::all_of(denials, [&](const Rpc* rpc) {
         return rpc->last.index < inquiry.logEndOf(rpc->to, rpc->answered).index;
     });
-    const bool blamesLog = !last.last.index.isZero() && (wereAllShorter || hasChangedVote(inquiry));
+    const bool blamesLog = !last.last.index.isZero()
+        && (wereAllShorter || hasChangedVote(inquiry) || hasSavedNobody(inquiry, last));
     return tell(blamesLog ? Denial::ForLog : Denial::ForOldVote, last);
 }
 

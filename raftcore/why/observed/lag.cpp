@@ -82,9 +82,11 @@ Detected detectUninstalledSnapshot(const Inquiry& inquiry)
 {
     constexpr std::size_t minRounds = 3; // a program may install a snapshot a moment after its reply
     for (const NodeId& follower : inquiry.isReadable ? inquiry.group : Nodes()) {
+        const Mark started = inquiry.startOf(follower, inquiry.end);
         std::map<LogPosition, const Rpc*> accepted;
         Rpcs refused;
-        for (const Rpc* rpc : where(inquiry.recent, [&](const Rpc& each) { return each.to == follower; })) {
+        for (const Rpc* rpc :
+             inquiry.rpcsWhere([&](const Rpc& each) { return each.to == follower && each.sent > started; })) {
             if (rpc->kind == Rpc::Kind::Snapshot && rpc->isAccepted)
                 accepted.try_emplace(rpc->last, rpc);
             const auto offer = accepted.find(rpc->previous);

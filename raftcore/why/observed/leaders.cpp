@@ -39,6 +39,18 @@ struct NeedlessElection {
     Duration silence() const { return ballot->sent.t - heard->delivered.t; }
 };
 
+// Whether the sender of this request had heard of a later term, or begun one, before an event.
+bool wasDeposed(const Inquiry& inquiry, const Rpc& request, Mark before)
+{
+    const auto isBefore = [&](Mark mark) { return mark && mark < before; };
+    return inquiry.lastRpc([&](const Rpc& rpc) {
+        const bool isLater = rpc.term > request.term && rpc.kind != Rpc::Kind::PreVote;
+        return rpc.from == request.from
+            ? (isLater && isBefore(rpc.sent)) || (rpc.replyTerm > request.term && isBefore(rpc.returned))
+            : rpc.to == request.from && isLater && isBefore(rpc.delivered);
+    }) != nullptr;
+}
+
 std::vector<NeedlessElection> needlessElectionsIn(const Inquiry& inquiry, const Rpcs& rpcs)
 {
     // A request that arrives this shortly before the election may have crossed the timeout.
@@ -51,7 +63,7 @@ std::vector<NeedlessElection> needlessElectionsIn(const Inquiry& inquiry, const 
                 && rpc.sent.t < ballot.sent.t - crossing;
         });
         if (heard != nullptr && heard->answered && heard->answered.t < ballot.sent.t - crossing
-            && inquiry.isUnchanged(heard->sent, ballot.sent)
+            && inquiry.isUnchanged(heard->sent, ballot.sent) && !wasDeposed(inquiry, *heard, ballot.sent)
             && !inquiry.wasStalled(heard->sent.t - threshold::fewHeartbeats, ballot.sent.t))
             found.push_back({&ballot, heard});
     }
@@ -125,7 +137,7 @@ Classified<LostLeader> classifyNeedless(const Inquiry& inquiry, const std::vecto
     }
     const auto rivalOf = [&](const NeedlessElection& election) {
         return inquiry.lastRpc([&](const Rpc& rpc) {
-            return rpc.kind == Rpc::Kind::Vote && rpc.from == election.ballot->from
+            return rpc.kind == Rpc::Kind::Vote && rpc.opensElection && rpc.from == election.ballot->from
                 && rpc.term == election.heard->term;
         });
     };

@@ -92,6 +92,7 @@ void Ledger::readRequest(const NodeId& from, const raft::trace::PacketSent& pack
     if (vote != nullptr) {
         rpc.kind = vote->pre ? Rpc::Kind::PreVote : Rpc::Kind::Vote;
         rpc.previous = rpc.last = {vote->lastLogTerm, vote->lastLogIndex};
+        rpc.opensElection = vote->pre || m_candidacies.emplace(from, rpc.term).second;
         return;
     }
     leaderships[rpc.term][from].push_back(&rpc);

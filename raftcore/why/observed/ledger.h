@@ -8,6 +8,7 @@
 
 #include <deque>
 #include <map>
+#include <set>
 
 namespace ui::why::observed {
 
@@ -35,6 +36,7 @@ struct Rpc {
     Mark sent{}, delivered{}, answered{}, returned{};
     bool isAccepted = false;
     Term replyTerm{};
+    bool opensElection = false; // it is a pre-vote, or its candidate's first request in that term
 
     bool isBallot() const { return kind == Kind::Vote || kind == Kind::PreVote; }
     bool isRejected() const { return answered && !isAccepted; }
@@ -96,7 +98,8 @@ private:
 
     std::unique_ptr<raft::check::ObservedMonitor> m_monitor;
     raft::check::ReplyMatcher m_matcher;
-    std::map<raft::PacketId, Rpc*> m_flights;   // null for a message that could not be read
+    std::map<raft::PacketId, Rpc*> m_flights; // null for a message that could not be read
+    std::set<std::pair<NodeId, Term>> m_candidacies;
     std::map<std::uint64_t, Rpc*> m_unanswered; // by the event of their delivery
 };
 

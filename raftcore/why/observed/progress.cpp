@@ -24,6 +24,8 @@ std::vector<Rpcs> candidaciesIn(const Rpcs& rpcs)
         }
         all[place->second].push_back(rpc);
     }
+    // A request may be sent long after its election began.
+    std::erase_if(all, [](const Rpcs& asked) { return !asked.front()->opensElection; });
     all.erase(all.begin(), all.end() - std::min(maxCandidacies, std::ssize(all)));
     return all;
 }

@@ -39,7 +39,7 @@ Detected detectBusyLeader(const Inquiry& inquiry)
     constexpr std::size_t maxPerPeer = 15;
     const Rpcs sent = inquiry.rpcsWhere(
         [&](const Rpc& rpc) { return inquiry.since(rpc.sent) < second && rpc.sent < inquiry.end; });
-    const Rpcs led = where(sent, [](const Rpc& rpc) { return !rpc.isBallot(); });
+    const Rpcs led = where(sent, [](const Rpc& rpc) { return !rpc.isBallot() && !rpc.hasEntries(); });
     if (led.empty() || led.size() <= maxPerPeer * (inquiry.evidence.state.nodes.size() - 1))
         return std::nullopt;
     return {{led.back()->from,

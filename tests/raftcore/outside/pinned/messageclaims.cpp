@@ -180,7 +180,10 @@ void addElectionVerifiers(Verifiers& v)
     });
     v.add(says::askedForVotes, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
         const Packet& p = run.packet(e[0]);
-        return p.from == node && p.as<RequestVote>() != nullptr && p.term() == term;
+        return p.from == node && p.as<RequestVote>() != nullptr && p.term() == term
+            && (!p.isCandidacy() || run.none(0, p.sent, [&](const Packet& q) {
+                   return q.from == node && q.isCandidacy() && q.term() == term;
+               }));
     });
     v.add(says::neverAskedForVotes, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
         return run.at(e[0]).node == node && run.none(0, e[0], [&](const Packet& p) {

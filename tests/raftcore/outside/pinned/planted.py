@@ -2,7 +2,7 @@
 """The pinned recordings: the mistake that each one plants, the test that shows it, and the findings that it must get."""
 from dataclasses import dataclass
 
-from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, MISMATCH, ONE_ENTRY,
+from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, ONE_ENTRY,
                       PYTHON_BUGS, PYTHON_STYLES, UP_TO_DATE, after, before)
 
 
@@ -53,7 +53,7 @@ DEAF_LEADER = [
 
 PINS = [
     # Violations
-    Pin("granted-two-votes", "voter-forgets", "TestElection", [(IS_FREE, "rf.votedFor != rf.me"), CLOSE_TIMEOUTS]),
+    Pin("also-granted-two-votes", "voter-forgets", "TestElection", [(IS_FREE, "rf.votedFor != rf.me"), CLOSE_TIMEOUTS]),
     Pin("candidate-granted-vote", "always-free", "TestElection", [(IS_FREE, "true"), CLOSE_TIMEOUTS]),
     Pin("two-leaders", "unreadable-votes", "TestElection", [
         (IS_FREE, "true"), CLOSE_TIMEOUTS, ("LastLogTerm int }", "LastLogTerm int; Urgent bool }"),
@@ -121,9 +121,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
                                  "\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\trf.persist()\n}\n\n")],
         flags=("-timeout", "3s")),
     Pin("endless-loop", "index-not-lowered", "TestBasic", [("index > rf.commitIndex; index-- {", "index > 0; {")],
-        flags=("-timeout", "3s"), real_time=True, tries=2),
-    Pin("handler-blocked", "nobody-receives", "TestBasic", [after(
-        HANDLER, "\tif len(args.Entries) > 0 || args.PrevLogIndex == 0 {\n\t\tmake(chan bool) <- true\n\t}\n")]),
+        flags=("-timeout", "3s")),
+    Pin("handler-blocked", "nobody-receives", "TestBasic", [after(HANDLER, "\tmake(chan bool) <- true\n")]),
     Pin("stopped-answering", "handler-sleeps", "TestBasic", [after(HANDLER, "\ttime.Sleep(time.Hour)\n")]),
 
     # Elections
@@ -236,9 +235,6 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         "if prev > rf.lastIndex() {",
         "rf.commitIndex = max(rf.commitIndex, min(args.LeaderCommit, rf.lastIndex()))\n\trf.applyCond.Signal()\n\t")]),
     known("applied-different-commands+commits-beyond-match", "commit-beyond-new-entries"),
-    Pin("applied-different-commands+prevlogterm-not-compared", "heartbeats-unchecked", "TestReturn", [
-        before(MISMATCH, "len(entries) > 0 && "),
-        ("prev := rf.nextIndex[peer] - 1", "prev := rf.nextIndex[peer] - 1\n\tif rf.commitIndex == rf.lastIndex() {\n\t\tprev = rf.lastIndex()\n\t}")]),
 
     # Panics
     known("panic+prevlogindex-beyond-log", "index-out-of-range", "TestLag"),
@@ -268,11 +264,8 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     # Snapshots
     known("lastapplied-not-restored", "last-applied-not-restored", "TestInstall"),
     known("snapshot-overtakes-entries", "snapshot-overtakes-entries"),
-    Pin("old-snapshot-applied", "snapshot-delayed", "TestInstall", [(
-        "rf.snapshotPending = true",
-        "rf.snapshotPending = true\n\t\tmessage := rf.snapshotMsg()\n"
-        "\t\ttime.AfterFunc(heartbeatInterval*3/2, func() { rf.applyCh <- message })"),
-        ONLY_WITH_HEARTBEATS]),
+    Pin("old-snapshot-applied", "snapshot-repeated", "TestInstall", [after(
+        "<- message\n\t\t}\n\t\trf.mu.Lock()", "\n\t\trf.snapshotPending = rf.base > 0 && batch[len(batch)-1].CommandValid")]),
     Pin("snapshot-not-applied", "applier-not-told", "TestInstall", [("\t\trf.snapshotPending = true\n", "")]),
     known("snapshot-not-sent", "snapshot-never-sent", "TestInstall"),
     Pin("snapshot-not-installed", "log-not-replaced", "TestInstall", [
@@ -284,7 +277,7 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
         before("if prev > rf.lastIndex() {", "if prev < rf.base {\n\t\treply.ConflictIndex = prev + 1\n\t\treturn\n\t}\n\t"),
         ("rf.nextIndex[peer] = rf.lastIndex() + 1", "rf.nextIndex[peer] = rf.base + 1"),
         ("if index > rf.base {", "if index > rf.base && rf.role != leader {")]),
-    known("snapshot-does-not-trim", "snapshot-does-not-trim", "TestInstall"),
+    known("snapshot-does-not-trim", "snapshot-does-not-trim"),
     known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
     Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
@@ -300,7 +293,7 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     maelstrom("commit-not-advanced", "leader-never-commits", PYTHON_BUGS["leader-never-commits"], "--for", "5s", "--requests", "1"),
     maelstrom("slow-heartbeats", "heartbeats-slow", PYTHON_BUGS["heartbeats-slow"], "--for", "6s", "--requests", "0"),
     maelstrom("committed-without-majority", "commit-with-half", PYTHON_BUGS["commit-with-half"], "--for", "3s",
-              "--nodes", "5", "--loss", "50%@1500ms"),
+              "--isolate", "leader@1500ms"),
     maelstrom("accepted-stale-term", "stale-leader-accepted", PYTHON_BUGS["stale-leader-accepted"]
               + PYTHON_BUGS["reply-term-ignored"], "--for", "4s", "--isolate", "leader@1500ms", "--heal-at", "3s"),
     maelstrom("answer-from-nowhere", "invents-values", [('"value": self.store[key]}', '"value": -7}')],

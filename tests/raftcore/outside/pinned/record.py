@@ -39,31 +39,31 @@ def prepare(pin: Pin, scratch: Path) -> tuple[Path, list[str]]:
     if pin.test is None:
         (scratch / "node.py").write_text(patched(EXAMPLE.read_text(), pin.patches))
         return scratch, ["python3", "-S", "node.py"]
+    shutil.rmtree(scratch / "src", ignore_errors=True)
     lab = shutil.copytree(HERE.parent / "lab/src", scratch / "src") / pin.package
     if pin.package == "timed":
         shutil.copy(HERE / "short_test.go", lab)
     (lab / pin.file).write_text(patched((lab / pin.file).read_text(), pin.patches))
-    return lab, ["go", "test", *pin.flags, "-run", f"^{pin.test}$"]
+    return lab, ["go", "test", "-ldflags=-s -w", *pin.flags, "-run", f"^{pin.test}$"]
 
 
-def record(cli: str, pin: Pin) -> bool:
+def record(cli: str, pin: Pin, scratch: Path) -> bool:
     environment = {**os.environ, "LC_ALL": "C.UTF-8", "LANGUAGE": "en", "RAFTARIUM_PROBES": str(int(pin.probes))}
-    with tempfile.TemporaryDirectory() as scratch:
-        folder, command = prepare(pin, Path(scratch))
-        recording = Path(scratch, "run.raftlog.gz")
-        for seed in SEEDS[:pin.tries]:
-            mode = (["exec", *pin.flags] if pin.test is None else ["tap"] if pin.real_time
-                    else ["tap", "--virtual", "--seed", str(seed)])
-            recording.unlink(missing_ok=True)
-            run = subprocess.run([cli, *mode, "--trace", recording, "--", *command], cwd=folder, env=environment,
-                                 capture_output=True, text=True)
-            if not recording.exists():
-                break
-            why = subprocess.run([cli, "why", "--json", recording], env=environment, capture_output=True, check=True)
-            if fits(pin, json.loads(why.stdout)["findings"]) and (pin.codes != "none" or run.returncode == 0):
-                shutil.copy(recording, HERE / "recordings" / pin.name)
-                print(f"{pin.name}: seed {seed}, {recording.stat().st_size} bytes", flush=True)
-                return True
+    folder, command = prepare(pin, scratch)
+    recording = scratch / "run.raftlog.gz"
+    for seed in SEEDS[:pin.tries]:
+        mode = (["exec", *pin.flags] if pin.test is None else ["tap"] if pin.real_time
+                else ["tap", "--virtual", "--seed", str(seed)])
+        recording.unlink(missing_ok=True)
+        run = subprocess.run([cli, *mode, "--trace", recording, "--", *command], cwd=folder, env=environment,
+                             capture_output=True, text=True)
+        if not recording.exists():
+            break
+        why = subprocess.run([cli, "why", "--json", recording], env=environment, capture_output=True, check=True)
+        if fits(pin, json.loads(why.stdout)["findings"]) and (pin.codes != "none" or run.returncode == 0):
+            shutil.copy(recording, HERE / "recordings" / pin.name)
+            print(f"{pin.name}: seed {seed}, {recording.stat().st_size} bytes", flush=True)
+            return True
     print(f"{pin.name}: NOT SHOWN. The last attempt:\n{(run.stdout + run.stderr)[-1500:]}", flush=True)
     return False
 
@@ -75,7 +75,9 @@ def main() -> int:
     for old in [] if parts else (HERE / "recordings").iterdir():
         if old.name not in {pin.name for pin in PINS}:
             old.unlink()
-    results = [record(cli, pin) for pin in PINS if not parts or any(part in pin.name for part in parts)]
+    with tempfile.TemporaryDirectory() as scratch:  # one folder for all, so that Go's cache serves labrpc
+        results = [record(cli, pin, Path(scratch)) for pin in PINS
+                   if not parts or any(part in pin.name for part in parts)]
     return 0 if results and all(results) else 1
 
 

@@ -96,17 +96,6 @@ func conflict(t *testing.T, own int) {
 func TestConflict(t *testing.T)     { conflict(t, 3) }
 func TestLastConflict(t *testing.T) { conflict(t, 1) }
 
-// The old leader comes back to a leader that sends it only heartbeats.
-func TestReturn(t *testing.T) {
-	cfg, first, _ := begin(t, options{})
-	cfg.disconnect(first)
-	cfg.submit(first, 3)
-	cfg.one(102, 2)
-	cfg.connect(first)
-	time.Sleep(300 * time.Millisecond)
-	cfg.one(103, 3)
-}
-
 // The only node that can win has an entry of an earlier term.
 func TestOldEntry(t *testing.T) {
 	cfg, leader, follower := begin(t, options{})
@@ -145,9 +134,6 @@ func TestInstall(t *testing.T) {
 	cfg.one(104, 3)
 	cfg.restart(follower)
 	cfg.one(105, 3)
-	if cfg.saved[leader].RaftStateSize() > 300 {
-		t.Fatalf("Log size too large")
-	}
 }
 
 // A new leader has no snapshot yet, and the follower has.

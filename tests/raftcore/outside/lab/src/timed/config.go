@@ -168,6 +168,9 @@ func (cfg *config) apply(i int, rf *Raft, m ApplyMsg) []byte {
 		}
 		return nil
 	}
+	if !m.CommandValid {
+		return nil
+	}
 	if m.CommandIndex != len(cfg.logs[i]) {
 		log.Fatalf("apply error: server %v apply out of order %v", i, m.CommandIndex)
 	}
