@@ -166,8 +166,8 @@ inline constexpr ClaimKind<NodeId, Index, Index> acceptedUpTo{
 inline constexpr ClaimKind<NodeId, Count> retriedInVain{
     "retried-in-vain",
     RAFT_TRANSLATE_NOOP("ui::why",
-                        "%2 times, a leader sent %1 a prevLogIndex again that %1 had rejected, and that "
-                        "leader never tried a lower one in its term.")}; // each request
+                        "After a rejection by %1, leaders sent it %2 more requests with a prevLogIndex that "
+                        "was no lower, and never a lower one in that term.")}; // each request
 inline constexpr ClaimKind<NodeId, Count, Duration, Index, Index> loweredSlowly{
     "lowered-slowly",
     RAFT_TRANSLATE_NOOP(

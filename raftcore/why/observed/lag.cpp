@@ -154,10 +154,16 @@ Classified<Lag> examinePreviousTerm(const Inquiry& inquiry, const Repair& repair
     const Sighting* snapshot = inquiry.snapshotOf(last.from, last.sent);
     if (snapshot != nullptr)
         detection.evidence.push_back(toldSnapshot(*snapshot));
+    // The monitor takes a prevLogTerm at its word, and concludes that the leader lacks the true entry.
+    const Violation* lacking = inquiry.firstViolation("led-without-committed-entry");
+    if (lacking != nullptr && std::ranges::count(misnamed, lacking->at, &Rpc::sent) > 0) {
+        detection.explains = lacking->at.n;
+        detection.replaces = true;
+    }
     return {{snapshot != nullptr ? Lag::WrongSnapshotTerm : Lag::WrongPreviousTerm, detection}};
 }
 
-// The requests that repeat the lowest prevLogIndex of their term, although its rejection had come back.
+// The requests that do not go below the lowest prevLogIndex of their term, although its rejection had come back.
 Rpcs futileRetries(const Inquiry& inquiry, const Repair& repair)
 {
     // A program may give up on a reply that takes longer.
@@ -177,12 +183,13 @@ Rpcs futileRetries(const Inquiry& inquiry, const Repair& repair)
                                  return rpc->previous.index;
                              }))->previous.index;
         Mark told;
-        for (const Rpc* rpc : where(sent, [&](const Rpc& each) {
-                 return each.kind == Rpc::Kind::Append && each.previous.index == lowest;
-             })) {
-            if (told && told < rpc->sent && !rpc->isAccepted)
+        for (const Rpc* rpc : sent) {
+            const bool isLowest = rpc->kind == Rpc::Kind::Append && rpc->previous.index == lowest;
+            // Some programs send their heartbeats from the end of the log, whatever nextIndex is.
+            if (told && told < rpc->sent && !rpc->isAccepted && (isLowest || rpc->hasEntries()))
                 futile.push_back(rpc);
-            if (!told && rpc->isMismatch() && rpc->returned && rpc->returned.t - rpc->sent.t <= promptly)
+            if (!told && isLowest && rpc->isMismatch() && rpc->returned
+                && rpc->returned.t - rpc->sent.t <= promptly)
                 told = rpc->returned;
         }
     }

@@ -377,22 +377,22 @@ void addReplicationVerifiers(Verifiers& v)
           });
     v.add(says::retriedInVain, [](const Recording& run, const Events& e, const NodeId& node, Count count) {
         return isEach(run, e, count, [&](const Packet& retry) {
-            std::uint64_t told = 0;
+            std::optional<Index> lowest;
             for (const Packet& p : run.packets) {
-                if (told == 0 && p.to == retry.from && p.delivered != 0
-                    && run.requestOf(p).term() == retry.term() && rejects(run, p, node, previousOf(retry)))
-                    told = p.delivered;
+                if (p.to != retry.from || p.from != node || p.delivered == 0 || p.delivered > retry.sent
+                    || p.as<EntriesRejected>() == nullptr)
+                    continue;
+                const Packet& request = run.requestOf(p);
+                if (request.term() == retry.term() && !request.last().second.isZero())
+                    lowest = std::min(lowest.value_or(previousOf(request)), previousOf(request));
             }
-            // A heartbeat that is accepted without a check tries nothing.
-            return retry.to == node && told != 0 && told < retry.sent
-                && run.none(
-                    retry.sent, run.end,
-                    [&](const Packet& p) {
-                        return p.from == retry.from && p.to == node && p.term() == retry.term()
-                            && p.as<AppendEntries>() != nullptr && previousOf(p) < previousOf(retry)
-                            && (!p.as<AppendEntries>()->entries.empty()
-                                || (!previousOf(p).isZero() && !accepts(run.replyTo(p))));
-                    });
+            // A heartbeat without a consistency check tries nothing.
+            return retry.to == node && lowest && run.none(retry.sent - 1, run.end, [&](const Packet& p) {
+                return p.from == retry.from && p.to == node && p.term() == retry.term()
+                    && p.as<AppendEntries>() != nullptr && previousOf(p) < *lowest
+                    && (!p.as<AppendEntries>()->entries.empty()
+                        || (!previousOf(p).isZero() && !accepts(run.replyTo(p))));
+            });
         });
     });
     v.add(says::loweredSlowly,

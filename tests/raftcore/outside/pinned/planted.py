@@ -46,6 +46,7 @@ CONFLICT = "(index > rf.base && rf.entry(index).Term != entry.Term)"
 INSTALL = "rf.compact(args.LastIncludedIndex, args.LastIncludedTerm, args.Data)"
 SEND_ENTRIES = "go rf.sendEntries(peer, &AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.entry(prev).Term, "
 ONLY_WITH_HEARTBEATS = ("rf.broadcast()\n\treturn rf.lastIndex()", "return rf.lastIndex()")
+THREE_BROADCASTS = before("return rf.lastIndex(), rf.currentTerm, true", "rf.broadcast()\n\trf.broadcast()\n\t")
 # The leader does not step down, and does not say its term, which would prove that at once.
 DEAF_LEADER = [
     ("if term <= rf.currentTerm {", "if term <= rf.currentTerm || rf.role == leader {"),
@@ -166,7 +167,7 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("denies-leadership", "wrong-role", "TestElection", [
         ("return rf.currentTerm, rf.role == leader", "return rf.currentTerm, rf.role == leader+1")]),
     known("heartbeat-does-not-reset-timer", "heartbeat-does-not-reset-timer"),
-    Pin("candidate-ignores-leader", "stays-candidate", "TestElection", [
+    Pin("candidate-ignores-leader", "stays-candidate", "TestSteadyLeader", [
         ("rf.role = follower\n\trf.resetElectionTimer()", "if rf.role != candidate {\n\t\trf.resetElectionTimer()\n\t}"),
         ("= 600 * time", "= 400 * time")]),
     known("slow-heartbeats", "heartbeats-slow"),
@@ -193,13 +194,12 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         ("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.matchIndex[peer] = index")]),
     Pin("nextindex-not-advanced", "whole-log-again", "TestFewBytes", [
         ("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.matchIndex[peer] = index"),
-        before("\tif !ok || !rf.stillLeads", "\tif rf.lastIndex() > 1 && rf.commitIndex < rf.lastIndex() {\n\t\trf.replicate(peer)\n\t}\n")]),
+        THREE_BROADCASTS]),
     Pin("entry-never-sent", "no-entries", "TestBasic", [(COPY, "[]LogEntry{}")]),
     Pin("replication-too-slow", "one-entry-a-heartbeat", "TestLongLag", ONE_ENTRY[:1] + [ONLY_WITH_HEARTBEATS]),
     Pin("replication-too-slow", "only-with-heartbeats", "TestManyCommands", [ONLY_WITH_HEARTBEATS], flags=("-timeout", "2s")),
     Pin("entries-sent-twice", "three-broadcasts", "TestFewBytes", [
-        before("return rf.lastIndex(), rf.currentTerm, true", "rf.broadcast()\n\trf.broadcast()\n\t"),
-        ("= 100 * time", "= 150 * time")]),
+        THREE_BROADCASTS, ("= 100 * time", "= 150 * time")]),
     known("too-many-heartbeats", "heartbeats-too-frequent"),
     Pin("time-limit", "correct", "TestManyCommands", [], flags=("-timeout", "1500ms")),
     Pin("slow-machine", "process-stopped", "TestElection", [

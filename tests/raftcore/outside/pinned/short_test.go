@@ -35,6 +35,16 @@ func TestFirstIndex(t *testing.T) {
 	}
 }
 
+func TestSteadyLeader(t *testing.T) {
+	cfg := makeConfig(t, 3, options{latency: 50 * time.Millisecond}) // two nodes can be candidates at once
+	defer cfg.cleanup()
+	term, _ := cfg.rafts[cfg.checkOneLeader()].GetState()
+	time.Sleep(700 * time.Millisecond)
+	if cfg.checkTerms() != term {
+		t.Fatalf("term changed too often")
+	}
+}
+
 func TestFollowerFails(t *testing.T) {
 	cfg, _, follower := begin(t, options{})
 	cfg.disconnect(follower)
