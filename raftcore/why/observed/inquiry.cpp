@@ -225,26 +225,17 @@ Mark Inquiry::startOf(const NodeId& node, Mark at) const
     return next == found->second.begin() ? Mark() : *std::prev(next);
 }
 
-// A node's log ends where its last RequestVote says, unless it has sent, got or started later entries since.
+// A node's own RequestVote may be wrong, so it can only raise the bound.
 LogPosition Inquiry::logEndOf(const NodeId& node, Mark at) const
 {
     LogPosition last;
-    Mark stated;
     for (const Rpc& rpc : ledger.rpcs) {
-        if (rpc.sent < at && rpc.from == node && rpc.isBallot()) {
-            last = rpc.last;
-            stated = rpc.sent;
-        }
-    }
-    for (const Rpc& rpc : ledger.rpcs) {
-        const Mark had = rpc.from == node         ? rpc.sent
-            : rpc.to == node && !rpc.isRejected() ? rpc.delivered
-                                                  : Mark();
-        if (!rpc.isBallot() && had > stated && had < at)
+        const bool mayHaveStored = rpc.to == node && !rpc.isBallot() && !rpc.isRejected();
+        const Mark had = rpc.from == node ? rpc.sent : mayHaveStored ? rpc.delivered : Mark();
+        if (had && had < at)
             last = std::max(last, rpc.last);
     }
-    const Sighting* start =
-        latest(witness::start, node, [&](const Sighting& seen) { return seen.at > stated && seen.at < at; });
+    const Sighting* start = latest(witness::start, node, [&](const Sighting& seen) { return seen.at < at; });
     return start != nullptr ? std::max(last, LogPosition{start->term, start->index}) : last;
 }
 

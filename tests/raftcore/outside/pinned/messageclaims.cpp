@@ -86,18 +86,19 @@ Count votesFor(const Recording& run, const NodeId& node, Term term, std::uint64_
     return voters.size();
 }
 
-// Since its last RequestVote, which must fit too, the node has sent, accepted or started no entry that is too new.
-bool logFits(const Recording& run, const NodeId& node, std::uint64_t to,
-             const std::function<bool(std::pair<Term, Index>)>& fits)
+// The newest entry that the node has named, accepted or started.
+std::pair<Term, Index> newestEntryOf(const Recording& run, const NodeId& node, std::uint64_t to)
 {
-    std::uint64_t from = 0;
-    for (const Packet& p : run.packets)
-        from = p.from == node && p.as<RequestVote>() != nullptr && p.sent < to ? p.sent : from;
-    return has(run.nodes, node) && fits(run.packet(from).last()) && run.none(from, to, [&](const Packet& p) {
-        return p.from == node && !fits((accepts(p) ? run.requestOf(p) : p).last());
-    }) && run.noneSeen(from, to, "start", node, [&](const trace::Witnessed& w) {
-        return !fits({w.term, w.index});
-    });
+    std::pair<Term, Index> newest;
+    for (const Packet& p : run.packets) {
+        if (p.from == node && p.sent < to)
+            newest = std::max(newest, (accepts(p) ? run.requestOf(p) : p).last());
+    }
+    for (std::uint64_t n = 1; n < to; ++n) {
+        if (const trace::Witnessed* start = run.seen(n, "start", node))
+            newest = std::max(newest, {start->term, start->index});
+    }
+    return newest;
 }
 
 bool isUnanswered(const Recording& run, const Packet& request, std::uint64_t to, bool orUnderWay)
@@ -256,9 +257,7 @@ void addElectionVerifiers(Verifiers& v)
     });
     v.add(says::hadNoNewerLog,
           [](const Recording& run, const Events& e, const NodeId& node, Index index, Term term) {
-              return run.at(e[0]).node == node && logFits(run, node, e[0], [&](std::pair<Term, Index> last) {
-                         return last <= std::pair(term, index);
-                     });
+              return run.at(e[0]).node == node && newestEntryOf(run, node, e[0]) <= std::pair(term, index);
           });
     v.add(says::gotVote, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
         return run.packet(e[0]).isGrant() && run.packet(e[0]).to == node && run.packet(e[0]).term() == term
@@ -448,7 +447,7 @@ void addReplicationVerifiers(Verifiers& v)
             && isUnanswered(run, p, run.end, false);
     });
     v.add(says::logEndedBy, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
-        return logFits(run, node, e[0], [&](std::pair<Term, Index> last) { return last.second <= index; });
+        return has(run.nodes, node) && newestEntryOf(run, node, e[0]).second <= index;
     });
 }
 

@@ -81,14 +81,19 @@ public:
     template <class... Values, class Holds>
     void add(const ClaimKind<Values...>& kind, Holds holds)
     {
-        byKind[kind.name] = [holds](const Recording& run, const Claim& claim) {
-            return [&]<std::size_t... K>(std::index_sequence<K...>) {
-                return holds(run, claim.events, std::get<Values>(claim.values.at(K))...);
-            }(std::index_sequence_for<Values...>());
+        byKind[kind.name] = [holds](const Recording& run, const Claim& claim) -> bool {
+            return call<Values...>(holds, run, claim, std::index_sequence_for<Values...>());
         };
     }
 
     std::map<std::string_view, Verifier> byKind;
+
+private:
+    template <class... Values, class Holds, std::size_t... K>
+    static bool call(const Holds& holds, const Recording& run, const Claim& claim, std::index_sequence<K...>)
+    {
+        return holds(run, claim.events, std::get<Values>(claim.values.at(K))...);
+    }
 };
 
 void addMessageVerifiers(Verifiers& verifiers);
