@@ -37,8 +37,6 @@ inline constexpr ClaimKind<std::string> mayKeepLock{
 
 // ------------------------------------------------------------ the step that was missing
 
-inline constexpr ClaimKind<> noMajority{
-    "no-majority", RAFT_TRANSLATE_NOOP("ui::why", "No majority of the nodes could reach each other.")};
 inline constexpr ClaimKind<Nodes, Duration> noLeader{
     "no-leader",
     RAFT_TRANSLATE_NOOP("ui::why",
@@ -52,11 +50,6 @@ inline constexpr ClaimKind<Nodes, Index, Duration> neverAcknowledged{
 inline constexpr ClaimKind<NodeId, Index, Term> neverAnnounced{
     "never-announced",
     RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 never announced the commit of entry %2 in term %3.")};
-inline constexpr ClaimKind<Index, NodeId> ofEarlierTerm{
-    "of-earlier-term",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why",
-        "Entry %1 is from an earlier term, so the leader %2 may commit it only with a new entry.")};
 inline constexpr ClaimKind<Nodes, Command, Index> neverApplied{
     "never-applied", RAFT_TRANSLATE_NOOP("ui::why", "The tester never got %2 at index %3 from %1.")};
 inline constexpr ClaimKind<Nodes, Duration> connected{

@@ -147,6 +147,12 @@ Replicas replicasOf(const Inquiry& inquiry, const Rpc& leadership, Index index, 
 
 namespace {
 
+// The group is that of the last event. A change of links just before a failure may be recorded after it.
+bool wasGroupConnected(const Inquiry& inquiry)
+{
+    return inquiry.isUnchanged(inquiry.end, inquiry.ledger.newest);
+}
+
 std::optional<Claim> missingStepOf(const Inquiry& inquiry, LogPosition entry)
 {
     Nodes silent = followersWithout(inquiry, entry);
@@ -163,12 +169,8 @@ std::optional<Claim> missingStepOf(const Inquiry& inquiry, LogPosition entry)
     if (leadership == nullptr)
         return std::nullopt;
     const Rpcs& sent = inquiry.requestsOf(leadership->from, leadership->term);
-    if (std::ranges::none_of(sent, [&](const Rpc* rpc) { return rpc->commit >= entry.index; })) {
-        const auto old = std::ranges::find(sent, entry, &Rpc::last);
-        return entry.term < leadership->term && old != sent.end()
-            ? says::ofEarlierTerm({(*old)->sent.n}, entry.index, leadership->from)
-            : says::neverAnnounced({sent.back()->sent.n}, leadership->from, entry.index, leadership->term);
-    }
+    if (std::ranges::none_of(sent, [&](const Rpc* rpc) { return rpc->commit >= entry.index; }))
+        return says::neverAnnounced({sent.back()->sent.n}, leadership->from, entry.index, leadership->term);
     const Sighting* start = inquiry.command;
     if (start == nullptr || start->node != leadership->from)
         return std::nullopt;
@@ -197,9 +199,8 @@ std::vector<Claim> missingStep(const Inquiry& inquiry)
     if (!standstill.has(kind) || kind == Complaint::Unknown || !inquiry.isReadable)
         return {};
     if (inquiry.group.size() < inquiry.majority)
-        return kind == Complaint::NoAgreement ? std::vector{says::noMajority({inquiry.calm.n})}
-                                              : std::vector<Claim>();
-    if (const auto period = leaderlessPeriod(inquiry))
+        return {};
+    if (const auto period = leaderlessPeriod(inquiry); period && wasGroupConnected(inquiry))
         return {says::noLeader({period->from.n, period->to.n}, inquiry.group, period->length())};
     std::vector<Claim> claims;
     if (const Count elected = frequentLeaders(inquiry); elected > 0)
@@ -218,7 +219,7 @@ std::vector<Claim> missingStep(const Inquiry& inquiry)
 std::vector<Claim> lastSteps(const Inquiry& inquiry)
 {
     std::vector<Claim> claims;
-    if (inquiry.group.size() > 1)
+    if (inquiry.group.size() > 1 && wasGroupConnected(inquiry))
         claims.push_back(
             says::connected({inquiry.calm.n, inquiry.end.n}, inquiry.group, inquiry.since(inquiry.calm)));
     if (const Rpc* leadership = inquiry.leadership) {

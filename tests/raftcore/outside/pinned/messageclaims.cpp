@@ -126,10 +126,6 @@ void addStepVerifiers(Verifiers& v)
               return request.to == node && request.from == peer
                   && run.between(request.delivered, e[1]) == time && isUnanswered(run, request, e[1], false);
           });
-    v.add(says::noMajority, [](const Recording& run, const Events& e) {
-        return std::ranges::none_of(groupsAt(run, e[0]),
-                                    [&](const Nodes& group) { return 2 * group.size() > run.nodes.size(); });
-    });
     v.add(says::connected, [](const Recording& run, const Events& e, const Nodes& nodes, Duration time) {
         return areConnected(run, nodes, e[0], e[1]) && run.between(e[0], e[1]) == time;
     });
@@ -165,10 +161,6 @@ void addStepVerifiers(Verifiers& v)
                              && p.as<AppendEntries>()->leaderCommit >= index;
                      });
           });
-    v.add(says::ofEarlierTerm, [](const Recording& run, const Events& e, Index index, const NodeId& node) {
-        const Packet& p = run.packet(e[0]);
-        return p.from == node && p.isOfLeader() && p.last().second == index && p.last().first < p.term();
-    });
 }
 
 void addElectionVerifiers(Verifiers& v)

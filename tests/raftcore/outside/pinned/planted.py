@@ -76,6 +76,10 @@ PINS = [
     known("led-without-committed-entry+wrong-last-log", "last-log-term-is-current", "TestConflict"),
     known("forgot-term+state-not-persisted", "term-not-persisted"),
     known("forgot-term+state-not-restored", "term-not-restored"),
+    Pin("forgot-term+state-not-persisted", "never-saves", "TestRestart", [
+        ("rf.persister.Save(buffer.Bytes(), rf.snapshot)", "")]),
+    Pin("forgot-term+state-not-restored", "never-reads", "TestRestart", [
+        ("rf.readPersist(persister.ReadRaftState())\n\trf.snapshot = persister.ReadSnapshot()", "")]),
     known("forgot-vote+state-not-persisted", "vote-not-persisted", "TestVoterRestarts"),
     known("forgot-entries+state-not-persisted", "log-not-persisted"),
     known("forgot-entries+state-not-restored", "log-not-restored"),
@@ -215,6 +219,7 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("leadercommit-not-sent", "always-zero", "TestBasic", [("rf.commitIndex, entries}", "0, entries}")]),
     Pin("applier-stuck", "never-started", "TestBasic", [("\tgo rf.applier()\n", "")]),
     known("follower-does-not-apply", "leader-commit-ignored", "TestBasic"),
+    Pin("follower-does-not-apply", "first-commit-only", "TestBasic", [(FOLLOWER_COMMIT, "min(args.LeaderCommit, 1)")]),
     known("leader-does-not-apply", "leader-does-not-apply", "TestBasic"),
     Pin("command-not-valid", "flag-unset", "TestBasic", [("CommandValid: true, ", "")]),
     known("start-index-off", "start-returns-wrong-index", "TestBasic"),
