@@ -1,507 +1,553 @@
 // SPDX-License-Identifier: MIT
-// Why another program elects no leader, or does not keep one.
-#include "raftcore/why/observed/inquiry.h"
+// Why another program elects no leader.
+#include "raftcore/why/observed/cause.h"
+#include "raftcore/why/observed/claimkinds.h"
+#include "raftcore/why/observed/progress.h"
 
 #include <algorithm>
 #include <set>
 
-namespace ui::why {
+namespace ui::why::observed {
 
 namespace {
 
-using std::chrono::milliseconds;
+// The elections of the time without a leader.
+struct Leaderless : Period {
+    std::vector<Rpcs> candidacies;
+};
 
-// The requests of one candidate in one term, in the order of sending.
-std::vector<Rpcs> candidaciesSince(const Inquiry& inquiry, Mark from)
+auto withoutLeader(Detected (*detect)(const Inquiry&, const Leaderless&))
 {
-    std::vector<Rpcs> all;
-    std::map<std::tuple<raft::NodeId, raft::Term, Rpc::Kind>, std::size_t> places;
-    for (const Rpc& rpc : inquiry.ledger.rpcs) {
-        if (!rpc.isBallot())
-            continue;
-        const auto [place, isNew] = places.try_emplace({rpc.from, rpc.term, rpc.kind}, all.size());
-        // Pre-votes for one term may be asked for again and again.
-        if (isNew
-            || (rpc.kind == Rpc::Kind::PreVote
-                && rpc.sent.t - all[place->second].back()->sent.t > milliseconds(50))) {
-            place->second = all.size();
-            all.emplace_back();
-        }
-        all[place->second].push_back(&rpc);
-    }
-    std::erase_if(all, [&](const Rpcs& asked) { return asked.front()->sent < from; });
-    return all;
+    return [detect](const Inquiry& inquiry) -> Detected {
+        const std::optional<Period> period = leaderlessPeriod(inquiry);
+        if (!period)
+            return std::nullopt;
+        const auto isInPeriod = [&](const Rpc& rpc) {
+            return rpc.sent > period->from && rpc.sent < period->to;
+        };
+        return detect(inquiry, {*period, candidaciesIn(where(inquiry.recent, isInPeriod))});
+    };
 }
 
-// A node's log ends here at the latest, by its own word or by what it sent and was sent since.
-LogPosition logEndOf(const Inquiry& inquiry, const raft::NodeId& node)
+Claim toldBallot(const Rpc& ballot)
 {
-    LogPosition end;
-    for (const Rpc& rpc : inquiry.ledger.rpcs) {
-        if (rpc.from == node && rpc.isBallot())
-            end = rpc.last;
-        else if (!rpc.isBallot()
-                 && (rpc.from == node || (rpc.to == node && rpc.delivered && !rpc.isRejected())))
-            end = std::max(end, rpc.last);
-    }
-    const Sighting* start = inquiry.latest(raft::trace::witness::start, node,
-                                           [&](const Sighting& seen) { return seen.term >= end.term; });
-    return start != nullptr ? std::max(end, LogPosition{start->term, start->index}) : end;
+    return says::statedLog({ballot.sent.n}, ballot.from, ballot.last.index, ballot.last.term);
 }
 
 // The reply that gave a candidate its majority; null if none did.
-const Rpc* decidingVote(const Inquiry& inquiry, Rpcs asked)
+const Rpc* decidingVote(const Inquiry& inquiry, const Rpcs& asked)
 {
-    std::erase_if(asked, [](const Rpc* rpc) {
-        return rpc->kind != Rpc::Kind::Vote || !rpc->isAccepted || !rpc->returned;
-    });
-    std::ranges::sort(asked, {}, &Rpc::returned);
-    std::set<raft::NodeId> voters;
-    const auto found = std::ranges::find_if(asked, [&](const Rpc* rpc) {
-        voters.insert(rpc->to);
-        return voters.size() + 1 >= inquiry.majority;
-    });
-    return found == asked.end() ? nullptr : *found;
+    Rpcs grants = where(
+        asked, [](const Rpc& rpc) { return rpc.kind == Rpc::Kind::Vote && rpc.isAccepted && rpc.returned; });
+    std::ranges::sort(grants, {}, &Rpc::returned);
+    std::set<NodeId> voters;
+    for (const Rpc* grant : grants) {
+        if (voters.insert(grant->to); voters.size() + 1 >= inquiry.majority)
+            return grant;
+    }
+    return nullptr;
 }
 
-bool suspectSilentWinners(Inquiry& inquiry, const std::vector<Rpcs>& candidacies)
+// The first moment at which a candidate led its term, or had a reason not to.
+Mark endOfCandidacy(const Inquiry& inquiry, const NodeId& node, Term term)
 {
-    const Rpc* example = nullptr;
-    raft::Duration longest{};
-    bool wereAllWaiting = true;
-    for (const Rpcs& asked : candidacies) {
-        const Rpc* won = decidingVote(inquiry, asked);
-        if (won == nullptr)
-            continue;
-        const auto next = std::ranges::find_if(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-            return (rpc.from == won->from || (rpc.to == won->from && rpc.delivered))
-                && (rpc.term > won->term || (rpc.term == won->term && !rpc.isBallot()));
-        });
-        const Mark until =
-            next == inquiry.ledger.rpcs.end() ? Mark{inquiry.ledger.size, inquiry.end} : next->sent;
-        const bool wasTold = std::ranges::any_of(
-            asked, [&](const Rpc* rpc) { return rpc->returned && rpc->replyTerm > won->term; });
-        if (until.t - won->returned.t < milliseconds(200) || wasTold
-            || !inquiry.isUnchanged(won->returned, until) || inquiry.wasStalled(won->returned.t, until.t))
-            continue;
-        wereAllWaiting =
-            wereAllWaiting && std::ranges::any_of(asked, [](const Rpc* rpc) { return !rpc->returned; });
-        example = won;
-        longest = until.t - won->returned.t;
+    Mark until = inquiry.end;
+    const auto endsAt = [&](Mark mark) { until = mark ? std::min(until, mark) : until; };
+    for (const Rpc& rpc : inquiry.ledger.rpcs) {
+        const bool ends =
+            rpc.kind != Rpc::Kind::PreVote && (rpc.term > term || (rpc.term == term && !rpc.isBallot()));
+        if (ends && (rpc.from == node || rpc.to == node))
+            endsAt(rpc.from == node ? rpc.sent : rpc.delivered);
+        if (rpc.from == node && rpc.replyTerm > term)
+            endsAt(rpc.returned);
     }
-    if (example == nullptr)
-        return false;
-    const bool hasLed =
-        std::ranges::any_of(inquiry.ledger.rpcs, [](const Rpc& rpc) { return !rpc.isBallot(); });
-    Text sign = Tr::tr("%1 had a majority of the votes in term %2, and sent no AppendEntries for %3.")
-                    .arg(text::of(example->from), text::of(example->term), text::duration(longest));
-    if (wereAllWaiting && hasLed)
-        addSentence(sign, Tr::tr("Another of its requests had got no reply."));
-    inquiry.suspect(wereAllWaiting && hasLed ? "waits-for-all-votes" : "silent-winner", example->from,
-                    {example->returned.n}, sign);
-    return true;
+    return until;
+}
+
+enum class Winner : std::uint8_t { Silent, Waiting };
+
+Classified<Winner> examineWinners(const Inquiry& inquiry)
+{
+    // A program may announce its victory with its next regular heartbeat.
+    constexpr Duration longestSilence = std::chrono::milliseconds(200);
+    if (!inquiry.isReadable)
+        return std::nullopt;
+    Detected found;
+    bool wereAllWaiting = !inquiry.ledger.leaderships.empty();
+    Count winners = 0, silent = 0;
+    for (const Rpcs& asked : candidaciesIn(inquiry.recent)) {
+        const Rpc* won = decidingVote(inquiry, asked);
+        const Period silence =
+            won == nullptr ? Period() : Period{won->returned, endOfCandidacy(inquiry, won->from, won->term)};
+        winners += silence.to > silence.from ? 1U : 0U;
+        if (silence.length() < longestSilence || inquiry.wasStalled(silence.from.t, silence.to.t))
+            continue;
+        ++silent;
+        const auto open = std::ranges::find_if(asked, [&](const Rpc* rpc) {
+            return !rpc->returned || rpc->returned.t > silence.to.t - threshold::scheduling;
+        });
+        wereAllWaiting = wereAllWaiting && open != asked.end();
+        found = {
+            won->from,
+            {says::wonInSilence({silence.from.n, silence.to.n}, won->from, won->term, silence.length())}};
+        if (wereAllWaiting)
+            found->evidence.push_back(
+                says::awaitedReply({(*open)->sent.n, silence.from.n}, won->from, (*open)->to));
+    }
+    if (!found)
+        return std::nullopt;
+    found->isOver = 2 * silent < winners;
+    return {{wereAllWaiting ? Winner::Waiting : Winner::Silent, *found}};
 }
 
 // The voter had not voted in that term, knew no later one, and had no better log.
-Rpcs groundlessDenials(const Inquiry& inquiry, Mark from)
+bool isGroundless(const Inquiry& inquiry, const Rpc& denial)
 {
-    std::map<raft::NodeId, LogPosition> logs;
-    for (const raft::NodeId& node : inquiry.group)
-        logs[node] = logEndOf(inquiry, node);
-    return inquiry.rpcsWhere([&](const Rpc& denial) {
-        if (denial.kind != Rpc::Kind::Vote || denial.sent < from || !denial.isRejected()
-            || denial.replyTerm > denial.term || !logs.contains(denial.to) || denial.last < logs[denial.to])
-            return false;
-        return std::ranges::none_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-            const bool hasReached = rpc.to == denial.to && rpc.delivered && rpc.delivered < denial.answered;
-            return rpc.kind != Rpc::Kind::PreVote && rpc.term >= denial.term
-                && ((rpc.from == denial.to
-                     && rpc.sent.t < denial.answered.t + milliseconds(rpc.term == denial.term ? 50 : 0))
-                    || (hasReached && (rpc.term > denial.term || rpc.isAccepted)));
-        });
-    });
+    return denial.replyTerm <= denial.term && inquiry.lastRpc([&](const Rpc& rpc) {
+        const bool hasReached = rpc.to == denial.to && rpc.delivered && rpc.delivered < denial.answered;
+        const bool isOwn = rpc.from == denial.to && rpc.sent.t <= denial.answered.t + threshold::scheduling;
+        const bool wasTold = rpc.from == denial.to && rpc.returned && rpc.returned < denial.answered
+            && rpc.replyTerm > denial.term;
+        return wasTold
+            || (rpc.kind != Rpc::Kind::PreVote && rpc.term >= denial.term
+                && (isOwn || (hasReached && (rpc.term > denial.term || rpc.isAccepted))));
+    }) == nullptr
+        && denial.last >= inquiry.logEndOf(denial.to, denial.answered)
+        && !inquiry.wasStalled(denial.sent.t, denial.answered.t + threshold::scheduling);
 }
 
-// A candidate's claim must reach what it has acknowledged or sent.
-void suspectModestCandidates(Inquiry& inquiry, const std::vector<Rpcs>& candidacies)
+// Whether some node has voted for another candidate than before, which it can do only if it clears votedFor.
+bool hasChangedVote(const Inquiry& inquiry)
 {
-    for (const Rpcs& asked : candidacies) {
-        const Rpc& ballot = *asked.front();
-        const auto& log = inquiry.evidence.state.node(ballot.from)->log;
-        const bool isDenied = std::ranges::any_of(
-            asked, [](const Rpc* rpc) { return rpc->isRejected() && rpc->replyTerm <= rpc->term; });
-        if (isDenied && ballot.last < LogPosition{log.lastTerm(), log.lastIndex()})
-            return inquiry.suspect("wrong-last-log", ballot.from, {ballot.sent.n},
-                                   Tr::tr("The log of %1 reaches %2, but its RequestVote says %3.")
-                                       .arg(text::of(ballot.from), place(log.lastIndex(), log.lastTerm()),
-                                            place(ballot.last.index, ballot.last.term)));
-    }
-}
-
-bool suspectVoters(Inquiry& inquiry, Mark from)
-{
-    const Rpcs denials = groundlessDenials(inquiry, from);
-    if (denials.size() < 2)
-        return false;
-    std::map<raft::NodeId, raft::NodeId> votes;
-    std::size_t changedVotes = 0;
-    for (const Rpc& rpc : inquiry.ledger.rpcs) {
-        if (rpc.kind != Rpc::Kind::Vote)
-            continue;
-        votes[rpc.from] = rpc.from;
-        const raft::NodeId before = rpc.isAccepted ? std::exchange(votes[rpc.to], rpc.from) : raft::NodeId();
-        changedVotes += !before.isEmpty() && before != rpc.from ? 1U : 0U;
-    }
-    const Rpc& last = *denials.back();
-    const LogPosition own = logEndOf(inquiry, last.to);
-    const std::vector<std::uint64_t> events{denials.front()->answered.n, last.answered.n};
-    const bool blamesLogs =
-        !last.last.index.isZero() && (changedVotes > 0 || std::ranges::all_of(denials, [&](const Rpc* rpc) {
-                                          return rpc->last.index < logEndOf(inquiry, rpc->to).index;
-                                      }));
-    // A node that has never voted has no vote to clear.
-    const auto untouched = std::ranges::find_if(denials, [&](const Rpc* denial) {
-        return std::ranges::none_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-            return rpc.sent < denial->answered
-                && (rpc.from == denial->to || (rpc.to == denial->to && rpc.isAccepted));
-        });
-    });
-    if (untouched != denials.end())
-        inquiry.suspect("denies-every-vote", (*untouched)->to, {(*untouched)->answered.n},
-                        Tr::tr("%1 denied %2 its vote, although it had never voted and its log was empty.")
-                            .arg(text::of((*untouched)->to), text::of((*untouched)->from)));
-    if (blamesLogs)
-        inquiry.suspect("denies-up-to-date-log", last.to, events,
-                        Tr::tr("%1 denied %2 its vote in term %3, although its own log ends at %4 and the "
-                               "candidate's at %5.")
-                            .arg(text::of(last.to), text::of(last.from), text::of(last.term),
-                                 place(own.index, own.term), place(last.last.index, last.last.term)));
-    inquiry.suspect("vote-not-cleared", last.to, events,
-                    Tr::tr("Votes were denied %1 times by nodes that had not voted in that term and had no "
-                           "better log, last by %2 in term %3.")
-                        .arg(text::of(denials.size()), text::of(last.to), text::of(last.term)));
-    return true;
-}
-
-bool suspectIdleFavorites(Inquiry& inquiry, const std::vector<Rpcs>& candidacies, Mark from)
-{
-    std::map<raft::NodeId, LogPosition> logs;
-    for (const raft::NodeId& node : inquiry.group)
-        logs[node] = logEndOf(inquiry, node);
-    const auto canWin = [&](const raft::NodeId& node) {
-        return logs.contains(node)
-            && static_cast<std::size_t>(std::ranges::count_if(
-                   logs, [&](const auto& other) { return other.second <= logs.at(node); }))
-            >= inquiry.majority;
-    };
-    Mark idle = from;
-    for (const Rpcs& asked : candidacies)
-        idle = canWin(asked.front()->from) ? asked.front()->sent : idle;
-    const Rpcs denied = inquiry.rpcsWhere([&](const Rpc& rpc) {
-        return rpc.isBallot() && rpc.sent > idle && canWin(rpc.to) && rpc.isRejected();
-    });
-    if (denied.size() < 3 || inquiry.since(idle) < milliseconds(1'500))
-        return false;
-    inquiry.suspect(
-        "timer-reset-by-denied-request", denied.back()->to,
-        {denied.front()->answered.n, denied.back()->answered.n},
-        Tr::tr("%1 could win, but started no election for %2. It denied %3 requests of candidates that could "
-               "not.")
-            .arg(text::of(denied.back()->to), text::duration(inquiry.since(idle)), text::of(denied.size())));
-    return true;
-}
-
-// A node that was told of a term must go beyond it in its next election.
-bool suspectLowTerms(Inquiry& inquiry, const std::vector<Rpcs>& candidacies)
-{
-    for (const Rpcs& asked : candidacies) {
-        const Rpc& own = *asked.front();
-        for (const Rpc& rpc : inquiry.ledger.rpcs) {
-            const bool isRequest = rpc.to == own.from && rpc.kind != Rpc::Kind::PreVote;
-            const Mark told = isRequest ? rpc.answered : rpc.from == own.from ? rpc.returned : Mark();
-            const raft::Term term = isRequest ? rpc.term : rpc.replyTerm;
-            if (own.kind != Rpc::Kind::Vote || told < inquiry.calm || term < own.term
-                || own.sent.t - told.t < milliseconds(50))
-                continue;
-            inquiry.suspect("term-not-adopted", own.from, {told.n, own.sent.n},
-                            Tr::tr("%1 had heard of term %2, and then started an election for term %3.")
-                                .arg(text::of(own.from), text::of(term), text::of(own.term)));
+    std::map<NodeId, NodeId> votes;
+    for (const Rpc* rpc : inquiry.rpcsWhere([](const Rpc& each) { return each.kind == Rpc::Kind::Vote; })) {
+        votes[rpc->from] = rpc->from;
+        const NodeId before = rpc->isAccepted ? std::exchange(votes[rpc->to], rpc->from) : NodeId();
+        if (!before.isEmpty() && before != rpc->from)
             return true;
-        }
     }
     return false;
 }
 
-void suspectCandidates(Inquiry& inquiry, const std::vector<Rpcs>& candidacies)
+// Whether the voter saved one more -1, which is "nobody", while it handled this request.
+bool hasSavedNobody(const Inquiry& inquiry, const Rpc& request)
 {
-    std::map<raft::Term, std::vector<const Rpc*>> rivals;
-    std::vector<const Rpc*> partial;
-    for (const Rpcs& asked : candidacies) {
-        const Rpc& first = *asked.front();
-        rivals[first.term].push_back(&first);
-        const bool skipsPeer = std::ranges::any_of(inquiry.group, [&](const raft::NodeId& peer) {
-            return peer != first.from && std::ranges::none_of(asked, [&](const Rpc* rpc) {
-                       return rpc->to == peer && rpc->sent.t - first.sent.t < milliseconds(150);
-                   });
+    const auto negativesBefore = [&](Mark mark) {
+        const Sighting* saved = inquiry.latest(witness::persist, request.to,
+                                               [&](const Sighting& seen) { return seen.at < mark; });
+        return saved == nullptr ? 0 : std::ranges::count(saved->text, '-');
+    };
+    return negativesBefore(request.answered) > negativesBefore(request.delivered);
+}
+
+enum class Denial : std::uint8_t { OfEveryone, ForLog, ForOldVote };
+
+Classified<Denial> examineDenials(const Inquiry& inquiry)
+{
+    const std::optional<Period> period = leaderlessPeriod(inquiry);
+    Rpcs denials;
+    for (const Rpcs& asked : period ? candidaciesIn(inquiry.recent) : std::vector<Rpcs>()) {
+        std::ranges::copy_if(asked, std::back_inserter(denials), [&](const Rpc* rpc) {
+            return rpc->kind == Rpc::Kind::Vote && rpc->isRejected() && rpc->sent > period->from
+                && isGroundless(inquiry, *rpc);
         });
-        if (skipsPeer && inquiry.since(first.sent) > milliseconds(150))
-            partial.push_back(&first);
     }
-    if (partial.size() >= 2)
-        inquiry.suspect("votes-requested-in-turn", partial.back()->from, {partial.back()->sent.n},
-                        Tr::tr("In %1 elections, the candidate asked a reachable node late or not at all.")
-                            .arg(text::of(partial.size())));
-    const auto ties = static_cast<std::size_t>(std::ranges::count_if(rivals, [](const auto& term) {
-        return term.second.size() > 1 && term.second[1]->sent.t - term.second[0]->sent.t < milliseconds(30);
-    }));
-    const Rpc &first = *candidacies.front().front(), &last = *candidacies.back().front();
-    const raft::Duration pace = (inquiry.end - first.sent.t) / std::ssize(rivals);
-    const Text paceSign = Tr::tr("Elections began about every %1.").arg(text::duration(pace));
-    if (pace < milliseconds(40))
-        inquiry.suspect("election-timeout-too-short", last.from, {last.sent.n}, paceSign);
-    if (ties >= 3 && 2 * ties > rivals.size())
-        inquiry.suspect("timeouts-not-random", last.from, {first.sent.n, last.sent.n},
-                        Tr::tr("In %1 of %2 terms, several candidates started within 30 ms of each other.")
-                            .arg(text::of(ties), text::of(rivals.size())));
-    if (inquiry.since(last.sent) >= milliseconds(2'500))
-        inquiry.suspect("no-election", last.from, {last.sent.n},
-                        Tr::tr("After the election for term %1, no node started another for %2.")
-                            .arg(text::of(last.term), text::duration(inquiry.since(last.sent))));
-    else if (first.sent.t - inquiry.calm.t > milliseconds(2'000)
-             && inquiry.since(first.sent) < first.sent.t - inquiry.calm.t && inquiry.hasFailed)
-        inquiry.suspect("election-timeout-too-long", first.from, {first.sent.n},
-                        Tr::tr("The first election began %1 after the last fault.")
-                            .arg(text::duration(first.sent.t - inquiry.calm.t)));
-}
-
-// An election that began although nothing had come between its candidate and the leader.
-struct Needless {
-    const Rpc *ballot, *heard;
-    raft::Duration silence,
-        usual; // before the election, and between earlier heartbeats; 0 = there were too few
-};
-
-std::optional<Needless> needless(const Inquiry& inquiry, const Rpc& ballot)
-{
-    const Rpcs sent = inquiry.rpcsWhere([&](const Rpc& rpc) {
-        return !rpc.isBallot() && rpc.to == ballot.from && rpc.term.next() == ballot.term
-            && rpc.sent.t < ballot.sent.t - milliseconds(15);
-    });
-    if (sent.empty() || !sent.back()->answered || !inquiry.isUnchanged(sent.back()->sent, ballot.sent)
-        || inquiry.wasStalled(sent.back()->sent.t - milliseconds(200), ballot.sent.t))
+    if (denials.size() < 2) // a single one may be a voter that still trusts its leader
         return std::nullopt;
-    std::vector<raft::Duration> gaps;
-    for (std::size_t k = 1; k < sent.size(); ++k) {
-        if (const raft::Duration gap = sent[k]->sent.t - sent[k - 1]->sent.t; gap > milliseconds(8))
-            gaps.push_back(gap);
-    }
-    std::ranges::sort(gaps);
-    return Needless{&ballot, sent.back(), ballot.sent.t - sent.back()->delivered.t,
-                    gaps.size() < 2 ? raft::Duration() : gaps[gaps.size() * 3 / 4]};
+    const auto tell = [&](Denial kind, const Rpc& rpc) {
+        return Classified<Denial>(
+            {kind,
+             {rpc.to,
+              {says::deniedVote({rpc.answered.n, rpc.sent.n}, rpc.to, rpc.from, rpc.term),
+               kind == Denial::OfEveryone ? says::hadNeverVoted({rpc.answered.n}, rpc.to)
+                                          : says::hadNotVoted({rpc.answered.n}, rpc.to, rpc.term),
+               toldBallot(rpc),
+               says::hadNoNewerLog({rpc.answered.n}, rpc.to, rpc.last.index, rpc.last.term)}}});
+    };
+    // A node that has never voted has no vote to clear.
+    const Rpc* first = inquiry.ledger.rpcs.front().isBallot() ? &inquiry.ledger.rpcs.front() : nullptr;
+    if (first != nullptr && inquiry.lastRpc([](const Rpc& rpc) { return rpc.isAccepted; }) == nullptr
+        && first->isRejected() && isGroundless(inquiry, *first))
+        return tell(Denial::OfEveryone, *first);
+    const Rpc& last = *denials.back();
+    const bool wereAllShorter = std::ranges::all_of(denials, [&](const Rpc* rpc) {
+        return rpc->last.index < inquiry.logEndOf(rpc->to, rpc->answered).index;
+    });
+    const bool blamesLog = !last.last.index.isZero()
+        && (wereAllShorter || hasChangedVote(inquiry) || hasSavedNobody(inquiry, last));
+    return tell(blamesLog ? Denial::ForLog : Denial::ForOldVote, last);
 }
 
-bool suspectRestlessLeader(Inquiry& inquiry, const Rpc& ballot)
+// A candidate's last entry must reach what it has acknowledged.
+Detected detectUnderstatedLog(const Inquiry& inquiry, const Leaderless& period)
 {
-    const Rpcs led = inquiry.rpcsWhere([&](const Rpc& rpc) {
-        return !rpc.isBallot() && rpc.from == ballot.from && rpc.term.next() == ballot.term && rpc.isAccepted
-            && rpc.returned && rpc.returned < ballot.sent;
+    for (const Rpcs& asked : period.candidacies) {
+        const Rpc& ballot = *asked.front();
+        const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
+            return rpc.to == ballot.from && rpc.last != rpc.previous && rpc.isAccepted
+                && rpc.delivered < ballot.sent;
+        });
+        if (stored != nullptr && stored->hasEntries()
+            && stored->answered > inquiry.startOf(ballot.from, ballot.sent)
+            && stored->answered.t < ballot.sent.t - threshold::scheduling && ballot.last < stored->last
+            && std::ranges::any_of(asked, &Rpc::isRejected))
+            return {{ballot.from,
+                     {says::acknowledged({stored->answered.n}, ballot.from, stored->last.index,
+                                         stored->last.term),
+                      toldBallot(ballot)}}};
+    }
+    return std::nullopt;
+}
+
+// A candidate can have entries only of terms that it led, or whose entries it was sent.
+Detected detectOverstatedLog(const Inquiry& inquiry)
+{
+    if (inquiry.ledger.firstUnreadable)
+        return std::nullopt;
+    std::map<NodeId, Term> newest;
+    const Rpc* overstated = nullptr;
+    for (const Rpc& rpc : inquiry.ledger.rpcs) {
+        if (!rpc.isBallot()) {
+            newest[rpc.from] = std::max(newest[rpc.from], rpc.term);
+            newest[rpc.to] = std::max({newest[rpc.to], rpc.last.term, rpc.previous.term});
+        } else if (rpc.last.term
+                   > std::max(newest[rpc.from], Term(1))) { // a placeholder entry may have term 1
+            if (rpc.last.term >= rpc.term || inquiry.votesOf(rpc.from, rpc.last.term) < inquiry.majority)
+                overstated = &rpc;
+            else
+                newest[rpc.from] = rpc.last.term;
+        }
+    }
+    if (overstated == nullptr)
+        return std::nullopt;
+    return {{overstated->from,
+             {toldBallot(*overstated),
+              says::hadNoEntryOf({overstated->sent.n}, overstated->from, overstated->last.term)},
+             !wrongCommand.has(inquiry.complaint.kind) && overstated->sent < inquiry.wait}};
+}
+
+Detected detectIdleFavorite(const Inquiry& inquiry, const Leaderless& period)
+{
+    constexpr std::size_t minDenials = 3;
+    constexpr Duration longestTimeout = std::chrono::milliseconds(1'500);
+    std::map<NodeId, LogPosition> logs;
+    for (const NodeId& node : inquiry.group)
+        logs[node] = inquiry.logEndOf(node, period.to);
+    const auto canWin = [&](const NodeId& node) {
+        return logs.contains(node)
+            && std::cmp_greater_equal(
+                   std::ranges::count_if(logs,
+                                         [&](const auto& other) { return other.second <= logs.at(node); }),
+                   inquiry.majority);
+    };
+    // The election that ends the period does not count.
+    Period idle, last = period;
+    for (const Rpc* rpc : inquiry.recent) {
+        if (!rpc->isBallot() || !canWin(rpc->from) || rpc->sent < period.from || rpc->sent > period.to)
+            continue;
+        if (const Period gap{last.from, rpc->sent}; gap.length() > idle.length())
+            idle = gap;
+        last.from = rpc->sent;
+    }
+    idle = last.length() > idle.length() ? last : idle;
+    for (const NodeId& node : idle.length() >= longestTimeout ? inquiry.group : Nodes()) {
+        Events denials;
+        for (const Rpc* rpc : inquiry.recent) {
+            if (rpc->isBallot() && rpc->to == node && rpc->isRejected() && rpc->answered > idle.from
+                && rpc->answered < idle.to)
+                denials.push_back(rpc->answered.n);
+        }
+        if (canWin(node) && denials.size() >= minDenials)
+            return {{node,
+                     {says::noElection({idle.from.n, idle.to.n}, {node}, idle.length()),
+                      says::deniedVotes(denials, node, denials.size())}}};
+    }
+    return std::nullopt;
+}
+
+// A node that was told of a term must go beyond it in its next election.
+Detected findLowTerm(const Inquiry& inquiry, const Leaderless& period, bool byDenial)
+{
+    // The widest gap between the two terms shows it best.
+    Detected found;
+    std::uint64_t widest = 0;
+    for (const Rpcs& asked : period.candidacies) {
+        const Rpc& own = *asked.front();
+        for (const Rpc* rpc : own.kind == Rpc::Kind::Vote ? inquiry.recent : Rpcs()) {
+            const bool isRequest = rpc->to == own.from && rpc->kind != Rpc::Kind::PreVote && rpc->answered;
+            const bool isDenial = isRequest && rpc->isBallot() && rpc->isRejected();
+            const Mark told = isRequest                      ? rpc->delivered
+                : rpc->from == own.from && rpc->isRejected() ? rpc->returned
+                                                             : Mark();
+            const Term term = isRequest ? rpc->term : rpc->replyTerm;
+            if (isDenial != byDenial || !told || term < own.term
+                || own.sent.t - told.t < threshold::scheduling
+                || (isRequest && own.sent.t - rpc->answered.t < threshold::scheduling)
+                || inquiry.wasStalled(told.t, own.sent.t))
+                continue;
+            if (found && term.value() - own.term.value() <= widest)
+                continue;
+            widest = term.value() - own.term.value();
+            found = {own.from,
+                     {isDenial ? says::deniedVote({rpc->answered.n, rpc->sent.n}, own.from, rpc->from, term)
+                               : says::heardOfTerm({told.n}, own.from, term),
+                      says::askedForVotes({own.sent.n}, own.from, own.term)}};
+        }
+    }
+    return found;
+}
+
+Detected detectTermKeptByDenial(const Inquiry& inquiry, const Leaderless& period)
+{
+    return findLowTerm(inquiry, period, true);
+}
+
+Detected detectTermKept(const Inquiry& inquiry, const Leaderless& period)
+{
+    return findLowTerm(inquiry, period, false);
+}
+
+Detected detectSerialBallots(const Inquiry& inquiry, const Leaderless& period)
+{
+    // Starting a goroutine for each peer takes microseconds.
+    constexpr Duration atOnce = std::chrono::milliseconds(150);
+    std::vector<Claim> late;
+    NodeId node;
+    for (const Rpcs& asked : period.candidacies) {
+        const Rpc& first = *asked.front();
+        const auto skipped = std::ranges::find_if(inquiry.group, [&](const NodeId& peer) {
+            return peer != first.from && inquiry.lastRpc([&](const Rpc& rpc) {
+                return rpc.isBallot() && rpc.from == first.from && rpc.to == peer && rpc.term == first.term
+                    && rpc.sent.t - first.sent.t <= atOnce;
+            }) == nullptr;
+        });
+        if (skipped == inquiry.group.end() || inquiry.since(first.sent) <= atOnce)
+            continue;
+        node = first.from;
+        late.push_back(says::askedLate({first.sent.n}, node, *skipped, first.term, atOnce));
+    }
+    if (late.size() < 2)
+        return std::nullopt;
+    return {{node, {late.front(), late.back()}}};
+}
+
+Detected findHastyElections(const std::vector<Rpcs>& candidacies)
+{
+    // A round of votes takes up to 54 ms on the course's unreliable network.
+    constexpr Duration shortestElection = std::chrono::milliseconds(40);
+    std::set<Term> terms;
+    Events firsts;
+    for (const Rpcs& asked : candidacies) {
+        terms.insert(asked.front()->term);
+        firsts.push_back(asked.front()->sent.n);
+    }
+    if (terms.size() < threshold::repeats)
+        return std::nullopt;
+    const Duration took = candidacies.back().front()->sent.t - candidacies.front().front()->sent.t;
+    if (took / std::ssize(terms) >= shortestElection)
+        return std::nullopt;
+    return {{candidacies.back().front()->from, {says::elections(firsts, firsts.size(), took)}}};
+}
+
+Detected detectShortTimeout(const Inquiry& inquiry)
+{
+    return findHastyElections(candidaciesIn(inquiry.recent));
+}
+
+Detected detectEqualTimeouts(const Inquiry&, const Leaderless& period)
+{
+    // Random timeouts spread over 150 ms or more, so most terms have only one candidate this early.
+    constexpr Duration together = std::chrono::milliseconds(30);
+    constexpr std::size_t minTies = 3;
+    std::map<Term, Rpcs> rivals;
+    for (const Rpcs& asked : period.candidacies)
+        rivals[asked.front()->term].push_back(asked.front());
+    Events tied;
+    for (const auto& [term, firsts] : rivals) {
+        if (firsts.size() > 1 && firsts[0]->from != firsts[1]->from
+            && firsts[1]->sent.t - firsts[0]->sent.t < together)
+            tied.insert(tied.end(), {firsts[0]->sent.n, firsts[1]->sent.n});
+    }
+    const std::size_t ties = tied.size() / 2;
+    if (ties < minTies || 2 * ties <= rivals.size())
+        return std::nullopt;
+    return {{period.candidacies.back().front()->from, {says::ties(tied, ties, together)}}};
+}
+
+Detected detectNoElection(const Inquiry& inquiry, const Leaderless& period)
+{
+    const Rpcs ballots = where(inquiry.recent, [&](const Rpc& rpc) {
+        return rpc.isBallot() && rpc.sent > period.from && rpc.sent < period.to;
     });
-    if (ballot.kind != Rpc::Kind::Vote || led.empty()
-        || ballot.sent.t - led.back()->sent.t > milliseconds(200)
-        || !inquiry.isUnchanged(led.back()->sent, ballot.sent))
-        return false;
-    inquiry.suspect("leader-starts-election", ballot.from, {led.back()->returned.n, ballot.sent.n},
-                    Tr::tr("%1 led term %2 and was answered, but started an election.")
-                        .arg(text::of(ballot.from), text::of(led.back()->term)));
-    return true;
+    const Period idle{ballots.empty() ? period.from : ballots.back()->sent, period.to};
+    if (!ballots.empty() && idle.length() < threshold::slowestRound)
+        return std::nullopt;
+    return {{ballots.empty() ? NodeId() : ballots.back()->from,
+             {says::noElection({idle.from.n, idle.to.n}, inquiry.group, idle.length())}}};
+}
+
+Detected detectLongTimeout(const Inquiry& inquiry, const Leaderless& period)
+{
+    const Rpcs ballots =
+        where(inquiry.recent, [&](const Rpc& rpc) { return rpc.isBallot() && rpc.sent > period.from; });
+    const Period idle{period.from, ballots.empty() ? period.from : ballots.front()->sent};
+    if (idle.length() < threshold::slowestRound || 2 * idle.length() < period.length()
+        || !inquiry.hasFailed())
+        return std::nullopt;
+    return {
+        {ballots.front()->from, {says::noElection({idle.from.n, idle.to.n}, inquiry.group, idle.length())}}};
+}
+
+enum class Usurper : std::uint8_t { FormerLeader, StaleVotes, RaisedTerm };
+
+// A node has acted as the leader of a term that it did not win.
+Classified<Usurper> examineUsurper(const Inquiry& inquiry)
+{
+    const Violation* violation = inquiry.firstViolation("led-without-majority");
+    if (violation == nullptr)
+        return std::nullopt;
+    const NodeId node = violation->nodes.back();
+    const Rpc* grant = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Vote && rpc.from == node && rpc.term < violation->term && rpc.isAccepted
+            && rpc.returned && rpc.returned < violation->at;
+    });
+    if (grant == nullptr)
+        return std::nullopt;
+    const bool hasAsked = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.isBallot() && rpc.from == node && rpc.term == violation->term && rpc.sent < violation->at;
+    }) != nullptr;
+    const Rpcs& led = inquiry.requestsOf(node, grant->term);
+    if (hasAsked && !led.empty())
+        return std::nullopt;
+    Detection detection{node,
+                        {led.empty() ? says::gotVote({grant->answered.n}, node, grant->term)
+                                     : says::led({led.front()->sent.n}, node, grant->term)}};
+    if (!hasAsked)
+        detection.evidence.push_back(says::neverAskedForVotes({violation->at.n}, node, violation->term));
+    detection.explains = violation->at.n;
+    return {{hasAsked          ? Usurper::StaleVotes
+                 : led.empty() ? Usurper::RaisedTerm
+                               : Usurper::FormerLeader,
+             detection}};
 }
 
 } // namespace
 
-bool inquireLostLeaders(Inquiry& inquiry, Mark from, std::size_t least)
+Causes electionCauses()
 {
-    constexpr std::size_t newest = 200;
-    std::vector<Rpcs> candidacies = candidaciesSince(inquiry, from);
-    candidacies.erase(candidacies.begin(),
-                      candidacies.end() - static_cast<std::ptrdiff_t>(std::min(newest, candidacies.size())));
-    std::vector<Needless> found;
-    for (const Rpcs& asked : candidacies) {
-        if (const auto election = needless(inquiry, *asked.front()))
-            found.push_back(*election);
-    }
-    // Without a failed test, one such election after regular heartbeats may be the machine's fault.
-    const bool isHabit = found.size() >= 2
-        || (found.size() == 1 && found[0].silence > milliseconds(250) && found[0].usual == raft::Duration());
-    if (found.size() < least || !(inquiry.hasFailed || isHabit))
-        return inquiry.hasFailed
-            && (std::ranges::any_of(
-                    candidacies,
-                    [&](const Rpcs& asked) { return suspectRestlessLeader(inquiry, *asked.front()); })
-                || suspectSilentWinners(inquiry, candidacies));
-    std::ranges::sort(found, {}, &Needless::silence);
-    const Needless& typical = found[(found.size() - 1) / 2];
-    const raft::NodeId follower = typical.ballot->from, leader = typical.heard->from;
-    const std::vector<std::uint64_t> events{typical.heard->delivered.n, typical.ballot->sent.n};
-    Text sign = Tr::tr("The leader %1 sent %2 nothing for %3, so %2 started an election.")
-                    .arg(text::of(leader), text::of(follower), text::duration(typical.silence));
-    const bool wasWaiting = std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-        return rpc.from == leader && rpc.term == typical.heard->term && !rpc.isBallot() && !rpc.returned
-            && rpc.sent < typical.ballot->sent && rpc.sent.t > typical.heard->sent.t - milliseconds(200);
-    });
-    const bool isUnusual = typical.usual > raft::Duration() && typical.silence > 2 * typical.usual;
-    const bool wereRivals = std::ranges::all_of(found, [&](const Needless& election) {
-        return std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-            return rpc.isBallot() && rpc.from == election.ballot->from && rpc.term == election.heard->term;
-        });
-    });
-    if (wereRivals && typical.silence < milliseconds(160))
-        inquiry.suspect(
-            "candidate-ignores-leader", follower, events,
-            Tr::tr("%1 was a candidate in term %2, heard from the leader %3, and started another election.")
-                .arg(text::of(follower), text::of(typical.heard->term), text::of(leader)));
-    if (typical.silence < milliseconds(100)
-        || (typical.silence <= typical.usual && typical.usual < milliseconds(160))) {
-        inquiry.suspect("heartbeat-does-not-reset-timer", follower, events,
-                        Tr::tr("%1 started an election only %2 after it had answered the leader %3.")
-                            .arg(text::of(follower), text::duration(typical.silence), text::of(leader)));
-    } else if (wasWaiting && (isUnusual || typical.usual == raft::Duration())) {
-        addSentence(sign, Tr::tr("Another of its requests had got no reply."));
-        inquiry.suspect("leader-waits-for-reply", leader, events, sign);
-        inquiry.suspect("slow-heartbeats", leader, events, sign);
-    } else {
-        inquiry.suspect(isUnusual ? "leader-fell-silent" : "slow-heartbeats", leader, events, sign);
-    }
-    return true;
-}
-
-void inquireNoLeader(Inquiry& inquiry)
-{
-    constexpr std::size_t newest = 200;
-    Mark from = inquiry.calm;
-    for (const Rpc& rpc : inquiry.ledger.rpcs)
-        from = !rpc.isBallot() && inquiry.isInGroup(rpc.to) && rpc.isAccepted ? std::max(from, rpc.delivered)
-                                                                              : from;
-    if (inquiry.since(from) < milliseconds(inquiry.hasFailed ? 1'000 : 3'000))
-        return;
-    inquiry.miss(Tr::tr("%1 could reach each other, but had no leader for the last %2.")
-                     .arg(text::nodes(inquiry.group), text::duration(inquiry.since(from))));
-    std::vector<Rpcs> candidacies = candidaciesSince(inquiry, from);
-    std::erase_if(candidacies, [&](const Rpcs& asked) { return !inquiry.isInGroup(asked.front()->from); });
-    if (candidacies.empty())
-        return inquiry.suspect(
-            "no-election", {}, {from.n},
-            Tr::tr("No node started an election for %1.").arg(text::duration(inquiry.since(from))));
-    candidacies.erase(candidacies.begin(),
-                      candidacies.end() - static_cast<std::ptrdiff_t>(std::min(newest, candidacies.size())));
-    suspectSilentWinners(inquiry, candidacies);
-    suspectModestCandidates(inquiry, candidacies);
-    suspectVoters(inquiry, std::max(from, candidacies.front().front()->sent));
-    suspectIdleFavorites(inquiry, candidacies, from);
-    suspectLowTerms(inquiry, candidacies);
-    suspectCandidates(inquiry, candidacies);
-}
-
-// A node has acted as the leader of a term that it did not win.
-void inquireUsurper(Inquiry& inquiry, const raft::NodeId& node, raft::Term term)
-{
-    const Rpcs earlier =
-        inquiry.rpcsWhere([&](const Rpc& rpc) { return rpc.from == node && rpc.term < term; });
-    const bool hasAsked = std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-        return rpc.isBallot() && rpc.from == node && rpc.term == term;
-    });
-    const auto grant = std::find_if(earlier.rbegin(), earlier.rend(),
-                                    [](const Rpc* rpc) { return rpc->isBallot() && rpc->isAccepted; });
-    if (grant == earlier.rend())
-        return;
-    const bool hasLed = std::ranges::any_of(
-        earlier, [&](const Rpc* rpc) { return !rpc->isBallot() && rpc->term == (*grant)->term; });
-    if (hasLed && !hasAsked)
-        inquiry.suspect("former-leader-sends", node, {earlier.back()->sent.n},
-                        Tr::tr("%1 had led term %2, and never asked for votes in term %3.")
-                            .arg(text::of(node), text::of((*grant)->term), text::of(term)));
-    else if (!hasLed)
-        inquiry.suspect(hasAsked ? "stale-votes" : "term-raised-on-winning", node, {(*grant)->answered.n},
-                        Tr::tr("%1 had got a vote in term %2, which it never led.")
-                            .arg(text::of(node), text::of((*grant)->term)));
-}
-
-// A candidate can have entries only of terms that it led, or whose entries it was sent.
-void inquireBoasts(Inquiry& inquiry)
-{
-    std::map<raft::NodeId, raft::Term> newest;
-    for (const Rpc& rpc : inquiry.ledger.rpcs) {
-        if (!rpc.isBallot()) {
-            newest[rpc.from] = std::max(newest[rpc.from], rpc.term);
-            newest[rpc.to] = std::max(newest[rpc.to], rpc.last.term);
-            continue;
-        }
-        // Some programs give the placeholder in an empty log term 1.
-        if (rpc.last.term <= std::max(newest[rpc.from], raft::Term(1)))
-            continue;
-        if (rpc.last.term >= rpc.term || !inquiry.hasWon(rpc.from, rpc.last.term))
-            return inquiry.suspect("wrong-last-log", rpc.from, {rpc.sent.n},
-                                   Tr::tr("%1 had no entry of term %2, but named it as its lastLogTerm.")
-                                       .arg(text::of(rpc.from), text::of(rpc.last.term)));
-        newest[rpc.from] = rpc.last.term;
-    }
-}
-
-// What GetState() and Start() told the tester, against what the node's messages show.
-void inquireClaims(Inquiry& inquiry)
-{
-    namespace witness = raft::trace::witness;
-    std::set<std::pair<raft::NodeId, raft::Term>> checked;
-    for (const Sighting& seen : inquiry.ledger.sightings) {
-        const bool claims = seen.what == witness::leads || seen.what == witness::start;
-        if (!claims || !checked.emplace(seen.node, seen.term).second || inquiry.hasWon(seen.node, seen.term))
-            continue;
-        // Its messages say which term it is really in.
-        const auto next = std::ranges::find_if(
-            inquiry.ledger.rpcs, [&](const Rpc& rpc) { return rpc.from == seen.node && rpc.sent > seen.at; });
-        if (next != inquiry.ledger.rpcs.end() && !next->isBallot() && next->term != seen.term
-            && inquiry.hasWon(seen.node, next->term))
-            return inquiry.suspect("wrong-term-reported", seen.node, {seen.at.n, next->sent.n},
-                                   Tr::tr("%1 led term %2, but told the tester that its term is %3.")
-                                       .arg(text::of(seen.node), text::of(next->term), text::of(seen.term)));
-        return inquiry.suspect(
-            "claims-unwon-term", seen.node, {seen.at.n},
-            Tr::tr("%1 told the tester that it leads term %2, in which it had no majority of the votes.")
-                .arg(text::of(seen.node), text::of(seen.term)));
-    }
-    const Rpc* reign = inquiry.reign;
-    if (reign == nullptr)
-        return;
-    const auto isLate = [&](const Sighting& seen) {
-        return seen.at.t > reign->sent.t + milliseconds(300) && seen.at > inquiry.calm;
+    using raft::Rule;
+    using raft::cite::paper;
+    constexpr Complaints tooBusy = standstill | Complaints{Complaint::TooManyRpcs};
+    return {
+        {"stale-votes", Step::Election, anyVerdict, when(Usurper::StaleVotes, examineUsurper),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "votes of an earlier term are counted. Check the term and the role again after "
+                             "each reply (Figure 2, Candidates)."),
+         paper("5.2"), Rule::IgnoreStaleReplies, "15-late-vote"},
+        {"term-raised-on-winning",
+         Step::Election,
+         anyVerdict,
+         when(Usurper::RaisedTerm, examineUsurper),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the winner increments its term again. A node does that only when it starts an "
+                             "election (Figure 2, Candidates)."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"former-leader-sends", Step::Election, anyVerdict, when(Usurper::FormerLeader, examineUsurper),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a former leader builds a request from its new term. Check the role and read "
+                             "the term under the same lock."),
+         paper("5.2"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"wrong-last-log", Step::Service, anyFailure, detectOverstatedLog,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "lastLogIndex or lastLogTerm is not that of the candidate's last entry (Figure "
+                             "2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"},
+        {"waits-for-all-votes", Step::Election, standstill, when(Winner::Waiting, examineWinners),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the candidate waits for more replies than a majority (Figure 2, Candidates)."),
+         paper("5.2"), Rule::StrictMajority, "04-leader-crash-and-return"},
+        {"silent-winner",
+         Step::Election,
+         standstill,
+         when(Winner::Silent, examineWinners),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the winner does not become leader, or does not send heartbeats at once (Figure "
+                             "2, Candidates and Leaders)."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"wrong-last-log", Step::Election, standstill, withoutLeader(detectUnderstatedLog)},
+        {"denies-every-vote", Step::Election, standstill, when(Denial::OfEveryone, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a candidate with an equal log is refused, votedFor does not begin as “nobody”, "
+                             "or the grant is not set in the reply (Figure 2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "01-clean-election"},
+        {"denies-up-to-date-log", Step::Election, standstill, when(Denial::ForLog, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "logs are compared wrongly. The last term decides first, and an equal log is up "
+                             "to date (Figure 2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"},
+        {"vote-not-cleared", Step::Election, standstill, when(Denial::ForOldVote, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why", "votedFor is not cleared in a new term (Figure 2, State)."),
+         paper("5.2"), Rule::OneVoteATerm, "01-clean-election"},
+        {"denial-keeps-term", Step::Election, standstill, withoutLeader(detectTermKeptByDenial),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a voter that denies its vote does not adopt the candidate's higher term. "
+                             "Compare the terms first (Figure 2, All Servers)."),
+         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"term-not-adopted", Step::Election, standstill, withoutLeader(detectTermKept),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a higher term in a request or reply is not adopted (Figure 2, All Servers)."),
+         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"timer-reset-by-denied-request", Step::Election, standstill, withoutLeader(detectIdleFavorite),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "a denied request resets the election timer. Only a granted vote may (Figure 2, Followers)."),
+         paper("5.2"), Rule::TimerOnlyForGoodReason, "02-timer-resets"},
+        {"votes-requested-in-turn",
+         Step::Election,
+         standstill,
+         withoutLeader(detectSerialBallots),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why", "votes are requested one after the other, so an unreachable node delays the rest."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"election-timeout-too-short",
+         Step::Election,
+         tooBusy,
+         detectShortTimeout,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the election timeout is too short, or the timer is not reset when an election "
+                             "starts (Figure 2, Candidates)."),
+         paper("5.6"),
+         {},
+         "28-timing"},
+        {"timeouts-not-random", Step::Election, standstill, withoutLeader(detectEqualTimeouts),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "election timeouts are not drawn anew, or their range is too narrow."),
+         paper("5.2"), Rule::RandomTimeouts, "02-split-vote"},
+        {"no-election",
+         Step::Election,
+         standstill,
+         withoutLeader(detectNoElection),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "the election timer never fires, or is not restarted (Figure 2, Followers and Candidates)."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"election-timeout-too-long",
+         Step::Election,
+         standstill,
+         withoutLeader(detectLongTimeout),
+         RAFT_TRANSLATE_NOOP("ui::why", "the election timeout is too long for the test."),
+         paper("5.6"),
+         {},
+         "28-timing"},
     };
-    const auto hasLedSince = [&](const Sighting& seen) {
-        return isLate(seen) && std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-                   return !rpc.isBallot() && rpc.from == reign->from && rpc.isAccepted
-                       && rpc.sent.t > seen.at.t + milliseconds(50);
-               });
-    };
-    for (const std::string_view what : {witness::follows, witness::refusal}) {
-        if (const Sighting* denial = inquiry.latest(what, reign->from, hasLedSince))
-            inquiry.suspect(
-                "denies-leadership", reign->from, {reign->sent.n, denial->at.n},
-                Tr::tr("%1 sent AppendEntries in term %2, but told the tester that it does not lead.")
-                    .arg(text::of(reign->from), text::of(reign->term)));
-    }
-    for (const raft::NodeId& node : inquiry.group) {
-        for (const std::string_view what : {witness::follows, witness::leads}) {
-            const Sighting* state =
-                inquiry.latest(what, node, [&](const Sighting& seen) { return seen.at > inquiry.calm; });
-            const bool wasTold =
-                state != nullptr && std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
-                    return rpc.to == node && !rpc.isBallot() && rpc.term == reign->term && rpc.answered
-                        && rpc.answered.t < state->at.t - milliseconds(10);
-                });
-            if (wasTold && state->term < reign->term)
-                inquiry.suspect("term-not-adopted", node, {state->at.n},
-                                Tr::tr("%1 had heard of term %2, but told the tester that its term is %3.")
-                                    .arg(text::of(node), text::of(reign->term), text::of(state->term)));
-        }
-    }
 }
 
-} // namespace ui::why
+} // namespace ui::why::observed

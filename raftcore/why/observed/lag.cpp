@@ -1,223 +1,479 @@
 // SPDX-License-Identifier: MIT
 // Why a follower of another program does not catch up with its leader.
-#include "raftcore/why/observed/inquiry.h"
+#include "raftcore/why/observed/cause.h"
+#include "raftcore/why/observed/claimkinds.h"
+#include "raftcore/why/observed/progress.h"
 
 #include <algorithm>
+#include <set>
 
-namespace ui::why {
+namespace ui::why::observed {
 
 namespace {
 
-// No entry with this index and term was ever sent, but one of another term was.
-bool isMisnamed(const Inquiry& inquiry, LogPosition position)
+// What the leaders sent a follower that lacks the awaited entry, during the last wait.
+struct Repair {
+    NodeId follower;
+    LogPosition awaited;
+    Rpcs sent;
+    Rpcs rejected; // since it last got further
+};
+
+Repair repairOf(const Inquiry& inquiry, const NodeId& follower, LogPosition awaited)
 {
-    return !position.index.isZero() && !inquiry.ledger.entries.contains(position)
-        && std::ranges::any_of(inquiry.ledger.entries,
-                               [&](const auto& entry) { return entry.first.index == position.index; });
+    Repair repair{
+        follower,
+        awaited,
+        where(inquiry.recent, [&](const Rpc& rpc) { return !rpc.isBallot() && rpc.to == follower; }),
+        {}};
+    Index furthest;
+    for (const Rpc* rpc : repair.sent) {
+        // Some programs accept heartbeats without a check, so only entries and snapshots count.
+        if (rpc->isAccepted && rpc->last != rpc->previous && rpc->last.index > furthest) {
+            furthest = rpc->last.index;
+            repair.rejected.clear();
+        } else if (rpc->isMismatch()) {
+            repair.rejected.push_back(rpc);
+        }
+    }
+    return repair;
 }
 
-raft::Index snapshotOf(const Inquiry& inquiry, const raft::NodeId& node)
+Events sendsOf(const Rpcs& rpcs)
 {
-    const Sighting* taken = inquiry.latest(raft::trace::witness::snapshot, node);
-    return std::max(taken != nullptr ? taken->index : raft::Index(),
-                    inquiry.evidence.state.node(node)->log.baseIndex());
+    Events events;
+    for (const Rpc* rpc : rpcs)
+        events.push_back(rpc->sent.n);
+    return events;
 }
 
-bool suspectMisnamed(Inquiry& inquiry, const Rpcs& answered)
+Events repliesOf(const Rpcs& rpcs)
 {
-    Rpcs rejected = answered;
-    std::erase_if(rejected, [](const Rpc* rpc) { return rpc->isAccepted; });
-    if (rejected.size() < 3 || !isMisnamed(inquiry, rejected.back()->previous))
-        return false;
-    const Rpc& last = *rejected.back();
-    inquiry.suspect(
-        snapshotOf(inquiry, last.from).isZero() ? "wrong-prevlogterm" : "snapshot-off-by-one", last.from,
-        {last.sent.n},
-        Tr::tr("The leader %1 sent prevLogTerm %2 with prevLogIndex %3, but no entry at that index has that "
-               "term.")
-            .arg(text::of(last.from), text::of(last.previous.term), text::of(last.previous.index)));
-    return true;
+    Events events;
+    for (const Rpc* rpc : rpcs)
+        events.push_back(rpc->answered.n);
+    return events;
 }
 
-bool suspectSnapshots(Inquiry& inquiry, const Rpcs& answered)
+Claim toldRejection(const Rpc& rpc)
 {
-    Rpcs offers = answered;
-    std::erase_if(offers, [](const Rpc* rpc) { return rpc->kind != Rpc::Kind::Snapshot; });
+    return says::rejected({rpc.answered.n}, rpc.to, rpc.previous.index);
+}
+
+enum class Lag : std::uint8_t {
+
+    SnapshotRepeated,
+    WrongPreviousTerm,
+    WrongSnapshotTerm,
+    RejectsBeforeSnapshot,
+    RejectsMatch,
+    SnapshotNotSent,
+    NotLowered,
+    Stuck,
+    LoweredByOne,
+    LoweredSlowly,
+    NotAdvanced,
+    NeverSent,
+    FewEntries
+};
+
+// A follower that accepts each new snapshot may well have acknowledged the awaited entry, and still never catch up.
+Detected detectUninstalledSnapshot(const Inquiry& inquiry)
+{
+    constexpr std::size_t minRounds = 3; // a program may install a snapshot a moment after its reply
+    for (const NodeId& follower : inquiry.isReadable ? inquiry.group : Nodes()) {
+        const Mark started = inquiry.startOf(follower, inquiry.end);
+        std::map<LogPosition, const Rpc*> accepted;
+        Rpcs refused;
+        for (const Rpc* rpc :
+             inquiry.rpcsWhere([&](const Rpc& each) { return each.to == follower && each.sent > started; })) {
+            if (rpc->kind == Rpc::Kind::Snapshot && rpc->isAccepted)
+                accepted.try_emplace(rpc->last, rpc);
+            const auto offer = accepted.find(rpc->previous);
+            if (rpc->isMismatch() && offer != accepted.end() && offer->second->answered < rpc->sent)
+                refused.push_back(rpc);
+            else if (rpc->isAccepted && rpc->hasEntries())
+                refused.clear();
+        }
+        if (refused.size() < minRounds || !inquiry.lasts(refused.back()->sent))
+            continue;
+        const Rpc& offer = *accepted[refused.back()->previous];
+        return {{follower,
+                 {says::sentSnapshot({offer.sent.n}, offer.from, follower, offer.last.index),
+                  toldRejection(*refused.back()),
+                  says::rejectedAfterSnapshot(repliesOf(refused), follower, refused.size())}}};
+    }
+    return std::nullopt;
+}
+
+Classified<Lag> examineSnapshots(const Inquiry&, const Repair& repair)
+{
+    Rpcs offers = where(repair.sent, [](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Snapshot && rpc.isAccepted && rpc.returned;
+    });
     if (offers.empty())
-        return false;
-    const Rpc& offer = *offers.back();
-    std::erase_if(offers, [&](const Rpc* rpc) { return rpc->last != offer.last; });
-    const auto next = std::ranges::find_if(answered, [&](const Rpc* rpc) {
-        return rpc->kind == Rpc::Kind::Append && rpc->sent > offers.front()->returned
-            && rpc->previous.index >= offer.last.index;
+        return std::nullopt;
+    const Rpc* last = offers.back();
+    offers = where(offers, [&](const Rpc& rpc) { return rpc.term == last->term && rpc.last == last->last; });
+    const bool hasMovedOn = std::ranges::any_of(repair.sent, [&](const Rpc* rpc) {
+        return rpc->hasEntries() && rpc->sent > offers.front()->sent
+            && rpc->previous.index >= last->last.index;
     });
-    if (offers.size() < 3 || offers.back()->sent.t - offers.front()->sent.t < std::chrono::milliseconds(300)
-        || (next != answered.end() && (*next)->isAccepted))
-        return false;
-    inquiry.suspect(
-        next == answered.end() ? "nextindex-stuck-after-snapshot" : "snapshot-not-installed",
-        next == answered.end() ? offer.from : offer.to, {offers.front()->sent.n, offer.sent.n},
-        Tr::tr("%1 kept sending %2 the snapshot up to index %3 (%4 times), and no later entry was accepted.")
-            .arg(text::of(offer.from), text::of(offer.to), text::of(offer.last.index),
-                 text::of(offers.size())));
-    return true;
+    if (hasMovedOn || offers.size() < threshold::repeats
+        || last->sent.t - offers.front()->returned.t < threshold::fewHeartbeats)
+        return std::nullopt;
+    return {
+        {Lag::SnapshotRepeated,
+         {last->from,
+          {says::resentSnapshot(sendsOf(offers), last->from, last->to, last->last.index, offers.size())}}}};
 }
 
-bool suspectRejections(Inquiry& inquiry, const Rpcs& rejected)
+// No entry with the rejected index and term ever existed, although one with that index did.
+Classified<Lag> examinePreviousTerm(const Inquiry& inquiry, const Repair& repair)
 {
-    constexpr std::size_t many = 5;
-    const Rpc &first = *rejected.front(), &last = *rejected.back();
-    const Text leader = text::of(last.from), follower = text::of(last.to),
-               took = text::duration(last.answered.t - first.sent.t);
-    const Rpc& lowest =
-        **std::ranges::min_element(rejected, {}, [](const Rpc* rpc) { return rpc->previous.index; });
-    const raft::Index index = lowest.previous.index;
-    const auto repeats = static_cast<std::size_t>(
-        std::ranges::count(rejected, index, [](const Rpc* rpc) { return rpc->previous.index; }));
-    const std::vector<std::uint64_t> events{lowest.answered.n, last.answered.n};
-    if (repeats < many || last.sent.t - lowest.returned.t < std::chrono::milliseconds(300)) {
-        if (rejected.size() < many || last.previous.index >= first.previous.index || !inquiry.hasFailed)
+    constexpr std::size_t minRejections = 3; // an entry that a leader adds by itself may never have been sent
+    const auto& entries = inquiry.ledger.entries;
+    std::set<LogPosition> started;
+    std::set<Index> indexes;
+    for (const Sighting* start : inquiry.all(witness::start))
+        started.insert({start->term, start->index});
+    for (const auto& entry : entries)
+        indexes.insert(entry.first.index);
+    const Rpcs misnamed = where(repair.rejected, [&](const Rpc& rpc) {
+        return indexes.contains(rpc.previous.index) && !entries.contains(rpc.previous)
+            && !started.contains(rpc.previous);
+    });
+    if (misnamed.size() < minRejections || 2 * misnamed.size() < repair.rejected.size()
+        || inquiry.ledger.firstUnreadable)
+        return std::nullopt;
+    const Rpc& last = *misnamed.back();
+    Detection detection{
+        last.from,
+        {says::sentPrevious({last.sent.n}, last.from, last.previous.index, last.previous.term),
+         says::noSuchEntry({last.sent.n}, last.previous.index, last.previous.term)}};
+    const Sighting* snapshot = inquiry.snapshotOf(last.from, last.sent);
+    if (snapshot != nullptr)
+        detection.evidence.push_back(toldSnapshot(*snapshot));
+    // The monitor takes a prevLogTerm at its word, and concludes that the leader lacks the true entry.
+    const Violation* lacking = inquiry.firstViolation("led-without-committed-entry");
+    if (lacking != nullptr && std::ranges::count(misnamed, lacking->at, &Rpc::sent) > 0) {
+        detection.explains = lacking->at.n;
+        detection.replaces = true;
+    }
+    return {{snapshot != nullptr ? Lag::WrongSnapshotTerm : Lag::WrongPreviousTerm, detection}};
+}
+
+// The requests that do not go below the lowest prevLogIndex of their term, although its rejection had come back.
+Rpcs futileRetries(const Inquiry& inquiry, const Repair& repair)
+{
+    // A program may give up on a reply that takes longer.
+    constexpr Duration promptly = std::chrono::milliseconds(120);
+    std::map<Term, const Rpc*> firsts;
+    for (const Rpc* rpc : repair.rejected)
+        firsts.try_emplace(rpc->term, rpc);
+    Rpcs futile;
+    for (const auto& [term, first] : firsts) {
+        const Rpcs sent = where(inquiry.requestsOf(first->from, term), [&](const Rpc& rpc) {
+            return rpc.to == repair.follower && rpc.sent >= first->sent && !rpc.isBare()
+                && (rpc.last != rpc.previous || !rpc.isAccepted);
+        });
+        if (sent.empty())
+            continue;
+        const Index lowest = (*std::ranges::min_element(sent, {}, [](const Rpc* rpc) {
+                                 return rpc->previous.index;
+                             }))->previous.index;
+        Mark told;
+        for (const Rpc* rpc : sent) {
+            const bool isLowest = rpc->kind == Rpc::Kind::Append && rpc->previous.index == lowest;
+            // Some programs send their heartbeats from the end of the log, whatever nextIndex is.
+            if (told && told < rpc->sent && !rpc->isAccepted && (isLowest || rpc->hasEntries()))
+                futile.push_back(rpc);
+            if (!told && isLowest && rpc->isMismatch() && rpc->returned
+                && rpc->returned.t - rpc->sent.t <= promptly)
+                told = rpc->returned;
+        }
+    }
+    return futile;
+}
+
+// Whether any leader has ever lowered a prevLogIndex after its rejection.
+bool hasEverLowered(const Inquiry& inquiry)
+{
+    std::map<std::pair<Term, NodeId>, Index> rejected;
+    return std::ranges::any_of(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
+        if (rpc.kind != Rpc::Kind::Append || rpc.isBare())
             return false;
-        inquiry.suspect(
-            "backtracking-too-slow", last.from, {first.answered.n, last.answered.n},
-            Tr::tr("After %2 rejections in %1, the leader %3 had lowered prevLogIndex only from %4 to %5.")
-                .arg(took, text::of(rejected.size()), leader, text::of(first.previous.index),
-                     text::of(index)));
-        return true;
-    }
-    const Text sign =
-        Tr::tr("%1 rejected prevLogIndex %2 for %4 (%3 times), and the leader %5 never tried a lower index.")
-            .arg(follower, text::of(index), text::of(repeats), took, leader);
-    const auto& log = inquiry.evidence.state.node(last.to)->log;
-    const bool matches = index.isZero() || (log.contains(index) && log.termAt(index) == lowest.previous.term);
-    if (index < snapshotOf(inquiry, last.to))
-        inquiry.suspect("rejects-before-snapshot", last.to, events, sign);
-    else if (matches)
-        inquiry.suspect(
-            "rejects-matching-request", last.to, events,
-            Tr::tr("%1 kept rejecting prevLogIndex %2 (%3 times), although its log matches there.")
-                .arg(follower, text::of(index), text::of(repeats)));
-    else if (index <= snapshotOf(inquiry, last.from).next() && !snapshotOf(inquiry, last.from).isZero())
-        inquiry.suspect("snapshot-not-sent", last.from, events, sign);
-    else
-        inquiry.suspect(repeats == rejected.size() ? "nextindex-not-lowered" : "nextindex-stuck", last.from,
-                        events, sign);
-    // The trace shows no term at index 0, so the request may be at fault there.
-    if (index.isZero())
-        inquiry.suspect("wrong-prevlogterm", last.from, events, {});
-    return true;
+        Index& before = rejected[{rpc.term, rpc.to}];
+        const bool isLower = rpc.previous.index < before;
+        before = rpc.isMismatch() ? rpc.previous.index : before;
+        return isLower;
+    });
 }
 
-bool suspectAcceptances(Inquiry& inquiry, const Rpcs& answered, LogPosition awaited)
+std::optional<Detection> findUnsentSnapshot(const Inquiry& inquiry, const Repair& repair, const Rpc& last)
 {
+    const Sighting* snapshot = inquiry.snapshotOf(last.from, last.sent);
+    const Index end = inquiry.logEndOf(repair.follower, inquiry.end).index;
+    if (snapshot == nullptr || end >= snapshot->index || inquiry.lastRpc([&](const Rpc& rpc) {
+            return rpc.kind == Rpc::Kind::Snapshot && rpc.to == repair.follower && rpc.sent >= inquiry.wait;
+        }) != nullptr)
+        return std::nullopt;
+    return {{last.from,
+             {toldSnapshot(*snapshot), says::logEndedBy({inquiry.end.n}, repair.follower, end),
+              says::sentNoSnapshot({inquiry.wait.n, inquiry.end.n}, repair.follower,
+                                   inquiry.since(inquiry.wait))}}};
+}
+
+Classified<Lag> examineRetries(const Inquiry& inquiry, const Repair& repair)
+{
+    const Rpcs futile = futileRetries(inquiry, repair);
+    const Rpcs answered = where(futile, &Rpc::isMismatch);
+    if (answered.size() < threshold::repeats
+        || futile.back()->sent.t - futile.front()->sent.t < inquiry.patience(threshold::fewHeartbeats))
+        return std::nullopt;
     const Rpc& last = *answered.back();
-    const Sighting* start = inquiry.latest(raft::trace::witness::start, last.from,
-                                           [&](const Sighting& seen) { return seen.index == awaited.index; });
-    const auto first = std::ranges::find_if(answered, [&](const Rpc* rpc) {
-        return rpc->isAccepted && rpc->last == last.last && (start == nullptr || rpc->sent > start->at);
+    const Index index = last.previous.index;
+    const Claim retried = says::retriedInVain(sendsOf(futile), last.to, futile.size());
+    if (const Sighting* own = inquiry.snapshotOf(last.to, last.sent); own != nullptr && index < own->index)
+        return {{Lag::RejectsBeforeSnapshot, {last.to, {toldSnapshot(*own), toldRejection(last), retried}}}};
+    // By Log Matching, a follower that has an entry of a term has all that the same leader made before it.
+    const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.to == last.to && rpc.hasEntries() && rpc.isAccepted && rpc.answered < last.sent;
     });
-    if (first == answered.end())
-        return false;
-    const Text leader = text::of(last.from), follower = text::of(last.to);
-    const raft::Duration took = last.sent.t - (*first)->returned.t;
-    if (took >= std::chrono::milliseconds(inquiry.hasFailed ? 400 : 1'500)) {
-        const bool needsSnapshot =
-            inquiry.evidence.state.node(last.to)->log.lastIndex() < snapshotOf(inquiry, last.from);
-        inquiry.suspect(needsSnapshot           ? "snapshot-not-sent"
-                            : last.hasEntries() ? "nextindex-not-advanced"
-                                                : "entry-never-sent",
-                        last.from, {(*first)->answered.n, last.answered.n},
-                        Tr::tr("%1 accepted every request for %2, but the leader %3 never sent it entry %4.")
-                            .arg(follower, text::duration(took), leader, text::of(awaited.index)));
-        return true;
+    const bool matches = stored != nullptr && stored->last.index >= index
+        && (stored->term == last.term || stored->last.term == last.previous.term);
+    if (matches || index.isZero()) {
+        Detection detection{last.to, {toldRejection(last), retried}};
+        if (matches)
+            detection.evidence.insert(
+                detection.evidence.begin(),
+                says::acknowledged({stored->answered.n}, last.to, stored->last.index, stored->last.term));
+        return {{Lag::RejectsMatch, detection}};
     }
-    if (!inquiry.hasFailed || answered.size() < 8 || !last.hasEntries())
-        return false;
-    inquiry.suspect("replication-too-slow", last.from, {answered.front()->sent.n, last.answered.n},
-                    Tr::tr("After %1 requests, %2 had only reached entry %3.")
-                        .arg(text::of(answered.size()), follower, text::of(last.last.index)));
-    return true;
+    const Sighting* snapshot = inquiry.snapshotOf(last.from, last.sent);
+    if (const auto unsent = findUnsentSnapshot(inquiry, repair, last);
+        unsent && index <= snapshot->index.next())
+        return {{Lag::SnapshotNotSent, *unsent}};
+    return {{hasEverLowered(inquiry) ? Lag::Stuck : Lag::NotLowered,
+             {last.from, {toldRejection(last), retried}}}};
+}
+
+Classified<Lag> examineBacktracking(const Inquiry& inquiry, const Repair& repair)
+{
+    // The term in which the leader tried the most indexes shows its pace best.
+    std::map<Term, std::set<Index>> tried;
+    for (const Rpc* rpc : repair.rejected)
+        tried[rpc->term].insert(rpc->previous.index);
+    const auto most =
+        std::ranges::max_element(tried, {}, [](const auto& each) { return each.second.size(); });
+    if (!inquiry.hasFailed() || most == tried.end() || most->second.size() < threshold::repeats)
+        return std::nullopt;
+    const std::set<Index>& indexes = most->second;
+    const Rpcs rejected = where(repair.rejected, [&](const Rpc& rpc) { return rpc.term == most->first; });
+    const Index from = rejected.front()->previous.index, to = *indexes.begin();
+    if (to >= from)
+        return std::nullopt;
+    const auto [first, last] = std::ranges::minmax(rejected, {}, &Rpc::answered);
+    const auto byOne = std::ranges::count_if(
+        indexes, [&](Index index) { return index < from && indexes.contains(index.next()); });
+    const auto steps = std::ranges::count_if(indexes, [&](Index index) { return index < from; });
+    return {{2 * byOne > steps ? Lag::LoweredByOne : Lag::LoweredSlowly,
+             {first->from,
+              {says::loweredSlowly(repliesOf(rejected), repair.follower, rejected.size(),
+                                   last->answered.t - first->answered.t, from, to)}}}};
+}
+
+// The follower accepts what it gets, but that is not the awaited entry.
+Classified<Lag> examineAcceptances(const Inquiry& inquiry, const Repair& repair)
+{
+    const Rpc* leadership = inquiry.leadership;
+    const Rpcs answered = where(repair.sent, [&](const Rpc& rpc) {
+        return leadership != nullptr && rpc.term == leadership->term && rpc.returned
+            && (rpc.isAccepted || !rpc.isBare())
+            && (inquiry.command == nullptr || rpc.sent > inquiry.command->at);
+    });
+    if (answered.size() < threshold::repeats || !answered.back()->isAccepted)
+        return std::nullopt;
+    const Rpc& last = *answered.back();
+    const Period unsent{answered.front()->sent, inquiry.end};
+    if (std::ranges::any_of(repair.sent, [&](const Rpc* rpc) {
+            return rpc->sent >= unsent.from && rpc->last != rpc->previous
+                && rpc->last.index >= repair.awaited.index;
+        }))
+        return std::nullopt;
+    Detection detection{last.from,
+                        {says::acceptedUpTo({last.answered.n}, last.to, last.commit, last.last.index),
+                         says::neverSentEntry({unsent.from.n, unsent.to.n}, last.from, last.to,
+                                              repair.awaited.index, unsent.length())}};
+    const Rpcs same =
+        where(answered, [&](const Rpc& rpc) { return rpc.isAccepted && rpc.last == last.last; });
+    if (last.sent.t - same.front()->returned.t < inquiry.patience(threshold::fewHeartbeats))
+        return inquiry.hasFailed() && last.hasEntries() ? Classified<Lag>({Lag::FewEntries, detection})
+                                                        : std::nullopt;
+    if (const auto snapshot = findUnsentSnapshot(inquiry, repair, last))
+        return {{Lag::SnapshotNotSent, *snapshot}};
+    return {{last.hasEntries() ? Lag::NotAdvanced : Lag::NeverSent, detection}};
+}
+
+// The signs come in the order of their strength, so that the follower with the clearest one decides.
+Classified<Lag> examineLag(const Inquiry& inquiry)
+{
+    if (detectUninstalledSnapshot(inquiry))
+        return std::nullopt;
+    const std::optional<LogPosition> awaited = awaitedEntry(inquiry);
+    std::vector<Repair> repairs;
+    for (const NodeId& follower : awaited ? followersWithout(inquiry, *awaited) : Nodes())
+        repairs.push_back(repairOf(inquiry, follower, *awaited));
+    for (const auto examine :
+         {examineSnapshots, examinePreviousTerm, examineRetries, examineBacktracking, examineAcceptances}) {
+        for (const Repair& repair : repairs) {
+            if (Classified<Lag> found = examine(inquiry, repair))
+                return found;
+        }
+    }
+    return std::nullopt;
+}
+
+Detected detectMalformedRequest(const Inquiry& inquiry)
+{
+    const Rpc* request = inquiry.ledger.firstMalformed;
+    if (request == nullptr)
+        return std::nullopt;
+    return {{request->from,
+             {says::sentDisordered({request->sent.n}, request->from, request->term)},
+             !request->isAccepted}};
+}
+
+enum class Misfit : std::uint8_t { NoTerm, Entries };
+
+// If earlier entries could be read, it is not the names of a request's fields that are strange, but their values.
+// The recording has the method and the JSON of such a request: AppendEntries {"Entries":[{"Command":7,"Term":0}],…
+Classified<Misfit> examineUnreadable(const Inquiry& inquiry)
+{
+    const auto& unreadable = inquiry.ledger.firstUnreadable;
+    const std::size_t open = unreadable ? unreadable->message.find("[{") : std::string::npos;
+    if (open == std::string::npos || !inquiry.hasFailed())
+        return std::nullopt;
+    const std::string entries = unreadable->message.substr(open, unreadable->message.find("}]") + 1 - open);
+    Detection detection{unreadable->from,
+                        {says::sentUnreadable({unreadable->at.n}, unreadable->from, unreadable->message)}};
+    if (entries.find(R"("Term":0})") != std::string::npos
+        || entries.find(R"("Term":0,)") != std::string::npos)
+        return {{Misfit::NoTerm, detection}};
+    if (inquiry.lastRpc(
+            [&](const Rpc& rpc) { return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at; })
+        == nullptr)
+        return std::nullopt;
+    detection.isUnrelated = !inquiry.ledger.hasDeliveredUnreadable;
+    return {{Misfit::Entries, detection}};
 }
 
 } // namespace
 
-// A follower that is never repaired may also be the one that keeps deposing the leaders.
-void inquireLagOfAllTerms(Inquiry& inquiry, const raft::NodeId& follower)
+Causes lagCauses()
 {
-    const Rpcs answered = inquiry.rpcsWhere([&](const Rpc& rpc) {
-        return !rpc.isBallot() && rpc.to == follower && rpc.sent > inquiry.calm && rpc.returned
-            && rpc.replyTerm <= rpc.term;
-    });
-    Rpcs repeated;
-    for (std::size_t k = 1; k < answered.size(); ++k) {
-        const Rpc &before = *answered[k - 1], &rpc = *answered[k];
-        if (rpc.isAccepted && rpc.hasEntries())
-            repeated.clear();
-        else if (before.isRejected() && before.term == rpc.term && before.returned < rpc.sent
-                 && rpc.previous.index >= before.previous.index)
-            repeated.push_back(&rpc);
-    }
-    if (repeated.size() < 10)
-        return;
-    inquiry.miss(Tr::tr("%1 never caught up.").arg(text::of(follower)));
-    if (!suspectMisnamed(inquiry, repeated))
-        inquiry.suspect(
-            "nextindex-not-lowered", repeated.back()->from,
-            {repeated.front()->sent.n, repeated.back()->sent.n},
-            Tr::tr("%1 times, a leader answered a rejection by %2 with a prevLogIndex that was no lower.")
-                .arg(text::of(repeated.size()), text::of(follower)));
+    using raft::Rule;
+    using raft::cite::paper;
+    const auto lag = [](Lag kind) { return when(kind, examineLag); };
+    return {
+        {"entries-do-not-fit", Step::Proven, wrongCommand, detectMalformedRequest,
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, "
+             "and copy them while you hold the lock (Figure 2, AppendEntries)."),
+         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
+        {"entries-do-not-fit", Step::Service, anyFailure, when(Misfit::Entries, examineUnreadable)},
+        {"entry-without-term",
+         Step::Service,
+         anyFailure,
+         when(Misfit::NoTerm, examineUnreadable),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "Start() does not give the new entry currentTerm (Figure 2, Leaders)."),
+         paper("5.3"),
+         {},
+         "03-replicate-commit-apply"},
+        {"snapshot-not-installed",
+         Step::Replication,
+         noProgress,
+         detectUninstalledSnapshot,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the follower does not adopt the snapshot's last index and term (Figure 13)."),
+         paper("7"),
+         {},
+         "26-snapshots"},
+        {"nextindex-stuck-after-snapshot",
+         Step::Replication,
+         noProgress,
+         lag(Lag::SnapshotRepeated),
+         RAFT_TRANSLATE_NOOP("ui::why", "nextIndex is not moved past the snapshot after InstallSnapshot."),
+         paper("7"),
+         {},
+         "26-snapshots"},
+        {"wrong-prevlogterm", Step::Replication, noProgress, lag(Lag::WrongPreviousTerm),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "prevLogTerm is not the term of the entry at prevLogIndex (Figure 2, AppendEntries)."),
+         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
+        {"snapshot-off-by-one", Step::Replication, noProgress, lag(Lag::WrongSnapshotTerm)},
+        {"rejects-before-snapshot",
+         Step::Replication,
+         noProgress,
+         lag(Lag::RejectsBeforeSnapshot),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the follower rejects requests that begin inside its snapshot, and does not "
+                             "lead the leader past it."),
+         paper("7"),
+         {},
+         "26-snapshots"},
+        {"rejects-matching-request", Step::Replication, noProgress, lag(Lag::RejectsMatch),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the consistency check is wrong, the follower did not store what it "
+                             "acknowledged, or it does not set success (Figure 2, AppendEntries)."),
+         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
+        {"snapshot-not-sent",
+         Step::Replication,
+         noProgress,
+         lag(Lag::SnapshotNotSent),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the leader does not send InstallSnapshot when it has discarded the entries "
+                             "that a follower needs."),
+         paper("7"),
+         {},
+         "26-snapshots"},
+        {"nextindex-not-lowered", Step::Replication, noProgress, lag(Lag::NotLowered),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "nextIndex is not decremented after a rejection (Figure 2, Leaders)."),
+         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
+        {"nextindex-stuck", Step::Replication, noProgress, lag(Lag::Stuck),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "the follower's conflict hint, or the leader's use of it, leads back to an index that was "
+             "rejected. Take the hint from the entry at prevLogIndex, not from the end of the log."),
+         paper("5.3"), Rule::FastBacktracking, "08-faster-backtracking"},
+        {"backtracking-too-slow", Step::Replication, noProgress, lag(Lag::LoweredByOne),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once."),
+         paper("5.3"), Rule::FastBacktracking, "08-faster-backtracking"},
+        {"backtracking-too-slow", Step::Speed, noProgress, lag(Lag::LoweredSlowly)},
+        {"nextindex-not-advanced", Step::Replication, noProgress, lag(Lag::NotAdvanced),
+         RAFT_TRANSLATE_NOOP("ui::why", "nextIndex is not advanced after a success (Figure 2, Leaders)."),
+         paper("5.3"), Rule::AnswerWhatWasAsked, "03-replicate-commit-apply"},
+        {"entry-never-sent",
+         Step::Replication,
+         noProgress,
+         lag(Lag::NeverSent),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the leader does not send the entries from nextIndex on, or nextIndex is too "
+                             "high (Figure 2, Leaders)."),
+         paper("5.3"),
+         {},
+         "03-replicate-commit-apply"},
+        {"replication-too-slow", Step::Speed, noProgress, lag(Lag::FewEntries),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the leader sends too few entries at a time, or only with its heartbeats."),
+         paper("5.3"), Rule::Pipelining, "27-slow-and-fast"},
+    };
 }
 
-bool inquireLag(Inquiry& inquiry, const raft::NodeId& follower, LogPosition awaited, Mark from)
-{
-    const Rpc& reign = *inquiry.reign;
-    const Rpcs answered = inquiry.rpcsWhere([&](const Rpc& rpc) {
-        return !rpc.isBallot() && rpc.from == reign.from && rpc.to == follower && rpc.term == reign.term
-            && rpc.sent >= from && rpc.returned && rpc.replyTerm <= rpc.term;
-    });
-    if (answered.empty())
-        return false;
-    // Some programs accept heartbeats without a check, so only accepted entries end a series of rejections.
-    Rpcs rejected(std::find_if(answered.rbegin(), answered.rend(),
-                               [](const Rpc* rpc) {
-                                   return rpc->isAccepted && rpc->hasEntries()
-                                       && rpc->kind == Rpc::Kind::Append;
-                               })
-                      .base(),
-                  answered.end());
-    // A leader may also go in circles: it repairs the follower up to an entry, and is rejected right after that entry.
-    const auto furthest = std::ranges::max_element(answered, {}, [](const Rpc* rpc) {
-        return rpc->isAccepted && rpc->hasEntries() ? rpc->last.index : raft::Index();
-    });
-    Rpcs circling(furthest, answered.end());
-    std::erase_if(circling, [&](const Rpc* rpc) {
-        return rpc->isAccepted || rpc->previous.index != (*furthest)->last.index;
-    });
-    if ((*furthest)->isAccepted && circling.size() > rejected.size())
-        rejected = circling;
-    std::erase_if(rejected, [](const Rpc* rpc) { return rpc->isAccepted; });
-    const bool lacksSnapshot =
-        rejected.size() >= 5
-        && inquiry.evidence.state.node(follower)->log.lastIndex() < snapshotOf(inquiry, reign.from)
-        && inquiry
-               .rpcsWhere([&](const Rpc& rpc) {
-                   return rpc.kind == Rpc::Kind::Snapshot && rpc.to == follower && rpc.sent >= from;
-               })
-               .empty()
-        && std::ranges::any_of(
-            rejected, [&](const Rpc* rpc) { return rpc->previous.index <= snapshotOf(inquiry, reign.from); });
-    if (lacksSnapshot && inquiry.since(rejected.front()->sent) > std::chrono::seconds(1))
-        inquiry.suspect(
-            "snapshot-not-sent", reign.from, {rejected.back()->answered.n},
-            Tr::tr("The leader %1 has a snapshot up to index %2, and never sent it to %3.")
-                .arg(text::of(reign.from), text::of(snapshotOf(inquiry, reign.from)), text::of(follower)));
-    const bool isFound = suspectMisnamed(inquiry, answered) || suspectSnapshots(inquiry, answered)
-        || (!rejected.empty() && suspectRejections(inquiry, rejected))
-        || (answered.back()->isAccepted && suspectAcceptances(inquiry, answered, awaited));
-    if (isFound || inquiry.hasFailed)
-        inquiry.miss(Tr::tr("There was no agreement on entry %1, because %2 never caught up.")
-                         .arg(text::of(awaited.index), text::of(follower)));
-    return isFound;
-}
-
-} // namespace ui::why
+} // namespace ui::why::observed
