@@ -4,7 +4,7 @@
 #include "raftcore/narration/citationtext.h"
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
-#include "raftcore/trace/observe/witness.h"
+#include "raftcore/trace/observe/probed.h"
 
 namespace ui {
 
@@ -182,8 +182,8 @@ Category Narrator::categoryOf(const Event& event) const
             [](const Noted&) { return Category::Faults; },
             [](const Witnessed& e) {
                 const bool isOfDisk = e.what == witness::persist || e.what == witness::restore;
-                const bool isOfSnapshot = e.what == witness::snapshot || e.what == witness::applySnapshot;
-                return isOfDisk ? Category::Disks : isOfSnapshot ? Category::Snapshots : e.what == witness::apply ? Category::Replication : Category::Clients;
+                const bool isOfSnapshot = e.what == witness::snapshot || e.what == witness::applySnapshot || e.what == witness::snapshotBytes;
+                return isOfDisk ? Category::Disks : isOfSnapshot ? Category::Snapshots : e.what == witness::apply || witness::isOfProbe(e.what) ? Category::Replication : Category::Clients;
             },
             [](const Violated&) { return Category::Safety; },
             [](const Ended&) { return Category::Faults; },
@@ -233,7 +233,7 @@ Weight Narrator::weightOf(const Event& event) const
             [](const RuleSwitched&) { return Weight::Headline; },
             [](const Noted&) { return Weight::Headline; },
             [&](const Witnessed& e) {
-                return e.what == witness::persist ? Weight::Detail : headlineIf(event.node.isEmpty() || e.what == witness::start || e.what == witness::holds);
+                return e.what == witness::persist || witness::isOfProbe(e.what) ? Weight::Detail : headlineIf(event.node.isEmpty() || e.what == witness::start || e.what == witness::holds);
             },
             [](const Violated&) { return Weight::Headline; },
             [](const TimerFired& e) { return e.timer == Timer::Election ? Weight::Normal : Weight::Detail; },

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Sentences about what another program's tester saw.
+#include "raftcore/narration/probetext.h"
 #include "raftcore/narration/teller.h"
 #include "raftcore/narration/text.h"
-#include "raftcore/trace/observe/witness.h"
+#include "raftcore/trace/observe/probed.h"
 
 namespace ui {
 
@@ -13,6 +14,8 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
     const Text index = text::of(e.index), term = text::of(e.term);
     if (m_event.node.isEmpty())
         m_story.subject = tr("tester:");
+    if (witness::isOfProbe(e.what))
+        return probetext::sentence(e);
     if (e.what == witness::start)
         return tr("accepts %1 in Start(): index %2, term %3").arg(command, index, term);
     if (e.what == witness::refusal)

@@ -167,6 +167,11 @@ func (c *tapCluster) begin(first *tapNode) {
 	if first.isMade {
 		hello.What = "made"
 	}
+	for _, line := range first.early {
+		if line.What == "fields" {
+			hello.Detail = line.Text
+		}
+	}
 	c.closed = make(chan struct{})
 	c.connect(hello)
 	go tapWatch(func() map[int]*tapNode {

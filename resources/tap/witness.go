@@ -36,6 +36,9 @@ var (
 	tapOwners = map[interface{}]*tapNode{} // by Raft, persister and applyCh
 )
 
+// tapSawSnapshot is replaced where the probes run. owner is a persister or an applyCh.
+var tapSawSnapshot = func(stage string, owner interface{}, index int, data []byte) {}
+
 // tapNewborn returns the node that this goroutine is starting. Goroutines that it starts inherit the node's label.
 func tapNewborn() *tapNode {
 	caller := tapGoroutine()
@@ -169,7 +172,11 @@ func tapField(value reflect.Value, names ...string) interface{} {
 func TapApply(channel, message interface{}) {
 	value := reflect.Indirect(reflect.ValueOf(message))
 	if value.Kind() == reflect.Struct {
-		tapSaw(reflect.ValueOf(channel).Pointer(), "", tapApplied(value))
+		line := tapApplied(value)
+		if snapshot, _ := tapField(value, "Snapshot").([]byte); line.What == "apply-snapshot" {
+			tapSawSnapshot("apply", reflect.ValueOf(channel).Pointer(), line.Index, snapshot)
+		}
+		tapSaw(reflect.ValueOf(channel).Pointer(), "", line)
 	}
 }
 
@@ -193,6 +200,7 @@ func tapApplied(value reflect.Value) tapLine {
 func TapPersister(what string, persister interface{}, state, snapshot []byte) {
 	line := tapLine{What: what, Count: len(state), Text: tapGobOutline(state), Detail: strconv.Itoa(len(snapshot))}
 	tapSaw(reflect.ValueOf(persister).Pointer(), what, line)
+	tapSawSnapshot(what, reflect.ValueOf(persister).Pointer(), 0, snapshot)
 }
 
 // A TapCaller calls a Raft in the tester's place.

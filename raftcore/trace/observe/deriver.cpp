@@ -71,6 +71,8 @@ void Deriver::noteStopped(const NodeId& id)
 {
     Node& state = m_nodes[id];
     state.isUp = false;
+    state.isRead = {};
+    state.unnamed.clear();
     state.role = Role::Follower;
     state.matched = state.leaderCommit = Index();
 }
@@ -95,7 +97,7 @@ void Deriver::term(const NodeId& id, Term term)
 void Deriver::role(const NodeId& id, Role role, Term term)
 {
     Node* state = running(id);
-    if (state == nullptr || (!term.isZero() && term < state->term))
+    if (state == nullptr || state->isRead.role || (!term.isZero() && term < state->term))
         return;
     const bool isNewTerm = term > state->term;
     raiseTerm(id, *state, term);
@@ -112,7 +114,7 @@ void Deriver::role(const NodeId& id, Role role, Term term)
 void Deriver::vote(const NodeId& id, const NodeId& candidate, Term term, bool granted, bool pre)
 {
     Node* state = running(id);
-    if (state == nullptr)
+    if (state == nullptr || (state->isRead.vote && granted && !pre))
         return;
     if (!pre)
         this->term(id, term);
@@ -125,7 +127,7 @@ void Deriver::vote(const NodeId& id, const NodeId& candidate, Term term, bool gr
 void Deriver::append(const NodeId& id, Index index, const EntryPtr& entry)
 {
     Node* state = running(id);
-    if (state == nullptr || index <= state->base || index > state->last().next() || entry->term.isZero()
+    if (state == nullptr || state->isRead.log || index <= state->base || index > state->last().next() || entry->term.isZero()
         || state->termAt(index) == entry->term)
         return;
     truncate(id, index);
@@ -144,7 +146,7 @@ void Deriver::truncate(const NodeId& id, Index from)
 
 void Deriver::commit(const NodeId& id, Index index)
 {
-    if (Node* state = running(id); state != nullptr && index > state->commit)
+    if (Node* state = running(id); state != nullptr && !state->isRead.commit && index > state->commit)
         m_sink(id, CommitAdvanced{std::exchange(state->commit, index), index, why::Unknown{}});
 }
 
@@ -170,7 +172,7 @@ bool Deriver::holds(const NodeId& id, Index index, Term term)
 void Deriver::replicates(const NodeId& id, const AppendEntries& request)
 {
     Reign& reign = m_reigns[{request.term, id}];
-    const Node& state = m_nodes[id];
+    Node& state = m_nodes[id];
     Index index = request.prevLogIndex;
     const bool omitsTerm = request.prevLogTerm.isZero() && !request.entries.empty();
     Term last = omitsTerm ? state.termAt(index) : request.prevLogTerm;
@@ -183,10 +185,20 @@ void Deriver::replicates(const NodeId& id, const AppendEntries& request)
         Span& span = reign.try_emplace(last, Span{index, index}).first->second;
         span = {std::min(span.first, index), std::max(span.second, index)};
     }
+    appendUnnamed(id, state, false);
     if (request.term != state.term)
         return;
     holds(id, index, last);
     commit(id, request.leaderCommit);
+}
+
+void Deriver::install(const NodeId& id, Node& state, Index index, Term term)
+{
+    m_sink(id, SnapshotNoted{SnapshotNoted::What::Installed, index, term, 0, 0, state.offeredBy, 0, why::Unknown{}});
+    state.log.clear();
+    state.base = index;
+    state.baseTerm = term;
+    state.commit = std::max(state.commit, index);
 }
 
 void Deriver::acknowledges(const NodeId& id, const NodeId& leader, const EntriesAccepted& reply)
@@ -197,14 +209,10 @@ void Deriver::acknowledges(const NodeId& id, const NodeId& leader, const Entries
     role(id, Role::Follower, reply.term);
     state.hasLeader = true;
     const Index match = reply.matchIndex;
-    if (match == state.offered && match > state.base && state.termAt(match) != state.offeredTerm) {
-        m_sink(id,
-               SnapshotNoted{SnapshotNoted::What::Installed, match, state.offeredTerm, 0, 0, leader, 0,
-                             why::Unknown{}});
-        state.log.clear();
-        state.base = match;
-        state.baseTerm = state.offeredTerm;
-        state.commit = std::max(state.commit, match);
+    if (!state.isRead.log && match == state.offered && match > state.base
+        && state.termAt(match) != state.offeredTerm) {
+        state.offeredBy = leader;
+        install(id, state, match, state.offeredTerm);
     }
     // Some programs accept every heartbeat, so such a reply confirms only entries that the node is known to have.
     const bool answersHeartbeat = reply.round != 0 && match == reply.prevLogIndex;
@@ -255,6 +263,8 @@ void Deriver::sending(const NodeId& from, const NodeId& to, const Message& messa
 void Deriver::received(const NodeId& to, const Message& message)
 {
     Node* state = running(to);
+    if (const auto* snapshot = std::get_if<InstallSnapshot>(&message); snapshot != nullptr && state != nullptr)
+        state->offeredBy = snapshot->leaderId;
     if (state == nullptr || termOf(message) != state->term)
         return;
     if (const auto* request = std::get_if<AppendEntries>(&message)) {

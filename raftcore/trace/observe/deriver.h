@@ -4,10 +4,15 @@
 #include "raftcore/trace/event.h"
 #include "raftcore/trace/header.h"
 
+#include <deque>
 #include <functional>
 #include <map>
 
 namespace raft::trace {
+
+namespace probed {
+struct State;
+}
 
 // The header of another program's run. `format` is "tap", "exec", "etcd" or the name of a log format.
 Header observedHeader(std::string format, std::vector<NodeId> nodes, KnownFacts known);
@@ -37,6 +42,9 @@ public:
     void sending(const NodeId& from, const NodeId& to, const Message& message);
     void received(const NodeId& to, const Message& message);
 
+    // What a lab's tester or its probes saw. The caller records it afterward.
+    void witnessed(const NodeId& id, const Witnessed& seen);
+
     struct Node {
         bool isUp = false;
         Incarnation incarnation;
@@ -53,6 +61,13 @@ public:
         Index leaderCommit; // the highest one received
         Index offered;      // the last entry of the newest snapshot received
         Term offeredTerm;
+        NodeId offeredBy;
+        // From the probes:
+        struct {
+            bool role = false, vote = false, commit = false, log = false;
+        } isRead;
+        std::deque<Term> unnamed; // entries that follow `log`, and whose commands are not known yet
+        std::map<NodeId, std::pair<Index, Index>> progress; // nextIndex and matchIndex
 
         Index last() const { return base + log.size(); }
         Term termAt(Index index) const; // 0 = unknown
@@ -73,6 +88,11 @@ private:
     void replicates(const NodeId& id, const AppendEntries& request);
     void acknowledges(const NodeId& id, const NodeId& leader, const EntriesAccepted& reply);
     bool holds(const NodeId& id, Index index, Term term);
+    void install(const NodeId& id, Node& state, Index index, Term term);
+    void readElection(const NodeId& id, Node& state, const probed::State& read);
+    void readLog(const NodeId& id, Node& state, const probed::State& read);
+    void readProgress(const NodeId& id, Node& state, const probed::State& read);
+    void appendUnnamed(const NodeId& id, Node& state, bool isOverdue);
 
     Configuration m_configuration;
     Sink m_sink;

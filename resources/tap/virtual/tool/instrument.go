@@ -41,6 +41,10 @@ func (s *source) insert(position token.Pos, code string) { s.inserts[s.offset(po
 
 func (s *source) result() string {
 	s.insert(s.syntax.Name.End(), `; import raftariumRuntime "runtime"`)
+	return s.spliced() + "\nvar _ = raftariumRuntime.SimNow\n"
+}
+
+func (s *source) spliced() string {
 	var offsets []int
 	for offset := range s.inserts {
 		offsets = append(offsets, offset)
@@ -52,7 +56,7 @@ func (s *source) result() string {
 		text.WriteString(s.text[done:offset] + s.inserts[offset])
 		done = offset
 	}
-	return text.String() + s.text[done:] + "\nvar _ = raftariumRuntime.SimNow\n"
+	return text.String() + s.text[done:]
 }
 
 func statementsOf(node ast.Node) []ast.Stmt {

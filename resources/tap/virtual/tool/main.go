@@ -121,6 +121,7 @@ func build(arguments []string) {
 	}
 	lab := os.Getenv("RAFTARIUM_LAB")
 	addDaemons(files, lab)
+	addProbes(files, lab, filepath.Join(root, "src"))
 	instrumentLab(files, lab)
 	overlay := files.write(filepath.Join(folder, fmt.Sprint("virtual-", os.Getpid())))
 	check(os.Setenv(isVirtual, "1"))
