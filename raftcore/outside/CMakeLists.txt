@@ -9,6 +9,7 @@ raftarium_library(raftcore_outside COLD
     laboverlay.cpp
     labsources.cpp
     messagefields.cpp
+    observedworld.cpp
     program.cpp program.h
     run.cpp
     supervisor.cpp
@@ -19,4 +20,5 @@ set(tap ${PROJECT_SOURCE_DIR}/resources/tap)
 file(GLOB_RECURSE shim CONFIGURE_DEPENDS ${tap}/*.go)
 qt_add_resources(raftcore_outside tap PREFIX /tap BASE ${tap} FILES ${shim})
 add_subdirectory(etcd)
+add_subdirectory(lockstep)
 add_subdirectory(virtual)

@@ -4,9 +4,21 @@
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/outside/tr.h"
 #include "raftcore/trace/observe/messages.h"
-#include "raftcore/trace/observe/witness.h"
+#include "raftcore/trace/observe/probed.h"
 
 namespace raft::outside {
+
+namespace {
+
+// Whether the probes have found the commit index and a leader's progress, which views then need not infer.
+bool readsProgress(const QString& fields)
+{
+    using enum trace::probed::Variable;
+    const auto found = trace::probed::parseFields(fields.toStdString());
+    return found.contains(Commit) && found.contains(Next) && found.contains(Match);
+}
+
+} // namespace
 
 TapReader::TapReader(ClusterHost& host, const Options& options, const QJsonObject& hello, Order order)
     : m_host(host)
@@ -14,6 +26,7 @@ TapReader::TapReader(ClusterHost& host, const Options& options, const QJsonObjec
     , m_order(std::move(order))
     , m_dialect(options.fields, [&host](const QString& text) { host.notice(text); })
     , m_seesMake(hello[u"what"].toString() == u"made")
+    , m_readsProgress(readsProgress(hello[u"detail"].toString()))
 {
     for (int k = 0; k < hello[u"id"].toInt(); ++k)
         m_nodes.push_back(NodeId::numbered(static_cast<std::size_t>(k)));
@@ -32,6 +45,8 @@ trace::KnownFacts TapReader::knownFacts(bool seesPersister) const
         known.add(trace::Known::Applies);
     if (m_seesMake && seesPersister)
         known.add(trace::Known::Persister);
+    if (m_readsProgress)
+        known.add(trace::Known::Progress);
     return known;
 }
 
@@ -102,7 +117,9 @@ void TapReader::readWitness(const QJsonObject& line)
     trace::Witnessed seen{words(u"what"),   Index(number(u"index")), Term(number(u"term")),
                           number(u"count"), words(u"text"),          words(u"detail")};
     m_hasResult = m_hasResult || seen.what == trace::witness::failed;
-    m_host.witness(line[u"from"].toInt() < 0 ? NodeId() : nodeAt(line[u"from"]), std::move(seen));
+    const NodeId node = line[u"from"].toInt() < 0 ? NodeId() : nodeAt(line[u"from"]);
+    m_host.facts().witnessed(node, seen);
+    m_host.witness(node, std::move(seen));
 }
 
 void TapReader::changeLinks()

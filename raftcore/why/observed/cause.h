@@ -66,6 +66,7 @@ std::function<Detected(const Inquiry&)> when(Kind kind, Classified<Kind> (*exami
 
 // The whole table. Each part is in the file of its detectors.
 const Causes& causes();
+Causes stateCauses();
 Causes provenCauses();
 Causes blockingCauses();
 Causes storageCauses();

@@ -3,6 +3,7 @@
 #include "raftcore/why/observed/failure.h"
 
 #include "raftcore/why/observed/cause.h"
+#include "raftcore/why/observed/stateplace.h"
 #include "raftcore/why/observed/progress.h"
 
 #include <algorithm>
@@ -20,10 +21,8 @@ Reason reasonFor(const observed::Claim& claim)
 void tellFinding(const Evidence& evidence, const Finding& finding, Answer& answer)
 {
     constexpr std::size_t maxProofs = 4;
-    for (const observed::Claim& claim : finding.claims)
-        answer.reasons.push_back(reasonFor(claim));
-    // A violation has no claims. The narrator tells the messages that prove it.
-    const bool isViolation = finding.claims.empty() && !finding.node.isEmpty();
+    // A violation has no claims but those about its place. The narrator tells the messages that prove it.
+    const bool isViolation = std::ranges::all_of(finding.claims, observed::isAboutPlace) && !finding.node.isEmpty();
     const std::size_t proofs = isViolation ? std::min(finding.events.size(), maxProofs) : 0;
     for (const std::uint64_t n : std::span(finding.events).last(proofs)) {
         if (const auto event = evidence.event(n)) {
@@ -32,6 +31,8 @@ void tellFinding(const Evidence& evidence, const Finding& finding, Answer& answe
                 {Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence), {}, n, {}, {}});
         }
     }
+    for (const observed::Claim& claim : finding.claims)
+        answer.reasons.push_back(reasonFor(claim));
     const Text label = finding.isAlsoFound
         ? (finding.isProven ? Tr::tr("Also found: %1") : Tr::tr("Also found, but not proven: %1"))
         : (finding.isProven ? Tr::tr("Proven: %1") : Tr::tr("Likely cause: %1"));
@@ -140,6 +141,8 @@ void answerFailure(const Evidence& evidence, Answer& answer)
         tellFinding(evidence, finding, answer);
     if (!hasPassed && !(isExplained && answer.findings.front().isProven))
         answer.limit = limitOf(inquiry);
+    if (const Text read = hasPassed ? Text() : observed::probedVariables(inquiry); !read.isEmpty())
+        answer.limit = answer.limit.isEmpty() ? read : answer.limit + "\n" + read;
 }
 
 } // namespace ui::why
