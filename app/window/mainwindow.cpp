@@ -22,6 +22,7 @@
 #include "ui/actions/focuspolicy.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/inspector/inspectorview.h"
 #include "ui/logs/logsview.h"
 #include "ui/rules/rulesets.h"
 #include "ui/theme/icons.h"
@@ -88,6 +89,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_branches->setLessons(m_lessons.get());
     m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
+    connect(m_opener.get(), &FileOpener::recordingShown, findChild<ui::InspectorView*>(), &ui::InspectorView::addSourceFolder);
     declareQuitAction(m_context);
     declareHelpActions(m_context, deeds);
     m_tour = std::make_unique<TourController>(m_context, *m_lessons, m_branches->comparison());

@@ -7,4 +7,6 @@ raftarium_library(ui_inspector COLD
     faulttally.h
     inspectorview.cpp
     inspectorview.h
-  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)
+    labsource.cpp
+    probefacts.cpp
+  LINK ui_accessible ui_session ui_theme raftcore_narration raftcore_why ui_actions Qt6::Widgets)

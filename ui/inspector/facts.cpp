@@ -442,7 +442,8 @@ QString Facts::toText() const
     for (const Section& section : sections) {
         lines << section.heading;
         for (const Fact& fact : section.facts)
-            lines << (fact.value.isEmpty() ? fact.label : fact.label + QStringLiteral(": ") + fact.value);
+            lines << (fact.code != Fact::Code::No ? (fact.code == Fact::Code::Ran ? QStringLiteral("▶ ") : QStringLiteral("  ")) + fact.label
+                      : fact.value.isEmpty() ? fact.label : fact.label + QStringLiteral(": ") + fact.value);
     }
     return lines.join(QLatin1Char('\n'));
 }

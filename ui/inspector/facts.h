@@ -16,10 +16,14 @@ namespace ui::inspector {
 // All that is known about one thing, as plain data: what the inspector draws, and what is read out.
 struct Fact {
     QString label;
-    QString value;
+    QString value{};
     bool wide = false; // takes the whole width: contents, sentences
     std::uint64_t event = 0;          // that it links to
     raft::trace::SourceLine source{}; // likewise
+    bool selectsEvent = false;        // the link also shows the event here
+    bool choosesFolder = false;       // it is a link that asks where the lab's source is
+    enum class Code : std::uint8_t { No, Skipped, Ran };
+    Code code = Code::No; // whether the label is a line of the student's source
     friend bool operator==(const Fact&, const Fact&) = default;
 };
 

@@ -6,6 +6,7 @@
 #include "ui/session/session.h"
 
 #include <QContextMenuEvent>
+#include <QFileDialog>
 #include <QMenu>
 #include <QTimer>
 
@@ -22,6 +23,7 @@ InspectorView::InspectorView(Session& session, ThemeManager& themes, QWidget* pa
     connect(&m_session, &Session::selectionChanged, this, [this] { refresh(true); });
     connect(&m_session, &Session::opened, this, [this] {
         m_tally = {};
+        m_probes.forgetRun();
         m_shown = {};
         m_proved.clear();
     });
@@ -51,6 +53,8 @@ void InspectorView::refresh(bool anew)
         return;
     m_toldAt = now;
     inspector::Facts facts = inspector::factsOf(subject, m_session.state(), m_session.playhead(), m_session.trace().get(), &m_tally, &m_session.index());
+    if (m_session.isOpen())
+        m_probes.addTo(facts, subject, m_session.state(), *m_session.trace());
     addOutsideFacts(subject, facts);
     if (facts.isUnfinished)
         QTimer::singleShot(0, this, [this] { refresh(false); }); // counts on when the window has had its turn
@@ -112,7 +116,13 @@ void InspectorView::lay()
             QString words = fact.value.isEmpty() ? fact.label : tr("%1: %2", "what, its value").arg(fact.label, fact.value);
             if (&fact == &section.facts.front() || words.isEmpty())
                 words = tr("%1. %2", "a heading, the first line below it").arg(section.heading, words);
-            const bool isLink = fact.event != 0 || fact.source.line != 0;
+            if (fact.code != Fact::Code::No) {
+                const bool hasRun = fact.code == Fact::Code::Ran;
+                lines.push_back({fact.label, FontRole::MonoSmall, hasRun ? ColorRole::Text : ColorRole::TextFaint, 0, {},
+                                 hasRun ? QStringLiteral("▶") : QStringLiteral(" "), hasRun ? tr("ran: %1", "a line of code").arg(words) : words, false, true});
+                continue;
+            }
+            const bool isLink = fact.event != 0 || fact.source.line != 0 || fact.choosesFolder;
             const ColorRole color = isLink ? ColorRole::Hyperlink : fact.value.isEmpty() ? ColorRole::Text : ColorRole::TextMuted;
             lines.push_back({fact.label, FontRole::Small, color, 3, fact.value, {}, words, isLink, fact.wide});
         }
@@ -129,11 +139,24 @@ void InspectorView::activate(int item)
         item -= static_cast<int>(section.facts.size());
     }
     if (chosen.event != 0) {
-        m_session.select(m_shown); // The rest of the proof stays in view.
+        m_session.select(chosen.selectsEvent ? Subject(EventRef{chosen.event}) : m_shown); // The rest of a proof stays in view.
         m_session.seekEvent(chosen.event);
     }
     if (chosen.source.line != 0)
         Q_EMIT sourceRequested(chosen.source);
+    if (chosen.choosesFolder) {
+        auto* dialog = new QFileDialog(this, tr("Choose the folder with your Raft's Go files"));
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setFileMode(QFileDialog::Directory);
+        connect(dialog, &QFileDialog::fileSelected, this, &InspectorView::addSourceFolder);
+        dialog->open();
+    }
+}
+
+void InspectorView::addSourceFolder(const QString& folder)
+{
+    m_probes.source.addFolder(folder);
+    refresh(true);
 }
 
 QString InspectorView::emptyWords()

@@ -4,6 +4,7 @@
 #include "ui/accessible/textview.h"
 #include "ui/inspector/facts.h"
 #include "ui/inspector/faulttally.h"
+#include "ui/inspector/probefacts.h"
 
 namespace ui {
 
@@ -20,6 +21,7 @@ public:
 
     const inspector::Facts& facts() const { return m_facts; }
     void activate(int item) override;
+    void addSourceFolder(const QString& folder); // that may have a lab's Go files
 
 Q_SIGNALS:
     void whyWanted(const ui::Subject& subject);
@@ -40,6 +42,7 @@ private:
     Session& m_session;
     inspector::Facts m_facts;
     inspector::FaultTally m_tally;
+    inspector::ProbeFacts m_probes;
     std::vector<raft::trace::Violated> m_proved; // They stay known when the playhead moves back.
     Subject m_shown;
     std::uint64_t m_toldAt = 0; // n of the state when it was told

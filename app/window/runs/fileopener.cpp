@@ -197,6 +197,7 @@ void FileOpener::openRecording(const QString& path, const QString& beside)
             return complain(&m_context.window, Deed::OpenRecording, recording.error());
         const auto show = [this, path, beside, read = std::make_shared<Recording>(std::move(*recording))] {
             m_context.keeper.show(std::move(*read), QFileInfo(path).fileName());
+            Q_EMIT recordingShown(QFileInfo(path).absolutePath());
             if (!beside.isEmpty())
                 m_branches.compareWithFile(beside);
             else

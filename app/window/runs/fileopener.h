@@ -27,6 +27,9 @@ public:
                        const QString& beside = {}); // does not ask about the current cluster
     void giveUp();
 
+Q_SIGNALS:
+    void recordingShown(const QString& folder);
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 

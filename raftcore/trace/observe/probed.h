@@ -22,8 +22,11 @@ inline bool isOfProbe(std::string_view what)
 
 namespace raft::trace::probed {
 
+// A goroutine switch takes longer than this, so nothing ran between a handler and a reply that are this close.
+constexpr Duration sameInstant{2};
+
 enum class Variable : std::uint8_t { Term, Vote, Role, Commit, Applied, Snapshot, Log, Next, Match };
-constexpr std::array variables{Variable::Term,    Variable::Vote,     Variable::Role,
+inline constexpr std::array variables{Variable::Term,    Variable::Vote,     Variable::Role,
                                Variable::Commit,  Variable::Applied,  Variable::Snapshot,
                                Variable::Log,     Variable::Next,     Variable::Match};
 

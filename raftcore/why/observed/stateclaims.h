@@ -51,6 +51,8 @@ inline constexpr ClaimKind<NodeId, Index, Term, Term> keptConflict{
     "kept-conflict", RAFT_TRANSLATE_NOOP("ui::why", "%1 accepted entry %2 of term %3, but kept an entry of term %4 at that index.")};
 inline constexpr ClaimKind<NodeId, Index, Term> didNotStore{
     "did-not-store", RAFT_TRANSLATE_NOOP("ui::why", "%1 accepted entry %2 of term %3, but its log did not have it at that index afterward.")};
+inline constexpr ClaimKind<NodeId, Index, Index, Index> grewTooFar{
+    "grew-too-far", RAFT_TRANSLATE_NOOP("ui::why", "%1 got entries up to index %2, but its log grew from index %3 to %4.")};
 inline constexpr ClaimKind<NodeId, Index, Index, Index> shortenedLog{
     "shortened-log",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 already had everything up to index %2, where a request ended. It cut its log from index %3 back to %4.")};

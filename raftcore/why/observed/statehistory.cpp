@@ -108,8 +108,6 @@ const ProbedState* StateHistory::lastChange(const ProbedState* state, Variable v
 
 void StateHistory::readHandlings(const Inquiry& inquiry)
 {
-    // A goroutine switch takes longer than this, so nothing ran between a handler and a reply that are this close.
-    constexpr Duration sameInstant{2};
     std::map<NodeId, Sightings> byNode;
     for (const Sighting* seen : inquiry.all(witness::handled))
         byNode[seen->node].push_back(seen);
@@ -117,7 +115,7 @@ void StateHistory::readHandlings(const Inquiry& inquiry)
         const Sightings& ends = byNode[rpc.to];
         const auto first = std::ranges::lower_bound(ends, rpc.delivered.n, {}, eventOfSighting);
         const auto end = std::ranges::lower_bound(ends, rpc.answered.n, {}, eventOfSighting);
-        if (first >= end || (end - first > 1 && rpc.answered.t - (*std::prev(end))->at.t > sameInstant))
+        if (first >= end || (end - first > 1 && rpc.answered.t - (*std::prev(end))->at.t > probed::sameInstant))
             continue;
         const Sighting* handled = *std::prev(end);
         Handling handling{&rpc, handled, at(rpc.to, rpc.delivered.n), at(rpc.to, handled->at.n), true};

@@ -89,7 +89,9 @@ StateBreaches checkConflictsAreDeleted(const Inquiry& inquiry, const StateHistor
 StateBreaches checkEntriesAreStored(const Inquiry& inquiry, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Log,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState&, const ProbedState&) -> std::optional<Claim> {
+        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
+            if (rpc.hasEntries() && isJudgeable(history, each) && after.lastIndex() > std::max(before.lastIndex(), rpc.last.index))
+                return reads::grewTooFar(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(), after.lastIndex());
             const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
             if (!entry || keepsOldEntry(each, entry->index))
                 return std::nullopt;

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: MIT
+"""Planted bugs that the probes find, and correct styles whose state is hard to read, as patches like those of variants.py."""
+from variants import GO_BUGS, GO_STYLES, ONE_ENTRY, after, before
+
+LEASE = [
+    after("electionDeadline, nextHeartbeat time.Time\n", "\theardLeader time.Time\n"),
+    before("rf.resetElectionTimer()\n\treturn true", "rf.heardLeader = time.Now()\n\t"),
+    before("rf.observeTerm(args.Term)\n\treply.Term", "if rf.role == leader || time.Since(rf.heardLeader) < minTimeout {\n"
+           "\t\treply.Term = rf.currentTerm\n\t\treturn\n\t}\n\t")]
+CLOSE_TIMEOUTS = ("= 600 * time", "= 330 * time")
+
+# By the code that it must get: a test that it fails with some seed, and its patches.
+STATE_BUGS = {
+    "state-not-persisted": GO_BUGS["follower-log-not-persisted"],
+    "state-lost-in-restart": ("TestSnapshotRestart", [(" Base: rf.base,", "")]),
+    "wrong-snapshot-saved": GO_BUGS["persist-drops-snapshot"],
+    "wrong-snapshot-sent": ("TestSnapshotLag", [("rf.log[0].Term, rf.snapshot}", "rf.log[0].Term, rf.persister.ReadRaftState()}")]),
+    "wrong-snapshot-applied": ("TestSnapshotLag", [("Snapshot: rf.snapshot,", "Snapshot: rf.persister.ReadRaftState(),")]),
+    "snapshot-moves-back": ("TestSnapshotLag", GO_BUGS["old-snapshot-installed"][1] + [
+        ("rf.commitIndex, rf.lastApplied = args.LastIncludedIndex, args.LastIncludedIndex",
+         "rf.commitIndex = max(rf.commitIndex, args.LastIncludedIndex)\n\t\trf.lastApplied = max(rf.lastApplied, args.LastIncludedIndex)"),
+        before("rf.acknowledge(peer, args.LastIncludedIndex)",
+               "time.AfterFunc(7*heartbeatInterval, func() { rf.sendSnapshot(peer, args) })\n\t\t")]),
+    "snapshot-not-installed": ("TestSnapshotLag", [
+        (" && args.LastIncludedIndex > rf.commitIndex", " && args.LastIncludedIndex < rf.commitIndex"),
+        ("rf.acknowledge(peer, args.LastIncludedIndex)", "rf.nextIndex[peer] = args.LastIncludedIndex + 1")]),
+    "vote-not-cleared": GO_BUGS["vote-not-cleared"],
+    "term-not-adopted": ("TestBackup", [
+        ("\trf.observeTerm(reply.Term)\n", ""),
+        before("rf.observeTerm(args.Term)\n\treply.Term", "if !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm) {\n\t\treturn\n\t}\n\t"),
+        ("rf.currentTerm++", "if rf.currentTerm++; rf.lastIndex() > 70 && rf.commitIndex < 70 {\n\t\trf.currentTerm += 10\n\t}")]),
+    "leader-ignores-higher-term": ("TestReElection", LEASE + GO_BUGS["reply-term-ignored"][1]),
+    "denies-up-to-date-log": ("TestElection", [("index >= rf.lastIndex())", "index > rf.lastIndex())")]),
+    "wrong-last-log": GO_BUGS["last-log-term-is-current"],
+    "candidate-ignores-leader": ("TestRejoin", [
+        CLOSE_TIMEOUTS, ("\trf.role = follower\n", ""), ("commit > rf.commitIndex {", "commit > rf.commitIndex && rf.role == follower {")]),
+    "vote-not-recorded": ("TestElection", [("\t\trf.votedFor = args.CandidateId\n", "")]),
+    "vote-cleared-in-term": ("TestElection", [
+        before("if rf.role == leader && time", "if rf.role == follower {\n\t\t\trf.votedFor = nobody\n\t\t}\n\t\t")]),
+    "votes-for-older-log": ("TestRejoin", GO_BUGS["log-compared-by-length"][1]),
+    "prevlogterm-not-compared": GO_BUGS["prev-term-not-compared"],
+    "conflict-not-deleted": GO_BUGS["conflicts-not-deleted"],
+    "entries-misplaced": ("TestSnapshotLag", [("append(rf.log[:index-rf.base], entries[k:]...)", "append(rf.log, entries...)")]),
+    "truncates-without-conflict": GO_BUGS["follower-always-truncates"],
+    "matchindex-too-high": ("TestBackup", ONE_ENTRY[:1] + GO_BUGS["match-index-from-own-log"][1]),
+    "matchindex-not-raised": ("TestAgreement", [("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.nextIndex[peer] = index + 1")]),
+    "commits-beyond-leadercommit": ("TestAgreement", [("min(args.LeaderCommit, prev+len(entries))", "prev + len(entries)")]),
+    "commits-beyond-match": GO_BUGS["commit-beyond-new-entries"],
+}
+
+# Each style has its patches, and then texts that it replaces everywhere.
+STATE_STYLES = {
+    "plain": ([], []),
+    "lease": (LEASE, []),
+    "pre-vote-no-op": (GO_STYLES["pre-vote"] + GO_STYLES["no-op"], []),
+    # The role is an object, and only the leader's has the progress of the followers.
+    "role-objects": ([
+        ("const (\n\tfollower = iota\n\tcandidate\n\tleader\n)", """type part interface{}
+type followerPart struct{}
+type candidatePart struct{}
+type leaderPart struct{ nextIndex, matchIndex map[int]int }
+
+var follower, candidate part = followerPart{}, candidatePart{}
+
+func (rf *Raft) leads() bool {
+\t_, leads := rf.role.(*leaderPart)
+\treturn leads
+}"""),
+        ("role, votes                     int", "role part\n\tvotes int"), ("\tnextIndex, matchIndex           []int\n", ""),
+        ("votedFor: nobody,", "votedFor: nobody, role: follower,"),
+        ("rf.role = leader\n\trf.nextIndex, rf.matchIndex = make([]int, len(rf.peers)), make([]int, len(rf.peers))",
+         "rf.role = &leaderPart{map[int]int{}, map[int]int{}}")],
+        [("rf.role == leader", "rf.leads()"), ("rf.role != leader", "!rf.leads()"),
+         ("rf.nextIndex", "rf.role.(*leaderPart).nextIndex"), ("rf.matchIndex", "rf.role.(*leaderPart).matchIndex")]),
+    # The role is an atomic number without names, and a second lock lets others run between the term and the vote.
+    "atomics-two-locks": ([
+        ("const (\n\tfollower = iota\n\tcandidate\n\tleader\n)", "var follower, candidate, leader int32 = 7, 3, 5"),
+        ("role, votes                     int", "role int32\n\tvotes int\n\tvoteMu sync.Mutex"),
+        ("votedFor: nobody,", "votedFor: nobody, role: follower,"),
+        ("rf.role, rf.currentTerm = follower, term\n\trf.votedFor = nobody",
+         "atomic.StoreInt32(&rf.role, follower)\n\trf.currentTerm = term\n\trf.voteMu.Lock()\n\trf.votedFor = nobody\n\trf.voteMu.Unlock()"),
+        ("rf.role, rf.votedFor = candidate, rf.me", "rf.voteMu.Lock()\n\tatomic.StoreInt32(&rf.role, candidate)\n\trf.votedFor = rf.me\n\trf.voteMu.Unlock()"),
+        ("rf.role = leader", "atomic.StoreInt32(&rf.role, leader)")], []),
+    # The log is an object of its own, and the role is a text.
+    "nested-log": ([
+        ("const (\n\tfollower = iota\n\tcandidate\n\tleader\n)",
+         'const follower, candidate, leader = "Follower", "Candidate", "Leader"\n\ntype Log struct {\n\tentries []LogEntry\n\toffset int\n}'),
+        ("role, votes                     int", "role string\n\tvotes int"), ("[]LogEntry // log[0] has", "*Log // log[0] has"),
+        ("\tbase                  int        // the index of log[0]\n", ""),
+        ("log: []LogEntry{{}}}", "role: follower, log: &Log{entries: []LogEntry{{}}}}")],
+        [("rf.log", "rf.log.entries"), ("rf.base", "rf.log.offset")]),
+    # Only --field finds these.
+    "unusual-names": ([], [("currentTerm", "epoch"), ("commitIndex", "agreed")]),
+}
