@@ -11,7 +11,6 @@ import (
 	"os"
 	"reflect"
 	"regexp"
-	"runtime"
 	"strings"
 )
 
@@ -88,7 +87,7 @@ func probeRank(owner, name string) (ranks [probeFieldCount]int) {
 	if named == "" {
 		named = probeNamed[alone]
 	}
-	runtime.SimHideFromRace(false)
+	probeHide(false)
 	for k, variable := range probeVariables {
 		if named == variable.standard || (k == probeTerm && named == "term") {
 			ranks[k] = best
@@ -101,7 +100,7 @@ func probeRank(owner, name string) (ranks [probeFieldCount]int) {
 			}
 		}
 	}
-	runtime.SimHideFromRace(true)
+	probeHide(true)
 	probeRanks[key] = ranks
 	return ranks
 }
@@ -222,8 +221,8 @@ func probeFind(fields *[probeFieldCount]probeField, value reflect.Value, way pro
 }
 
 func probeIsMessage(t reflect.Type) bool {
-	runtime.SimHideFromRace(false)
-	defer runtime.SimHideFromRace(true)
+	probeHide(false)
+	defer probeHide(true)
 	return probeMessageType.MatchString(t.Name())
 }
 

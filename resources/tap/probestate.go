@@ -9,7 +9,6 @@ package labrpc
 
 import (
 	"reflect"
-	"runtime"
 	"strconv"
 	"strings"
 )

@@ -85,11 +85,11 @@ var probeReports []probeReport
 
 // probeUnseen runs f out of the race detector's sight, and then sends what it has reported.
 func probeUnseen(f func()) {
-	runtime.SimHideFromRace(true)
+	probeHide(true)
 	f()
 	reports := probeReports
 	probeReports = nil
-	runtime.SimHideFromRace(false)
+	probeHide(false)
 	if len(reports) > 0 {
 		tapMutex.Lock()
 		defer tapMutex.Unlock()

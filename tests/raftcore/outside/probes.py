@@ -9,22 +9,12 @@ import sys
 import tempfile
 import unittest
 
-from statevariants import STATE_STYLES
-from variants import patched
+from statevariants import styled
 
 HERE = pathlib.Path(__file__).resolve().parent
 PROBES_REPORTS = {"fields", "state", "made", "handled", "replied", "snapshot-bytes"}
 USUAL_FIELDS = {"term": "currentTerm", "vote": "votedFor", "role": "role", "commit": "commitIndex", "applied": "lastApplied",
                 "snapshot": "base", "log": "log", "next": "nextIndex", "match": "matchIndex"}
-
-
-def styled(source, style):
-    changes, everywhere = STATE_STYLES[style]
-    source = patched(source, changes)
-    for old, new in everywhere:
-        assert old in source, old
-        source = source.replace(old, new)
-    return source
 
 
 def witnessed(events, what):

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Planted bugs that the probes find, and correct styles whose state is hard to read, as patches like those of variants.py."""
-from variants import GO_BUGS, GO_STYLES, ONE_ENTRY, after, before
+from variants import BACK_UP, GO_BUGS, GO_STYLES, ONE_ENTRY, after, before, patched
 
 LEASE = [
     after("electionDeadline, nextHeartbeat time.Time\n", "\theardLeader time.Time\n"),
@@ -9,44 +9,58 @@ LEASE = [
            "\t\treply.Term = rf.currentTerm\n\t\treturn\n\t}\n\t")]
 CLOSE_TIMEOUTS = ("= 600 * time", "= 330 * time")
 
-# By the code that it must get: a test that it fails with some seed, and its patches.
-STATE_BUGS = {
-    "state-not-persisted": GO_BUGS["follower-log-not-persisted"],
-    "state-lost-in-restart": ("TestSnapshotRestart", [(" Base: rf.base,", "")]),
-    "wrong-snapshot-saved": GO_BUGS["persist-drops-snapshot"],
-    "wrong-snapshot-sent": ("TestSnapshotLag", [("rf.log[0].Term, rf.snapshot}", "rf.log[0].Term, rf.persister.ReadRaftState()}")]),
-    "wrong-snapshot-applied": ("TestSnapshotLag", [("Snapshot: rf.snapshot,", "Snapshot: rf.persister.ReadRaftState(),")]),
-    "snapshot-moves-back": ("TestSnapshotLag", GO_BUGS["old-snapshot-installed"][1] + [
+
+def bug(name):
+    return GO_BUGS[name][1]
+
+
+# The findings that each one must get, its name, a test that shows it with some seed, and its patches. pinned/planted.py lists them.
+STATE_BUGS = [
+    ("state-not-persisted", "entries", "TestRestart", bug("follower-log-not-persisted")),
+    ("state-not-persisted", "vote", "TestVoterRestarts", bug("vote-not-persisted")),
+    ("state-lost-in-restart", "term", "TestRestart", bug("term-not-restored")),
+    ("state-lost-in-restart", "snapshot-index", "TestInstall", [(" Base: rf.base,", "")]),
+    ("wrong-snapshot-saved", "old-bytes", "TestInstall", [
+        ("args.LastIncludedTerm, args.Data)", "args.LastIncludedTerm, rf.snapshot)\n\t\trf.received = args.Data"),
+        after("\tsnapshotPending                 bool\n", "\treceived []byte\n"), ("Snapshot: rf.snapshot,", "Snapshot: rf.received,")]),
+    ("wrong-snapshot-sent", "raft-state", "TestInstall", [("rf.log[0].Term, rf.snapshot}", "rf.log[0].Term, rf.persister.ReadRaftState()}")]),
+    ("wrong-snapshot-applied", "raft-state", "TestInstall", [("Snapshot: rf.snapshot,", "Snapshot: rf.persister.ReadRaftState(),")]),
+    ("snapshot-moves-back", "late-copy", "TestSnapshotLag", bug("old-snapshot-installed") + [
         ("rf.commitIndex, rf.lastApplied = args.LastIncludedIndex, args.LastIncludedIndex",
          "rf.commitIndex = max(rf.commitIndex, args.LastIncludedIndex)\n\t\trf.lastApplied = max(rf.lastApplied, args.LastIncludedIndex)"),
         before("rf.acknowledge(peer, args.LastIncludedIndex)",
                "time.AfterFunc(7*heartbeatInterval, func() { rf.sendSnapshot(peer, args) })\n\t\t")]),
-    "snapshot-not-installed": ("TestSnapshotLag", [
+    ("snapshot-not-installed", "ignored", "TestInstall", [
         (" && args.LastIncludedIndex > rf.commitIndex", " && args.LastIncludedIndex < rf.commitIndex"),
         ("rf.acknowledge(peer, args.LastIncludedIndex)", "rf.nextIndex[peer] = args.LastIncludedIndex + 1")]),
-    "vote-not-cleared": GO_BUGS["vote-not-cleared"],
-    "term-not-adopted": ("TestBackup", [
+    ("vote-not-cleared", "kept", "TestLeaderFails", bug("vote-not-cleared")),
+    ("term-not-adopted", "denial-returns-early", "TestLongAway", [
         ("\trf.observeTerm(reply.Term)\n", ""),
-        before("rf.observeTerm(args.Term)\n\treply.Term", "if !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm) {\n\t\treturn\n\t}\n\t"),
-        ("rf.currentTerm++", "if rf.currentTerm++; rf.lastIndex() > 70 && rf.commitIndex < 70 {\n\t\trf.currentTerm += 10\n\t}")]),
-    "leader-ignores-higher-term": ("TestReElection", LEASE + GO_BUGS["reply-term-ignored"][1]),
-    "denies-up-to-date-log": ("TestElection", [("index >= rf.lastIndex())", "index > rf.lastIndex())")]),
-    "wrong-last-log": GO_BUGS["last-log-term-is-current"],
-    "candidate-ignores-leader": ("TestRejoin", [
+        before("rf.observeTerm(args.Term)\n\treply.Term", "if !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm) {\n\t\treturn\n\t}\n\t")]),
+    ("leader-ignores-higher-term", "with-lease", "TestReElection", LEASE + bug("reply-term-ignored")),
+    ("denies-up-to-date-log", "equal-log", "TestBasic", [("index >= rf.lastIndex())", "index > rf.lastIndex())")]),
+    ("wrong-last-log", "current-term", "TestConflict", bug("last-log-term-is-current")),
+    ("candidate-ignores-leader", "stays", "TestBasic", [
         CLOSE_TIMEOUTS, ("\trf.role = follower\n", ""), ("commit > rf.commitIndex {", "commit > rf.commitIndex && rf.role == follower {")]),
-    "vote-not-recorded": ("TestElection", [("\t\trf.votedFor = args.CandidateId\n", "")]),
-    "vote-cleared-in-term": ("TestElection", [
-        before("if rf.role == leader && time", "if rf.role == follower {\n\t\t\trf.votedFor = nobody\n\t\t}\n\t\t")]),
-    "votes-for-older-log": ("TestRejoin", GO_BUGS["log-compared-by-length"][1]),
-    "prevlogterm-not-compared": GO_BUGS["prev-term-not-compared"],
-    "conflict-not-deleted": GO_BUGS["conflicts-not-deleted"],
-    "entries-misplaced": ("TestSnapshotLag", [("append(rf.log[:index-rf.base], entries[k:]...)", "append(rf.log, entries...)")]),
-    "truncates-without-conflict": GO_BUGS["follower-always-truncates"],
-    "matchindex-too-high": ("TestBackup", ONE_ENTRY[:1] + GO_BUGS["match-index-from-own-log"][1]),
-    "matchindex-not-raised": ("TestAgreement", [("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.nextIndex[peer] = index + 1")]),
-    "commits-beyond-leadercommit": ("TestAgreement", [("min(args.LeaderCommit, prev+len(entries))", "prev + len(entries)")]),
-    "commits-beyond-match": GO_BUGS["commit-beyond-new-entries"],
-}
+    ("vote-not-recorded", "missing", "TestAgreement", [CLOSE_TIMEOUTS, ("\t\trf.votedFor = args.CandidateId\n", "")]),
+    ("vote-cleared-in-term", "by-ticker", "TestElection", [
+        CLOSE_TIMEOUTS, before("if rf.role == leader && time", "if vote := &rf.votedFor; rf.role == follower {\n\t\t\t*vote = nobody\n\t\t}\n\t\t")]),
+    ("votes-for-older-log", "by-length", "TestConflict", bug("log-compared-by-length")),
+    ("prevlogterm-not-compared", "never", "TestConflict", bug("prev-term-not-compared")),
+    ("conflict-not-deleted", "never", "TestLastConflict", bug("conflicts-not-deleted")),
+    ("entries-misplaced", "appended-again", "TestInstall", [("append(rf.log[:index-rf.base], entries[k:]...)", "append(rf.log, entries...)")]),
+    ("entries-misplaced", "only-first", "TestLag", [("entries[k:]...)", "entries[k])")]),
+    ("truncates-without-conflict", "always", "TestSnapshotRestart", bug("follower-always-truncates")),
+    ("matchindex-too-high", "own-log", "TestLag", ONE_ENTRY[:1] + bug("match-index-from-own-log")),
+    ("matchindex-not-raised", "missing", "TestBasic", [("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.nextIndex[peer] = index + 1")]),
+    ("commits-beyond-leadercommit", "whole-request", "TestAgreement", [("min(args.LeaderCommit, prev+len(entries))", "prev + len(entries)")]),
+    ("commits-beyond-match", "own-end", "TestRejoin", bug("commit-beyond-new-entries")),
+    # These are found from messages, and the probes add the place.
+    ("nextindex-not-lowered", "place", "TestLag", bug("next-index-never-lowered")),
+    ("nextindex-stuck", "place", "TestLag", [(BACK_UP, "rf.lastIndex() - 2")]),
+    ("accepted-stale-term", "place", "TestConflict", bug("stale-leader-accepted")),
+    ("committed-without-majority", "place", "TestAgreement", bug("commit-with-half")),
+]
 
 # Each style has its patches, and then texts that it replaces everywhere.
 STATE_STYLES = {
@@ -92,3 +106,12 @@ func (rf *Raft) leads() bool {
     # Only --field finds these.
     "unusual-names": ([], [("currentTerm", "epoch"), ("commitIndex", "agreed")]),
 }
+
+
+def styled(source, style):
+    changes, everywhere = STATE_STYLES[style]
+    source = patched(source, changes)
+    for old, new in everywhere:
+        assert old in source, old
+        source = source.replace(old, new)
+    return source

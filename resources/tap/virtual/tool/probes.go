@@ -20,8 +20,7 @@ import (
 )
 
 // The race detector ignores addresses outside these ranges. Only one goroutine runs, so emptying them hides just that.
-var raceSwitches = map[string]string{
-	"raftarium_race.go": `//go:build race
+const raceSwitch = `//go:build race
 // +build race
 
 package runtime
@@ -33,9 +32,7 @@ func SimHideFromRace(hides bool) {
 		racearenastart, racedatastart = simRaceArena, simRaceData
 	}
 }
-`,
-	"raftarium_norace.go": "//go:build !race\n// +build !race\n\npackage runtime\nfunc SimHideFromRace(bool) {}\n",
-}
+`
 
 var (
 	// Constants such as Leader, STATE_FOLLOWER and CandidateRole, but not NoLeader or LeaderTimeout.
@@ -503,9 +500,7 @@ func (p *probedPackage) survey() (labrpc string) {
 
 // addProbes comes before the other passes, whose inserted statements are not the student's.
 func addProbes(files overlay, lab, goSource string) {
-	for name, text := range raceSwitches {
-		files[filepath.Join(goSource, "runtime", name)] = text
-	}
+	files[filepath.Join(goSource, "runtime", "raftarium_race.go")] = raceSwitch
 	packages := map[string]*probedPackage{}
 	var directories []string
 	for _, path := range labFiles(lab) {
