@@ -66,6 +66,7 @@ public:
 
 private:
     void readVerdict();
+    Mark beginOfLastDump(Mark failure) const;
     void findGroup();
     void findWait();
     void findLeadership();

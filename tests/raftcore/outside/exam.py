@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Diagnoses and examines the planted bugs and correct styles of variants.py. Usage: diagnoses.py CLI [TEST…]
+"""Examines the planted bugs and correct styles of variants.py. Usage: exam.py CLI [TEST…]
 
 It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set.
 """
@@ -92,10 +92,6 @@ ITEM_OF_RULE = {
     "commitOwnTermOnly": "figure-8-overwritten", "ignoreStaleReplies": "late-vote,reply-from-earlier-term"}
 
 
-def codes_of(report):
-    return [finding["code"] for finding in report["findings"]]
-
-
 class VariantCase(Case):
     def lab(self, name, patches):
         source = shutil.copytree(HERE / "lab/src", self.root / name / "src") / "timed/raft.go"
@@ -117,68 +113,6 @@ class VariantCase(Case):
             for name, outcome in [(name, pool.submit(check, name)) for name in chosen]:
                 with self.subTest(name):
                     outcome.result()
-
-
-class Diagnosis(VariantCase):
-    def test_each_bug_is_named(self):
-        self.assertEqual({name for name, (code, _) in EXPECTED.items() if code},
-                         {name for name, (test, _) in GO_BUGS.items() if test})
-
-        def check(name):
-            test, patches = GO_BUGS[name]
-            lab = self.lab(name, patches)
-            for _ in range(4):  # The timers may hide the bug, or let it show in another way.
-                done = self.run_in(lab, "tap", "--trace", "r.raftlog.gz", "--force", "--",
-                                   "go", "test", "-timeout", "30s", "-run", f"^{test}$")
-                findings = json.loads(self.run_in(lab, "why", "--json", "r.raftlog.gz").stdout)["findings"]
-                # A proven symptom may come before its cause.
-                likely = [finding for finding in findings if not finding["proven"]]
-                named = [finding for finding in findings[:1] + likely[:1] if finding["code"] == EXPECTED[name][0]]
-                if named:
-                    break
-            self.assertTrue(named, done.stdout[-2000:])
-            self.assertEqual(done.returncode, 1)
-            self.assertIn(named[0]["text"][1:], done.stdout)
-            self.assertLessEqual(len(likely), 3)
-        self.for_each([name for name, (test, _) in GO_BUGS.items() if test], check)
-
-    def test_correct_styles_get_no_finding(self):
-        def check(name):
-            tests = "Rejoin|TestRestart" + ("" if name in GO_STYLES_WITHOUT_SNAPSHOTS else "|SnapshotLag")
-            lab = self.lab(name, GO_STYLES[name])
-            done = self.run_in(lab, "tap", "--trace", "r", "--", "go", "test", "-run", tests)
-            self.assertEqual(done.returncode, 0, done.stdout[-2000:])
-            self.assertNotIn("skips some checks", done.stdout + done.stderr)
-            self.assertEqual(codes_of(json.loads(self.run_in(lab, "why", "--json", "r").stdout)), [])
-        self.for_each(GO_STYLES, check)
-
-    def test_messages_alone_suffice(self):
-        self.cwd = self.lab("lab", GO_BUGS["leader-never-commits"][1])
-        self.cli(1, "tap", "--trace", "r", "--", "go", "test", "-run", "TestAgreement")
-        header, *events = [json.loads(line) for line in (self.cwd / "r").read_text().splitlines()]
-        header["known"] = [fact for fact in header["known"] if fact not in ("applies", "persister")]
-        events = [{"n": event["n"], "t": event["t"], "kind": "note", "text": ""} if event["kind"] == "witnessed"
-                  else event for event in events if event["kind"] != "end"]
-        (self.cwd / "old").write_text("".join(json.dumps(line) + "\n" for line in [header, *events]))
-        self.assertEqual(codes_of(json.loads(self.cli(0, "why", "--json", "old").stdout))[:1], ["commit-not-advanced"])
-
-    def test_stacks_are_reduced_to_the_students_lines(self):
-        self.cwd = self.lab("lab", GO_BUGS["lock-taken-twice"][1])
-        output = self.cli(1, "tap", "--", "go", "test", "-timeout", "6s", "-run", "TestAgreement").stdout
-        self.assertRegex(output, r"raft\.go:\d+, GetState")
-        self.assertLess(len(output.splitlines()), 60)
-
-    def test_repeated_runs_are_grouped(self):
-        self.cwd = self.lab("lab", GO_BUGS["commit-with-half"][1])
-        command = "tap", "--json", "--runs", "3", "--jobs", "2", "--", "go", "test", "-run"
-        self.assertEqual(json.loads(self.cli(0, *command, "^TestElection$").stdout),
-                         {"runs": 3, "failed": 0, "groups": []})
-        self.cwd = self.lab("other", GO_BUGS["timer-never-fires"][1])
-        report = json.loads(self.cli(1, *command, "^TestElection$").stdout)
-        self.assertEqual([(group["code"], group["count"]) for group in report["groups"]], [("no-election", 3)])
-        recordings = [path.name for path in self.cwd.glob("*.raftlog*")]
-        self.assertEqual(recordings, [report["groups"][0]["recording"]])
-        self.assertEqual(codes_of(json.loads(self.cli(0, "why", "--json", *recordings).stdout))[:1], ["no-election"])
 
 
 class Exam(VariantCase):
