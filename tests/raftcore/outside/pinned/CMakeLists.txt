@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(tst_pinned SOURCES tst_pinned.cpp recording.cpp messageclaims.cpp witnessclaims.cpp
+raftarium_test(tst_pinned SOURCES tst_pinned.cpp recording.cpp messageclaims.cpp witnessclaims.cpp stateclaims.cpp
   LINK raftcore_why raftcore_trace LABELS outside)

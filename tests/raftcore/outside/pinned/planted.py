@@ -2,6 +2,7 @@
 """The pinned recordings: the mistake that each one plants, the test that shows it, and the findings that it must get."""
 from dataclasses import dataclass
 
+from statevariants import STATE_BUGS, STATE_STYLES
 from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, MISMATCH, ONE_ENTRY,
                       PYTHON_BUGS, PYTHON_STYLES, UP_TO_DATE, after, before)
 
@@ -18,6 +19,7 @@ class Pin:
     package: str = "timed"
     file: str = "raft.go"
     tries: int = 10
+    everywhere: tuple[tuple[str, str], ...] = ()  # texts that are replaced after the patches, wherever they occur
 
     @property
     def name(self) -> str:
@@ -310,6 +312,9 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
          'self.store.setdefault(key, body["to" if body["type"] == "cas" else "value"])')], "--for", "4s", "--requests", "15"),
 
     # Correct styles
+    *(Pin(codes, "probed-" + name, test, patches, probes=True) for codes, name, test, patches in STATE_BUGS),
+    *(Pin("none", "probed-" + name, "TestTour", patches, probes=True, everywhere=tuple(everywhere))
+      for name, (patches, everywhere) in STATE_STYLES.items()),
     Pin("none", "plain", "TestTour", []),
     *(Pin("none", name, "TestTour", patches) for name, patches in GO_STYLES.items()),
     *(maelstrom("none", name, patches, "--for", "4s", "--requests", "2", "--isolate", "leader@1500ms", "--heal-at", "3s")

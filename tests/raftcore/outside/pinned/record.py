@@ -42,7 +42,10 @@ def prepare(pin: Pin, scratch: Path) -> tuple[Path, list[str]]:
     lab = shutil.copytree(HERE.parent / "lab/src", scratch / "src") / pin.package
     if pin.package == "timed":
         shutil.copy(HERE / "short_test.go", lab)
-    (lab / pin.file).write_text(patched((lab / pin.file).read_text(), pin.patches))
+    source = patched((lab / pin.file).read_text(), pin.patches)
+    for old, new in pin.everywhere:
+        source = source.replace(old, new)
+    (lab / pin.file).write_text(source)
     return lab, ["go", "test", *pin.flags, "-run", f"^{pin.test}$"]
 
 

@@ -7,6 +7,7 @@
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/failure.h"
 #include "raftcore/why/observed/progress.h"
+#include "raftcore/why/observed/statechecks.h"
 #include "tests/raftcore/outside/pinned/verifiers.h"
 #include "tests/support/testclass.h"
 
@@ -27,6 +28,7 @@ struct Replay {
     Recording recording;
     ui::why::Answer answer;
     std::vector<Claim> claims; // all that the diagnosis can tell about it
+    std::vector<std::string_view> breaches{}; // that the probes show in a test that passed
 };
 
 // Wrong values, of which a verifier must refuse at least one.
@@ -84,6 +86,10 @@ class PinnedTest : public QObject {
             if (const observed::Detected found = isAsked ? cause.detect(inquiry) : std::nullopt)
                 run.claims.insert(run.claims.end(), found->evidence.begin(), found->evidence.end());
         }
+        for (const ui::why::Finding& finding : run.answer.findings)
+            std::ranges::copy_if(finding.claims, std::back_inserter(run.claims), observed::isAboutPlace);
+        if (inquiry.complaint.kind == observed::Complaint::Passed && run.answer.findings.empty())
+            run.breaches = observed::breachedCodes(inquiry);
         m_replays.push_back(std::move(run));
     }
 
@@ -97,6 +103,7 @@ private Q_SLOTS:
     {
         addMessageVerifiers(m_verifiers);
         addWitnessVerifiers(m_verifiers);
+        addStateVerifiers(m_verifiers);
         const QStringList pattern{"*.raftlog*"};
         for (const QFileInfo& file :
              QDir(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings").entryInfoList(pattern))
@@ -191,6 +198,30 @@ private Q_SLOTS:
         const std::optional<observed::CodePlace>& place = run->answer.findings.at(0).place;
         QVERIFY(place && place->line > 0);
         QCOMPARE(place->file + ' ' + place->function, "raft.go GetState");
+    }
+
+    // A test that passes gets no likely cause, so this asks the checks themselves.
+    void theProbesFindNothingInCorrectPrograms()
+    {
+        QStringList alarms;
+        for (const Replay& run : m_replays) {
+            for (const std::string_view code : run.breaches)
+                alarms << run.name + ": " + QString::fromUtf8(code);
+        }
+        QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(u'\n')));
+    }
+
+    void aProbedRunHasItsPlaceInTheCode()
+    {
+        for (const Replay& run : m_replays) {
+            if (!run.name.contains(".probed-") || codesOf(run)[0] == "none")
+                continue;
+            const auto found = std::ranges::find_if(run.answer.findings, [&](const ui::why::Finding& each) {
+                return codesOf(run)[0].endsWith(QString::fromStdString(each.code));
+            });
+            QVERIFY2(found != run.answer.findings.end() && found->place && !found->place->path.empty(), qPrintable(run.name));
+            QCOMPARE(found->place->file, "raft.go");
+        }
     }
 
     void aTestersMessageIsParsed()

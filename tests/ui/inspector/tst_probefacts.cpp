@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+
+#include "raftcore/consensus/snapshot.h"
+#include "raftcore/trace/file.h"
+#include "raftcore/trace/history.h"
+#include "tests/support/testclass.h"
+#include "ui/inspector/probefacts.h"
+
+namespace ui::inspector {
+
+class ProbeFactsTest : public QObject {
+    Q_OBJECT
+
+    static constexpr std::string_view code = "package raft\n"
+                                             "\n"
+                                             "func (rf *Raft) RequestVote(args *Args) {\n"
+                                             "\tif args.Stale {\n"
+                                             "\t\treturn // <b>\n"
+                                             "\t}\n"
+                                             "\trf.currentTerm = args.Term\n"
+                                             "}\n"
+                                             "\n"
+                                             "func other() {}\n";
+
+    static void write(const QString& path, std::string_view text)
+    {
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(text.data(), std::ssize(text));
+    }
+
+    static QString shown(const QString& folder, const std::string& file, const std::string& spans = "4 4?5 ^5")
+    {
+        LabSource source;
+        source.addFolder(folder);
+        const auto path = raft::trace::probed::parsePath("RequestVote " + file + ":3 " + spans);
+        Facts facts;
+        facts.sections = {source.show(path.value_or(raft::trace::probed::Path()), {{file, raft::crc32(code)}})};
+        return facts.toText();
+    }
+
+private Q_SLOTS:
+    void thePathIsMarked()
+    {
+        const QTemporaryDir lab;
+        write(lab.filePath("elect.go"), code);
+        QCOMPARE(shown(lab.path(), "elect.go").trimmed(),
+                 "PATH THROUGH YOUR CODE\nelect.go\n"
+                 "    3  func (rf *Raft) RequestVote(args *Args) {\n"
+                 "▶   4    if args.Stale {\n"
+                 "▶   5      return // <b>\n"
+                 "    6    }\n"
+                 "    7    rf.currentTerm = args.Term\n"
+                 "    8  }");
+        QVERIFY(shown(lab.path(), "elect.go", "7-99999999999999 500 0 x?").contains("▶   7"));
+    }
+
+    void aMissingOrChangedFileIsNotShown()
+    {
+        const QTemporaryDir lab;
+        QVERIFY(shown(lab.path(), "elect.go").contains("is not in the current folder"));
+        write(lab.filePath("elect.go"), "// new\n" + std::string(code));
+        const QString text = shown(lab.path(), "elect.go");
+        QVERIFY2(text.contains("has changed") && !text.contains("args.Stale"), qPrintable(text));
+    }
+
+    void onlyTheFoldersGoFilesAreShown()
+    {
+        const QTemporaryDir root;
+        QVERIFY(QDir(root.path()).mkdir("lab"));
+        write(root.filePath("secret.go"), code);
+        write(root.filePath("lab/notes.txt"), code);
+        QFile::link(root.filePath("secret.go"), root.filePath("lab/link.go"));
+        for (const QString& name : QStringList{"../secret.go", root.filePath("secret.go"), "notes.txt", "link.go"})
+            QVERIFY2(!shown(root.filePath("lab"), name.toStdString()).contains("args.Stale"), qPrintable(name));
+    }
+
+    // The follower's log is what the probes read, although its replies claim another.
+    void aNodeShowsWhatWasRead()
+    {
+        const auto loaded = raft::trace::loadFile(
+            RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings/conflict-not-deleted.probed-never.raftlog.gz");
+        QVERIFY(loaded);
+        raft::trace::History history(loaded->store);
+        const raft::trace::ClusterState& state = history.stateAfter(loaded->store->size());
+        ProbeFacts probes;
+        std::set<raft::Term> terms;
+        for (const raft::trace::NodeState& node : state.nodes) {
+            Facts facts = factsOf(NodeRef{node.id}, state, state.t, loaded->store.get());
+            probes.addTo(facts, NodeRef{node.id}, state, *loaded->store);
+            const QString text = facts.toText();
+            const QString last = QString("last entry: %1 (term %2)").arg(node.log.lastIndex().value()).arg(node.log.lastTerm().value());
+            QVERIFY2(text.contains(last) && text.count("lastApplied: ") == 1 && !text.contains("lastApplied: unknown"), qPrintable(text));
+            QVERIFY2(text.contains(QString("commitIndex: %1\n").arg(node.commitIndex.value())), qPrintable(text));
+            terms.insert(node.log.termAt(raft::Index(2)).value_or(raft::Term()));
+        }
+        QCOMPARE(terms.size(), 2U);
+    }
+};
+
+RAFTARIUM_TEST(ProbeFactsTest, QCoreApplication)
+
+} // namespace ui::inspector
+
+#include "tst_probefacts.moc"
