@@ -24,8 +24,9 @@ Text positionText(const std::optional<probed::Position>& position)
 {
     if (!position)
         return {};
-    return position->term.isZero() ? text::of(position->index)
-                                   : Tr::tr("%1 (term %2)", "an entry").arg(text::of(position->index), text::of(position->term));
+    return position->term.isZero()
+        ? text::of(position->index)
+        : Tr::tr("%1 (term %2)", "an entry").arg(text::of(position->index), text::of(position->term));
 }
 
 Text indexesText(const std::vector<raft::Index>& indexes)
@@ -59,11 +60,16 @@ Text bytesSentence(const raft::trace::Witnessed& seen)
     const Text size = text::bytes(seen.count), index = text::of(seen.index);
     const Text checksum = text::plain(seen.text.substr(seen.text.find(' ') + 1));
     switch (bytes ? bytes->stage : Restore) {
-    case Give: return Tr::tr("gets %1 for index %2 in Snapshot(), with checksum %3").arg(size, index, checksum);
-    case Send: return Tr::tr("sends a snapshot of %1 for index %2, with checksum %3").arg(size, index, checksum);
-    case Apply: return Tr::tr("applies a snapshot of %1 for index %2, with checksum %3").arg(size, index, checksum);
-    case Persist: return Tr::tr("saves a snapshot of %1, with checksum %2").arg(size, checksum);
-    case Restore: break;
+    case Give:
+        return Tr::tr("gets %1 for index %2 in Snapshot(), with checksum %3").arg(size, index, checksum);
+    case Send:
+        return Tr::tr("sends a snapshot of %1 for index %2, with checksum %3").arg(size, index, checksum);
+    case Apply:
+        return Tr::tr("applies a snapshot of %1 for index %2, with checksum %3").arg(size, index, checksum);
+    case Persist:
+        return Tr::tr("saves a snapshot of %1, with checksum %2").arg(size, checksum);
+    case Restore:
+        break;
     }
     return Tr::tr("finds a snapshot of %1 in its persister, with checksum %2").arg(size, checksum);
 }
@@ -83,15 +89,24 @@ std::vector<Text> foundIn(const std::map<Variable, std::string>& fields)
 Text value(const probed::State& state, Variable variable)
 {
     switch (variable) {
-    case Variable::Term: return numberText(state.term);
-    case Variable::Vote: return state.vote && state.vote->isEmpty() ? Tr::tr("nobody", "votedFor") : numberText(state.vote);
-    case Variable::Role: return state.role ? Narrator::role(*state.role) : Text();
-    case Variable::Commit: return numberText(state.commit);
-    case Variable::Applied: return numberText(state.applied);
-    case Variable::Snapshot: return positionText(state.snapshot);
-    case Variable::Log: return positionText(state.last);
-    case Variable::Next: return indexesText(state.next);
-    case Variable::Match: return indexesText(state.match);
+    case Variable::Term:
+        return numberText(state.term);
+    case Variable::Vote:
+        return state.vote && state.vote->isEmpty() ? Tr::tr("nobody", "votedFor") : numberText(state.vote);
+    case Variable::Role:
+        return state.role ? Narrator::role(*state.role) : Text();
+    case Variable::Commit:
+        return numberText(state.commit);
+    case Variable::Applied:
+        return numberText(state.applied);
+    case Variable::Snapshot:
+        return positionText(state.snapshot);
+    case Variable::Log:
+        return positionText(state.last);
+    case Variable::Next:
+        return indexesText(state.next);
+    case Variable::Match:
+        return indexesText(state.match);
     }
     return {};
 }
@@ -107,15 +122,18 @@ Text sentence(const raft::trace::Witnessed& seen)
                              : Tr::tr("lets Raftarium read %1").arg(Text::list(found));
     }
     const std::optional<probed::Path> path = probed::parsePath(seen.detail);
-    const Text function = path ? text::plain(path->function + " (" + path->start.toString() + ")") : Tr::tr("an unknown function");
+    const Text function = path ? text::plain(path->function + " (" + path->start.toString() + ")")
+                               : Tr::tr("an unknown function");
     if (seen.what == witness::state)
         return stateSentence(seen, function);
     if (seen.what == witness::replied) {
         const probed::Reply reply = probed::parseReply(seen.text);
-        return Tr::tr("has dealt with the %1 reply of %2 in %3").arg(text::plain(reply.method), text::of(reply.from), function);
+        return Tr::tr("has dealt with the %1 reply of %2 in %3")
+            .arg(text::plain(reply.method), text::of(reply.from), function);
     }
-    return path && path->returned != 0 ? Tr::tr("returns from %1 at line %2").arg(function, Text::number(path->returned))
-                                       : Tr::tr("returns from %1").arg(function);
+    return path && path->returned != 0
+        ? Tr::tr("returns from %1 at line %2").arg(function, Text::number(path->returned))
+        : Tr::tr("returns from %1").arg(function);
 }
 
 Text recognized(std::string_view fields)
@@ -126,11 +144,13 @@ Text recognized(std::string_view fields)
         if (!names.contains(variable))
             missing.emplace_back(probed::nameOf(variable));
     }
-    const Text found = names.empty() ? Text() : Tr::tr("Raftarium read %1 from your Raft.").arg(Text::list(foundIn(names)));
+    const Text found =
+        names.empty() ? Text() : Tr::tr("Raftarium read %1 from your Raft.").arg(Text::list(foundIn(names)));
     if (missing.empty())
         return found;
-    const Text advice = Tr::tr("Raftarium found no field for %1. Name one with an option such as --field myField=%2.")
-                            .arg(Text::list(missing), missing.front());
+    const Text advice =
+        Tr::tr("Raftarium found no field for %1. Name one with an option such as --field myField=%2.")
+            .arg(Text::list(missing), missing.front());
     return found.isEmpty() ? advice : Tr::tr("%1 %2", "two sentences").arg(found, advice);
 }
 

@@ -54,22 +54,30 @@ LineSet linesRun(const raft::trace::probed::Path& path, const std::string& file,
 }
 
 // A line that did not run is shown if it is near one that did, because the mistake is often a branch that was not taken.
-void addFunction(const QStringList& lines, Extent extent, const LineSet& run, qsizetype context, Section& section)
+void addFunction(const QStringList& lines, Extent extent, const LineSet& run, qsizetype context,
+                 Section& section)
 {
     bool isSkipping = false;
     for (qsizetype line = extent.first; line <= extent.last; ++line) {
         const auto near = run.lower_bound(std::max(line - context, extent.first));
-        const bool isShown = line == extent.first || (near != run.end() && *near <= std::min(line + context, extent.last));
+        const bool isShown =
+            line == extent.first || (near != run.end() && *near <= std::min(line + context, extent.last));
         if (!isShown && !std::exchange(isSkipping, true))
-            section.facts.push_back({.label = QStringLiteral("     ⋮"), .wide = true, .code = Fact::Code::Skipped});
+            section.facts.push_back(
+                {.label = QStringLiteral("     ⋮"), .wide = true, .code = Fact::Code::Skipped});
         const QString words = lines[line - 1].trimmed();
         if (!isShown || words.isEmpty())
             continue;
         isSkipping = false;
         const bool hasRun = run.contains(line) && !words.startsWith(u"//");
-        const qsizetype tabs = lines[line - 1].first(lines[line - 1].indexOf(words)).replace(QStringLiteral("    "), QStringLiteral("\t")).count(u'\t');
-        const QString shown = QString::number(line).rightJustified(3) + QString(2 * tabs + 2, u' ') + QString(text::plain(words.simplified().toStdString()));
-        section.facts.push_back({.label = shown, .wide = true, .code = hasRun ? Fact::Code::Ran : Fact::Code::Skipped});
+        const qsizetype tabs = lines[line - 1]
+                                   .first(lines[line - 1].indexOf(words))
+                                   .replace(QStringLiteral("    "), QStringLiteral("\t"))
+                                   .count(u'\t');
+        const QString shown = QString::number(line).rightJustified(3) + QString(2 * tabs + 2, u' ')
+            + QString(text::plain(words.simplified().toStdString()));
+        section.facts.push_back(
+            {.label = shown, .wide = true, .code = hasRun ? Fact::Code::Ran : Fact::Code::Skipped});
     }
 }
 
@@ -84,8 +92,9 @@ void LabSource::addFolder(const QString& folder)
 LabSource::File LabSource::read(const std::string& name, const Checksums& checksums) const
 {
     constexpr qint64 maxSize = 4 << 20; // as for the files that are tapped
-    static const QRegularExpression goFile(QRegularExpression::anchoredPattern(QStringLiteral(R"(\w[\w.+-]*\.go)")),
-                                           QRegularExpression::UseUnicodePropertiesOption);
+    static const QRegularExpression goFile(
+        QRegularExpression::anchoredPattern(QStringLiteral(R"(\w[\w.+-]*\.go)")),
+        QRegularExpression::UseUnicodePropertiesOption);
     const auto checksum = checksums.find(name);
     File found;
     if (checksum == checksums.end() || !QString::fromStdString(name).contains(goFile))
@@ -121,7 +130,8 @@ Section LabSource::show(const raft::trace::probed::Path& path, const Checksums& 
         if (file.lines.isEmpty() && isNew) {
             lacksFile = true;
             const QString problem = file.exists
-                ? SourceTr::tr("%1 has changed since this run, so its lines are not shown. Run the test again to see them.")
+                ? SourceTr::tr("%1 has changed since this run, so its lines are not shown. Run the test "
+                               "again to see them.")
                 : SourceTr::tr("%1 is not in the current folder or beside the recording.");
             section.facts.push_back({.label = problem.arg(name), .wide = true});
         }
@@ -131,10 +141,12 @@ Section LabSource::show(const raft::trace::probed::Path& path, const Checksums& 
         if (!functions.emplace(start.file, extent.first).second)
             continue;
         section.facts.push_back({.label = name, .wide = true});
-        addFunction(file.lines, extent, linesRun(path, start.file, file.lines.size()), &start == starts.data() ? ownContext : calleeContext, section);
+        addFunction(file.lines, extent, linesRun(path, start.file, file.lines.size()),
+                    &start == starts.data() ? ownContext : calleeContext, section);
     }
     if (lacksFile)
-        section.facts.push_back({.label = SourceTr::tr("Choose the lab's folder…"), .wide = true, .choosesFolder = true});
+        section.facts.push_back(
+            {.label = SourceTr::tr("Choose the lab's folder…"), .wide = true, .choosesFolder = true});
     return section;
 }
 

@@ -24,15 +24,23 @@ QString labelOf(probed::Variable variable)
 {
     using enum probed::Variable;
     switch (variable) {
-    case Term: return ProbeTr::tr("currentTerm");
-    case Vote: return ProbeTr::tr("votedFor");
-    case Role: return ProbeTr::tr("role");
-    case Commit: return ProbeTr::tr("commitIndex");
-    case Applied: return ProbeTr::tr("lastApplied");
-    case Snapshot: return ProbeTr::tr("snapshot up to");
-    case Log: return ProbeTr::tr("last entry");
+    case Term:
+        return ProbeTr::tr("currentTerm");
+    case Vote:
+        return ProbeTr::tr("votedFor");
+    case Role:
+        return ProbeTr::tr("role");
+    case Commit:
+        return ProbeTr::tr("commitIndex");
+    case Applied:
+        return ProbeTr::tr("lastApplied");
+    case Snapshot:
+        return ProbeTr::tr("snapshot up to");
+    case Log:
+        return ProbeTr::tr("last entry");
     case Next:
-    case Match: break;
+    case Match:
+        break;
     }
     return QString::fromStdString(std::string(probed::nameOf(variable)));
 }
@@ -48,12 +56,17 @@ Section variablesOf(const probed::State& state, const QString& heading)
 }
 
 // A reply follows its handler's end at once, apart from the events that are derived from it.
-std::optional<raft::trace::Event> handlerBefore(const raft::trace::Event& reply, const raft::trace::TraceStore& store)
+std::optional<raft::trace::Event> handlerBefore(const raft::trace::Event& reply,
+                                                const raft::trace::TraceStore& store)
 {
     raft::trace::Event event;
-    for (std::uint64_t n = reply.n - 1; store.read(n, event) && event.node == reply.node && !std::holds_alternative<raft::trace::PacketSent>(event.body); --n) {
+    for (std::uint64_t n = reply.n - 1; store.read(n, event) && event.node == reply.node
+         && !std::holds_alternative<raft::trace::PacketSent>(event.body);
+         --n) {
         if (std::holds_alternative<raft::trace::Witnessed>(event.body))
-            return witness::of(event, witness::handled) != nullptr && reply.t - event.t <= probed::sameInstant ? std::optional(event) : std::nullopt;
+            return witness::of(event, witness::handled) != nullptr && reply.t - event.t <= probed::sameInstant
+                ? std::optional(event)
+                : std::nullopt;
     }
     return std::nullopt;
 }
@@ -63,11 +76,16 @@ std::optional<probed::Path> pathOf(const raft::trace::Witnessed& seen)
 {
     if (witness::isOfProbe(seen.what))
         return seen.what == witness::fields ? std::nullopt : probed::parsePath(seen.detail);
-    const bool hasPlace = std::ranges::count(std::array{witness::holds, witness::waits, witness::leaks, witness::panic, witness::race}, seen.what) > 0;
-    const std::optional<why::observed::CodePlace> place = hasPlace ? why::observed::parsePlace(seen.text) : std::nullopt;
+    const bool hasPlace = std::ranges::count(std::array{witness::holds, witness::waits, witness::leaks,
+                                                        witness::panic, witness::race},
+                                             seen.what)
+        > 0;
+    const std::optional<why::observed::CodePlace> place =
+        hasPlace ? why::observed::parsePlace(seen.text) : std::nullopt;
     if (!place || place->line == 0)
         return std::nullopt;
-    return probed::Path{place->function, {place->file, place->line}, {{place->file, place->line, place->line}}};
+    return probed::Path{
+        place->function, {place->file, place->line}, {{place->file, place->line, place->line}}};
 }
 
 } // namespace
@@ -90,7 +108,8 @@ void ProbeFacts::readUpTo(std::uint64_t last, const raft::trace::TraceStore& sto
     });
 }
 
-void ProbeFacts::addTo(Facts& facts, const Subject& subject, const raft::trace::ClusterState& state, const raft::trace::TraceStore& store)
+void ProbeFacts::addTo(Facts& facts, const Subject& subject, const raft::trace::ClusterState& state,
+                       const raft::trace::TraceStore& store)
 {
     if (store.header().knows(raft::trace::Known::Disks) || facts.sections.empty())
         return;
@@ -103,22 +122,33 @@ void ProbeFacts::addTo(Facts& facts, const Subject& subject, const raft::trace::
         addEvent(facts, event->n, store);
 }
 
-void ProbeFacts::addNode(Facts& facts, const raft::trace::NodeState& node, std::uint64_t now, const raft::trace::TraceStore& store) const
+void ProbeFacts::addNode(Facts& facts, const raft::trace::NodeState& node, std::uint64_t now,
+                         const raft::trace::TraceStore& store) const
 {
     const auto states = m_run.states.find(node.id);
     if (states == m_run.states.end())
         return;
     const auto next = std::ranges::upper_bound(states->second, now);
     raft::trace::Event event;
-    const raft::trace::Witnessed* seen =
-        next != states->second.begin() && store.read(*std::prev(next), event) ? witness::of(event, witness::state) : nullptr;
+    const raft::trace::Witnessed* seen = next != states->second.begin() && store.read(*std::prev(next), event)
+        ? witness::of(event, witness::state)
+        : nullptr;
     if (seen == nullptr)
         return;
-    Section read = variablesOf(probed::parseState(seen->text), node.up ? ProbeTr::tr("IN MEMORY") : ProbeTr::tr("IN MEMORY BEFORE THE CRASH"));
-    std::erase_if(facts.sections.front().facts, [&](const Fact& inferred) { return std::ranges::count(read.facts, inferred.label, &Fact::label) > 0; });
-    read.facts.push_back({.label = ProbeTr::tr("Last change: %1 %2").arg(text::of(node.id), probetext::sentence(*seen)), .wide = true, .event = event.n, .selectsEvent = true});
+    Section read =
+        variablesOf(probed::parseState(seen->text),
+                    node.up ? ProbeTr::tr("IN MEMORY") : ProbeTr::tr("IN MEMORY BEFORE THE CRASH"));
+    std::erase_if(facts.sections.front().facts, [&](const Fact& inferred) {
+        return std::ranges::count(read.facts, inferred.label, &Fact::label) > 0;
+    });
+    read.facts.push_back(
+        {.label = ProbeTr::tr("Last change: %1 %2").arg(text::of(node.id), probetext::sentence(*seen)),
+         .wide = true,
+         .event = event.n,
+         .selectsEvent = true});
     facts.sections.insert(facts.sections.begin(), std::move(read));
-    facts.sections.push_back({ProbeTr::tr("FIELDS"), {{.label = probetext::recognized(m_run.fields), .wide = true}}});
+    facts.sections.push_back(
+        {ProbeTr::tr("FIELDS"), {{.label = probetext::recognized(m_run.fields), .wide = true}}});
 }
 
 void ProbeFacts::addEvent(Facts& facts, std::uint64_t n, const raft::trace::TraceStore& store) const
@@ -133,7 +163,8 @@ void ProbeFacts::addEvent(Facts& facts, std::uint64_t n, const raft::trace::Trac
     if (const std::optional<probed::Path> path = seen != nullptr ? pathOf(*seen) : std::nullopt)
         facts.sections.insert(std::prev(facts.sections.end()), source.show(*path, m_run.checksums));
     if (seen != nullptr && seen->what == witness::state)
-        facts.sections.insert(std::prev(facts.sections.end()), variablesOf(probed::parseState(seen->text), ProbeTr::tr("IN MEMORY")));
+        facts.sections.insert(std::prev(facts.sections.end()),
+                              variablesOf(probed::parseState(seen->text), ProbeTr::tr("IN MEMORY")));
 }
 
 } // namespace ui::inspector

@@ -26,12 +26,14 @@ void Deriver::witnessed(const NodeId& id, const Witnessed& seen)
         return;
     const probed::State read = probed::parseState(seen.text);
     appendUnnamed(id, *state, true);
-    state->isRead = {read.term && read.role, read.term && read.vote, read.commit.has_value(), read.last.has_value()};
+    state->isRead = {read.term && read.role, read.term && read.vote, read.commit.has_value(),
+                     read.last.has_value()};
     readElection(id, *state, read);
     if (read.last)
         readLog(id, *state, read);
     // After a restart, a lab may count its commits from 0 again, although it has a snapshot.
-    if (const Index commit = std::max(read.commit.value_or(state->commit), state->base); commit != state->commit)
+    if (const Index commit = std::max(read.commit.value_or(state->commit), state->base);
+        commit != state->commit)
         m_sink(id, CommitAdvanced{std::exchange(state->commit, commit), commit, why::Unknown{}});
     readProgress(id, *state, read);
 }
@@ -49,7 +51,8 @@ void Deriver::readElection(const NodeId& id, Node& state, const probed::State& r
         term(id, *read.term);
     raiseTerm(id, state, *read.term);
     if (read.role && (*read.role != state.role || (isNewTerm && state.role == Role::Candidate))) {
-        m_sink(id, RoleChanged{std::exchange(state.role, *read.role), *read.role, state.term, why::Unknown{}});
+        m_sink(id,
+               RoleChanged{std::exchange(state.role, *read.role), *read.role, state.term, why::Unknown{}});
         state.progress.clear();
     }
     if (read.vote && read.vote->isEmpty())
@@ -63,7 +66,8 @@ void Deriver::readLog(const NodeId& id, Node& state, const probed::State& read)
     const auto [baseTerm, base] = read.snapshot.value_or(probed::Position());
     if (base > state.base && base <= state.last() && (baseTerm.isZero() || state.termAt(base) == baseTerm)) {
         state.baseTerm = state.termAt(base);
-        state.log.erase(state.log.begin(), state.log.begin() + static_cast<std::ptrdiff_t>(distance(state.base, base)));
+        state.log.erase(state.log.begin(),
+                        state.log.begin() + static_cast<std::ptrdiff_t>(distance(state.base, base)));
         state.base = base;
         m_sink(id, LogCompacted{base.next()});
     } else if (base > state.base) {
@@ -72,11 +76,14 @@ void Deriver::readLog(const NodeId& id, Node& state, const probed::State& read)
     if (read.logFrom.isZero() || read.logFrom > state.last().next())
         return;
     // No event moves a log's beginning back, so a node that has lost its snapshot shows only what follows it.
-    constexpr std::size_t maxNewEntries = 1'000'000; // a field that is mistaken for the log may have any length
+    constexpr std::size_t maxNewEntries =
+        1'000'000; // a field that is mistaken for the log may have any length
     Index kept = std::max(read.logFrom.previous(), state.base), index = read.logFrom;
     for (const auto& [term, length] : read.runs) {
-        for (const Index end = index + length; index < end && state.unnamed.size() < maxNewEntries; index = index.next()) {
-            if (index == kept.next() && state.unnamed.empty() && index <= state.last() && state.termAt(index) == term)
+        for (const Index end = index + length; index < end && state.unnamed.size() < maxNewEntries;
+             index = index.next()) {
+            if (index == kept.next() && state.unnamed.empty() && index <= state.last()
+                && state.termAt(index) == term)
                 kept = index;
             else if (index > kept)
                 state.unnamed.push_back(term);
@@ -113,7 +120,9 @@ void Deriver::readProgress(const NodeId& id, Node& state, const probed::State& r
         if (peer == id || std::exchange(state.progress[peer], now) == now)
             continue;
         const bool isInStep = !now.second.isZero() && now.first > now.second;
-        m_sink(id, ProgressChanged{peer, now.first, now.second, isInStep ? ProgressState::Replicate : ProgressState::Probe});
+        m_sink(id,
+               ProgressChanged{peer, now.first, now.second,
+                               isInStep ? ProgressState::Replicate : ProgressState::Probe});
     }
 }
 

@@ -69,8 +69,9 @@ std::vector<Index> indexesIn(std::string_view text)
 
 std::optional<Role> roleIn(std::string_view text)
 {
-    for (const auto& [name, role] : {std::pair("follower", Role::Follower), std::pair("candidate", Role::Candidate),
-                                     std::pair("leader", Role::Leader), std::pair("precandidate", Role::PreCandidate)}) {
+    for (const auto& [name, role] :
+         {std::pair("follower", Role::Follower), std::pair("candidate", Role::Candidate),
+          std::pair("leader", Role::Leader), std::pair("precandidate", Role::PreCandidate)}) {
         if (text == name)
             return role;
     }
@@ -80,14 +81,30 @@ std::optional<Role> roleIn(std::string_view text)
 void readValue(Variable variable, std::string_view value, State& state)
 {
     switch (variable) {
-    case Variable::Term: state.term = Term(numberIn(value)); break;
-    case Variable::Vote: state.vote = nodeIn(value); break;
-    case Variable::Role: state.role = roleIn(value); break;
-    case Variable::Commit: state.commit = Index(numberIn(value)); break;
-    case Variable::Applied: state.applied = Index(numberIn(value)); break;
-    case Variable::Snapshot: state.snapshot = positionIn(value); break;
-    case Variable::Next: state.next = indexesIn(value); break;
-    case Variable::Match: state.match = indexesIn(value); break;
+    case Variable::Term:
+        state.term = Term(numberIn(value));
+        break;
+    case Variable::Vote:
+        state.vote = nodeIn(value);
+        break;
+    case Variable::Role:
+        state.role = roleIn(value);
+        break;
+    case Variable::Commit:
+        state.commit = Index(numberIn(value));
+        break;
+    case Variable::Applied:
+        state.applied = Index(numberIn(value));
+        break;
+    case Variable::Snapshot:
+        state.snapshot = positionIn(value);
+        break;
+    case Variable::Next:
+        state.next = indexesIn(value);
+        break;
+    case Variable::Match:
+        state.match = indexesIn(value);
+        break;
     case Variable::Log:
         state.logFrom = Index(numberIn(takeUntil(value, ':')));
         while (!value.empty()) {
@@ -144,7 +161,8 @@ std::optional<Path> parsePath(std::string_view detail)
         }
         if (word.find(':') != std::string_view::npos)
             file = takeUntil(word, ':');
-        const std::uint64_t branch = word.find('?') != std::string_view::npos ? numberIn(takeUntil(word, '?')) : 0;
+        const std::uint64_t branch =
+            word.find('?') != std::string_view::npos ? numberIn(takeUntil(word, '?')) : 0;
         const std::uint64_t from = numberIn(takeUntil(word, '-'));
         if (from != 0)
             path.spans.push_back({file, from, std::max(from, numberIn(word)), branch});
@@ -182,8 +200,9 @@ std::optional<SnapshotBytes> parseSnapshotBytes(std::string_view text)
 {
     using enum SnapshotBytes::Stage;
     const std::string_view word = takeUntil(text, ' ');
-    for (const auto& [name, stage] : {std::pair("give", Give), std::pair("persist", Persist), std::pair("restore", Restore),
-                                      std::pair("send", Send), std::pair("apply", Apply)}) {
+    for (const auto& [name, stage] :
+         {std::pair("give", Give), std::pair("persist", Persist), std::pair("restore", Restore),
+          std::pair("send", Send), std::pair("apply", Apply)}) {
         if (word == name)
             return SnapshotBytes{stage, checksumIn(text)};
     }

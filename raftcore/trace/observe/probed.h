@@ -26,9 +26,9 @@ namespace raft::trace::probed {
 constexpr Duration sameInstant{2};
 
 enum class Variable : std::uint8_t { Term, Vote, Role, Commit, Applied, Snapshot, Log, Next, Match };
-inline constexpr std::array variables{Variable::Term,    Variable::Vote,     Variable::Role,
-                               Variable::Commit,  Variable::Applied,  Variable::Snapshot,
-                               Variable::Log,     Variable::Next,     Variable::Match};
+inline constexpr std::array variables{Variable::Term,   Variable::Vote,    Variable::Role,
+                                      Variable::Commit, Variable::Applied, Variable::Snapshot,
+                                      Variable::Log,    Variable::Next,    Variable::Match};
 
 // The paper's name, which is also the one for --field.
 std::string_view nameOf(Variable variable);

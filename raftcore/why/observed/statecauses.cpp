@@ -27,65 +27,185 @@ const std::vector<StateRule>& stateRules()
     using raft::Rule;
     using raft::cite::paper;
     static const Codes secondVote{"granted-two-votes", "candidate-granted-vote", "two-leaders"};
-    static const Codes forgetting{"forgot-term", "forgot-vote", "forgot-entries", "granted-two-votes", "granted-to-stale-log",
-                                  "led-without-committed-entry", "applied-different-commands", "applied-out-of-order"};
-    static const Codes wrongLeader{"granted-to-stale-log", "led-without-committed-entry", "applied-different-commands"};
-    static const Codes wrongEntry{"accepted-despite-mismatch", "applied-different-commands", "led-without-committed-entry", "two-commands"};
+    static const Codes forgetting{"forgot-term",
+                                  "forgot-vote",
+                                  "forgot-entries",
+                                  "granted-two-votes",
+                                  "granted-to-stale-log",
+                                  "led-without-committed-entry",
+                                  "applied-different-commands",
+                                  "applied-out-of-order"};
+    static const Codes wrongLeader{"granted-to-stale-log", "led-without-committed-entry",
+                                   "applied-different-commands"};
+    static const Codes wrongEntry{"accepted-despite-mismatch", "applied-different-commands",
+                                  "led-without-committed-entry", "two-commands"};
     static const Codes wrongSnapshot{"applied-out-of-order", "applied-different-commands"};
     static const std::vector<StateRule> rules{
         {{"state-not-persisted", Step::Storage, anyFailure, {}}, checkChangesArePersisted, forgetting},
-        {{"state-lost-in-restart", Step::Storage, anyFailure, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "persist() does not save this variable, or Make does not restore it (Figure 2, State)."),
-          paper("5.2"), Rule::DurableVote, "04-leader-crash-and-return"}, checkStateIsRestored, forgetting},
-        {{"wrong-snapshot-saved", Step::Storage, anyFailure, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "the snapshot that is saved does not belong to the log that is saved with it (Figure 13, rule 5)."),
-          paper("7"), Rule::SnapshotNeedsDisk, "26-snapshots"}, checkSavedBytes, wrongSnapshot},
-        {{"wrong-snapshot-sent", Step::Storage, anyFailure, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "the leader sends other bytes than Snapshot() got for lastIncludedIndex (Figure 13)."),
-          paper("7"), {}, "26-snapshots"}, checkSentBytes, wrongSnapshot},
-        {{"wrong-snapshot-applied", Step::Storage, anyFailure, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "the snapshot that goes to applyCh does not belong to its SnapshotIndex (Figure 13, rule 8)."),
-          paper("7"), {}, "26-snapshots"}, checkAppliedBytes, wrongSnapshot},
-        {{"snapshot-moves-back", Step::Storage, ofLostEntry | Complaints{Complaint::BadSnapshot}, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "a snapshot replaces a newer one. Ignore one that ends before the node's own (Figure 13, rule 5)."),
-          paper("7"), {}, "26-snapshots"}, checkSnapshotAdvances, wrongSnapshot},
+        {{"state-lost-in-restart",
+          Step::Storage,
+          anyFailure,
+          {},
+          RAFT_TRANSLATE_NOOP(
+              "ui::why",
+              "persist() does not save this variable, or Make does not restore it (Figure 2, State)."),
+          paper("5.2"),
+          Rule::DurableVote,
+          "04-leader-crash-and-return"},
+         checkStateIsRestored,
+         forgetting},
+        {{"wrong-snapshot-saved",
+          Step::Storage,
+          anyFailure,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "the snapshot that is saved does not belong to the log that is saved with it "
+                              "(Figure 13, rule 5)."),
+          paper("7"),
+          Rule::SnapshotNeedsDisk,
+          "26-snapshots"},
+         checkSavedBytes,
+         wrongSnapshot},
+        {{"wrong-snapshot-sent",
+          Step::Storage,
+          anyFailure,
+          {},
+          RAFT_TRANSLATE_NOOP(
+              "ui::why",
+              "the leader sends other bytes than Snapshot() got for lastIncludedIndex (Figure 13)."),
+          paper("7"),
+          {},
+          "26-snapshots"},
+         checkSentBytes,
+         wrongSnapshot},
+        {{"wrong-snapshot-applied",
+          Step::Storage,
+          anyFailure,
+          {},
+          RAFT_TRANSLATE_NOOP(
+              "ui::why",
+              "the snapshot that goes to applyCh does not belong to its SnapshotIndex (Figure 13, rule 8)."),
+          paper("7"),
+          {},
+          "26-snapshots"},
+         checkAppliedBytes,
+         wrongSnapshot},
+        {{"snapshot-moves-back",
+          Step::Storage,
+          ofLostEntry | Complaints{Complaint::BadSnapshot},
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "a snapshot replaces a newer one. Ignore one that ends before the node's own "
+                              "(Figure 13, rule 5)."),
+          paper("7"),
+          {},
+          "26-snapshots"},
+         checkSnapshotAdvances,
+         wrongSnapshot},
         {{"snapshot-not-installed", Step::Replication, onlyWhileItLasts, {}}, checkSnapshotIsInstalled, {}},
 
         {{"vote-not-cleared", Step::Election, onlyWhileItLasts, {}}, checkVoteIsCleared, {}},
-        {{"term-not-adopted", Step::Election, onlyWhileItLasts, {}}, checkTermIsAdopted, {"replied-with-lower-term"}},
-        {{"leader-ignores-higher-term", Step::Election, onlyWhileItLasts, {}}, checkReplyTermIsAdopted, {"led-despite-higher-term"}},
+        {{"term-not-adopted", Step::Election, onlyWhileItLasts, {}},
+         checkTermIsAdopted,
+         {"replied-with-lower-term"}},
+        {{"leader-ignores-higher-term", Step::Election, onlyWhileItLasts, {}},
+         checkReplyTermIsAdopted,
+         {"led-despite-higher-term"}},
         {{"denies-up-to-date-log", Step::Election, onlyWhileItLasts, {}}, checkDenials, {}},
         {{"wrong-last-log", Step::Election, ofLostEntry, {}}, checkCandidatesLog, wrongLeader},
-        {{"candidate-ignores-leader", Step::Election, ofSecondLeader, {}}, checkCandidateStepsDown, {"two-leaders", "led-without-majority"}},
-        {{"vote-not-recorded", Step::Election, ofSecondLeader, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "a vote is granted without setting votedFor (Figure 2, RequestVote)."),
-          paper("5.2"), Rule::OneVoteATerm, "12-lost-vote"}, checkVoteIsRecorded, secondVote},
-        {{"vote-cleared-in-term", Step::Election, ofSecondLeader, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "votedFor is cleared although the term stays the same. Only a new term frees the vote (Figure 2, State)."),
-          paper("5.2"), Rule::OneVoteATerm, "12-lost-vote"}, checkVoteIsKept, secondVote},
-        {{"votes-for-older-log", Step::Election, ofLostEntry, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "the voter does not compare the candidate's last entry with its own: first the term, then the index (Figure 2, RequestVote)."),
-          paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"}, checkGrants, wrongLeader},
+        {{"candidate-ignores-leader", Step::Election, ofSecondLeader, {}},
+         checkCandidateStepsDown,
+         {"two-leaders", "led-without-majority"}},
+        {{"vote-not-recorded",
+          Step::Election,
+          ofSecondLeader,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "a vote is granted without setting votedFor (Figure 2, RequestVote)."),
+          paper("5.2"),
+          Rule::OneVoteATerm,
+          "12-lost-vote"},
+         checkVoteIsRecorded,
+         secondVote},
+        {{"vote-cleared-in-term",
+          Step::Election,
+          ofSecondLeader,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "votedFor is cleared although the term stays the same. Only a new term frees "
+                              "the vote (Figure 2, State)."),
+          paper("5.2"),
+          Rule::OneVoteATerm,
+          "12-lost-vote"},
+         checkVoteIsKept,
+         secondVote},
+        {{"votes-for-older-log",
+          Step::Election,
+          ofLostEntry,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "the voter does not compare the candidate's last entry with its own: first the "
+                              "term, then the index (Figure 2, RequestVote)."),
+          paper("5.4.1"),
+          Rule::ElectionRestriction,
+          "11-election-restriction"},
+         checkGrants,
+         wrongLeader},
 
         {{"prevlogterm-not-compared", Step::Replication, ofLostEntry, {}}, checkPreviousEntry, wrongEntry},
         {{"conflict-not-deleted", Step::Replication, ofLostEntry, {}}, checkConflictsAreDeleted, wrongEntry},
         {{"entries-misplaced", Step::Replication, ofLostEntry, {}}, checkEntriesAreStored, wrongEntry},
-        {{"truncates-without-conflict", Step::Replication, ofLostEntry, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "the follower deletes entries that do not conflict with the request (Figure 2, AppendEntries rule 3; Figure 13, rule 6)."),
-          paper("5.3"), Rule::TruncateOnConflictOnly, "14-reordered-append-entries"}, checkTruncations,
-         {"truncated-on-stale-request", "granted-to-stale-log", "led-without-committed-entry", "applied-different-commands"}},
-        {{"matchindex-too-high", Step::Commit, ofLostEntry, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "matchIndex does not come from the request that was answered. It is prevLogIndex plus the number of its entries (Figure 2, Leaders)."),
-          paper("5.3"), Rule::AnswerWhatWasAsked, "15-what-was-asked"}, checkMatchIsTrue,
+        {{"truncates-without-conflict",
+          Step::Replication,
+          ofLostEntry,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "the follower deletes entries that do not conflict with the request (Figure 2, "
+                              "AppendEntries rule 3; Figure 13, rule 6)."),
+          paper("5.3"),
+          Rule::TruncateOnConflictOnly,
+          "14-reordered-append-entries"},
+         checkTruncations,
+         {"truncated-on-stale-request", "granted-to-stale-log", "led-without-committed-entry",
+          "applied-different-commands"}},
+        {{"matchindex-too-high",
+          Step::Commit,
+          ofLostEntry,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "matchIndex does not come from the request that was answered. It is "
+                              "prevLogIndex plus the number of its entries (Figure 2, Leaders)."),
+          paper("5.3"),
+          Rule::AnswerWhatWasAsked,
+          "15-what-was-asked"},
+         checkMatchIsTrue,
          {"committed-without-majority", "led-without-committed-entry", "applied-different-commands"}},
-        {{"matchindex-not-raised", Step::Replication, onlyWhileItLasts, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "matchIndex is not updated after a successful reply (Figure 2, Leaders)."),
-          paper("5.3"), {}, "03-replicate-commit-apply"}, checkMatchIsRaised, {}},
-        {{"commits-beyond-leadercommit", Step::Commit, ofLostEntry, {},
-          RAFT_TRANSLATE_NOOP("ui::why", "the follower commits beyond leaderCommit (Figure 2, AppendEntries rule 5)."),
-          paper("5.3"), Rule::CommitWithinMatch, "16-commit-within-match"}, checkLeaderCommitIsLimit,
-         {"committed-without-majority", "committed-earlier-term", "led-without-committed-entry", "applied-different-commands"}},
-        {{"commits-beyond-match", Step::Commit, ofLostEntry, {}}, checkCommitsMatch, {"applied-different-commands"}},
+        {{"matchindex-not-raised",
+          Step::Replication,
+          onlyWhileItLasts,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "matchIndex is not updated after a successful reply (Figure 2, Leaders)."),
+          paper("5.3"),
+          {},
+          "03-replicate-commit-apply"},
+         checkMatchIsRaised,
+         {}},
+        {{"commits-beyond-leadercommit",
+          Step::Commit,
+          ofLostEntry,
+          {},
+          RAFT_TRANSLATE_NOOP("ui::why",
+                              "the follower commits beyond leaderCommit (Figure 2, AppendEntries rule 5)."),
+          paper("5.3"),
+          Rule::CommitWithinMatch,
+          "16-commit-within-match"},
+         checkLeaderCommitIsLimit,
+         {"committed-without-majority", "committed-earlier-term", "led-without-committed-entry",
+          "applied-different-commands"}},
+        {{"commits-beyond-match", Step::Commit, ofLostEntry, {}},
+         checkCommitsMatch,
+         {"applied-different-commands"}},
     };
     return rules;
 }
@@ -95,7 +215,8 @@ const StateBreach* latestBreach(const StateBreaches& breaches, Mark until, const
 {
     const StateBreach* latest = nullptr;
     for (const StateBreach& breach : breaches) {
-        if (breach.at <= until && (latest == nullptr || isAmong(nodes, breach.node) || !isAmong(nodes, latest->node)))
+        if (breach.at <= until
+            && (latest == nullptr || isAmong(nodes, breach.node) || !isAmong(nodes, latest->node)))
             latest = &breach;
     }
     return latest;
@@ -104,8 +225,11 @@ const StateBreach* latestBreach(const StateBreaches& breaches, Mark until, const
 Detected detectBreach(const Inquiry& inquiry, const StateRule& rule)
 {
     const auto& violations = inquiry.ledger.violations;
-    const auto violation = std::ranges::find_if(violations, [&](const Violation& each) { return std::ranges::count(rule.leadsTo, each.why.code) > 0; });
-    if (inquiry.all(witness::fields).empty() || (inquiry.complaint.kind == Complaint::Passed && violation == violations.end()))
+    const auto violation = std::ranges::find_if(violations, [&](const Violation& each) {
+        return std::ranges::count(rule.leadsTo, each.why.code) > 0;
+    });
+    if (inquiry.all(witness::fields).empty()
+        || (inquiry.complaint.kind == Complaint::Passed && violation == violations.end()))
         return std::nullopt;
     const StateHistory& history = StateHistory::of(inquiry);
     const StateBreaches breaches = rule.check(inquiry, history);
@@ -113,9 +237,12 @@ Detected detectBreach(const Inquiry& inquiry, const StateRule& rule)
     if (latest == nullptr)
         return std::nullopt;
     // Without a verdict, one breach says too little about whether anything waits for that node.
-    const bool goesOn = inquiry.hasFailed() && standstill.has(inquiry.complaint.kind) && inquiry.isAwaited(latest->node) && inquiry.lasts(latest->at);
-    const StateBreach* cause = violation != violations.end() ? latestBreach(breaches, violation->at, violation->nodes) : nullptr;
-    const bool isOfViolation = cause != nullptr && violation == violations.begin() && (!goesOn || violation->at >= inquiry.wait);
+    const bool goesOn = inquiry.hasFailed() && standstill.has(inquiry.complaint.kind)
+        && inquiry.isAwaited(latest->node) && inquiry.lasts(latest->at);
+    const StateBreach* cause =
+        violation != violations.end() ? latestBreach(breaches, violation->at, violation->nodes) : nullptr;
+    const bool isOfViolation =
+        cause != nullptr && violation == violations.begin() && (!goesOn || violation->at >= inquiry.wait);
     if (!isOfViolation && !goesOn && !(inquiry.hasFailed() && rule.cause.answers.has(inquiry.complaint.kind)))
         return std::nullopt;
     const StateBreach& breach = isOfViolation || (cause != nullptr && !goesOn) ? *cause : *latest;

@@ -19,7 +19,8 @@ using StateCheck = StateBreaches (*)(const Inquiry& inquiry, const StateHistory&
 // The events that a claim about a handler cites.
 inline Events eventsOf(const Handling& handling)
 {
-    return {handling.handled->at.n, handling.rpc->sent.n, handling.before->seen->at.n, handling.after->seen->at.n};
+    return {handling.handled->at.n, handling.rpc->sent.n, handling.before->seen->at.n,
+            handling.after->seen->at.n};
 }
 
 // Collects what `judge` says about each run of a handler. `variable` is the one that the handler got wrong.

@@ -15,7 +15,9 @@ bool mayIgnoreCandidates(const StateHistory& history, const Handling& vote)
     if (vote.before->role == raft::Role::Leader)
         return true;
     const std::span earlier(history.handlings.data(), &vote);
-    for (auto each = earlier.rbegin(); each != earlier.rend() && vote.handled->at.t - each->handled->at.t < threshold::electionRound; ++each) {
+    for (auto each = earlier.rbegin();
+         each != earlier.rend() && vote.handled->at.t - each->handled->at.t < threshold::electionRound;
+         ++each) {
         if (each->rpc->to == vote.rpc->to && !each->rpc->isBallot() && vote.before->term == each->rpc->term)
             return true;
     }
@@ -46,7 +48,8 @@ bool keepsRoleFor(const Inquiry& inquiry, const ProbedState& state, Mark from, D
 // An empty log may name any term, and one that ends with a snapshot may not know it.
 std::optional<LogPosition> lastEntryOf(const StateHistory& history, const ProbedState& state)
 {
-    if (!state.last || (!state.last->index.isZero() && (state.last->term.isZero() || !history.trustsLog(state))))
+    if (!state.last
+        || (!state.last->index.isZero() && (state.last->term.isZero() || !history.trustsLog(state))))
         return std::nullopt;
     return LogPosition{state.last->term, state.last->index};
 }
@@ -54,7 +57,8 @@ std::optional<LogPosition> lastEntryOf(const StateHistory& history, const Probed
 bool isDenialInNewestTerm(const StateHistory& history, const Handling& each)
 {
     const Rpc& rpc = *each.rpc;
-    if (rpc.kind != Rpc::Kind::Vote || rpc.isAccepted || !each.isAlone || !history.trusts(Variable::Vote) || each.after->term != rpc.term)
+    if (rpc.kind != Rpc::Kind::Vote || rpc.isAccepted || !each.isAlone || !history.trusts(Variable::Vote)
+        || each.after->term != rpc.term)
         return false;
     const std::optional<LogPosition> own = lastEntryOf(history, *each.before);
     return own && rpc.last >= *own;
@@ -67,22 +71,27 @@ StateBreaches checkTermIsAdopted(const Inquiry& /*inquiry*/, const StateHistory&
     if (!history.trusts(Variable::Term))
         return {};
     return judgeHandlers(history, Variable::Term,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState&, const ProbedState& after) -> std::optional<Claim> {
-            if (rpc.kind == Rpc::Kind::PreVote || !after.term || *after.term >= rpc.term
-                || (rpc.isBallot() && !rpc.isAccepted && mayIgnoreCandidates(history, each)))
-                return std::nullopt;
-            const char* name = rpc.isBallot() ? "RequestVote" : rpc.kind == Rpc::Kind::Append ? "AppendEntries" : "InstallSnapshot";
-            return reads::keptTerm(eventsOf(each), rpc.to, rpc.term, name, *after.term);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState&,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             if (rpc.kind == Rpc::Kind::PreVote || !after.term || *after.term >= rpc.term
+                                 || (rpc.isBallot() && !rpc.isAccepted && mayIgnoreCandidates(history, each)))
+                                 return std::nullopt;
+                             const char* name = rpc.isBallot()   ? "RequestVote"
+                                 : rpc.kind == Rpc::Kind::Append ? "AppendEntries"
+                                                                 : "InstallSnapshot";
+                             return reads::keptTerm(eventsOf(each), rpc.to, rpc.term, name, *after.term);
+                         });
 }
 
 // Many correct labs drop a late reply unread, so only a leader's requests of its present term count.
 StateBreaches checkReplyTermIsAdopted(const Inquiry& inquiry, const StateHistory& history)
 {
     StateBreaches found;
-    std::map<std::pair<NodeId, Term>, std::size_t> tries; // the search for a path is slow, and one for each term is enough
+    std::map<std::pair<NodeId, Term>, std::size_t>
+        tries; // the search for a path is slow, and one for each term is enough
     for (const Rpc& rpc : inquiry.ledger.rpcs) {
-        if (rpc.kind != Rpc::Kind::Append || !rpc.returned || rpc.replyTerm <= rpc.term || !history.trusts(Variable::Role))
+        if (rpc.kind != Rpc::Kind::Append || !rpc.returned || rpc.replyTerm <= rpc.term
+            || !history.trusts(Variable::Role))
             continue;
         const ProbedState* state = history.at(rpc.from, rpc.returned.n);
         if (state == nullptr || state->term != rpc.term || state->role != raft::Role::Leader
@@ -92,7 +101,10 @@ StateBreaches checkReplyTermIsAdopted(const Inquiry& inquiry, const StateHistory
             const Events events{rpc.returned.n, rpc.sent.n, endOfRole(*state).seen->at.n};
             const Sighting* path = history.replyPathOf(rpc);
             if (path != nullptr)
-                found.push_back({rpc.from, rpc.returned, {reads::ledOn(events, rpc.from, rpc.replyTerm, rpc.to, rpc.term)}, {path, Variable::Term}});
+                found.push_back({rpc.from,
+                                 rpc.returned,
+                                 {reads::ledOn(events, rpc.from, rpc.replyTerm, rpc.to, rpc.term)},
+                                 {path, Variable::Term}});
         }
     }
     return found;
@@ -102,8 +114,10 @@ StateBreaches checkCandidateStepsDown(const Inquiry& inquiry, const StateHistory
 {
     if (!history.trusts(Variable::Role))
         return {};
-    return judgeHandlers(history, Variable::Role,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState&, const ProbedState& after) -> std::optional<Claim> {
+    return judgeHandlers(
+        history, Variable::Role,
+        [&](const Handling& each, const Rpc& rpc, const ProbedState&,
+            const ProbedState& after) -> std::optional<Claim> {
             const bool competes = after.role == raft::Role::Candidate || after.role == raft::Role::Leader;
             if (rpc.kind != Rpc::Kind::Append || !rpc.isAccepted || after.term != rpc.term || !competes
                 || !keepsRoleFor(inquiry, after, each.handled->at, threshold::fewHeartbeats))
@@ -117,11 +131,13 @@ StateBreaches checkVoteIsRecorded(const Inquiry& /*inquiry*/, const StateHistory
     if (!history.trusts(Variable::Vote))
         return {};
     return judgeHandlers(history, Variable::Vote,
-        [](const Handling& each, const Rpc& rpc, const ProbedState&, const ProbedState& after) -> std::optional<Claim> {
-            if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || !each.isAlone || after.term != rpc.term || after.vote == rpc.from)
-                return std::nullopt;
-            return reads::grantedUnrecorded(eventsOf(each), rpc.to, rpc.from, rpc.term);
-        });
+                         [](const Handling& each, const Rpc& rpc, const ProbedState&,
+                            const ProbedState& after) -> std::optional<Claim> {
+                             if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || !each.isAlone
+                                 || after.term != rpc.term || after.vote == rpc.from)
+                                 return std::nullopt;
+                             return reads::grantedUnrecorded(eventsOf(each), rpc.to, rpc.from, rpc.term);
+                         });
 }
 
 // Forgetting a vote does harm only if the node then grants another one in that term.
@@ -130,16 +146,20 @@ StateBreaches checkVoteIsKept(const Inquiry& /*inquiry*/, const StateHistory& hi
     StateBreaches found;
     for (const Handling& each : history.handlings) {
         const Rpc& rpc = *each.rpc;
-        if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || each.before->term != rpc.term || each.before->vote != NodeId()
-            || !history.trusts(Variable::Vote))
+        if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || each.before->term != rpc.term
+            || each.before->vote != NodeId() || !history.trusts(Variable::Vote))
             continue;
         const ProbedState* cleared = StateHistory::lastChange(each.before, Variable::Vote);
-        const ProbedState* voted = cleared != nullptr ? StateHistory::lastChange(cleared->before, Variable::Vote) : nullptr;
+        const ProbedState* voted =
+            cleared != nullptr ? StateHistory::lastChange(cleared->before, Variable::Vote) : nullptr;
         // With several locks, the term may rise a moment before the old vote is cleared.
         if (voted == nullptr || voted->term != rpc.term || voted->vote == rpc.from)
             continue;
         const Events events{cleared->seen->at.n, voted->seen->at.n};
-        found.push_back({rpc.to, each.handled->at, {reads::droppedVote(events, rpc.to, voted->vote.value_or(NodeId()), rpc.term)}, {cleared->seen, Variable::Vote}});
+        found.push_back({rpc.to,
+                         each.handled->at,
+                         {reads::droppedVote(events, rpc.to, voted->vote.value_or(NodeId()), rpc.term)},
+                         {cleared->seen, Variable::Vote}});
     }
     return found;
 }
@@ -147,37 +167,46 @@ StateBreaches checkVoteIsKept(const Inquiry& /*inquiry*/, const StateHistory& hi
 StateBreaches checkVoteIsCleared(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Vote,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
-            const NodeId vote = after.vote.value_or(NodeId());
-            if (!isDenialInNewestTerm(history, each) || before.term == rpc.term || before.vote != vote || vote.isEmpty() || vote == rpc.from)
-                return std::nullopt;
-            return reads::keptVote(eventsOf(each), rpc.to, rpc.from, rpc.term, vote);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             const NodeId vote = after.vote.value_or(NodeId());
+                             if (!isDenialInNewestTerm(history, each) || before.term == rpc.term
+                                 || before.vote != vote || vote.isEmpty() || vote == rpc.from)
+                                 return std::nullopt;
+                             return reads::keptVote(eventsOf(each), rpc.to, rpc.from, rpc.term, vote);
+                         });
 }
 
 StateBreaches checkDenials(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Vote,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
-            if (!isDenialInNewestTerm(history, each) || after.vote != NodeId() || !before.last || mayIgnoreCandidates(history, each))
-                return std::nullopt;
-            return reads::deniedFreeVote(eventsOf(each), rpc.to, rpc.from, rpc.last.index, rpc.last.term, before.last->index, before.last->term);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             if (!isDenialInNewestTerm(history, each) || after.vote != NodeId()
+                                 || !before.last || mayIgnoreCandidates(history, each))
+                                 return std::nullopt;
+                             return reads::deniedFreeVote(eventsOf(each), rpc.to, rpc.from, rpc.last.index,
+                                                          rpc.last.term, before.last->index,
+                                                          before.last->term);
+                         });
 }
 
 StateBreaches checkGrants(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Vote,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState&) -> std::optional<Claim> {
-            // A repeated request gets the same answer, although the log may have grown since.
-            const bool isRepeat = before.term == rpc.term && before.vote.value_or(rpc.from) == rpc.from;
-            if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || !each.isAlone || isRepeat)
-                return std::nullopt;
-            const std::optional<LogPosition> own = lastEntryOf(history, before);
-            if (!own || rpc.last >= *own)
-                return std::nullopt;
-            return reads::grantedToOlderLog(eventsOf(each), rpc.to, rpc.from, rpc.last.index, rpc.last.term, own->index, own->term);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                             const ProbedState&) -> std::optional<Claim> {
+                             // A repeated request gets the same answer, although the log may have grown since.
+                             const bool isRepeat =
+                                 before.term == rpc.term && before.vote.value_or(rpc.from) == rpc.from;
+                             if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || !each.isAlone || isRepeat)
+                                 return std::nullopt;
+                             const std::optional<LogPosition> own = lastEntryOf(history, before);
+                             if (!own || rpc.last >= *own)
+                                 return std::nullopt;
+                             return reads::grantedToOlderLog(eventsOf(each), rpc.to, rpc.from, rpc.last.index,
+                                                             rpc.last.term, own->index, own->term);
+                         });
 }
 
 StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& history)
@@ -192,7 +221,11 @@ StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& his
         if (!own || own->index.isZero() || *own == rpc.last)
             continue;
         const Events events{rpc.sent.n, state->seen->at.n};
-        found.push_back({rpc.from, rpc.sent, {reads::misstatedLog(events, rpc.from, rpc.last.index, rpc.last.term, own->index, own->term)}, {began->seen, Variable::Term}});
+        found.push_back(
+            {rpc.from,
+             rpc.sent,
+             {reads::misstatedLog(events, rpc.from, rpc.last.index, rpc.last.term, own->index, own->term)},
+             {began->seen, Variable::Term}});
     }
     return found;
 }

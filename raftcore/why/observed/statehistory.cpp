@@ -33,7 +33,8 @@ TermEnds editedLog(const ProbedState& state)
 bool changesWhatHandlersRead(const ProbedState& state)
 {
     return state.before == nullptr || std::ranges::any_of(state.changes, [](const auto& change) {
-               return change.first != Variable::Applied && change.first != Variable::Next && change.first != Variable::Match;
+               return change.first != Variable::Applied && change.first != Variable::Next
+                   && change.first != Variable::Match;
            });
 }
 
@@ -80,8 +81,10 @@ StateHistory::StateHistory(const Inquiry& inquiry) : m_inquiry(inquiry)
 void StateHistory::readState(const Inquiry& inquiry, const Sighting& seen)
 {
     std::deque<ProbedState>& list = states[seen.node];
-    ProbedState* before = !list.empty() && list.back().seen->at > inquiry.startOf(seen.node, seen.at) ? &list.back() : nullptr;
-    ProbedState& state = list.emplace_back(ProbedState{probed::parseState(seen.text), &seen, before, nullptr, nullptr});
+    ProbedState* before =
+        !list.empty() && list.back().seen->at > inquiry.startOf(seen.node, seen.at) ? &list.back() : nullptr;
+    ProbedState& state =
+        list.emplace_back(ProbedState{probed::parseState(seen.text), &seen, before, nullptr, nullptr});
     if (before != nullptr) {
         before->after = &state;
         state.termEnds = before->termEnds;
@@ -95,7 +98,8 @@ const ProbedState* StateHistory::at(const NodeId& node, std::uint64_t event) con
     const auto list = states.find(node);
     if (list == states.end())
         return nullptr;
-    const auto next = std::ranges::upper_bound(list->second, event, {}, [](const ProbedState& state) { return state.seen->at.n; });
+    const auto next = std::ranges::upper_bound(list->second, event, {},
+                                               [](const ProbedState& state) { return state.seen->at.n; });
     return next == list->second.begin() ? nullptr : &*std::prev(next);
 }
 
@@ -115,7 +119,8 @@ void StateHistory::readHandlings(const Inquiry& inquiry)
         const Sightings& ends = byNode[rpc.to];
         const auto first = std::ranges::lower_bound(ends, rpc.delivered.n, {}, eventOfSighting);
         const auto end = std::ranges::lower_bound(ends, rpc.answered.n, {}, eventOfSighting);
-        if (first >= end || (end - first > 1 && rpc.answered.t - (*std::prev(end))->at.t > probed::sameInstant))
+        if (first >= end
+            || (end - first > 1 && rpc.answered.t - (*std::prev(end))->at.t > probed::sameInstant))
             continue;
         const Sighting* handled = *std::prev(end);
         Handling handling{&rpc, handled, at(rpc.to, rpc.delivered.n), at(rpc.to, handled->at.n), true};
@@ -123,7 +128,8 @@ void StateHistory::readHandlings(const Inquiry& inquiry)
             continue;
         // What others did while the handler waited for the lock does not matter, if the handler changed something itself.
         bool hasBegun = false;
-        for (const ProbedState* state = handling.before->after; state != nullptr && state->seen->at < handled->at; state = state->after) {
+        for (const ProbedState* state = handling.before->after;
+             state != nullptr && state->seen->at < handled->at; state = state->after) {
             const bool isOwn = state->seen->count == handled->count;
             if (isOwn && !std::exchange(hasBegun, true)) {
                 handling.before = state->before;
@@ -139,7 +145,8 @@ void StateHistory::readHandlings(const Inquiry& inquiry)
 
 const Handling* StateHistory::handlingOf(const Rpc& rpc) const
 {
-    const auto found = std::ranges::lower_bound(handlings, rpc.answered.n, {}, [](const Handling& each) { return each.rpc->answered.n; });
+    const auto found = std::ranges::lower_bound(handlings, rpc.answered.n, {},
+                                                [](const Handling& each) { return each.rpc->answered.n; });
     return found != handlings.end() && found->rpc == &rpc ? &*found : nullptr;
 }
 
@@ -168,7 +175,9 @@ const Sighting* StateHistory::replyPathOf(const Rpc& rpc) const
 
 bool StateHistory::changes(const Sighting& path, Variable variable) const
 {
-    const auto isOwn = [&](const ProbedState& state) { return state.seen->count == path.count && state.changes.contains(variable); };
+    const auto isOwn = [&](const ProbedState& state) {
+        return state.seen->count == path.count && state.changes.contains(variable);
+    };
     const auto list = states.find(path.node);
     return list != states.end() && std::ranges::any_of(list->second, isOwn);
 }
@@ -198,7 +207,8 @@ void StateHistory::compareWithMessages(const Inquiry& inquiry)
         m_tallies[Variable::Commit].add(sender->commit == rpc.commit);
         // A request's last entry is in its sender's log. Where it is the log's last, too, the two count alike.
         Tally& log = m_tallies[sender->base().isZero() ? Variable::Log : Variable::Snapshot];
-        if (!rpc.last.index.isZero() && (rpc.last.index >= sender->lastIndex() || !sender->hasOrCovers(rpc.last)))
+        if (!rpc.last.index.isZero()
+            && (rpc.last.index >= sender->lastIndex() || !sender->hasOrCovers(rpc.last)))
             log.add(sender->last == probed::Position{rpc.last.term, rpc.last.index});
     }
 }

@@ -11,16 +11,19 @@ namespace {
 
 bool isJudgeable(const StateHistory& history, const Handling& each)
 {
-    return each.isAlone && each.after->term == each.rpc->term && history.trustsLog(*each.before) && history.trustsLog(*each.after);
+    return each.isAlone && each.after->term == each.rpc->term && history.trustsLog(*each.before)
+        && history.trustsLog(*each.after);
 }
 
 // The first entry of an accepted request that is not in the log afterward.
-std::optional<LogPosition> firstUnstored(const Inquiry& inquiry, const StateHistory& history, const Handling& each)
+std::optional<LogPosition> firstUnstored(const Inquiry& inquiry, const StateHistory& history,
+                                         const Handling& each)
 {
     const Rpc& rpc = *each.rpc;
     // Some labs accept a request that begins inside their snapshot, and store none of it.
-    if (!rpc.hasEntries() || !rpc.isAccepted || !isJudgeable(history, each) || rpc.previous.index < each.before->base()
-        || !each.before->hasOrCovers(rpc.previous) || (each.before == each.after && each.after->has(rpc.last)))
+    if (!rpc.hasEntries() || !rpc.isAccepted || !isJudgeable(history, each)
+        || rpc.previous.index < each.before->base() || !each.before->hasOrCovers(rpc.previous)
+        || (each.before == each.after && each.after->has(rpc.last)))
         return std::nullopt;
     const std::optional<raft::trace::Event> event = inquiry.evidence.event(rpc.sent.n);
     const auto* packet = event ? std::get_if<raft::trace::PacketSent>(&event->body) : nullptr;
@@ -40,7 +43,8 @@ bool keepsOldEntry(const Handling& each, Index index)
 
 bool raisesCommit(const StateHistory& history, const Handling& each)
 {
-    return each.rpc->kind == Rpc::Kind::Append && each.isAlone && history.trusts(Variable::Commit) && each.after->commit > each.before->commit;
+    return each.rpc->kind == Rpc::Kind::Append && each.isAlone && history.trusts(Variable::Commit)
+        && each.after->commit > each.before->commit;
 }
 
 // Whether any other node had committed this index by then.
@@ -67,80 +71,96 @@ Index matchFor(const ProbedState& leader, const NodeId& follower)
 StateBreaches checkPreviousEntry(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
     return judgeHandlers(history, std::nullopt,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
-            if (rpc.kind != Rpc::Kind::Append || !rpc.isAccepted || !isJudgeable(history, each) || rpc.previous.term.isZero()
-                || before.hasOrCovers(rpc.previous) || (!rpc.hasEntries() && after.commit == before.commit))
-                return std::nullopt;
-            return reads::acceptedWithoutPrevious(eventsOf(each), rpc.to, rpc.previous.index, rpc.previous.term);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             if (rpc.kind != Rpc::Kind::Append || !rpc.isAccepted
+                                 || !isJudgeable(history, each) || rpc.previous.term.isZero()
+                                 || before.hasOrCovers(rpc.previous)
+                                 || (!rpc.hasEntries() && after.commit == before.commit))
+                                 return std::nullopt;
+                             return reads::acceptedWithoutPrevious(eventsOf(each), rpc.to, rpc.previous.index,
+                                                                   rpc.previous.term);
+                         });
 }
 
 StateBreaches checkConflictsAreDeleted(const Inquiry& inquiry, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Log,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState&, const ProbedState& after) -> std::optional<Claim> {
-            const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
-            if (!entry || !keepsOldEntry(each, entry->index))
-                return std::nullopt;
-            return reads::keptConflict(eventsOf(each), rpc.to, entry->index, entry->term, after.termAt(entry->index));
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState&,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
+                             if (!entry || !keepsOldEntry(each, entry->index))
+                                 return std::nullopt;
+                             return reads::keptConflict(eventsOf(each), rpc.to, entry->index, entry->term,
+                                                        after.termAt(entry->index));
+                         });
 }
 
 StateBreaches checkEntriesAreStored(const Inquiry& inquiry, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Log,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
-            if (rpc.hasEntries() && isJudgeable(history, each) && after.lastIndex() > std::max(before.lastIndex(), rpc.last.index))
-                return reads::grewTooFar(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(), after.lastIndex());
-            const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
-            if (!entry || keepsOldEntry(each, entry->index))
-                return std::nullopt;
-            return reads::didNotStore(eventsOf(each), rpc.to, entry->index, entry->term);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             if (rpc.hasEntries() && isJudgeable(history, each)
+                                 && after.lastIndex() > std::max(before.lastIndex(), rpc.last.index))
+                                 return reads::grewTooFar(eventsOf(each), rpc.to, rpc.last.index,
+                                                          before.lastIndex(), after.lastIndex());
+                             const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
+                             if (!entry || keepsOldEntry(each, entry->index))
+                                 return std::nullopt;
+                             return reads::didNotStore(eventsOf(each), rpc.to, entry->index, entry->term);
+                         });
 }
 
 // Deleting entries of an earlier term may be safe. Those of the present leader may have been counted for a commit.
 StateBreaches checkTruncations(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
-    return judgeHandlers(history, Variable::Log,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
+    return judgeHandlers(
+        history, Variable::Log,
+        [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+            const ProbedState& after) -> std::optional<Claim> {
             if (rpc.isBallot() || !isJudgeable(history, each) || after.lastIndex() >= before.lastIndex()
                 || before.termAt(before.lastIndex()) != rpc.term || !before.hasOrCovers(rpc.last))
                 return std::nullopt;
-            return reads::shortenedLog(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(), after.lastIndex());
+            return reads::shortenedLog(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(),
+                                       after.lastIndex());
         });
 }
 
 StateBreaches checkLeaderCommitIsLimit(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Commit,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState&, const ProbedState& after) -> std::optional<Claim> {
-            const Index commit = after.commit.value_or(Index());
-            if (!raisesCommit(history, each) || commit <= std::max(rpc.commit, after.base()) || isCommittedElsewhere(history, each, commit))
-                return std::nullopt;
-            return reads::passedLeaderCommit(eventsOf(each), rpc.to, commit, rpc.commit);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState&,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             const Index commit = after.commit.value_or(Index());
+                             if (!raisesCommit(history, each) || commit <= std::max(rpc.commit, after.base())
+                                 || isCommittedElsewhere(history, each, commit))
+                                 return std::nullopt;
+                             return reads::passedLeaderCommit(eventsOf(each), rpc.to, commit, rpc.commit);
+                         });
 }
 
 // Committing beyond the request's last entry is harmless where the two logs agree, so only a wrong entry counts.
 StateBreaches checkCommitsMatch(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
     return judgeHandlers(history, Variable::Commit,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
-            if (!raisesCommit(history, each) || !isJudgeable(history, each))
-                return std::nullopt;
-            const Index index = std::min({after.commit.value_or(Index()), after.lastIndex(), rpc.commit});
-            const ProbedState* leader = history.at(rpc.from, rpc.sent.n);
-            if (leader == nullptr || leader->term != rpc.term || !history.trustsLog(*leader) || index <= before.commit
-                || (rpc.isAccepted && index <= rpc.last.index))
-                return std::nullopt;
-            const Term own = after.termAt(index), leaders = leader->termAt(index);
-            if (own.isZero() || leaders.isZero() || own == leaders)
-                return std::nullopt;
-            Events events = eventsOf(each);
-            events.push_back(leader->seen->at.n);
-            return reads::committedOwnEntry(events, rpc.to, index, own, rpc.from, leaders);
-        });
+                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                             const ProbedState& after) -> std::optional<Claim> {
+                             if (!raisesCommit(history, each) || !isJudgeable(history, each))
+                                 return std::nullopt;
+                             const Index index =
+                                 std::min({after.commit.value_or(Index()), after.lastIndex(), rpc.commit});
+                             const ProbedState* leader = history.at(rpc.from, rpc.sent.n);
+                             if (leader == nullptr || leader->term != rpc.term || !history.trustsLog(*leader)
+                                 || index <= before.commit || (rpc.isAccepted && index <= rpc.last.index))
+                                 return std::nullopt;
+                             const Term own = after.termAt(index), leaders = leader->termAt(index);
+                             if (own.isZero() || leaders.isZero() || own == leaders)
+                                 return std::nullopt;
+                             Events events = eventsOf(each);
+                             events.push_back(leader->seen->at.n);
+                             return reads::committedOwnEntry(events, rpc.to, index, own, rpc.from, leaders);
+                         });
 }
 
 // What a follower has acknowledged, the leader may believe. If that was a lie, the follower's handler is to blame.
@@ -149,21 +169,30 @@ StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& histo
     StateBreaches found;
     for (const auto& [node, list] : history.states) {
         for (const ProbedState& leader : list) {
-            if (!leader.changes.contains(Variable::Match) || leader.role != raft::Role::Leader || !history.trustsLog(leader)
-                || leader.before == nullptr || leader.before->match.empty() || !history.trusts(Variable::Commit))
+            if (!leader.changes.contains(Variable::Match) || leader.role != raft::Role::Leader
+                || !history.trustsLog(leader) || leader.before == nullptr || leader.before->match.empty()
+                || !history.trusts(Variable::Commit))
                 continue;
             for (const auto& [peer, unused] : history.states) {
                 const Index match = matchFor(leader, peer);
                 const ProbedState* follower = history.at(peer, leader.seen->at.n);
-                if (peer == node || match <= std::max(matchFor(*leader.before, peer), leader.commit.value_or(Index()).previous())
+                if (peer == node
+                    || match <= std::max(matchFor(*leader.before, peer),
+                                         leader.commit.value_or(Index()).previous())
                     || follower == nullptr || !history.trustsLog(*follower) || match <= leader.base()
                     || follower->hasOrCovers({leader.termAt(match), match}))
                     continue;
                 const auto acknowledges = [&, to = peer](const Rpc* rpc) {
-                    return rpc->to == to && rpc->isAccepted && rpc->answered < leader.seen->at && rpc->last.index >= match;
+                    return rpc->to == to && rpc->isAccepted && rpc->answered < leader.seen->at
+                        && rpc->last.index >= match;
                 };
-                if (std::ranges::none_of(inquiry.requestsOf(node, leader.term.value_or(Term())), acknowledges))
-                    found.push_back({node, leader.seen->at, {reads::matchedTooFar({leader.seen->at.n, follower->seen->at.n}, node, peer, match)}, {leader.seen, Variable::Match}});
+                if (std::ranges::none_of(inquiry.requestsOf(node, leader.term.value_or(Term())),
+                                         acknowledges))
+                    found.push_back(
+                        {node,
+                         leader.seen->at,
+                         {reads::matchedTooFar({leader.seen->at.n, follower->seen->at.n}, node, peer, match)},
+                         {leader.seen, Variable::Match}});
             }
         }
     }
@@ -176,17 +205,22 @@ StateBreaches checkMatchIsRaised(const Inquiry& inquiry, const StateHistory& his
 {
     const Rpc* leadership = inquiry.leadership;
     const ProbedState* leader = leadership != nullptr ? history.at(leadership->from, inquiry.end.n) : nullptr;
-    if (leader == nullptr || leader->term != leadership->term || leader->match.empty() || !history.trustsLog(*leader))
+    if (leader == nullptr || leader->term != leadership->term || leader->match.empty()
+        || !history.trustsLog(*leader))
         return {};
     for (const Rpc* rpc : inquiry.requestsOf(leadership->from, leadership->term)) {
         const Index match = matchFor(*leader, rpc->to);
         // A matchIndex that is one too low may only count from elsewhere.
-        if (!rpc->hasEntries() || !rpc->isAccepted || !rpc->returned || inquiry.since(rpc->returned) < threshold::slowestRound
-            || rpc->last.index <= leader->commit || (!match.isZero() && match.next() >= rpc->last.index) || rpc->sent < inquiry.calm)
+        if (!rpc->hasEntries() || !rpc->isAccepted || !rpc->returned
+            || inquiry.since(rpc->returned) < threshold::slowestRound || rpc->last.index <= leader->commit
+            || (!match.isZero() && match.next() >= rpc->last.index) || rpc->sent < inquiry.calm)
             continue;
         if (const Sighting* path = history.replyPathOf(*rpc)) {
             const Events events{rpc->returned.n, rpc->sent.n, leader->seen->at.n};
-            return {{rpc->from, inquiry.end, {reads::keptMatch(events, rpc->to, rpc->last.index, rpc->from, match)}, {path, Variable::Match}}};
+            return {{rpc->from,
+                     inquiry.end,
+                     {reads::keptMatch(events, rpc->to, rpc->last.index, rpc->from, match)},
+                     {path, Variable::Match}}};
         }
     }
     return {};

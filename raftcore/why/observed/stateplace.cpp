@@ -39,23 +39,43 @@ const Lead& leadFor(std::string_view code)
         {Reply, Variable::Term, {"led-despite-higher-term", "leader-ignores-higher-term"}},
         {Reply, Variable::Role, {"silent-winner", "waits-for-all-votes"}},
         {Reply, Variable::Commit, {"commit-not-advanced", "commit-needs-too-many"}},
-        {Reply, Variable::Next, {"nextindex-not-lowered", "nextindex-stuck", "nextindex-not-advanced", "backtracking-too-slow",
+        {Reply,
+         Variable::Next,
+         {"nextindex-not-lowered", "nextindex-stuck", "nextindex-not-advanced", "backtracking-too-slow",
           "nextindex-stuck-after-snapshot", "entries-sent-twice", "snapshot-not-sent"}},
         {Writer, Variable::Next, {"nextindex-below-one", "prevlogindex-beyond-log"}},
-        {Writer, Variable::Term, {"timeouts-not-random", "election-timeout-too-short", "election-timeout-too-long", "wrong-last-log",
-          "term-raised-on-winning", "leader-starts-election", "lastlogindex-beyond-log", "votes-requested-in-turn"}},
-        {Writer, Variable::Role, {"two-leaders", "led-without-majority", "stale-votes", "claims-unwon-term", "led-without-committed-entry",
-          "denies-leadership", "leader-fell-silent"}},
-        {Writer, Variable::Commit, {"committed-without-majority", "committed-earlier-term", "applied-different-commands", "applier-stuck",
-          "leader-does-not-apply", "applies-without-majority", "commit-beyond-log", "commits-before-check", "commits-beyond-match"}},
-        {Writer, Variable::Applied, {"applied-out-of-order", "several-appliers", "apply-index-off", "applies-before-commit", "command-not-valid",
-          "snapshot-overtakes-entries", "old-snapshot-applied"}},
-        {Writer, Variable::Log, {"two-commands", "entry-without-term", "start-index-off", "truncated-on-stale-request"}},
-        {Writer, Variable::Snapshot, {"snapshot-off-by-one", "snapshot-not-applied", "index-inside-snapshot", "wrong-snapshot"}},
-        {Restart, {}, {"forgot-term", "forgot-vote", "forgot-entries", "state-not-restored", "lastapplied-not-restored", "no-election"}},
+        {Writer,
+         Variable::Term,
+         {"timeouts-not-random", "election-timeout-too-short", "election-timeout-too-long", "wrong-last-log",
+          "term-raised-on-winning", "leader-starts-election", "lastlogindex-beyond-log",
+          "votes-requested-in-turn"}},
+        {Writer,
+         Variable::Role,
+         {"two-leaders", "led-without-majority", "stale-votes", "claims-unwon-term",
+          "led-without-committed-entry", "denies-leadership", "leader-fell-silent"}},
+        {Writer,
+         Variable::Commit,
+         {"committed-without-majority", "committed-earlier-term", "applied-different-commands",
+          "applier-stuck", "leader-does-not-apply", "applies-without-majority", "commit-beyond-log",
+          "commits-before-check", "commits-beyond-match"}},
+        {Writer,
+         Variable::Applied,
+         {"applied-out-of-order", "several-appliers", "apply-index-off", "applies-before-commit",
+          "command-not-valid", "snapshot-overtakes-entries", "old-snapshot-applied"}},
+        {Writer,
+         Variable::Log,
+         {"two-commands", "entry-without-term", "start-index-off", "truncated-on-stale-request"}},
+        {Writer,
+         Variable::Snapshot,
+         {"snapshot-off-by-one", "snapshot-not-applied", "index-inside-snapshot", "wrong-snapshot"}},
+        {Restart,
+         {},
+         {"forgot-term", "forgot-vote", "forgot-entries", "state-not-restored", "lastapplied-not-restored",
+          "no-election"}},
         {Nowhere, {}, {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering"}},
     };
-    const auto found = std::ranges::find_if(leads, [&](const Lead& lead) { return std::ranges::count(lead.codes, code) > 0; });
+    const auto found = std::ranges::find_if(
+        leads, [&](const Lead& lead) { return std::ranges::count(lead.codes, code) > 0; });
     return found != leads.end() ? *found : leads.front();
 }
 
@@ -64,13 +84,17 @@ const Sighting* citedPath(const Inquiry& inquiry, const Finding& finding, bool i
 {
     const StateHistory& history = StateHistory::of(inquiry);
     const Rpcs cited = inquiry.rpcsWhere([&](const Rpc& rpc) {
-        const auto isCited = [&](Mark mark) { return mark && std::ranges::count(finding.events, mark.n) > 0; };
+        const auto isCited = [&](Mark mark) {
+            return mark && std::ranges::count(finding.events, mark.n) > 0;
+        };
         return (isOfHandler ? rpc.to : rpc.from) == finding.node
             && std::ranges::any_of(std::array{rpc.sent, rpc.delivered, rpc.answered, rpc.returned}, isCited);
     });
     for (auto rpc = cited.rbegin(); rpc != cited.rend(); ++rpc) {
         const Handling* handling = isOfHandler ? history.handlingOf(**rpc) : nullptr;
-        const Sighting* path = handling != nullptr ? handling->handled : isOfHandler ? nullptr : history.replyPathOf(**rpc);
+        const Sighting* path = handling != nullptr ? handling->handled
+            : isOfHandler                          ? nullptr
+                                                   : history.replyPathOf(**rpc);
         if (path != nullptr)
             return path;
     }
@@ -84,7 +108,8 @@ Whereabouts locateFinding(const Inquiry& inquiry, const Finding& finding)
     if (lead.origin == Origin::Nowhere)
         return {};
     if (lead.origin == Origin::Restart)
-        return {inquiry.latest(witness::made, finding.node, [&](const Sighting& seen) { return seen.at.n <= last; })};
+        return {inquiry.latest(witness::made, finding.node,
+                               [&](const Sighting& seen) { return seen.at.n <= last; })};
     const Sighting* path = lead.origin == Origin::Message ? citedPath(inquiry, finding, true) : nullptr;
     if (path == nullptr && lead.origin != Origin::Writer)
         path = citedPath(inquiry, finding, false);
@@ -115,7 +140,8 @@ CodePlace codePlaceOf(const probed::Path& path)
     constexpr std::size_t maxLines = 1'000; // a recording may claim any span
     CodePlace place{path.start.file, path.start.number, path.function};
     for (const probed::Path::Span& span : path.spans) {
-        for (std::uint64_t line = span.from; span.file == place.file && line <= span.to && place.path.size() < maxLines; ++line)
+        for (std::uint64_t line = span.from;
+             span.file == place.file && line <= span.to && place.path.size() < maxLines; ++line)
             place.path.push_back(line);
     }
     return place;
@@ -129,8 +155,9 @@ Claim claimFor(const StateHistory& history, Whereabouts where, const probed::Pat
     const std::string field = where.variable ? history.nameOf(*where.variable) : std::string();
     if (report.what == witness::state && where.variable) {
         const probed::Line write = probed::parseState(report.text).changes[*where.variable];
-        return write.number != 0 ? reads::changedAt(events, path.function, start, field, report.node, write.toString())
-                                 : reads::changed(events, path.function, start, field, report.node);
+        return write.number != 0
+            ? reads::changedAt(events, path.function, start, field, report.node, write.toString())
+            : reads::changed(events, path.function, start, field, report.node);
     }
     if (report.what == witness::snapshotBytes)
         return reads::passedBytes(events, path.function, start);
@@ -155,7 +182,8 @@ Whereabouts writerOf(const ProbedState* state, Variable variable)
 
 std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts where, std::vector<Claim>& claims)
 {
-    const std::optional<probed::Path> path = where.report != nullptr ? probed::parsePath(where.report->detail) : std::nullopt;
+    const std::optional<probed::Path> path =
+        where.report != nullptr ? probed::parsePath(where.report->detail) : std::nullopt;
     if (!path)
         return std::nullopt;
     claims.push_back(claimFor(history, where, *path));

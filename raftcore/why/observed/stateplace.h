@@ -15,7 +15,8 @@ struct Whereabouts {
 
 Whereabouts writerOf(const ProbedState* state, Variable variable);
 // Adds the sentences, and returns nothing if the report has no path.
-std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts where, std::vector<Claim>& claims);
+std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts where,
+                                   std::vector<Claim>& claims);
 
 // Gives a place to a finding that was made from messages alone, if the probes saw one.
 void addPlace(const Inquiry& inquiry, Finding& finding);

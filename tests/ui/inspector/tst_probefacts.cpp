@@ -30,13 +30,15 @@ class ProbeFactsTest : public QObject {
         file.write(text.data(), std::ssize(text));
     }
 
-    static QString shown(const QString& folder, const std::string& file, const std::string& spans = "4 4?5 ^5")
+    static QString shown(const QString& folder, const std::string& file,
+                         const std::string& spans = "4 4?5 ^5")
     {
         LabSource source;
         source.addFolder(folder);
         const auto path = raft::trace::probed::parsePath("RequestVote " + file + ":3 " + spans);
         Facts facts;
-        facts.sections = {source.show(path.value_or(raft::trace::probed::Path()), {{file, raft::crc32(code)}})};
+        facts.sections = {
+            source.show(path.value_or(raft::trace::probed::Path()), {{file, raft::crc32(code)}})};
         return facts.toText();
     }
 
@@ -72,15 +74,18 @@ private Q_SLOTS:
         write(root.filePath("secret.go"), code);
         write(root.filePath("lab/notes.txt"), code);
         QFile::link(root.filePath("secret.go"), root.filePath("lab/link.go"));
-        for (const QString& name : QStringList{"../secret.go", root.filePath("secret.go"), "notes.txt", "link.go"})
-            QVERIFY2(!shown(root.filePath("lab"), name.toStdString()).contains("args.Stale"), qPrintable(name));
+        for (const QString& name :
+             QStringList{"../secret.go", root.filePath("secret.go"), "notes.txt", "link.go"})
+            QVERIFY2(!shown(root.filePath("lab"), name.toStdString()).contains("args.Stale"),
+                     qPrintable(name));
     }
 
     // The follower's log is what the probes read, although its replies claim another.
     void aNodeShowsWhatWasRead()
     {
         const auto loaded = raft::trace::loadFile(
-            RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings/conflict-not-deleted.probed-never.raftlog.gz");
+            RAFTARIUM_SOURCE_DIR
+            "/tests/raftcore/outside/pinned/recordings/conflict-not-deleted.probed-never.raftlog.gz");
         QVERIFY(loaded);
         raft::trace::History history(loaded->store);
         const raft::trace::ClusterState& state = history.stateAfter(loaded->store->size());
@@ -90,9 +95,14 @@ private Q_SLOTS:
             Facts facts = factsOf(NodeRef{node.id}, state, state.t, loaded->store.get());
             probes.addTo(facts, NodeRef{node.id}, state, *loaded->store);
             const QString text = facts.toText();
-            const QString last = QString("last entry: %1 (term %2)").arg(node.log.lastIndex().value()).arg(node.log.lastTerm().value());
-            QVERIFY2(text.contains(last) && text.count("lastApplied: ") == 1 && !text.contains("lastApplied: unknown"), qPrintable(text));
-            QVERIFY2(text.contains(QString("commitIndex: %1\n").arg(node.commitIndex.value())), qPrintable(text));
+            const QString last = QString("last entry: %1 (term %2)")
+                                     .arg(node.log.lastIndex().value())
+                                     .arg(node.log.lastTerm().value());
+            QVERIFY2(text.contains(last) && text.count("lastApplied: ") == 1
+                         && !text.contains("lastApplied: unknown"),
+                     qPrintable(text));
+            QVERIFY2(text.contains(QString("commitIndex: %1\n").arg(node.commitIndex.value())),
+                     qPrintable(text));
             terms.insert(node.log.termAt(raft::Index(2)).value_or(raft::Term()));
         }
         QCOMPARE(terms.size(), 2U);
