@@ -351,10 +351,12 @@ func (w *probeWatch) locate(log reflect.Value, n *[probeLog]int) int {
 		return 1 - c.dummies
 	}
 	// A dummy entry may have no index, so the last one counts.
-	if c.ownIndexes > 0 && size > 0 && (size > 1 || !w.has(probeSnapshot)) {
+	if c.ownIndexes > 0 && size > 0 && (probeEntry(log, size-1, member) > 0 || !w.has(probeSnapshot)) {
 		first := probeEntry(log, size-1, member) + c.ownShift - (size - 1)
 		if !w.has(probeSnapshot) {
 			n[probeSnapshot] = first - 1 + c.dummies
+		} else if kept := n[probeSnapshot] + 1 - first; !c.knowsKept && n[probeSnapshot] > 0 && (kept == 0 || kept == 1) {
+			c.knowsKept, c.keptEntries = true, kept
 		}
 		return first
 	}

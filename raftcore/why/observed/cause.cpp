@@ -186,8 +186,7 @@ std::vector<Finding> findingsOf(const Inquiry& inquiry)
             }
         }
     }
-    for (Finding& finding : findings)
-        addPlace(inquiry, finding);
+    addPlaces(inquiry, findings);
     return findings;
 }
 

@@ -31,7 +31,7 @@ const Lead& leadFor(std::string_view code)
     using enum Origin;
     static const std::vector<Lead> leads{
         {Message, {}, {}},
-        {Message, Variable::Term, {"replied-with-lower-term", "term-not-adopted"}},
+        {Message, Variable::Term, {"replied-with-lower-term", "denial-keeps-term", "term-not-adopted"}},
         {Message, Variable::Role, {"candidate-ignores-leader"}},
         {Message, Variable::Log, {"conflict-not-deleted", "entries-misplaced"}},
         {Message, Variable::Commit, {"follower-does-not-apply"}},
@@ -51,27 +51,29 @@ const Lead& leadFor(std::string_view code)
           "votes-requested-in-turn"}},
         {Writer,
          Variable::Role,
-         {"two-leaders", "led-without-majority", "stale-votes", "claims-unwon-term",
-          "led-without-committed-entry", "denies-leadership", "leader-fell-silent"}},
+         {"two-leaders", "former-leader-sends", "wrong-term-reported", "led-without-majority", "stale-votes",
+          "claims-unwon-term", "led-without-committed-entry", "denies-leadership", "leader-fell-silent"}},
         {Writer,
          Variable::Commit,
-         {"committed-without-majority", "committed-earlier-term", "applied-different-commands",
-          "applier-stuck", "leader-does-not-apply", "applies-without-majority", "commit-beyond-log",
-          "commits-before-check", "commits-beyond-match"}},
+         {"committed-without-majority", "committed-beyond-leadercommit", "committed-earlier-term",
+          "applied-different-commands", "applier-stuck", "leader-does-not-apply", "applies-without-majority",
+          "commit-beyond-log", "commits-before-check", "commits-beyond-match"}},
         {Writer,
          Variable::Applied,
          {"applied-out-of-order", "several-appliers", "apply-index-off", "applies-before-commit",
           "command-not-valid", "snapshot-overtakes-entries", "old-snapshot-applied"}},
         {Writer,
          Variable::Log,
-         {"two-commands", "entry-without-term", "start-index-off", "truncated-on-stale-request"}},
+         {"two-commands", "snapshot-does-not-trim", "entry-without-term", "start-index-off",
+          "truncated-on-stale-request"}},
         {Writer,
          Variable::Snapshot,
-         {"snapshot-off-by-one", "snapshot-not-applied", "index-inside-snapshot", "wrong-snapshot"}},
+         {"snapshot-off-by-one", "old-snapshot-saved", "snapshot-dropped", "snapshot-not-applied",
+          "index-inside-snapshot", "wrong-snapshot"}},
         {Restart,
          {},
-         {"forgot-term", "forgot-vote", "forgot-entries", "state-not-restored", "lastapplied-not-restored",
-          "no-election"}},
+         {"forgot-term", "snapshot-index-not-restored", "state-not-persisted", "forgot-vote",
+          "forgot-entries", "state-not-restored", "lastapplied-not-restored", "no-election"}},
         {Nowhere, {}, {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering"}},
     };
     const auto found = std::ranges::find_if(
@@ -192,10 +194,32 @@ std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts wher
     return codePlaceOf(*path);
 }
 
-void addPlace(const Inquiry& inquiry, Finding& finding)
+void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings)
 {
-    if (!finding.place && !finding.node.isEmpty() && !inquiry.all(witness::fields).empty())
-        finding.place = tellPlace(StateHistory::of(inquiry), locateFinding(inquiry, finding), finding.claims);
+    if (inquiry.all(witness::fields).empty())
+        return;
+    // What the probes show, and what the messages suggest for the same mistake.
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 8> sameMistake{{
+        {"state-lost-in-restart", "state-not-restored"},
+        {"state-lost-in-restart", "snapshot-index-not-restored"},
+        {"wrong-snapshot-saved", "old-snapshot-saved"},
+        {"wrong-snapshot-saved", "snapshot-dropped"},
+        {"wrong-snapshot-sent", "wrong-snapshot"},
+        {"wrong-snapshot-applied", "wrong-snapshot"},
+        {"term-not-adopted", "denial-keeps-term"},
+        {"matchindex-not-raised", "commit-not-advanced"},
+    }};
+    for (const auto& [shown, suggested] : sameMistake) {
+        const auto better = std::ranges::find(findings, shown, &Finding::code);
+        const auto repeat = std::ranges::find(findings, suggested, &Finding::code);
+        if (better < repeat && repeat != findings.end())
+            findings.erase(repeat);
+    }
+    const StateHistory& history = StateHistory::of(inquiry);
+    for (Finding& finding : findings) {
+        if (!finding.place && !finding.node.isEmpty())
+            finding.place = tellPlace(history, locateFinding(inquiry, finding), finding.claims);
+    }
 }
 
 bool isAboutPlace(const Claim& claim)

@@ -18,8 +18,8 @@ Whereabouts writerOf(const ProbedState* state, Variable variable);
 std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts where,
                                    std::vector<Claim>& claims);
 
-// Gives a place to a finding that was made from messages alone, if the probes saw one.
-void addPlace(const Inquiry& inquiry, Finding& finding);
+// Gives a place to each finding that was made from messages alone, and removes those that only repeat a better one.
+void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings);
 bool isAboutPlace(const Claim& claim);
 
 // Which variables were read; empty without probes.
