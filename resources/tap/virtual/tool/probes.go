@@ -64,6 +64,8 @@ type probedFunction struct {
 	number int
 	rafts  map[string]bool // the variables that point to the Raft
 	others map[string]bool // its other parameters
+
+	isHelper bool // a method of another type, whose lock does not name a path
 }
 
 func calledName(node ast.Node) string {
@@ -262,7 +264,7 @@ func (f *probedFunction) addSites(list []ast.Stmt, start token.Pos, first site) 
 		f.insert(start, fmt.Sprintf("raftariumAt(%d);", len(f.sites)))
 		f.sites = append(f.sites, fmt.Sprintf("{Function: &raftariumFunctions[%d], From: %d, To: %d, Branch: %d, "+
 			"Return: %d, Fields: %q, Writes: %v, Locks: %v, Unlocks: %v, Blocks: %v}",
-			f.number, s.from, s.to, s.branch, s.returns, s.fields, s.writes, s.locks, s.unlocks, s.waits))
+			f.number, s.from, s.to, s.branch, s.returns, s.fields, s.writes, s.locks && !f.isHelper, s.unlocks, s.waits))
 		current, isOpen = site{}, false
 	}
 	for _, statement := range list {
@@ -373,7 +375,7 @@ func (f *probedFunction) isNoise(function *ast.FuncDecl) bool {
 }
 
 func (p *probedPackage) addFunction(s *source, function *ast.FuncDecl) {
-	f := &probedFunction{p, s, function.Name.Name, 0, map[string]bool{}, map[string]bool{}}
+	f := &probedFunction{p, s, function.Name.Name, 0, map[string]bool{}, map[string]bool{}, false}
 	receiver, receiverType := s.parameters(function.Recv)
 	names, types := s.parameters(function.Type.Params)
 	for k, name := range names {
@@ -381,6 +383,7 @@ func (p *probedPackage) addFunction(s *source, function *ast.FuncDecl) {
 		f.others[name] = strings.HasSuffix(types[k], "Reply") || strings.HasSuffix(types[k], "Args")
 	}
 	raft, first := "", site{}
+	f.isHelper = len(receiver) == 1 && receiverType[0] != "*Raft"
 	if len(receiver) == 1 && receiver[0] != "_" {
 		f.rafts[receiver[0]] = true // It may also be the Raft's log, or its role.
 	}
