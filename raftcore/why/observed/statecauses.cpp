@@ -169,7 +169,7 @@ const std::vector<StateRule>& stateRules()
          {"truncated-on-stale-request", "granted-to-stale-log", "led-without-committed-entry",
           "applied-different-commands"}},
         {{"matchindex-too-high",
-          Step::Commit,
+          Step::Replication,
           ofLostEntry,
           {},
           RAFT_TRANSLATE_NOOP("ui::why",
@@ -222,6 +222,13 @@ const StateBreach* latestBreach(const StateBreaches& breaches, Mark until, const
     return latest;
 }
 
+bool answersComplaint(const Inquiry& inquiry, std::string_view code)
+{
+    return std::ranges::any_of(causes(), [&](const Cause& row) {
+        return row.code == code && row.answers.has(inquiry.complaint.kind);
+    });
+}
+
 Detected detectBreach(const Inquiry& inquiry, const StateRule& rule)
 {
     const auto& violations = inquiry.ledger.violations;
@@ -236,19 +243,21 @@ Detected detectBreach(const Inquiry& inquiry, const StateRule& rule)
     const StateBreach* latest = latestBreach(breaches, inquiry.end, inquiry.awaited);
     if (latest == nullptr)
         return std::nullopt;
-    // Without a verdict, one breach says too little about whether anything waits for that node.
+    // Wrong data stays wrong, so it may be what the tester waited for in vain even if the breach was not repeated.
+    const bool isLasting = inquiry.lasts(latest->at)
+        || (rule.cause.answers.has(Complaint::DifferentCommands) && latest->at >= inquiry.wait);
     const bool goesOn = inquiry.hasFailed() && standstill.has(inquiry.complaint.kind)
-        && inquiry.isAwaited(latest->node) && inquiry.lasts(latest->at);
+        && inquiry.isAwaited(latest->node) && isLasting;
     const StateBreach* cause =
         violation != violations.end() ? latestBreach(breaches, violation->at, violation->nodes) : nullptr;
-    const bool isOfViolation =
-        cause != nullptr && violation == violations.begin() && (!goesOn || violation->at >= inquiry.wait);
+    const bool isOfViolation = cause != nullptr && violation == violations.begin()
+        && (!goesOn || (violation->at >= inquiry.wait && answersComplaint(inquiry, violation->why.code)));
     if (!isOfViolation && !goesOn && !(inquiry.hasFailed() && rule.cause.answers.has(inquiry.complaint.kind)))
         return std::nullopt;
     const StateBreach& breach = isOfViolation || (cause != nullptr && !goesOn) ? *cause : *latest;
     Detection detection{breach.node, breach.evidence};
     detection.place = tellPlace(history, breach.where, detection.evidence);
-    if (cause == &breach && (isOfViolation || rule.cause.step != Step::Storage))
+    if (isOfViolation || (cause == &breach && !goesOn && rule.cause.step != Step::Storage))
         detection.explains = violation->at.n;
     return detection;
 }

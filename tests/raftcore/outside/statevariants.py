@@ -7,7 +7,12 @@ LEASE = [
     before("rf.resetElectionTimer()\n\treturn true", "rf.heardLeader = time.Now()\n\t"),
     before("rf.observeTerm(args.Term)\n\treply.Term", "if rf.role == leader || time.Since(rf.heardLeader) < minTimeout {\n"
            "\t\treply.Term = rf.currentTerm\n\t\treturn\n\t}\n\t")]
-CLOSE_TIMEOUTS = ("= 600 * time", "= 330 * time")
+
+
+def rivals(gap):
+    """S0 and S1 time out first, this many milliseconds apart."""
+    return before("go rf.ticker()", "if rf.electionDeadline = time.Now().Add(maxTimeout); me < 2 {\n"
+                  f"\t\trf.electionDeadline = time.Now().Add(minTimeout + time.Duration(me*{gap}+5)*time.Millisecond)\n\t}}\n\t")
 
 
 def bug(name):
@@ -39,12 +44,12 @@ STATE_BUGS = [
         before("rf.observeTerm(args.Term)\n\treply.Term", "if !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm) {\n\t\treturn\n\t}\n\t")]),
     ("leader-ignores-higher-term", "with-lease", "TestReElection", LEASE + bug("reply-term-ignored")),
     ("denies-up-to-date-log", "equal-log", "TestBasic", [("index >= rf.lastIndex())", "index > rf.lastIndex())")]),
-    ("wrong-last-log", "current-term", "TestConflict", bug("last-log-term-is-current")),
+    ("wrong-last-log", "one-short", "TestLeaderFails", [("rf.me, rf.lastIndex(), rf.entry", "rf.me, max(rf.lastIndex()-1, 0), rf.entry")]),
     ("candidate-ignores-leader", "stays", "TestBasic", [
-        CLOSE_TIMEOUTS, ("\trf.role = follower\n", ""), ("commit > rf.commitIndex {", "commit > rf.commitIndex && rf.role == follower {")]),
-    ("vote-not-recorded", "missing", "TestAgreement", [CLOSE_TIMEOUTS, ("\t\trf.votedFor = args.CandidateId\n", "")]),
+        rivals(0), ("\trf.role = follower\n", ""), ("commit > rf.commitIndex {", "commit > rf.commitIndex && rf.role == follower {")]),
+    ("vote-not-recorded", "missing", "TestBasic", [rivals(0), ("\t\trf.votedFor = args.CandidateId\n", "")]),
     ("vote-cleared-in-term", "by-ticker", "TestElection", [
-        CLOSE_TIMEOUTS, before("if rf.role == leader && time", "if vote := &rf.votedFor; rf.role == follower {\n\t\t\t*vote = nobody\n\t\t}\n\t\t")]),
+        rivals(30), before("if rf.role == leader && time", "if vote := &rf.votedFor; rf.role == follower {\n\t\t\t*vote = nobody\n\t\t}\n\t\t")]),
     ("votes-for-older-log", "by-length", "TestConflict", bug("log-compared-by-length")),
     ("prevlogterm-not-compared", "never", "TestConflict", bug("prev-term-not-compared")),
     ("conflict-not-deleted", "never", "TestLastConflict", bug("conflicts-not-deleted")),
