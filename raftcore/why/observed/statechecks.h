@@ -58,7 +58,6 @@ StateBreaches checkPreviousEntry(const Inquiry& inquiry, const StateHistory& his
 StateBreaches checkConflictsAreDeleted(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkEntriesAreStored(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkTruncations(const Inquiry& inquiry, const StateHistory& history);
-StateBreaches checkLeaderCommitIsLimit(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkCommitsMatch(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkMatchIsRaised(const Inquiry& inquiry, const StateHistory& history);

@@ -75,9 +75,6 @@ inline constexpr ClaimKind<NodeId, Index, Index, Index> shortenedLog{
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%1 already had everything up to index %2, where a request ended. It cut its log "
                         "from index %3 back to %4.")};
-inline constexpr ClaimKind<NodeId, Index, Index> passedLeaderCommit{
-    "passed-leader-commit",
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 raised its commit index to %2 for a request with leaderCommit %3.")};
 inline constexpr ClaimKind<NodeId, Index, Term, NodeId, Term> committedOwnEntry{
     // and the leader's state
     "committed-own-entry",

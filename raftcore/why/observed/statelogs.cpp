@@ -47,15 +47,6 @@ bool raisesCommit(const StateHistory& history, const Handling& each)
         && each.after->commit > each.before->commit;
 }
 
-// Whether any other node had committed this index by then.
-bool isCommittedElsewhere(const StateHistory& history, const Handling& each, Index index)
-{
-    return std::ranges::any_of(history.states, [&](const auto& node) {
-        const ProbedState* state = history.at(node.first, each.handled->at.n);
-        return node.first != each.rpc->to && state != nullptr && state->commit >= index;
-    });
-}
-
 Index matchFor(const ProbedState& leader, const NodeId& follower)
 {
     for (std::size_t k = 0; k < leader.match.size(); ++k) {
@@ -125,19 +116,6 @@ StateBreaches checkTruncations(const Inquiry& /*inquiry*/, const StateHistory& h
             return reads::shortenedLog(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(),
                                        after.lastIndex());
         });
-}
-
-StateBreaches checkLeaderCommitIsLimit(const Inquiry& /*inquiry*/, const StateHistory& history)
-{
-    return judgeHandlers(history, Variable::Commit,
-                         [&](const Handling& each, const Rpc& rpc, const ProbedState&,
-                             const ProbedState& after) -> std::optional<Claim> {
-                             const Index commit = after.commit.value_or(Index());
-                             if (!raisesCommit(history, each) || commit <= std::max(rpc.commit, after.base())
-                                 || isCommittedElsewhere(history, each, commit))
-                                 return std::nullopt;
-                             return reads::passedLeaderCommit(eventsOf(each), rpc.to, commit, rpc.commit);
-                         });
 }
 
 // Committing beyond the request's last entry is harmless where the two logs agree, so only a wrong entry counts.

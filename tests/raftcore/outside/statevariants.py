@@ -58,11 +58,11 @@ STATE_BUGS = [
     ("truncates-without-conflict", "always", "TestSnapshotRestart", bug("follower-always-truncates")),
     ("matchindex-too-high", "own-log", "TestLag", ONE_ENTRY[:1] + bug("match-index-from-own-log")),
     ("matchindex-not-raised", "missing", "TestBasic", [("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.nextIndex[peer] = index + 1")]),
-    ("commits-beyond-leadercommit", "whole-request", "TestAgreement", [("min(args.LeaderCommit, prev+len(entries))", "prev + len(entries)")]),
     ("commits-beyond-match", "own-end", "TestRejoin", bug("commit-beyond-new-entries")),
     # These are found from messages, and the probes add the place.
     ("nextindex-not-lowered", "place", "TestLag", bug("next-index-never-lowered")),
     ("nextindex-stuck", "place", "TestLag", [(BACK_UP, "rf.lastIndex() - 2")]),
+    ("committed-beyond-leadercommit", "place", "TestAgreement", [("min(args.LeaderCommit, prev+len(entries))", "prev + len(entries)")]),
     ("accepted-stale-term", "place", "TestConflict", bug("stale-leader-accepted")),
     ("committed-without-majority", "place", "TestAgreement", bug("commit-with-half")),
 ]

@@ -263,11 +263,6 @@ void addHandlerVerifiers(Verifiers& v)
             && (last <= h.before.snapshot() || h.before.termAt(last) == h.request.last().first)
             && h.before.last() == from && h.after.last() == to && to < from;
     });
-    v.add(reads::passedLeaderCommit, [](Run run, E e, NodeId node, Index commit, Index leaderCommit) {
-        const Handler h(run, e, node);
-        return h.fits && h.request.as<AppendEntries>()->leaderCommit == leaderCommit
-            && h.before.commit() < commit && h.after.commit() == commit;
-    });
     v.add(reads::committedOwnEntry,
           [](Run run, E e, NodeId node, Index index, Term own, NodeId leader, Term leaders) {
               const Handler h(run, e, node);
