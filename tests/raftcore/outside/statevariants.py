@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 """Planted bugs that the probes find, and correct styles whose state is hard to read, as patches like those of variants.py."""
-from variants import BACK_UP, GO_BUGS, GO_STYLES, ONE_ENTRY, after, before, patched
+from variants import GO_BUGS, GO_STYLES, ONE_ENTRY, after, before, patched
 
 LEASE = [
     after("electionDeadline, nextHeartbeat time.Time\n", "\theardLeader time.Time\n"),
@@ -61,7 +61,7 @@ STATE_BUGS = [
     ("commits-beyond-match", "own-end", "TestRejoin", bug("commit-beyond-new-entries")),
     # These are found from messages, and the probes add the place.
     ("nextindex-not-lowered", "place", "TestLag", bug("next-index-never-lowered")),
-    ("nextindex-stuck", "place", "TestLag", [(BACK_UP, "rf.lastIndex() - 2")]),
+    ("backtracking-too-slow", "place", "TestLongLag", bug("next-index-lowered-slowly")),
     ("committed-beyond-leadercommit", "place", "TestAgreement", [("min(args.LeaderCommit, prev+len(entries))", "prev + len(entries)")]),
     ("accepted-stale-term", "place", "TestConflict", bug("stale-leader-accepted")),
     ("committed-without-majority", "place", "TestAgreement", bug("commit-with-half")),
