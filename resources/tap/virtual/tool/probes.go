@@ -233,6 +233,8 @@ func (f *probedFunction) describe(statement ast.Stmt) (s site, branches bool) {
 				}
 			case *ast.IncDecStmt:
 				f.assigns(n.X, &s)
+			case *ast.SendStmt: // The service sees what is applied, even while the lock is held.
+				s.unlocks = s.unlocks || strings.Contains(strings.ToLower(f.code(n.Chan)), "apply")
 			case *ast.UnaryExpr:
 				s.waits = s.waits || n.Op == token.ARROW
 			case *ast.CallExpr:
