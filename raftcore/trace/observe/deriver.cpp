@@ -127,8 +127,8 @@ void Deriver::vote(const NodeId& id, const NodeId& candidate, Term term, bool gr
 void Deriver::append(const NodeId& id, Index index, const EntryPtr& entry)
 {
     Node* state = running(id);
-    if (state == nullptr || state->isRead.log || index <= state->base || index > state->last().next() || entry->term.isZero()
-        || state->termAt(index) == entry->term)
+    if (state == nullptr || state->isRead.log || index <= state->base || index > state->last().next()
+        || entry->term.isZero() || state->termAt(index) == entry->term)
         return;
     truncate(id, index);
     state->log.push_back(entry);
@@ -194,7 +194,9 @@ void Deriver::replicates(const NodeId& id, const AppendEntries& request)
 
 void Deriver::install(const NodeId& id, Node& state, Index index, Term term)
 {
-    m_sink(id, SnapshotNoted{SnapshotNoted::What::Installed, index, term, 0, 0, state.offeredBy, 0, why::Unknown{}});
+    m_sink(
+        id,
+        SnapshotNoted{SnapshotNoted::What::Installed, index, term, 0, 0, state.offeredBy, 0, why::Unknown{}});
     state.log.clear();
     state.base = index;
     state.baseTerm = term;
@@ -263,7 +265,8 @@ void Deriver::sending(const NodeId& from, const NodeId& to, const Message& messa
 void Deriver::received(const NodeId& to, const Message& message)
 {
     Node* state = running(to);
-    if (const auto* snapshot = std::get_if<InstallSnapshot>(&message); snapshot != nullptr && state != nullptr)
+    if (const auto* snapshot = std::get_if<InstallSnapshot>(&message);
+        snapshot != nullptr && state != nullptr)
         state->offeredBy = snapshot->leaderId;
     if (state == nullptr || termOf(message) != state->term)
         return;

@@ -12,7 +12,7 @@ namespace raft::trace {
 
 namespace probed {
 struct State;
-}
+} // namespace probed
 
 // The header of another program's run. `format` is "tap", "exec", "etcd" or the name of a log format.
 Header observedHeader(std::string format, std::vector<NodeId> nodes, KnownFacts known);

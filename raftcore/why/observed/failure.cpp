@@ -3,8 +3,8 @@
 #include "raftcore/why/observed/failure.h"
 
 #include "raftcore/why/observed/cause.h"
-#include "raftcore/why/observed/stateplace.h"
 #include "raftcore/why/observed/progress.h"
+#include "raftcore/why/observed/stateplace.h"
 
 #include <algorithm>
 
@@ -22,7 +22,8 @@ void tellFinding(const Evidence& evidence, const Finding& finding, Answer& answe
 {
     constexpr std::size_t maxProofs = 4;
     // A violation has no claims but those about its place. The narrator tells the messages that prove it.
-    const bool isViolation = std::ranges::all_of(finding.claims, observed::isAboutPlace) && !finding.node.isEmpty();
+    const bool isViolation =
+        std::ranges::all_of(finding.claims, observed::isAboutPlace) && !finding.node.isEmpty();
     const std::size_t proofs = isViolation ? std::min(finding.events.size(), maxProofs) : 0;
     for (const std::uint64_t n : std::span(finding.events).last(proofs)) {
         if (const auto event = evidence.event(n)) {

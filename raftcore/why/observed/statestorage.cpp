@@ -16,6 +16,13 @@ struct Loss {
     Claim claim;
 };
 
+// Snapshot() need not persist at once. Some labs keep the snapshot's index in the log's first entry.
+bool mayLackItsSnapshotOnDisk(const ProbedState& state)
+{
+    return std::ranges::any_of(
+        state.unsaved, [](Variable each) { return each == Variable::Snapshot || each == Variable::Log; });
+}
+
 // A node must persist only before it answers, so what it has told nobody may be lost.
 std::optional<Loss> lossIn(const Inquiry& inquiry, const StateHistory& history, const ProbedState& old,
                            const ProbedState& now)
@@ -40,8 +47,14 @@ std::optional<Loss> lossIn(const Inquiry& inquiry, const StateHistory& history, 
     };
     if (history.trusts(Variable::Vote) && now.term == old.term && now.vote != old.vote && hasTold(isTheVote))
         return Loss{Variable::Vote, reads::lostVote(events, node, old.vote.value_or(NodeId()), term)};
-    if (now.base() < old.base() && now.lastIndex() <= old.lastIndex()
-        && (!now.last || now.lastIndex() < old.lastIndex()))
+    // An older snapshot is as good as a newer one, if the log that goes with it has every entry that others rely on.
+    const auto reachesFurther = [&](const Rpc& rpc) {
+        return rpc.to == node && !rpc.isBallot() && rpc.last.index > now.lastIndex();
+    };
+    const bool lacksEntries = now.last
+        ? now.lastIndex() < old.lastIndex() && (old.commit > now.lastIndex() || hasTold(reachesFurther))
+        : !mayLackItsSnapshotOnDisk(old);
+    if (now.base() < old.base() && lacksEntries)
         return Loss{Variable::Snapshot, reads::lostSnapshot(events, node, old.base(), now.base())};
     // A handler that was still running at the crash may have replaced the log's end.
     const bool isPrefix = old.hasOrCovers({now.termAt(now.lastIndex()), now.lastIndex()});
@@ -250,8 +263,7 @@ StateBreaches checkSavedBytes(const Inquiry& inquiry, const StateHistory& histor
         for (std::size_t k = 0; k < list.size() && inquiry.evidence.run.knows(raft::trace::Known::Persister);
              ++k) {
             const ProbedState& state = list[k];
-            if (state.base().isZero() || !endsInCrash(inquiry, state)
-                || std::ranges::count(state.unsaved, Variable::Snapshot) > 0)
+            if (state.base().isZero() || !endsInCrash(inquiry, state) || mayLackItsSnapshotOnDisk(state))
                 continue;
             const Mark restart =
                 k + 1 < list.size() ? inquiry.startOf(node, list[k + 1].seen->at) : inquiry.end;

@@ -27,7 +27,7 @@ struct Replay {
     bool isPinned = false;
     Recording recording;
     ui::why::Answer answer;
-    std::vector<Claim> claims; // all that the diagnosis can tell about it
+    std::vector<Claim> claims;                // all that the diagnosis can tell about it
     std::vector<std::string_view> breaches{}; // that the probes show in a test that passed
 };
 
@@ -219,7 +219,8 @@ private Q_SLOTS:
             const auto found = std::ranges::find_if(run.answer.findings, [&](const ui::why::Finding& each) {
                 return codesOf(run)[0].endsWith(QString::fromStdString(each.code));
             });
-            QVERIFY2(found != run.answer.findings.end() && found->place && !found->place->path.empty(), qPrintable(run.name));
+            QVERIFY2(found != run.answer.findings.end() && found->place && !found->place->path.empty(),
+                     qPrintable(run.name));
             QCOMPARE(found->place->file, "raft.go");
         }
     }
