@@ -86,18 +86,19 @@ Count votesFor(const Recording& run, const NodeId& node, Term term, std::uint64_
     return voters.size();
 }
 
-// Since its last RequestVote, which must fit too, the node has sent, accepted or started no entry that is too new.
-bool logFits(const Recording& run, const NodeId& node, std::uint64_t to,
-             const std::function<bool(std::pair<Term, Index>)>& fits)
+// The newest entry that the node has named, accepted or started.
+std::pair<Term, Index> newestEntryOf(const Recording& run, const NodeId& node, std::uint64_t to)
 {
-    std::uint64_t from = 0;
-    for (const Packet& p : run.packets)
-        from = p.from == node && p.as<RequestVote>() != nullptr && p.sent < to ? p.sent : from;
-    return has(run.nodes, node) && fits(run.packet(from).last()) && run.none(from, to, [&](const Packet& p) {
-        return p.from == node && !fits((accepts(p) ? run.requestOf(p) : p).last());
-    }) && run.noneSeen(from, to, "start", node, [&](const trace::Witnessed& w) {
-        return !fits({w.term, w.index});
-    });
+    std::pair<Term, Index> newest;
+    for (const Packet& p : run.packets) {
+        if (p.from == node && p.sent < to)
+            newest = std::max(newest, (accepts(p) ? run.requestOf(p) : p).last());
+    }
+    for (std::uint64_t n = 1; n < to; ++n) {
+        if (const trace::Witnessed* start = run.seen(n, "start", node))
+            newest = std::max(newest, {start->term, start->index});
+    }
+    return newest;
 }
 
 bool isUnanswered(const Recording& run, const Packet& request, std::uint64_t to, bool orUnderWay)
@@ -125,10 +126,6 @@ void addStepVerifiers(Verifiers& v)
               return request.to == node && request.from == peer
                   && run.between(request.delivered, e[1]) == time && isUnanswered(run, request, e[1], false);
           });
-    v.add(says::noMajority, [](const Recording& run, const Events& e) {
-        return std::ranges::none_of(groupsAt(run, e[0]),
-                                    [&](const Nodes& group) { return 2 * group.size() > run.nodes.size(); });
-    });
     v.add(says::connected, [](const Recording& run, const Events& e, const Nodes& nodes, Duration time) {
         return areConnected(run, nodes, e[0], e[1]) && run.between(e[0], e[1]) == time;
     });
@@ -164,10 +161,6 @@ void addStepVerifiers(Verifiers& v)
                              && p.as<AppendEntries>()->leaderCommit >= index;
                      });
           });
-    v.add(says::ofEarlierTerm, [](const Recording& run, const Events& e, Index index, const NodeId& node) {
-        const Packet& p = run.packet(e[0]);
-        return p.from == node && p.isOfLeader() && p.last().second == index && p.last().first < p.term();
-    });
 }
 
 void addElectionVerifiers(Verifiers& v)
@@ -180,7 +173,10 @@ void addElectionVerifiers(Verifiers& v)
     });
     v.add(says::askedForVotes, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
         const Packet& p = run.packet(e[0]);
-        return p.from == node && p.as<RequestVote>() != nullptr && p.term() == term;
+        return p.from == node && p.as<RequestVote>() != nullptr && p.term() == term
+            && (!p.isCandidacy() || run.none(0, p.sent, [&](const Packet& q) {
+                   return q.from == node && q.isCandidacy() && q.term() == term;
+               }));
     });
     v.add(says::neverAskedForVotes, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
         return run.at(e[0]).node == node && run.none(0, e[0], [&](const Packet& p) {
@@ -253,9 +249,7 @@ void addElectionVerifiers(Verifiers& v)
     });
     v.add(says::hadNoNewerLog,
           [](const Recording& run, const Events& e, const NodeId& node, Index index, Term term) {
-              return run.at(e[0]).node == node && logFits(run, node, e[0], [&](std::pair<Term, Index> last) {
-                         return last <= std::pair(term, index);
-                     });
+              return run.at(e[0]).node == node && newestEntryOf(run, node, e[0]) <= std::pair(term, index);
           });
     v.add(says::gotVote, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
         return run.packet(e[0]).isGrant() && run.packet(e[0]).to == node && run.packet(e[0]).term() == term
@@ -374,22 +368,22 @@ void addReplicationVerifiers(Verifiers& v)
           });
     v.add(says::retriedInVain, [](const Recording& run, const Events& e, const NodeId& node, Count count) {
         return isEach(run, e, count, [&](const Packet& retry) {
-            std::uint64_t told = 0;
+            std::optional<Index> lowest;
             for (const Packet& p : run.packets) {
-                if (told == 0 && p.to == retry.from && p.delivered != 0
-                    && run.requestOf(p).term() == retry.term() && rejects(run, p, node, previousOf(retry)))
-                    told = p.delivered;
+                if (p.to != retry.from || p.from != node || p.delivered == 0 || p.delivered > retry.sent
+                    || p.as<EntriesRejected>() == nullptr)
+                    continue;
+                const Packet& request = run.requestOf(p);
+                if (request.term() == retry.term() && !request.last().second.isZero())
+                    lowest = std::min(lowest.value_or(previousOf(request)), previousOf(request));
             }
-            // A heartbeat that is accepted without a check tries nothing.
-            return retry.to == node && told != 0 && told < retry.sent
-                && run.none(
-                    retry.sent, run.end,
-                    [&](const Packet& p) {
-                        return p.from == retry.from && p.to == node && p.term() == retry.term()
-                            && p.as<AppendEntries>() != nullptr && previousOf(p) < previousOf(retry)
-                            && (!p.as<AppendEntries>()->entries.empty()
-                                || (!previousOf(p).isZero() && !accepts(run.replyTo(p))));
-                    });
+            // A heartbeat without a consistency check tries nothing.
+            return retry.to == node && lowest && run.none(retry.sent - 1, run.end, [&](const Packet& p) {
+                return p.from == retry.from && p.to == node && p.term() == retry.term()
+                    && p.as<AppendEntries>() != nullptr && previousOf(p) < *lowest
+                    && (!p.as<AppendEntries>()->entries.empty()
+                        || (!previousOf(p).isZero() && !accepts(run.replyTo(p))));
+            });
         });
     });
     v.add(says::loweredSlowly,
@@ -445,7 +439,7 @@ void addReplicationVerifiers(Verifiers& v)
             && isUnanswered(run, p, run.end, false);
     });
     v.add(says::logEndedBy, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
-        return logFits(run, node, e[0], [&](std::pair<Term, Index> last) { return last.second <= index; });
+        return has(run.nodes, node) && newestEntryOf(run, node, e[0]).second <= index;
     });
 }
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from statevariants import STATE_BUGS, STATE_STYLES
-from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, MISMATCH, ONE_ENTRY,
+from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, ONE_ENTRY,
                       PYTHON_BUGS, PYTHON_STYLES, UP_TO_DATE, after, before)
 
 
@@ -48,6 +48,7 @@ CONFLICT = "(index > rf.base && rf.entry(index).Term != entry.Term)"
 INSTALL = "rf.compact(args.LastIncludedIndex, args.LastIncludedTerm, args.Data)"
 SEND_ENTRIES = "go rf.sendEntries(peer, &AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.entry(prev).Term, "
 ONLY_WITH_HEARTBEATS = ("rf.broadcast()\n\treturn rf.lastIndex()", "return rf.lastIndex()")
+THREE_BROADCASTS = before("return rf.lastIndex(), rf.currentTerm, true", "rf.broadcast()\n\trf.broadcast()\n\t")
 # The leader does not step down, and does not say its term, which would prove that at once.
 DEAF_LEADER = [
     ("if term <= rf.currentTerm {", "if term <= rf.currentTerm || rf.role == leader {"),
@@ -55,7 +56,7 @@ DEAF_LEADER = [
 
 PINS = [
     # Violations
-    Pin("granted-two-votes", "voter-forgets", "TestElection", [(IS_FREE, "rf.votedFor != rf.me"), CLOSE_TIMEOUTS]),
+    Pin("also-granted-two-votes", "voter-forgets", "TestElection", [(IS_FREE, "rf.votedFor != rf.me"), CLOSE_TIMEOUTS]),
     Pin("candidate-granted-vote", "always-free", "TestElection", [(IS_FREE, "true"), CLOSE_TIMEOUTS]),
     Pin("two-leaders", "unreadable-votes", "TestElection", [
         (IS_FREE, "true"), CLOSE_TIMEOUTS, ("LastLogTerm int }", "LastLogTerm int; Urgent bool }"),
@@ -77,6 +78,10 @@ PINS = [
     known("led-without-committed-entry+wrong-last-log", "last-log-term-is-current", "TestConflict"),
     known("forgot-term+state-not-persisted", "term-not-persisted"),
     known("forgot-term+state-not-restored", "term-not-restored"),
+    Pin("forgot-term+state-not-persisted", "never-saves", "TestRestart", [
+        ("rf.persister.Save(buffer.Bytes(), rf.snapshot)", "")]),
+    Pin("forgot-term+state-not-restored", "never-reads", "TestRestart", [
+        ("rf.readPersist(persister.ReadRaftState())\n\trf.snapshot = persister.ReadSnapshot()", "")]),
     known("forgot-vote+state-not-persisted", "vote-not-persisted", "TestVoterRestarts"),
     known("forgot-entries+state-not-persisted", "log-not-persisted"),
     known("forgot-entries+state-not-restored", "log-not-restored"),
@@ -123,9 +128,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
                                  "\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\trf.persist()\n}\n\n")],
         flags=("-timeout", "3s")),
     Pin("endless-loop", "index-not-lowered", "TestBasic", [("index > rf.commitIndex; index-- {", "index > 0; {")],
-        flags=("-timeout", "3s"), real_time=True, tries=2),
-    Pin("handler-blocked", "nobody-receives", "TestBasic", [after(
-        HANDLER, "\tif len(args.Entries) > 0 || args.PrevLogIndex == 0 {\n\t\tmake(chan bool) <- true\n\t}\n")]),
+        flags=("-timeout", "3s")),
+    Pin("handler-blocked", "nobody-receives", "TestBasic", [after(HANDLER, "\tmake(chan bool) <- true\n")]),
     Pin("stopped-answering", "handler-sleeps", "TestBasic", [after(HANDLER, "\ttime.Sleep(time.Hour)\n")]),
 
     # Elections
@@ -169,7 +173,7 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("denies-leadership", "wrong-role", "TestElection", [
         ("return rf.currentTerm, rf.role == leader", "return rf.currentTerm, rf.role == leader+1")]),
     known("heartbeat-does-not-reset-timer", "heartbeat-does-not-reset-timer"),
-    Pin("candidate-ignores-leader", "stays-candidate", "TestElection", [
+    Pin("candidate-ignores-leader", "stays-candidate", "TestSteadyLeader", [
         ("rf.role = follower\n\trf.resetElectionTimer()", "if rf.role != candidate {\n\t\trf.resetElectionTimer()\n\t}"),
         ("= 600 * time", "= 400 * time")]),
     known("slow-heartbeats", "heartbeats-slow"),
@@ -196,13 +200,12 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         ("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.matchIndex[peer] = index")]),
     Pin("nextindex-not-advanced", "whole-log-again", "TestFewBytes", [
         ("rf.matchIndex[peer], rf.nextIndex[peer] = index, index+1", "rf.matchIndex[peer] = index"),
-        before("\tif !ok || !rf.stillLeads", "\tif rf.lastIndex() > 1 && rf.commitIndex < rf.lastIndex() {\n\t\trf.replicate(peer)\n\t}\n")]),
+        THREE_BROADCASTS]),
     Pin("entry-never-sent", "no-entries", "TestBasic", [(COPY, "[]LogEntry{}")]),
     Pin("replication-too-slow", "one-entry-a-heartbeat", "TestLongLag", ONE_ENTRY[:1] + [ONLY_WITH_HEARTBEATS]),
     Pin("replication-too-slow", "only-with-heartbeats", "TestManyCommands", [ONLY_WITH_HEARTBEATS], flags=("-timeout", "2s")),
     Pin("entries-sent-twice", "three-broadcasts", "TestFewBytes", [
-        before("return rf.lastIndex(), rf.currentTerm, true", "rf.broadcast()\n\trf.broadcast()\n\t"),
-        ("= 100 * time", "= 150 * time")]),
+        THREE_BROADCASTS, ("= 100 * time", "= 150 * time")]),
     known("too-many-heartbeats", "heartbeats-too-frequent"),
     Pin("time-limit", "correct", "TestManyCommands", [], flags=("-timeout", "1500ms")),
     Pin("slow-machine", "process-stopped", "TestElection", [
@@ -218,6 +221,7 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("leadercommit-not-sent", "always-zero", "TestBasic", [("rf.commitIndex, entries}", "0, entries}")]),
     Pin("applier-stuck", "never-started", "TestBasic", [("\tgo rf.applier()\n", "")]),
     known("follower-does-not-apply", "leader-commit-ignored", "TestBasic"),
+    Pin("follower-does-not-apply", "first-commit-only", "TestBasic", [(FOLLOWER_COMMIT, "min(args.LeaderCommit, 1)")]),
     known("leader-does-not-apply", "leader-does-not-apply", "TestBasic"),
     Pin("command-not-valid", "flag-unset", "TestBasic", [("CommandValid: true, ", "")]),
     known("start-index-off", "start-returns-wrong-index", "TestBasic"),
@@ -238,9 +242,6 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         "if prev > rf.lastIndex() {",
         "rf.commitIndex = max(rf.commitIndex, min(args.LeaderCommit, rf.lastIndex()))\n\trf.applyCond.Signal()\n\t")]),
     known("applied-different-commands+commits-beyond-match", "commit-beyond-new-entries"),
-    Pin("applied-different-commands+prevlogterm-not-compared", "heartbeats-unchecked", "TestReturn", [
-        before(MISMATCH, "len(entries) > 0 && "),
-        ("prev := rf.nextIndex[peer] - 1", "prev := rf.nextIndex[peer] - 1\n\tif rf.commitIndex == rf.lastIndex() {\n\t\tprev = rf.lastIndex()\n\t}")]),
 
     # Panics
     known("panic+prevlogindex-beyond-log", "index-out-of-range", "TestLag"),
@@ -270,11 +271,8 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     # Snapshots
     known("lastapplied-not-restored", "last-applied-not-restored", "TestInstall"),
     known("snapshot-overtakes-entries", "snapshot-overtakes-entries"),
-    Pin("old-snapshot-applied", "snapshot-delayed", "TestInstall", [(
-        "rf.snapshotPending = true",
-        "rf.snapshotPending = true\n\t\tmessage := rf.snapshotMsg()\n"
-        "\t\ttime.AfterFunc(heartbeatInterval*3/2, func() { rf.applyCh <- message })"),
-        ONLY_WITH_HEARTBEATS]),
+    Pin("old-snapshot-applied", "snapshot-repeated", "TestInstall", [after(
+        "<- message\n\t\t}\n\t\trf.mu.Lock()", "\n\t\trf.snapshotPending = rf.base > 0 && batch[len(batch)-1].CommandValid")]),
     Pin("snapshot-not-applied", "applier-not-told", "TestInstall", [("\t\trf.snapshotPending = true\n", "")]),
     known("snapshot-not-sent", "snapshot-never-sent", "TestInstall"),
     Pin("snapshot-not-installed", "log-not-replaced", "TestInstall", [
@@ -286,7 +284,7 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
         before("if prev > rf.lastIndex() {", "if prev < rf.base {\n\t\treply.ConflictIndex = prev + 1\n\t\treturn\n\t}\n\t"),
         ("rf.nextIndex[peer] = rf.lastIndex() + 1", "rf.nextIndex[peer] = rf.base + 1"),
         ("if index > rf.base {", "if index > rf.base && rf.role != leader {")]),
-    known("snapshot-does-not-trim", "snapshot-does-not-trim", "TestInstall"),
+    known("snapshot-does-not-trim", "snapshot-does-not-trim"),
     known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
     Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
@@ -302,7 +300,7 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     maelstrom("commit-not-advanced", "leader-never-commits", PYTHON_BUGS["leader-never-commits"], "--for", "5s", "--requests", "1"),
     maelstrom("slow-heartbeats", "heartbeats-slow", PYTHON_BUGS["heartbeats-slow"], "--for", "6s", "--requests", "0"),
     maelstrom("committed-without-majority", "commit-with-half", PYTHON_BUGS["commit-with-half"], "--for", "3s",
-              "--nodes", "5", "--loss", "50%@1500ms"),
+              "--isolate", "leader@1500ms"),
     maelstrom("accepted-stale-term", "stale-leader-accepted", PYTHON_BUGS["stale-leader-accepted"]
               + PYTHON_BUGS["reply-term-ignored"], "--for", "4s", "--isolate", "leader@1500ms", "--heal-at", "3s"),
     maelstrom("answer-from-nowhere", "invents-values", [('"value": self.store[key]}', '"value": -7}')],
