@@ -12,13 +12,14 @@ namespace {
 // "raft.go:212, applier" for a frame in the student's code, and nothing for others. A frame has two lines:
 //     lab/raft.(*Raft).applier.func1(0xc000128000)
 //         /home/me/src/raft/raft.go:212 +0x5c
+// After a fatal error or a signal, registers follow on that line.
 std::string studentPlace(const QString& function, const QString& position)
 {
-    static const QRegularExpression file(QStringLiteral(R"(^\s+(.*/([^/]+\.go:\d+))(?: \+0x\w+)?$)"));
+    static const QRegularExpression file(QStringLiteral(R"(^\s+(.*/([^/]+\.go:\d+))(?: \+0x.*)?$)"));
     static const QRegularExpression name(QStringLiteral(R"(^\s*(?:\S*/)?\w+\.(?:\(\*?\w+\)\.)?(\w+))"));
     static const QRegularExpression foreign(QStringLiteral(
-        R"(/src/(?:runtime|testing|sync|reflect|internal|encoding|log|fmt|time|sort|slices|bytes|math|context|container)/)"
-        R"(|/(?:labrpc|labgob|tester\d*)/|/(?:config|persister|proxy|test|\w*_test|_testmain)\.go:|/raft1/server\.go:)"));
+        R"((?:^|/src/)(?:runtime|testing|sync|reflect|internal|encoding|log|fmt|time|sort|slices|bytes|math|context|container)/)"
+        R"(|/(?:(?:lab)?rpc|labgob|tester\d*)/|/(?:config|persister|proxy|test|\w*_test|_testmain)\.go:|/raft1/server\.go:)"));
     const QRegularExpressionMatch found = file.match(position);
     if (!found.hasMatch() || found.captured(1).contains(foreign))
         return {};
@@ -33,6 +34,7 @@ GoOutput::Line GoOutput::read(const QString& line)
     static const QRegularExpression stack(QStringLiteral(R"(^goroutine \d+ .*\]:$)"));
     static const QRegularExpression ending(
         QStringLiteral(R"(^(exit status |FAIL|ok |PASS|--- |=== |Test|Fatal|make))"));
+    static const QRegularExpression recovered(QStringLiteral(R"( \[recovered(, repanicked)?\]$)"));
     const QString function = std::exchange(m_function, line);
     Line result;
     if (m_part == Part::Race) {
@@ -52,10 +54,8 @@ GoOutput::Line GoOutput::read(const QString& line)
         m_part = Part::Panic;
         m_stacks = 0;
         m_fact = {.what = std::string(trace::witness::panic),
-                  .detail = line.section(QStringLiteral(": "), 1)
-                                .remove(QStringLiteral(" [recovered]"))
-                                .left(maxMessage)
-                                .toStdString()};
+                  .detail =
+                      line.section(QStringLiteral(": "), 1).remove(recovered).left(maxMessage).toStdString()};
     } else if (m_part != Part::Plain) {
         m_stacks += line.contains(stack) ? 1 : 0;
         const bool hasEnded = line.contains(ending);

@@ -30,7 +30,7 @@ var (
 	tapGroup = regexp.MustCompile(`(?m)^(\d+) @(.*)\n(?:# labels: .*"` + tapLabel + `":"(\d+)")?`)
 	// The course's own files, as in "src/raft/config.go" and "src/tester1/srv.go".
 	tapCourseFile = regexp.MustCompile(
-		`/(labrpc|labgob|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
+		`/((lab)?rpc|labgob|tester\d*|kvtest\d*)/|/(config|persister|proxy|test|\w*_test)\.go$|/raft\d*/server\.go$`)
 	// The first function that a stack contains, from its top, tells how the goroutine waits.
 	tapWaits = [][2]string{
 		{"runtime.SimLoop", "running"}, {"runtime.SimPoint", "delayed"},
@@ -167,8 +167,9 @@ func tapBlocked(addresses string) (line tapLine, file string) {
 			line.Detail = "rpc"
 		}
 		for _, wait := range tapWaits {
-			// Virtual time makes a goroutine nap or delays it with the usual sleep.
-			isOpen := line.Detail == "" || (line.Detail == "sleep" && strings.HasPrefix(wait[0], "runtime.Sim"))
+			// Virtual time makes a goroutine nap with the usual sleep, and Cond.Wait ends by locking.
+			isOpen := line.Detail == "" || (line.Detail == "sleep" && strings.HasPrefix(wait[0], "runtime.Sim")) ||
+				wait[1] == "cond"
 			if len(own) == 0 && isOpen && strings.Contains(frame.Function, wait[0]) {
 				line.Detail = wait[1]
 			}
