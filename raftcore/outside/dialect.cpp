@@ -3,6 +3,7 @@
 
 #include "raftcore/outside/tr.h"
 #include "raftcore/trace/observe/messages.h"
+#include "raftcore/trace/observe/probed.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -102,6 +103,11 @@ QStringList Dialect::standardNames()
           previousTermNames, entriesNames, commandNames, commitNames, successNames, matchNames,
           snapshotIndexNames, snapshotTermNames})
         names << QLatin1String(*each.begin());
+    for (const trace::probed::Variable variable : trace::probed::variables) {
+        const QString name = QString::fromStdString(std::string(trace::probed::nameOf(variable)));
+        if (!names.contains(name, Qt::CaseInsensitive))
+            names << name;
+    }
     return names << QStringLiteral("ignore");
 }
 

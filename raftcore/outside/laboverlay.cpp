@@ -287,6 +287,10 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     setup.environment.insert(
         flags, QStringLiteral("-count=1 -exec=%1 %2 -overlay=%3 -vet=off").arg(copier, lab.usersFlags, file));
     setup.environment.insert(QStringLiteral("RAFTARIUM_LAB"), source.path());
+    QStringList fields;
+    for (const auto& [theirs, standard] : options.fields)
+        fields << theirs + u'=' + standard;
+    setup.environment.insert(QStringLiteral("RAFTARIUM_FIELDS"), fields.join(u','));
     setup.environment.insert(QStringLiteral("GOTMPDIR"), scratch);
     setup.environment.insert(QStringLiteral("PWD"), directory.path()); // Go prefers it to the real path
     if (findAbove(source, {QStringLiteral("go.mod")}).isEmpty()

@@ -9,10 +9,12 @@
 namespace ui {
 
 // Another program's follower shows a commit only by applying the entry. Figure 2 tells what it should have committed.
+// Where probes read the leaders' progress, they also read each commit index.
 inline bool infersCommits(const raft::trace::Header& header)
 {
     using raft::trace::Known;
-    return header.knows(Known::Messages) && !header.knows(Known::Disks) && header.sources.empty();
+    return header.knows(Known::Messages) && !header.knows(Known::Disks) && header.sources.empty()
+        && !header.knows(Known::Progress);
 }
 
 inline bool isCommitInferred(const raft::trace::NodeState& node, raft::Index index)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/observed/cause.h"
 
+#include "raftcore/why/observed/stateplace.h"
+
 #include <algorithm>
 
 namespace ui::why::observed {
@@ -105,6 +107,7 @@ const Causes& causes()
     static const Causes all = [] {
         Causes rows;
         for (const auto part : {
+                 stateCauses,
                  provenCauses,
                  blockingCauses,
                  storageCauses,
@@ -183,6 +186,7 @@ std::vector<Finding> findingsOf(const Inquiry& inquiry)
             }
         }
     }
+    addPlaces(inquiry, findings);
     return findings;
 }
 

@@ -11,6 +11,8 @@ namespace ui::why::observed {
 
 namespace witness = raft::trace::witness;
 
+class StateHistory;
+
 // What every detector starts from: the tester's complaint, its last wait, and the nodes that it waited for.
 class Inquiry {
 public:
@@ -60,6 +62,7 @@ public:
     const Rpc* leadership = nullptr;   // the first request of the group's present leader, if it has one
     const Sighting* command = nullptr; // the last Start() that took the command which the tester waited for
     bool isReadable = false; // all messages of the last wait were read, and paired with their replies
+    mutable std::shared_ptr<const StateHistory> states; // see StateHistory::of
 
 private:
     void readVerdict();

@@ -17,6 +17,9 @@ add_test(NAME outside_lockstep
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/lockstep.py $<TARGET_FILE:raftarium-cli>)
 set_tests_properties(outside_lockstep PROPERTIES TIMEOUT 600 LABELS outside)
 test_needs(outside_lockstep raftarium-cli)
+add_test(NAME outside_probes COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/probes.py $<TARGET_FILE:raftarium-cli>)
+set_tests_properties(outside_probes PROPERTIES TIMEOUT 600 LABELS outside)
+test_needs(outside_probes raftarium-cli)
 test_needs(outside_reports raftarium-cli)
 
 foreach(name outside_exam outside_exam_long)

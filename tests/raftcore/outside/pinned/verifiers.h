@@ -98,5 +98,6 @@ private:
 
 void addMessageVerifiers(Verifiers& verifiers);
 void addWitnessVerifiers(Verifiers& verifiers);
+void addStateVerifiers(Verifiers& verifiers);
 
 } // namespace pinned
