@@ -4,6 +4,7 @@
 #include "raftcore/narration/citationtext.h"
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/keyvaluewitness.h"
 #include "raftcore/trace/observe/witness.h"
 
 namespace ui {
@@ -233,7 +234,7 @@ Weight Narrator::weightOf(const Event& event) const
             [](const RuleSwitched&) { return Weight::Headline; },
             [](const Noted&) { return Weight::Headline; },
             [&](const Witnessed& e) {
-                return e.what == witness::persist ? Weight::Detail : headlineIf(event.node.isEmpty() || e.what == witness::start || e.what == witness::holds);
+                return e.what == witness::persist ? Weight::Detail : headlineIf((event.node.isEmpty() && !witness::isOfClerk(e.what)) || e.what == witness::start || e.what == witness::holds);
             },
             [](const Violated&) { return Weight::Headline; },
             [](const TimerFired& e) { return e.timer == Timer::Election ? Weight::Normal : Weight::Detail; },

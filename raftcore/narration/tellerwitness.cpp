@@ -2,6 +2,7 @@
 // Sentences about what another program's tester saw.
 #include "raftcore/narration/teller.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/keyvaluewitness.h"
 #include "raftcore/trace/observe/witness.h"
 
 namespace ui {
@@ -37,6 +38,16 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
         return tr("waits at %1 (%2)").arg(words, detail);
     if (e.what == witness::leaks)
         return tr("can leave %1 without unlocking").arg(words);
+    if (e.what == witness::clerkGet)
+        return tr("call %1: a clerk gets %2").arg(text::of(e.count), text::data(e.detail));
+    if (e.what == witness::clerkPut)
+        return tr("call %1: a clerk sets %2 to %3").arg(text::of(e.count), text::data(e.detail), command);
+    if (e.what == witness::clerkAppend)
+        return tr("call %1: a clerk appends %3 to %2").arg(text::of(e.count), text::data(e.detail), command);
+    if (e.what == witness::clerkReturn)
+        return tr("call %1 returns").arg(text::of(e.count)) + (detail.isEmpty() ? Text() : " " + detail);
+    if (e.what == witness::answer)
+        return tr("answers a request at %1: %2").arg(words, detail);
     if (e.what == witness::item)
         return tr("the exam stages %1").arg(words);
     if (e.what == witness::step)

@@ -3,6 +3,7 @@
 
 #include "raftcore/files/errortext.h"
 #include "raftcore/outside/labsources.h"
+#include "raftcore/outside/servicehooks.h"
 #include "raftcore/outside/tr.h"
 
 #include <QDir>
@@ -204,7 +205,7 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
             withFieldsOf(overlay[network], text);
     std::set<QString> packages{directory.path()};
     for (const QFileInfo& sibling : source.entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot))
-        packages.insert(sibling.filePath());
+        packages.insert({sibling.filePath(), sibling.filePath() + QStringLiteral("/rsm")});
     packages.erase(labrpc.path());
     TappedLab lab;
     for (const QString& package : packages) {
@@ -219,6 +220,8 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
         if (options.play)
             muteAnnotations(package, overlay);
     }
+    if (hooksTester)
+        hookServices({packages.begin(), packages.end()}, overlay);
 
     Child::Setup& setup = lab.setup;
     setup.directory = directory.path();

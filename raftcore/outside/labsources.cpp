@@ -18,7 +18,7 @@ bool anyContains(const Sources& sources, const QString& pattern)
 // In the course's raft1, server.go belongs to the tester. Elsewhere a file of that name is the student's.
 bool isCourseFile(const QString& path, const QString& source)
 {
-    static const QRegularExpression name(QStringLiteral(R"(/(config|test|kvtest|\w+_test)\.go$)"));
+    static const QRegularExpression name(QStringLiteral(R"(/(config|test|kvtest|porcupine|\w+_test)\.go$)"));
     return path.contains(name) || (path.endsWith(u"/server.go") && source.contains(u"type rfsrv struct"));
 }
 
@@ -111,7 +111,10 @@ void hookTester(const QString& directory, Sources& overlay)
     static const QRegularExpression cleanup =
         linePattern(QStringLiteral(R"(^(func \(\w+ \*(?:[cC]onfig|Test)\) [cC]leanup\(\) \{))"));
     const Sources sources = sourcesIn(directory);
-    const QString labrpc = labrpcImportIn(sources);
+    QString labrpc = labrpcImportIn(sources);
+    // Since 2025, the key-value tests fail in a package that does not import labrpc.
+    if (labrpc.isEmpty() && directory.endsWith(u"/kvtest1"))
+        labrpc = labrpcImportIn(sourcesIn(directory + QStringLiteral("/../tester1")));
     const bool hasRaft = anyContains(sources, QStringLiteral(R"(^func Make\()"));
     for (const auto& [path, original] : sources) {
         if (labrpc.isEmpty() || !isCourseFile(path, original))

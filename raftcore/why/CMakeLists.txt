@@ -6,6 +6,7 @@ raftarium_library(raftcore_why COLD
     questions.cpp recovery.cpp replication.cpp requests.cpp span.cpp splitvote.cpp symptom.cpp timers.cpp unseating.cpp
     observed/blocking.cpp observed/cause.cpp observed/claim.cpp observed/complaint.cpp observed/failure.cpp
     observed/inquiry.cpp observed/ledger.cpp observed/proven.cpp
+    observed/keyvalue.cpp observed/keyvaluehistory.cpp
   LINK raftcore_check raftcore_narration raftcore_cluster raftcore_network raftcore_index)
 # The diagnosis is compiled apart from the other answers, so that a new cause does not rebuild them.
 get_target_property(sources engine_why SOURCES)

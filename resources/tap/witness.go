@@ -240,7 +240,7 @@ func TapFailf(format string, arguments ...interface{}) string {
 			c.dumpAll()
 		}
 		c.isOver = false
-		c.tell(tapLine{Type: "saw", From: -1, What: "failed", Text: tapShort(text)})
+		c.tell(tapLine{Type: "saw", From: -1, What: "failed", Text: tapCapped(text)})
 		c.end("failed")
 	}
 	return text

@@ -104,6 +104,7 @@ const Causes& causes()
     static const Causes all = [] {
         Causes rows;
         for (const auto part : {
+                 keyValueCauses,
                  provenCauses,
                  blockingCauses,
              }) {

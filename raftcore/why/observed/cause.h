@@ -55,6 +55,7 @@ using Causes = std::vector<Cause>;
 const Causes& causes();
 Causes provenCauses();
 Causes blockingCauses();
+Causes keyValueCauses();
 
 // Asks the detectors, and ranks what they find: the proven findings that explain the failure, the likely causes, and
 // then what was also found.

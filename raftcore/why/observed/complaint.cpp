@@ -45,6 +45,11 @@ constexpr auto testerPhrases = std::to_array<std::pair<std::string_view, Complai
     {"wrong value", Complaint::WrongResult},
     {"in Append result", Complaint::WrongResult},
     {"Get(", Complaint::WrongResult},
+    {"in minority completed", Complaint::WrongResult},
+    {"Wrong number of puts", Complaint::WrongResult},
+    {"Wrong value", Complaint::WrongResult},
+    {"wrong expecting", Complaint::WrongResult},
+    {"puts on server", Complaint::WrongResult},
 });
 
 std::optional<std::uint64_t> numberAfter(std::string_view message, std::string_view phrase)
@@ -57,6 +62,14 @@ std::optional<std::uint64_t> numberAfter(std::string_view message, std::string_v
         || number > Index::limit)
         return std::nullopt;
     return number;
+}
+
+// Up to the end of the message, if that is cut off before the second phrase.
+std::string textBetween(std::string_view message, std::string_view first, std::string_view second)
+{
+    const std::size_t at = message.find(first);
+    const std::string_view rest = at == std::string_view::npos ? "" : message.substr(at + first.size());
+    return std::string(rest.substr(0, rest.find(second)));
 }
 
 } // namespace
@@ -81,6 +94,12 @@ Complaint parseComplaint(std::string message)
     for (const std::string_view before : {"out of order ", ", got ", "commit index=", "match: index "}) {
         if (const auto index = numberAfter(message, before))
             complaint.index = Index(*index);
+    }
+    if (complaint.kind == Complaint::WrongResult) {
+        const bool isOfCheck = message.find("\nreceived:\n") != std::string::npos;
+        complaint.wanted = textBetween(message, isOfCheck ? "expected:\n" : "wanted:\n", "\n");
+        complaint.got = textBetween(message, isOfCheck ? "\nreceived:\n" : "\n, got\n", "\n");
+        complaint.repeated = textBetween(message, "duplicate element ", " in Append result");
     }
     complaint.message = std::move(message);
     return complaint;

@@ -43,6 +43,8 @@ struct Complaint {
     std::string command{}; // that the tester waited for; a long one is cut off
     NodeId node{};         // that the message names
     Index index{};         // that the node applied
+    // Of a key-value test: the two values that it compared, or the part that it found twice in one.
+    std::string wanted{}, got{}, repeated{};
 };
 
 Complaint parseComplaint(std::string message);

@@ -3,6 +3,7 @@
 #include "raftcore/why/observed/failure.h"
 
 #include "raftcore/why/observed/cause.h"
+#include "raftcore/why/observed/keyvalue.h"
 
 #include <algorithm>
 
@@ -48,7 +49,7 @@ Text verdictOf(const observed::Inquiry& inquiry, const std::vector<Finding>& fin
 {
     constexpr std::size_t maxMessage = 200;
     const Text test = text::plain(inquiry.evidence.store.header().cluster);
-    std::string message = inquiry.complaint.message;
+    std::string message = observed::abridgedMessage(inquiry.complaint);
     std::ranges::replace(message, '\n', ' ');
     message.erase(message.find_last_not_of(". ") + 1);
     if (inquiry.hasFailed())
