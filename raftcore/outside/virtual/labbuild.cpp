@@ -84,7 +84,7 @@ private:
     {
         const QDir tool(m_folder.filePath(QStringLiteral("tool")));
         Sources files = sourcesIn(QStringLiteral(":/tap/virtual/tool"));
-        files[QStringLiteral("go.mod")] = QStringLiteral("module tool\n\ngo 1.13\n");
+        files[QStringLiteral("go.mod")] = QStringLiteral("module raftariumtool\n\ngo 1.13\n");
         for (const auto& [path, text] : files) {
             if (auto written = writeScratchFile(tool.filePath(QFileInfo(path).fileName()), text.toUtf8());
                 !written)
