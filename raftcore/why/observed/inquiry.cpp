@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/observed/inquiry.h"
 
+#include "raftcore/trace/observe/virtualtime.h"
+
 #include <algorithm>
 #include <set>
 
@@ -27,7 +29,7 @@ void Inquiry::readVerdict()
         end = passes.empty() ? end : passes.front()->at;
         return;
     }
-    end = failures.empty() ? panic->at : failures.front()->at;
+    end = failures.empty() ? panic->at : beginOfLastDump(failures.front()->at);
     const auto told =
         std::ranges::find_if(failures, [](const Sighting* seen) { return !seen->text.empty(); });
     const std::string message = told == failures.end() ? std::string() : (*told)->text;
@@ -41,6 +43,27 @@ void Inquiry::readVerdict()
         complaint.kind = Complaint::Race;
     else if (message.empty() && !ledger.violations.empty())
         complaint.kind = Complaint::Violation;
+}
+
+// Before it reports a failure, the shim dumps each node's stacks. The nodes stand still meanwhile, which takes seconds
+// on a busy machine, and is no part of the tester's wait.
+Mark Inquiry::beginOfLastDump(Mark failure) const
+{
+    Mark begin = failure;
+    Nodes dumped;
+    for (auto seen = ledger.sightings.rbegin(); seen != ledger.sightings.rend(); ++seen) {
+        if (seen->at >= failure)
+            continue;
+        const bool isStack =
+            seen->what == witness::holds || seen->what == witness::waits || seen->what == witness::leaks;
+        const bool isSameDump = !dumped.empty() && seen->node == dumped.back();
+        if (!isStack || seen->at.n + 1 != begin.n || begin.t - seen->at.t > threshold::electionRound
+            || (!isSameDump && isAmong(dumped, seen->node)))
+            break;
+        dumped.push_back(seen->node);
+        begin = seen->at;
+    }
+    return failure.t - begin.t > threshold::scheduling ? begin : failure;
 }
 
 void Inquiry::findGroup()
@@ -77,7 +100,12 @@ void Inquiry::findWait()
             ? seen.at > calm
             : seen.text.compare(0, comparedBytes, complaint.command, 0, comparedBytes) == 0;
     };
-    command = latest(witness::start, {}, isAwaitedCommand);
+    // A command that was taken just before the end has had no time, so an earlier attempt tells more.
+    command = latest(witness::start, {}, [&](const Sighting& seen) {
+        return isAwaitedCommand(seen) && since(seen.at) >= patience(threshold::fewHeartbeats);
+    });
+    if (command == nullptr && !complaint.command.empty())
+        command = latest(witness::start, {}, isAwaitedCommand);
     // The tester offers its command again and again, and no other in between.
     Mark offered;
     for (auto seen = ledger.sightings.rbegin(); seen != ledger.sightings.rend() && !complaint.command.empty();
@@ -185,7 +213,7 @@ bool Inquiry::wasStalled(raft::Time from, raft::Time to) const
         return seen.at.t - length < to
             && seen.at.t + (seen.what == witness::stall ? Duration() : length) > from;
     };
-    return latest(witness::stall, {}, overlaps) != nullptr || latest("delay", {}, overlaps) != nullptr;
+    return latest(witness::stall, {}, overlaps) != nullptr || latest(witness::delay, {}, overlaps) != nullptr;
 }
 
 Mark Inquiry::startOf(const NodeId& node, Mark at) const
