@@ -40,8 +40,7 @@ Command keyOf(const ClerkCall& call)
 Claim claimAnswer(const Sighting& answer)
 {
     const std::string request(requestOf(answer)), reply(replyOf(answer));
-    return reply.empty() ? says::acknowledgedClerk({answer.at.n}, answer.node, request)
-                         : says::answeredClerk({answer.at.n}, answer.node, request, reply);
+    return says::answeredClerk({answer.at.n}, answer.node, request, reply.empty() ? "{}" : reply);
 }
 
 Claim claimCopies(const Sightings& copies)

@@ -55,8 +55,6 @@ inline constexpr ClaimKind<NodeId, Index> hadReceived{
 // The answer.
 inline constexpr ClaimKind<NodeId, std::string, std::string> answeredClerk{
     "answered-clerk", RAFT_TRANSLATE_NOOP("ui::why", "%1 answered %2 with %3.")};
-inline constexpr ClaimKind<NodeId, std::string> acknowledgedClerk{
-    "acknowledged-clerk", RAFT_TRANSLATE_NOOP("ui::why", "%1 answered %2 with an empty reply.")};
 // The apply, the Start(), and the answer.
 inline constexpr ClaimKind<NodeId, Index, std::string> receivedOther{
     "received-other",

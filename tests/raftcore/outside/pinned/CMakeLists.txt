@@ -1,3 +1,4 @@
 # SPDX-License-Identifier: MIT
 raftarium_test(tst_pinned SOURCES tst_pinned.cpp recording.cpp messageclaims.cpp witnessclaims.cpp
+  keyvalueclaims.cpp
   LINK raftcore_why raftcore_trace LABELS outside)

@@ -36,6 +36,13 @@ def maelstrom(codes: str, name: str, patches: list[tuple[str, str]], *flags: str
     return Pin(codes, "maelstrom-" + name, None, patches, flags, tries=4)
 
 
+def service(codes: str, name: str, test: str, *patches: tuple[str, str], file: str = "server.go") -> Pin:
+    package = "kv" if file == "server.go" else "kv/rsm"
+    return Pin(codes, "kv-" + name, test, list(patches), package=package, file=file)
+
+
+NO_FILTER = ("} else if op.Serial > kv.state.Serials[op.Clerk] {", "} else {")
+ANY_COMMAND = ("if applied.op != op {", "if false {")
 IS_FREE = "rf.votedFor == nobody || rf.votedFor == args.CandidateId"
 CLOSE_TIMEOUTS = ("= 600 * time", "= 360 * time")
 START = "rf.log = append(rf.log, LogEntry{rf.currentTerm, command})"
@@ -294,6 +301,32 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     Pin("wrong-snapshot-sent", "raft-state-sent", "TestInstall", [
         ("rf.log[0].Term, rf.snapshot})", "rf.log[0].Term, rf.persister.ReadRaftState()})")]),
     Pin("wrong-snapshot", "bytes-not-applied", "TestInstall", [("Snapshot: rf.snapshot, ", "")]),
+
+    # Key-value services
+    service("request-applied-twice", "no-filter", "TestUnreliable", NO_FILTER),
+    service("request-applied-twice", "clerks-unseen", "TestUnreliable", NO_FILTER,
+            ("rf       *raft.Raft", "rf       *consensus"), before("type KVServer struct", "type consensus = raft.Raft\n\n")),
+    service("duplicates-not-in-snapshot", "values-only", "TestResendAfterRestart",
+            ("Encode(kv.state)", "Encode(state{Values: kv.state.Values})")),
+    service("entry-applied-twice", "snapshot-index-low", "TestSnapshotRestart", NO_FILTER,
+            ("Snapshot(index, ", "Snapshot(index-1, ")),
+    service("reply-for-other-command", "write", "TestWriteInMinority", ANY_COMMAND),
+    service("reply-for-other-command", "read", "TestReadAcrossTerms", ANY_COMMAND),
+    service("reply-for-other-command", "submit", "TestSubmitInMinority", ("applied.op == op", "true"), file="rsm.go"),
+    service("reply-before-apply", "write", "TestWriteInMinority",
+            before("\tselect {", '\tif op.Kind != "Get" {\n\t\treturn Reply{Err: OK}\n\t}\n')),
+    service("stale-read", "local-get", "TestReadInMinority", after(
+        "Get(args *Op, reply *Reply) {\n",
+        "\tif _, leads := kv.rf.GetState(); leads {\n\t\t*reply = Reply{OK, kv.state.Values[args.Key]}\n\t\treturn\n\t}\n")),
+    service("write-dropped", "filter-off-by-one", "TestUnreliable", after("> kv.state.Serials[op.Clerk]", "+1")),
+    service("write-dropped", "version-stuck", "TestVersions", (
+        "kv.values[args.Key] = Reply{Value: args.Value, Version: held.Version + 1}",
+        "if held.Version == 0 {\n\t\tkv.values[args.Key] = Reply{Value: args.Value, Version: 1}\n\t}"), file="service.go"),
+    service("resent-put-denied", "never-maybe", "TestVersions", after("&& wasResent", " && false"), file="service.go"),
+    service("none", "unreliable", "TestUnreliable"),
+    service("none", "restart", "TestResendAfterRestart"),
+    service("none", "minority", "TestWriteInMinority"),
+    service("none", "versions", "TestVersions", file="service.go"),
 
     # Maelstrom nodes have no tester, so their causes follow from the messages alone.
     maelstrom("no-election", "timer-never-fires", PYTHON_BUGS["timer-never-fires"], "--for", "5s", "--requests", "0"),

@@ -6,6 +6,7 @@
 #include "raftcore/why/ending.h"
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/failure.h"
+#include "raftcore/why/observed/keyvalue.h"
 #include "raftcore/why/observed/progress.h"
 #include "tests/raftcore/outside/pinned/verifiers.h"
 #include "tests/support/testclass.h"
@@ -84,6 +85,12 @@ class PinnedTest : public QObject {
             if (const observed::Detected found = isAsked ? cause.detect(inquiry) : std::nullopt)
                 run.claims.insert(run.claims.end(), found->evidence.begin(), found->evidence.end());
         }
+        // A correct service is not blamed, even if its test should fail. The same request in the log twice is legal.
+        if (run.name.startsWith("none.kv-")) {
+            observed::Inquiry failed = inquiry;
+            failed.complaint.kind = observed::Complaint::WrongResult;
+            QVERIFY2(observed::findingsOf(failed).empty(), qPrintable(run.name));
+        }
         m_replays.push_back(std::move(run));
     }
 
@@ -97,6 +104,7 @@ private Q_SLOTS:
     {
         addMessageVerifiers(m_verifiers);
         addWitnessVerifiers(m_verifiers);
+        addKeyValueVerifiers(m_verifiers);
         const QStringList pattern{"*.raftlog*"};
         for (const QFileInfo& file :
              QDir(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings").entryInfoList(pattern))
@@ -191,6 +199,20 @@ private Q_SLOTS:
         const std::optional<observed::CodePlace>& place = run->answer.findings.at(0).place;
         QVERIFY(place && place->line > 0);
         QCOMPARE(place->file + ' ' + place->function, "raft.go GetState");
+    }
+
+    void longValuesAreShownWhereTheyDiffer()
+    {
+        const auto abridged = [](const std::string& wanted, const std::string& got) {
+            return observed::abridgedMessage(observed::parseComplaint("get wrong value, key 0, wanted:\n"
+                                                                      + wanted + "\n, got\n" + got + '\n'));
+        };
+        const std::string same(300, 'a'), shown(21, 'a');
+        QCOMPARE(abridged(same + "x", same + "y"),
+                 "get wrong value, key 0, wanted:\n…" + shown + "x\n, got\n…" + shown + "y\n");
+        QCOMPARE(abridged(same, ""),
+                 "get wrong value, key 0, wanted:\n" + same.substr(0, 56) + "…\n, got\n\n");
+        QCOMPARE(abridged("13", "14"), "get wrong value, key 0, wanted:\n13\n, got\n14\n");
     }
 
     void aTestersMessageIsParsed()

@@ -93,5 +93,6 @@ public:
 
 void addMessageVerifiers(Verifiers& verifiers);
 void addWitnessVerifiers(Verifiers& verifiers);
+void addKeyValueVerifiers(Verifiers& verifiers);
 
 } // namespace pinned

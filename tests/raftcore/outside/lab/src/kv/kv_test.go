@@ -77,27 +77,36 @@ func TestResendAfterRestart(t *testing.T) {
 	check(t, ck, "k", "ax 0 0 y")
 }
 
-// A leader that is cut off takes a write, which the others replace.
-func TestWriteInMinority(t *testing.T) {
+// inMinority gives a leader that is cut off one request, and the others another, which takes its place in the log.
+func inMinority(t *testing.T, lonely, others func(*Clerk), last string) {
 	cfg := makeConfig(t, 0)
 	defer cfg.Cleanup()
-	makeClerk(cfg, 0, 1, 2).Put("k", "13")
+	ck := makeClerk(cfg, 0, 1, 2)
+	ck.Put("k", "13")
+	ck.Put("other", "99")
 	old := cfg.Leader(0, 1, 2)
 	cfg.Isolate(old)
-	lonely, names := cfg.MakeEnds(old)
+	ends, names := cfg.MakeEnds(old)
 	done := make(chan bool, 1)
-	go func() { MakeClerk(lonely).Put("k", "15"); done <- true }()
-	ck := makeClerk(cfg, cfg.Except(old)...)
-	ck.Put("k", "14")
+	go func() { defer close(done); lonely(MakeClerk(ends)); done <- true }()
+	others(makeClerk(cfg, cfg.Except(old)...))
 	if len(done) > 0 {
-		t.Fatalf("Put in minority completed")
+		t.Fatalf("Request in minority completed")
 	}
 	cfg.Isolate(-1)
 	for _, name := range names {
 		cfg.Net.Enable(name, true)
 	}
 	<-done
-	check(t, ck, "k", "15")
+	check(t, makeClerk(cfg, cfg.Except(old)...), "k", last)
+}
+
+func TestWriteInMinority(t *testing.T) {
+	inMinority(t, func(ck *Clerk) { ck.Put("k", "15") }, func(ck *Clerk) { ck.Put("k", "14") }, "15")
+}
+
+func TestReadAcrossTerms(t *testing.T) {
+	inMinority(t, func(ck *Clerk) { check(t, ck, "k", "13") }, func(ck *Clerk) { ck.Get("other") }, "13")
 }
 
 func TestReadInMinority(t *testing.T) {
