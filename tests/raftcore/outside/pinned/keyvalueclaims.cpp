@@ -141,8 +141,13 @@ void addServerVerifiers(Verifiers& v)
           [](const Recording& run, const Events& e, Index first, Index last, const std::string& command) {
               const auto holds = [&](std::uint64_t n, Index index) {
                   const Entry* sent = run.packet(n).entry(index);
+                  // A replicated state machine wraps each copy of a request with a number of its own.
+                  const std::string request =
+                      command.substr(std::min(command.find("Request:"), command.size()));
                   return sent != nullptr ? sent->data == command
-                                         : isApply(run, n, {}, index) && bodyAt(run, n).text == command;
+                                         : isApply(run, n, {}, index)
+                          && bodyAt(run, n).text.ends_with(index == last || request.empty() ? command
+                                                                                            : request);
               };
               return first < last && holds(e[0], last) && holds(e[1], first);
           });

@@ -125,7 +125,7 @@ void addPersisterVerifiers(Verifiers& v)
     });
     v.add(says::readNothing, [](const Recording& run, const Events& e, const NodeId& node) {
         run.startBefore(node, e[1]) == e[0]
-            && run.noneSeen(e[0], e[1], "restore", node, [](const trace::Witnessed&) { return true; })
+            && run.noneSeen(e[0], e[1], "restore", node, [](const trace::Witnessed&) { return true; });
     });
     v.add(says::readEmpty, [](const Recording& run, const Events& e, const NodeId& node) {
         return saw(run, e[0], "restore", node, [&](const trace::Witnessed& w) { return w.count == 0; });
