@@ -124,7 +124,7 @@ void addPersisterVerifiers(Verifiers& v)
         return run.startBefore(node, e[0]) == e[0] && run.startBefore(node, e[0] - 1) != 0;
     });
     v.add(says::readNothing, [](const Recording& run, const Events& e, const NodeId& node) {
-        run.startBefore(node, e[1]) == e[0]
+        return run.startBefore(node, e[1]) == e[0]
             && run.noneSeen(e[0], e[1], "restore", node, [](const trace::Witnessed&) { return true; });
     });
     v.add(says::readEmpty, [](const Recording& run, const Events& e, const NodeId& node) {
