@@ -5,6 +5,8 @@
 #include "raftcore/narration/reasons.h"
 #include "raftcore/narration/text.h"
 #include "raftcore/trace/observe/probed.h"
+#include "raftcore/trace/observe/keyvaluewitness.h"
+#include "raftcore/trace/observe/witness.h"
 
 namespace ui {
 
@@ -233,7 +235,7 @@ Weight Narrator::weightOf(const Event& event) const
             [](const RuleSwitched&) { return Weight::Headline; },
             [](const Noted&) { return Weight::Headline; },
             [&](const Witnessed& e) {
-                return e.what == witness::persist || witness::isOfProbe(e.what) ? Weight::Detail : headlineIf(event.node.isEmpty() || e.what == witness::start || e.what == witness::holds);
+                return e.what == witness::persist || witness::isOfProbe(e.what) ? Weight::Detail : headlineIf((event.node.isEmpty() && !witness::isOfClerk(e.what)) || e.what == witness::start || e.what == witness::holds);
             },
             [](const Violated&) { return Weight::Headline; },
             [](const TimerFired& e) { return e.timer == Timer::Election ? Weight::Normal : Weight::Detail; },

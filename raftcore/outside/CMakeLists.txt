@@ -12,6 +12,7 @@ raftarium_library(raftcore_outside COLD
     observedworld.cpp
     program.cpp program.h
     run.cpp
+    servicehooks.cpp
     supervisor.cpp
     tapadapter.cpp
     tapreader.cpp

@@ -108,6 +108,7 @@ const Causes& causes()
         Causes rows;
         for (const auto part : {
                  stateCauses,
+                 keyValueCauses,
                  provenCauses,
                  blockingCauses,
                  storageCauses,

@@ -69,6 +69,7 @@ const Causes& causes();
 Causes stateCauses();
 Causes provenCauses();
 Causes blockingCauses();
+Causes keyValueCauses();
 Causes storageCauses();
 Causes electionCauses();
 Causes leaderCauses();

@@ -6,6 +6,7 @@
 #include "raftcore/why/ending.h"
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/failure.h"
+#include "raftcore/why/observed/keyvalue.h"
 #include "raftcore/why/observed/progress.h"
 #include "raftcore/why/observed/statechecks.h"
 #include "tests/raftcore/outside/pinned/verifiers.h"
@@ -90,6 +91,12 @@ class PinnedTest : public QObject {
             std::ranges::copy_if(finding.claims, std::back_inserter(run.claims), observed::isAboutPlace);
         if (inquiry.complaint.kind == observed::Complaint::Passed && run.answer.findings.empty())
             run.breaches = observed::breachedCodes(inquiry);
+        // A correct service is not blamed, even if its test should fail. The same request in the log twice is legal.
+        if (run.name.startsWith("none.kv-")) {
+            observed::Inquiry failed = inquiry;
+            failed.complaint.kind = observed::Complaint::WrongResult;
+            QVERIFY2(observed::findingsOf(failed).empty(), qPrintable(run.name));
+        }
         m_replays.push_back(std::move(run));
     }
 
@@ -104,6 +111,7 @@ private Q_SLOTS:
         addMessageVerifiers(m_verifiers);
         addWitnessVerifiers(m_verifiers);
         addStateVerifiers(m_verifiers);
+        addKeyValueVerifiers(m_verifiers);
         const QStringList pattern{"*.raftlog*"};
         for (const QFileInfo& file :
              QDir(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings").entryInfoList(pattern))
@@ -223,6 +231,20 @@ private Q_SLOTS:
                      qPrintable(run.name));
             QCOMPARE(found->place->file, "raft.go");
         }
+    }
+
+    void longValuesAreShownWhereTheyDiffer()
+    {
+        const auto abridged = [](const std::string& wanted, const std::string& got) {
+            return observed::abridgedMessage(observed::parseComplaint("get wrong value, key 0, wanted:\n"
+                                                                      + wanted + "\n, got\n" + got + '\n'));
+        };
+        const std::string same(300, 'a'), shown(21, 'a');
+        QCOMPARE(abridged(same + "x", same + "y"),
+                 "get wrong value, key 0, wanted:\n…" + shown + "x\n, got\n…" + shown + "y\n");
+        QCOMPARE(abridged(same, ""),
+                 "get wrong value, key 0, wanted:\n" + same.substr(0, 56) + "…\n, got\n\n");
+        QCOMPARE(abridged("13", "14"), "get wrong value, key 0, wanted:\n13\n, got\n14\n");
     }
 
     void aTestersMessageIsParsed()

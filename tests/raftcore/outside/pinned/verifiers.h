@@ -99,5 +99,6 @@ private:
 void addMessageVerifiers(Verifiers& verifiers);
 void addWitnessVerifiers(Verifiers& verifiers);
 void addStateVerifiers(Verifiers& verifiers);
+void addKeyValueVerifiers(Verifiers& verifiers);
 
 } // namespace pinned
