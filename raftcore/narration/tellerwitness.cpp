@@ -3,9 +3,9 @@
 #include "raftcore/narration/probetext.h"
 #include "raftcore/narration/teller.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/keyvaluewitness.h"
 #include "raftcore/trace/observe/probed.h"
 #include "raftcore/trace/observe/virtualtime.h"
-#include "raftcore/trace/observe/keyvaluewitness.h"
 #include "raftcore/trace/observe/witness.h"
 
 namespace ui {

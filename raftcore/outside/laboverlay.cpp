@@ -259,7 +259,7 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
             muteAnnotations(package, overlay);
     }
     if (hooksTester)
-        hookServices({packages.begin(), packages.end()}, overlay);
+        hookServices({packages.begin(), packages.end()}, labrpc.dirName(), overlay);
 
     Child::Setup& setup = lab.setup;
     setup.directory = directory.path();

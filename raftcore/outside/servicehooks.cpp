@@ -155,12 +155,13 @@ void hookServiceMake(QString& source)
                   .arg(package);
 }
 
-void hookService(const QString& directory, const QString& raftMethods, Sources& overlay)
+void hookService(const QString& directory, const QString& network, const QString& raftMethods,
+                 Sources& overlay)
 {
     Sources sources = sourcesIn(directory);
     std::erase_if(sources, [](const auto& each) { return each.first.endsWith(u"_test.go"); });
     const ServiceNames names = serviceNamesIn(sources);
-    const QString labrpc = labrpcImportIn(sources);
+    const QString labrpc = labrpcImportIn(sources, network);
     if (labrpc.isEmpty() || (names.serverRaft.isEmpty() && names.rsmRaft.isEmpty()))
         return;
     const QString raft = names.rsmRaft.isEmpty() ? names.serverRaft : names.rsmRaft;
@@ -190,7 +191,7 @@ void hookService(const QString& directory, const QString& raftMethods, Sources& 
 
 } // namespace
 
-void hookServices(const QStringList& packages, Sources& overlay)
+void hookServices(const QStringList& packages, const QString& network, Sources& overlay)
 {
     // Before 2021, each student chose the parameters of Snapshot.
     const bool hasSnapshot = std::ranges::any_of(packages, [](const QString& package) {
@@ -199,8 +200,8 @@ void hookServices(const QStringList& packages, Sources& overlay)
                     .isEmpty();
     });
     for (const QString& package : packages)
-        hookService(package, hasSnapshot ? QStringLiteral("Start|Snapshot") : QStringLiteral("Start"),
-                    overlay);
+        hookService(package, network,
+                    hasSnapshot ? QStringLiteral("Start|Snapshot") : QStringLiteral("Start"), overlay);
 }
 
 } // namespace raft::outside

@@ -5,6 +5,8 @@
 #include "raftcore/narration/citationtext.h"
 #include "raftcore/narration/rules.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/virtualtime.h"
+#include "raftcore/trace/observe/witness.h"
 #include "raftcore/why/programcauses.h"
 #include "ui/session/session.h"
 
@@ -179,6 +181,17 @@ void WhyView::follow(const why::Reason& reason)
         m_session.seekEvent(reason.event);
     m_session.select(std::holds_alternative<std::monostate>(reason.subject) ? Subject(EventRef{reason.event}) : reason.subject);
     lay();
+}
+
+void WhyView::showLostMoment()
+{
+    refresh(true);
+    const auto lost = std::ranges::find_if(m_answer.reasons, [this](const why::Reason& reason) {
+        raft::trace::Event event;
+        return m_session.trace()->read(reason.event, event) && raft::trace::witness::of(event, raft::trace::witness::lost);
+    });
+    if (lost != m_answer.reasons.end())
+        follow(*lost);
 }
 
 void WhyView::goBack()

@@ -29,6 +29,7 @@ public Q_SLOTS:
     void ask(const ui::why::Question& question); // opens it, and what it is about is selected
     void activate(int item) override;
     void goBack();
+    void showLostMoment(); // of a test in virtual time, if the answer has one
 
 Q_SIGNALS:
     void ruleWanted(raft::Rule rule);

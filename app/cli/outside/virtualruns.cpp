@@ -47,6 +47,7 @@ private:
     // On a worker's thread. A test can pass although its recording shows a mistake.
     raft::outside::TestRunner::Report examine(TestRun run)
     {
+        run = m_runner.confirmed(std::move(run));
         Diagnosis diagnosis;
         if (run.store && run.result != TestRun::Result::Excused)
             diagnosis = diagnoseEnded(*run.store);
@@ -72,10 +73,7 @@ private:
             addFailure(run, diagnosis);
         else if (!diagnosis.findings.empty()
                  && m_noticed.insert(QString::fromStdString(diagnosis.findings[0].code)).second)
-            tell(diagnosis,
-                 {Tr::tr("Run it again: %1")
-                      .arg(QStringLiteral("raftarium-cli tap ")
-                           + repeatArguments(m_runner.options(), run.trial))});
+            tell(diagnosis, {Tr::tr("Run it again: %1").arg(repeatCommand(m_runner.options(), run.trial))});
         return !run.hasFailed() || !m_arguments.program.untilFailure;
     }
 
@@ -99,7 +97,7 @@ private:
             printDiagnosis(m_terminal, diagnosis);
     }
 
-    void addFailure(const TestRun& run, Diagnosis diagnosis)
+    void addFailure(TestRun run, Diagnosis diagnosis)
     {
         const bool isFirst = m_failedTests++ == 0;
         m_failedSeeds.insert(run.trial.seed);
@@ -111,23 +109,23 @@ private:
         // Forks cost some dozen runs. Whoever repeats a failure by its seed wants its output soon.
         const bool isRecorded = isSearch() || (isFirst && m_arguments.show.trace);
         const bool forks = isRecorded || (isFirst && m_arguments.program.seed == 0);
-        const raft::outside::Replayed replayed = replay(m_runner, run, forks, m_arguments.jobs);
+        const auto unmarked = run.store;
+        const bool failsAlways = forks && markLostMoment(m_runner, run, m_arguments.jobs);
         if (isInterrupted())
             return tell(diagnosis, {});
-        if (replayed.lostAt) // The mark has moved the numbers of later events.
-            diagnosis = diagnoseEnded(*replayed.run.store);
+        if (run.store != unmarked) // The mark has moved the numbers of later events.
+            diagnosis = diagnoseEnded(*run.store);
         if (group.count == 1) {
             group.diagnosis = diagnosis;
             group.seed = run.trial.seed;
-            if (replayed.repeats)
-                group.repeat =
-                    QStringLiteral("raftarium-cli tap ") + repeatArguments(m_runner.options(), run.trial);
+            if (run.repeats)
+                group.repeat = repeatCommand(m_runner.options(), run.trial);
         }
         if (isFirst && run.store)
-            m_traced = replayed.run.store;
+            m_traced = run.store;
         if (isSearch() && run.store && !m_arguments.show.trace)
-            group.record(replayed.run.store);
-        tell(diagnosis, replayed.sentences(m_runner));
+            group.record(run.store);
+        tell(diagnosis, replayLines(m_runner.options(), run, failsAlways));
         m_terminal.line({});
     }
 
@@ -203,7 +201,7 @@ std::optional<int> runInVirtualTime(const OutsideArguments& arguments)
         return std::nullopt;
     }
     const raft::outside::TestRunner runner(*build, arguments.program, outsideMonitors, isInterrupted);
-    const auto tests = runner.selectedTests();
+    const auto tests = runner.selectedTests(arguments.show.trace.has_value());
     return tests ? VirtualRuns(arguments, runner).run(*tests) : cannotRun(tests.error());
 }
 

@@ -96,6 +96,13 @@ void askWhy(const WindowContext& context)
     shownPanel<ui::WhyView>(context, "why").setFocus();
 }
 
+void askWhyItFailed(const WindowContext& context)
+{
+    context.session.seekEvent(context.session.trace()->size());
+    askWhy(context);
+    shownPanel<ui::WhyView>(context, "why").showLostMoment();
+}
+
 // Docks and message filters add themselves to these menus where they are made.
 void declareViewActions(const WindowContext& context, Languages& languages, const WindowDeeds& deeds)
 {

@@ -64,11 +64,8 @@ void FileOpener::showFailure()
     if (session.isReading() || session.playhead() > raft::Time() || !ui::why::isDiagnosable(session.header())
         || m_lessons.tellAttempt())
         return;
-    const std::uint64_t last = session.trace()->size();
-    if (!ui::why::hasFailedBy(last, *session.trace()))
-        return;
-    session.seekEvent(last);
-    askWhy(m_context);
+    if (ui::why::hasFailedBy(session.trace()->size(), *session.trace()))
+        askWhyItFailed(m_context);
 }
 
 bool FileOpener::eventFilter(QObject* /*watched*/, QEvent* event)

@@ -328,7 +328,7 @@ void OutsideController::review()
         if (bad != m_runs.end() && m_shown == m_runs.back() && m_context.session.isFollowing()) {
             show(*bad);
             if (!m_lessons.tellAttempt())
-                askWhy(m_context);
+                m_options.isVirtual ? askWhyItFailed(m_context) : askWhy(m_context);
         }
         if (bad != m_runs.end() || m_hasFailed)
             keep((bad != m_runs.end() ? *bad : m_runs.back())->cluster->trace());

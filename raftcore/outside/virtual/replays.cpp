@@ -21,6 +21,7 @@ bool failsInEveryFork(const TestRunner& runner, const Trial& trial, Time at, std
         forksPerMoment,
         [&](std::uint64_t number) {
             Trial fork = trial;
+            fork.hasProbes = false;
             fork.fork = {at, number + 1};
             return fork;
         },
@@ -57,8 +58,6 @@ QStringList selecting(const QString& test, QStringList command)
     return command.first(2) + QStringList{QStringLiteral("-run"), test + subtests} + command.mid(2);
 }
 
-} // namespace
-
 QString repeatArguments(const Options& options, const Trial& trial)
 {
     QStringList words{QStringLiteral("--virtual"), QStringLiteral("--seed"), QString::number(trial.seed)};
@@ -70,56 +69,49 @@ QString repeatArguments(const Options& options, const Trial& trial)
     return words.join(u' ');
 }
 
-Replayed replay(const TestRunner& runner, TestRun failed, bool forks, std::size_t jobs)
+} // namespace
+
+QString repeatCommand(const Options& options, const Trial& trial)
 {
-    Replayed result{std::move(failed)};
-    Trial trial = result.run.trial;
-    trial.isReplay = true;
-    result.repeats =
-        result.run.result == TestRun::Result::Failed && runner.run(trial).hash == result.run.hash;
-    if (!result.repeats || !forks || !result.run.store)
-        return result;
-    trial.isReplay = false;
-    Time open = result.run.began, lost = open + result.run.store->lastTime();
-    result.failsUnderAnySchedule = failsInEveryFork(runner, trial, open, jobs);
-    if (result.failsUnderAnySchedule)
-        return result;
+    return QStringLiteral("raftarium-cli tap ") + repeatArguments(options, trial);
+}
+
+bool markLostMoment(const TestRunner& runner, TestRun& failed, std::size_t jobs)
+{
+    if (!failed.repeats || !failed.store)
+        return false;
+    Trial trial = failed.trial;
+    Time open = failed.began, lost = open + failed.store->lastTime();
+    if (failsInEveryFork(runner, trial, open, jobs))
+        return true;
     for (int step = 0; step < bisections; ++step) {
         const Time middle = open + (lost - open) / 2;
         (failsInEveryFork(runner, trial, middle, jobs) ? lost : open) = middle;
     }
     trial.lostAt = lost;
     trial.isReplay = true;
-    if (TestRun marked = runner.run(trial); marked.hash == result.run.hash) {
-        result.run.store = std::move(marked.store);
-        result.lostAt = lost - marked.began;
-    }
-    return result;
+    if (TestRun marked = runner.run(trial); marked.hash == failed.hash)
+        failed.store = std::move(marked.store);
+    return false;
 }
 
-QStringList Replayed::sentences(const TestRunner& runner) const
+QStringList replayLines(const Options& options, const TestRun& failed, bool failsUnderAnySchedule)
 {
-    if (run.result != TestRun::Result::Failed)
+    if (failed.result != TestRun::Result::Failed)
         return {};
-    if (!repeats)
+    if (!failed.repeats)
         return {OutsideText::tr(
                     "This failure did not repeat under seed %1. The lab may range over a map with pointers "
                     "as keys, or read real input.")
-                    .arg(run.trial.seed)};
+                    .arg(failed.trial.seed)};
     QStringList lines;
     if (failsUnderAnySchedule)
         lines << OutsideText::tr("It also failed in all %1 other schedules that were tried.")
                      .arg(forksPerMoment);
-    if (lostAt)
-        lines << OutsideText::tr(
-                     "The run was lost by %1 s: all %2 forks from there failed too. The window opens at "
-                     "that moment.")
-                     .arg(std::chrono::duration<double>(*lostAt).count(), 0, 'f', 3)
-                     .arg(forksPerMoment);
-    const QString arguments = repeatArguments(runner.options(), run.trial);
-    lines << OutsideText::tr("Repeat it: %1").arg(QStringLiteral("raftarium-cli tap ") + arguments);
-    if (run.store)
-        lines << OutsideText::tr("Watch it: %1").arg(QStringLiteral("raftarium --tap ") + arguments);
+    lines << OutsideText::tr("Repeat it: %1").arg(repeatCommand(options, failed.trial));
+    if (failed.store)
+        lines << OutsideText::tr("Watch it: %1")
+                     .arg(QStringLiteral("raftarium --tap ") + repeatArguments(options, failed.trial));
     return lines;
 }
 

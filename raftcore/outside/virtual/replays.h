@@ -5,20 +5,13 @@
 
 namespace raft::outside {
 
-// What replays of a failed run have shown.
-struct Replayed {
-    TestRun run; // with the moment from which it was lost, if that was found
-    bool repeats = false;
-    bool failsUnderAnySchedule = false; // as far as it was tried
-    std::optional<Time> lostAt{};       // in the recording
+// Forks a failure that repeats, to find the moment from which it fails whatever the seed, and marks that in its
+// recording. Returns true, and marks nothing, if the forks fail from the very beginning.
+bool markLostMoment(const TestRunner& runner, TestRun& failed, std::size_t jobs);
 
-    QStringList sentences(const TestRunner& runner) const; // with the command that repeats it
-};
-
-// Checks that the failure repeats. With `forks`, it then looks for the moment from which it fails whatever the seed.
-Replayed replay(const TestRunner& runner, TestRun failed, bool forks, std::size_t jobs);
-
-// The options and the command that run this trial again, quoted for a shell.
-QString repeatArguments(const Options& options, const Trial& trial);
+// The command that runs this trial again, quoted for a shell.
+QString repeatCommand(const Options& options, const Trial& trial);
+// What the replays of a failure have shown, and how to repeat it.
+QStringList replayLines(const Options& options, const TestRun& failed, bool failsUnderAnySchedule);
 
 } // namespace raft::outside

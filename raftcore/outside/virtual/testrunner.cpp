@@ -49,6 +49,8 @@ BlockingRun commandFor(const Trial& trial)
         set("RAFTARIUM_FORK_AT", trial.fork->at.count());
         set("RAFTARIUM_FORK_SEED", trial.fork->seed);
     }
+    if (!command.environment.contains(QStringLiteral("RAFTARIUM_PROBES")))
+        set("RAFTARIUM_PROBES", trial.hasProbes || trial.isReplay ? 1 : 0);
     set("GOGC", trial.isReplay ? 170 : 800); // Rare collections save a fifth of the time.
     command.environment.insert(QStringLiteral("GORACE"),
                                QStringLiteral("atexit_sleep_ms=0 ")
@@ -96,7 +98,7 @@ TestRunner::TestRunner(std::shared_ptr<const LabBuild> build, Options options, P
     , m_isCanceled(std::move(isCanceled))
 { }
 
-Result<std::vector<Trial>> TestRunner::selectedTests() const
+Result<std::vector<Trial>> TestRunner::selectedTests(bool hasProbes) const
 {
     std::vector<Trial> trials;
     for (const TestProgram& program : m_build->programs) {
@@ -117,7 +119,10 @@ Result<std::vector<Trial>> TestRunner::selectedTests() const
         static const QRegularExpression name(QStringLiteral(R"(^Test\w*$)"),
                                              QRegularExpression::UseUnicodePropertiesOption);
         for (const QString& test : output.filter(name))
-            trials.push_back({&program, test, std::max<std::uint64_t>(m_options.seed, 1)});
+            trials.push_back({.program = &program,
+                              .test = test,
+                              .seed = std::max<std::uint64_t>(m_options.seed, 1),
+                              .hasProbes = hasProbes});
     }
     if (trials.empty())
         return Error{OutsideText::tr("The command selects no test.").toStdString()};
@@ -127,6 +132,19 @@ Result<std::vector<Trial>> TestRunner::selectedTests() const
 TestRun TestRunner::run(const Trial& trial) const
 {
     return run(trial, m_isCanceled);
+}
+
+TestRun TestRunner::confirmed(TestRun run) const
+{
+    if (run.result != TestRun::Result::Failed)
+        return run;
+    Trial trial = run.trial;
+    trial.isReplay = true;
+    TestRun replay = this->run(trial);
+    run.repeats = replay.hash == run.hash;
+    if (run.repeats)
+        run.store = std::move(replay.store);
+    return run;
 }
 
 TestRun TestRunner::run(const Trial& trial, const IsCanceled& isCanceled) const

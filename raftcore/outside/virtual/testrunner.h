@@ -20,7 +20,9 @@ struct Trial {
     };
     std::optional<Fork> fork{};   // from then on, another seed decides
     std::optional<Time> lostAt{}; // is marked in the recording
-    bool isReplay = false;        // it collects garbage at other times, which must make no difference
+    // Neither of these may change the run. A replay collects garbage at other times, and has probes.
+    bool isReplay = false;
+    bool hasProbes = false; // They cost about a third more time.
 };
 
 // Goes through the tests, and then through them again with the next seed, and so on.
@@ -46,6 +48,7 @@ struct TestRun {
     Time began{};         // when that cluster did, since the program began
     Duration duration{};  // of all its clusters
     std::size_t hash = 0; // of the times and contents of its messages, and of its result
+    bool repeats = false; // a failure, in a replay
     QStringList notices{};
     std::shared_ptr<QTemporaryFile> output{};
 
@@ -60,8 +63,10 @@ public:
                IsCanceled isCanceled);
 
     const Options& options() const { return m_options; }
-    Result<std::vector<Trial>> selectedTests() const; // with the options' seed; never empty
+    Result<std::vector<Trial>> selectedTests(bool hasProbes) const; // with the options' seed; never empty
     TestRun run(const Trial& trial) const;
+    // Replays a run that failed. If it repeats, it gets the replay's recording.
+    TestRun confirmed(TestRun run) const;
 
     // Runs trial(0) to trial(count - 1) on `jobs` threads. `examine` is called on those threads. What it returns is
     // called on the caller's, in order, until one returns false.

@@ -81,7 +81,7 @@ private:
             return false;
         }
         const TestRunner runner(*build, m_options, m_observers, isCanceled);
-        const auto tests = runner.selectedTests();
+        const auto tests = runner.selectedTests(true);
         if (!tests)
             return tests.error();
         runner.runAll(
@@ -99,9 +99,9 @@ private:
                 lines.removeFirst();
         });
         if (run.hasFailed()) {
-            const Replayed replayed = replay(runner, run, m_failure.isEmpty(), m_jobs);
-            run = replayed.run;
-            lines << replayed.sentences(runner);
+            run = runner.confirmed(run);
+            const bool failsAlways = m_failure.isEmpty() && markLostMoment(runner, run, m_jobs);
+            lines << replayLines(m_options, run, failsAlways);
             if (m_failure.isEmpty())
                 m_failure =
                     OutsideText::tr("%1 failed under seed %2.").arg(run.trial.test).arg(run.trial.seed);

@@ -2,6 +2,7 @@
 // Tells why another program's test failed, or why its cluster stands still.
 #include "raftcore/why/observed/failure.h"
 
+#include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/keyvalue.h"
 #include "raftcore/why/observed/progress.h"
@@ -141,6 +142,12 @@ void answerFailure(const Evidence& evidence, Answer& answer)
                                       : Tr::tr("No known cause fits. This is what did happen:"));
     for (const Finding& finding : answer.findings)
         tellFinding(evidence, finding, answer);
+    if (const observed::Sighting* lost = inquiry.latest(raft::trace::witness::lost))
+        answer.reasons.push_back({Tr::tr("The run was lost by this moment: every fork from here failed too."),
+                                  {},
+                                  lost->at.n,
+                                  {},
+                                  {}});
     if (!hasPassed && !(isExplained && answer.findings.front().isProven))
         answer.limit = limitOf(inquiry);
     if (const Text read = hasPassed ? Text() : observed::probedVariables(inquiry); !read.isEmpty())

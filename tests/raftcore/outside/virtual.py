@@ -68,7 +68,7 @@ class Seeds(VirtualCase):
         output, events = self.recorded(1, "ReElection", "--seed", str(group["seed"]))
         [lost] = [event["t"] for event in events if event.get("what") == "lost"]
         [panic] = [event["t"] for event in events if event.get("what") == "panic"]
-        self.assertIn(f"lost by {lost / 1e6:.3f} s", output)
+        self.assertRegex(output, rf"lost by this moment.* at {lost // 10**6}\.\d+ s")
         self.assertTrue(0 < lost <= panic, (lost, panic))
 
     def test_a_failure_that_does_not_repeat_gets_no_command(self):
