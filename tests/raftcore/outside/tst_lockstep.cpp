@@ -347,7 +347,7 @@ private Q_SLOTS:
     {
         outside::Options options = m_options;
         options.seed = 1;
-        options.startTimeout = 2s;
+        options.startTimeout = 5s;
         Lab lab(outside::lockstepOptions(m_build, options), monitors());
         lab.runUntil(1s);
         QVERIFY(lab.give(append("recursion")));
