@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The pinned recordings: the mistake that each one plants, the test that shows it, and the findings that it must get."""
+"""The pinned recordings: the mistake that each one plants, the test that shows it, and the findings it must get."""
 from dataclasses import dataclass
 
 from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, ONE_ENTRY,
@@ -50,7 +50,8 @@ THREE_BROADCASTS = before("return rf.lastIndex(), rf.currentTerm, true", "rf.bro
 # The leader does not step down, and does not say its term, which would prove that at once.
 DEAF_LEADER = [
     ("if term <= rf.currentTerm {", "if term <= rf.currentTerm || rf.role == leader {"),
-    ("\t*replyTerm = rf.currentTerm\n", "\tif rf.role == leader {\n\t\treturn false\n\t}\n\t*replyTerm = rf.currentTerm\n")]
+    ("\t*replyTerm = rf.currentTerm\n",
+     "\tif rf.role == leader {\n\t\treturn false\n\t}\n\t*replyTerm = rf.currentTerm\n")]
 
 PINS = [
     # Violations
@@ -86,7 +87,8 @@ PINS = [
     known("truncated-on-stale-request", "follower-always-truncates"),
     Pin("two-commands", "start-overwrites", "TestConflict", [before(
         START, "if rf.lastIndex() > rf.commitIndex {\n\t\trf.log = rf.log[:len(rf.log)-1]\n\t}\n\t")]),
-    Pin("committed-beyond-leadercommit", "commits-all", "TestFollowerFails", [(FOLLOWER_COMMIT, "prev + len(entries)")]),
+    Pin("committed-beyond-leadercommit", "commits-all", "TestFollowerFails", [
+        (FOLLOWER_COMMIT, "prev + len(entries)")]),
     Pin("entries-do-not-fit", "entries-shared", "TestConflict", [
         ("go rf.sendEntries(peer, &", "go rf.repeat(peer, &"), (COPY, "rf.log[prev+1-rf.base:]"),
         ("log: []LogEntry{{}}", "log: make([]LogEntry, 1, 100)"), before("// Elections\n", """\
@@ -121,7 +123,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         flags=("-timeout", "3s")),
     Pin("lock-order", "two-mutexes", "TestBasic", [
         after("\tmu        sync.Mutex\n", "\tlogMu     sync.Mutex\n"),
-        before(START, "go rf.flush()\n\ttime.Sleep(time.Millisecond)\n\trf.logMu.Lock()\n\tdefer rf.logMu.Unlock()\n\t"),
+        before(START,
+               "go rf.flush()\n\ttime.Sleep(time.Millisecond)\n\trf.logMu.Lock()\n\tdefer rf.logMu.Unlock()\n\t"),
         before("// Elections\n", "func (rf *Raft) flush() {\n\trf.logMu.Lock()\n\tdefer rf.logMu.Unlock()\n"
                                  "\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\trf.persist()\n}\n\n")],
         flags=("-timeout", "3s")),
@@ -133,7 +136,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     # Elections
     known("no-election", "timer-never-fires"),
     known("vote-not-cleared", "vote-not-cleared", "TestLeaderFails"),
-    Pin("denies-every-vote", "equal-log-refused", "TestElection", [("index >= rf.lastIndex())", "index > rf.lastIndex())")]),
+    Pin("denies-every-vote", "equal-log-refused", "TestElection", [
+        ("index >= rf.lastIndex())", "index > rf.lastIndex())")]),
     Pin("denies-up-to-date-log", "equal-log-refused-later", "TestLeaderFails", [
         (UP_TO_DATE, "ownTerm == 0 || term > ownTerm || index > rf.lastIndex()")]),
     Pin("wrong-last-log", "last-index-too-low", "TestLeaderFails", [
@@ -156,7 +160,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
          "if !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm) {\n\t\treturn\n\t}\n\trf.observeTerm(args.Term)\n"),
         ("\trf.observeTerm(reply.Term)\n", "")]),
     Pin("term-not-adopted", "term-cached", "TestElection", [
-        ("return rf.currentTerm, rf.role == leader", "if rf.role != leader {\n\t\treturn 0, false\n\t}\n\treturn rf.currentTerm, true")]),
+        ("return rf.currentTerm, rf.role == leader",
+         "if rf.role != leader {\n\t\treturn 0, false\n\t}\n\treturn rf.currentTerm, true")]),
 
     # Leaders
     Pin("leader-ignores-higher-term", "deaf-leader", "TestLeaderFails", DEAF_LEADER + [
@@ -172,7 +177,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         ("return rf.currentTerm, rf.role == leader", "return rf.currentTerm, rf.role == leader+1")]),
     known("heartbeat-does-not-reset-timer", "heartbeat-does-not-reset-timer"),
     Pin("candidate-ignores-leader", "stays-candidate", "TestSteadyLeader", [
-        ("rf.role = follower\n\trf.resetElectionTimer()", "if rf.role != candidate {\n\t\trf.resetElectionTimer()\n\t}"),
+        ("rf.role = follower\n\trf.resetElectionTimer()",
+         "if rf.role != candidate {\n\t\trf.resetElectionTimer()\n\t}"),
         ("= 600 * time", "= 400 * time")]),
     known("slow-heartbeats", "heartbeats-slow"),
     Pin("leader-fell-silent", "loop-ends", "TestElection", [
@@ -181,7 +187,7 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
          "\t\trf.nextHeartbeat = time.Now().Add(time.Hour)\n\t}")]),
     Pin("leader-waits-for-reply", "one-round-at-a-time", "TestFollowerFails", [
         after("\trole, votes ", ", calls "), before("rf.nextHeartbeat = time.Now().Add(heartbeatInterval)",
-                                                   "if rf.calls > 0 {\n\t\treturn\n\t}\n\t"),
+                                                    "if rf.calls > 0 {\n\t\treturn\n\t}\n\t"),
         before(SEND_ENTRIES, "rf.calls++\n\t"), before("if !ok || !rf.stillLeads", "rf.calls--\n\t")]),
     Pin("leader-starts-election", "timer-runs-on", "TestElection", [("rf.role != leader && time", "time")]),
 
@@ -191,7 +197,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     known("backtracking-too-slow", "next-index-lowered-slowly", "TestLongLag"),
     known("entry-without-term", "entry-without-term", "TestBasic"),
     Pin("wrong-prevlogterm", "current-term-sent", "TestLeaderFails", [
-        ("prev, rf.entry(prev).Term, ", "prev, min(prev, 1) * rf.currentTerm, "), (BACK_UP, "max(args.PrevLogIndex, 2)")]),
+        ("prev, rf.entry(prev).Term, ", "prev, min(prev, 1) * rf.currentTerm, "), (BACK_UP,
+                                                                                   "max(args.PrevLogIndex, 2)")]),
     Pin("rejects-matching-request", "check-off-by-one", "TestBasic", [
         ("if prev > rf.lastIndex() {", "if prev > 0 && prev >= rf.lastIndex() {")]),
     Pin("nextindex-not-advanced", "same-entry-again", "TestBasic", ONE_ENTRY[:1] + [
@@ -201,7 +208,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         THREE_BROADCASTS]),
     Pin("entry-never-sent", "no-entries", "TestBasic", [(COPY, "[]LogEntry{}")]),
     Pin("replication-too-slow", "one-entry-a-heartbeat", "TestLongLag", ONE_ENTRY[:1] + [ONLY_WITH_HEARTBEATS]),
-    Pin("replication-too-slow", "only-with-heartbeats", "TestManyCommands", [ONLY_WITH_HEARTBEATS], flags=("-timeout", "2s")),
+    Pin("replication-too-slow", "only-with-heartbeats", "TestManyCommands", [ONLY_WITH_HEARTBEATS], flags=("-timeout",
+                                                                                                           "2s")),
     Pin("entries-sent-twice", "three-broadcasts", "TestFewBytes", [
         THREE_BROADCASTS, ("= 100 * time", "= 150 * time")]),
     known("too-many-heartbeats", "heartbeats-too-frequent"),
@@ -209,7 +217,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("slow-machine", "process-stopped", "TestElection", [
         after('\t"math/rand"\n', '\t"os/exec"\n'), after("\tgo rf.applier()\n", """\
     if me == 0 { // the test stops itself for longer than the tester waits
-        time.AfterFunc(150*time.Millisecond, func() { exec.Command("sh", "-c", "kill -STOP $PPID; sleep 6; kill -CONT $PPID").Run() })
+        time.AfterFunc(150*time.Millisecond,
+                       func() { exec.Command("sh", "-c", "kill -STOP $PPID; sleep 6; kill -CONT $PPID").Run() })
     }
 """)], real_time=True, tries=2),
 
@@ -224,18 +233,21 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("command-not-valid", "flag-unset", "TestBasic", [("CommandValid: true, ", "")]),
     known("start-index-off", "start-returns-wrong-index", "TestBasic"),
     Pin("start-index-off", "first-index", "TestFirstIndex", bug("start-returns-wrong-index")),
-    Pin("apply-index-off", "index-plus-one", "TestBasic", [("CommandIndex: rf.lastApplied}", "CommandIndex: rf.lastApplied + 1}")]),
+    Pin("apply-index-off", "index-plus-one", "TestBasic", [
+        ("CommandIndex: rf.lastApplied}", "CommandIndex: rf.lastApplied + 1}")]),
     known("applied-out-of-order+several-appliers", "several-appliers"),
     Pin("applies-before-commit", "start-commits", "TestNoMajority", [
         before("return rf.lastIndex(), rf.currentTerm, true",
-               "if rf.lastIndex() > 1 {\n\t\trf.commitIndex = rf.lastIndex()\n\t\trf.nextHeartbeat = time.Now().Add(time.Second)\n"
+               "if rf.lastIndex() > 1 {\n\t\trf.commitIndex = rf.lastIndex()\n"
+               "\t\trf.nextHeartbeat = time.Now().Add(time.Second)\n"
                "\t\trf.applyCond.Signal()\n\t}\n\t")]),
     Pin("applies-without-majority", "own-index-kept-apart", "TestAgreement", bug("commit-with-half") + [
         ("rf.commitIndex, entries}", "min(rf.commitIndex, 3), entries}")]),
     Pin("applied-different-commands+conflict-not-deleted", "last-entry-kept", "TestLastConflict", [
         (CONFLICT, "(index > rf.base && index < rf.lastIndex() && rf.entry(index).Term != entry.Term)")]),
     Pin("applied-different-commands+entries-misplaced", "appends-again", "TestBasic", [
-        ("for k, entry := range entries {", "rf.log = append(rf.log, entries...)\n\tfor k, entry := range entries[:0] {")]),
+        ("for k, entry := range entries {",
+         "rf.log = append(rf.log, entries...)\n\tfor k, entry := range entries[:0] {")]),
     Pin("applied-different-commands+commits-before-check", "commit-first", "TestConflict", [before(
         "if prev > rf.lastIndex() {",
         "rf.commitIndex = max(rf.commitIndex, min(args.LeaderCommit, rf.lastIndex()))\n\trf.applyCond.Signal()\n\t")]),
@@ -245,7 +257,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     known("panic+prevlogindex-beyond-log", "index-out-of-range", "TestLag"),
     Pin("panic+lastlogindex-beyond-log", "voter-reads-index", "TestLag", [
         ("ownTerm := rf.entry(rf.lastIndex()).Term", "ownTerm := rf.entry(index).Term")]),
-    Pin("panic+commit-beyond-log", "commit-not-limited", "TestLag", ONE_ENTRY + [(FOLLOWER_COMMIT, "args.LeaderCommit")]),
+    Pin("panic+commit-beyond-log", "commit-not-limited", "TestLag", ONE_ENTRY + [
+        (FOLLOWER_COMMIT, "args.LeaderCommit")]),
     Pin("panic+nextindex-below-one", "failed-call-lowers", "TestFollowerFails", [
         before("if !ok || !rf.stillLeads", "if !ok && rf.role == leader {\n\t\trf.nextIndex[peer]--\n\t}\n\t"),
         ("if prev < rf.base {", "if rf.base > 0 && prev < rf.base {"), (COPY, "rf.log[max(prev+1, 1):]"),
@@ -270,16 +283,19 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     known("lastapplied-not-restored", "last-applied-not-restored", "TestInstall"),
     known("snapshot-overtakes-entries", "snapshot-overtakes-entries"),
     Pin("old-snapshot-applied", "snapshot-repeated", "TestInstall", [after(
-        "<- message\n\t\t}\n\t\trf.mu.Lock()", "\n\t\trf.snapshotPending = rf.base > 0 && batch[len(batch)-1].CommandValid")]),
+        "<- message\n\t\t}\n\t\trf.mu.Lock()",
+        "\n\t\trf.snapshotPending = rf.base > 0 && batch[len(batch)-1].CommandValid")]),
     Pin("snapshot-not-applied", "applier-not-told", "TestInstall", [("\t\trf.snapshotPending = true\n", "")]),
     known("snapshot-not-sent", "snapshot-never-sent", "TestInstall"),
     Pin("snapshot-not-installed", "log-not-replaced", "TestInstall", [
         (INSTALL, "rf.snapshot = args.Data"), (" && args.LastIncludedIndex > rf.commitIndex", ""),
-        ("\t\trf.commitIndex, rf.lastApplied = args.LastIncludedIndex, args.LastIncludedIndex\n\t\trf.snapshotPending = true\n", "")]),
+        ("\t\trf.commitIndex, rf.lastApplied = args.LastIncludedIndex, args.LastIncludedIndex\n"
+         "\t\trf.snapshotPending = true\n", "")]),
     Pin("nextindex-stuck-after-snapshot", "reply-ignored", "TestInstall", [
         ("rf.acknowledge(peer, args.LastIncludedIndex)", "rf.advanceCommit()")]),
     Pin("rejects-before-snapshot", "follower-refuses", "TestSlowService", [
-        before("if prev > rf.lastIndex() {", "if prev < rf.base {\n\t\treply.ConflictIndex = prev + 1\n\t\treturn\n\t}\n\t"),
+        before("if prev > rf.lastIndex() {",
+               "if prev < rf.base {\n\t\treply.ConflictIndex = prev + 1\n\t\treturn\n\t}\n\t"),
         ("rf.nextIndex[peer] = rf.lastIndex() + 1", "rf.nextIndex[peer] = rf.base + 1"),
         ("if index > rf.base {", "if index > rf.base && rf.role != leader {")]),
     known("snapshot-does-not-trim", "snapshot-does-not-trim"),
@@ -287,7 +303,8 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
     Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
     Pin("old-snapshot-saved", "bytes-not-replaced", "TestInstall", [
-        (INSTALL, "old := rf.snapshot\n\t\trf.compact(args.LastIncludedIndex, args.LastIncludedTerm, old)\n\t\trf.received = args.Data"),
+        (INSTALL, "old := rf.snapshot\n\t\trf.compact(args.LastIncludedIndex, args.LastIncludedTerm, old)\n"
+                  "\t\trf.received = args.Data"),
         after("\tsnapshot              ", ", received "), ("Snapshot: rf.snapshot,", "Snapshot: rf.received,")]),
     Pin("wrong-snapshot-sent", "raft-state-sent", "TestInstall", [
         ("rf.log[0].Term, rf.snapshot})", "rf.log[0].Term, rf.persister.ReadRaftState()})")]),
@@ -295,7 +312,8 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
 
     # Maelstrom nodes have no tester, so their causes follow from the messages alone.
     maelstrom("no-election", "timer-never-fires", PYTHON_BUGS["timer-never-fires"], "--for", "5s", "--requests", "0"),
-    maelstrom("commit-not-advanced", "leader-never-commits", PYTHON_BUGS["leader-never-commits"], "--for", "5s", "--requests", "1"),
+    maelstrom("commit-not-advanced", "leader-never-commits", PYTHON_BUGS["leader-never-commits"], "--for", "5s",
+              "--requests", "1"),
     maelstrom("slow-heartbeats", "heartbeats-slow", PYTHON_BUGS["heartbeats-slow"], "--for", "6s", "--requests", "0"),
     maelstrom("committed-without-majority", "commit-with-half", PYTHON_BUGS["commit-with-half"], "--for", "3s",
               "--isolate", "leader@1500ms"),
@@ -305,11 +323,13 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
               "--for", "3s", "--requests", "15"),
     maelstrom("no-order-explains", "keeps-first-value", [
         ('self.store[key] = body["to" if body["type"] == "cas" else "value"]',
-         'self.store.setdefault(key, body["to" if body["type"] == "cas" else "value"])')], "--for", "4s", "--requests", "15"),
+         'self.store.setdefault(key, body["to" if body["type"] == "cas" else "value"])')], "--for", "4s", "--requests",
+         "15"),
 
     # Correct styles
     Pin("none", "plain", "TestTour", []),
     *(Pin("none", name, "TestTour", patches) for name, patches in GO_STYLES.items()),
-    *(maelstrom("none", name, patches, "--for", "4s", "--requests", "2", "--isolate", "leader@1500ms", "--heal-at", "3s")
+    *(maelstrom("none", name, patches, "--for", "4s", "--requests", "2", "--isolate", "leader@1500ms", "--heal-at",
+                "3s")
       for name, patches in PYTHON_STYLES.items()),
 ]
